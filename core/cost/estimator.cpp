@@ -126,8 +126,8 @@ Time transferDuration(const Platform& platform, double bytes, NodeId from, NodeI
 
 Estimator::Estimator(const TaskGraph& graph, const Platform& platform, Knowledge knowledge, TransferEstimate transfers,
                      std::uint64_t seed)
-    : graph_(&graph), platform_(&platform), places_(graph, platform), releases_(graph.releases()), transfers_(transfers),
-      paths_(std::make_unique<Paths>()) {
+    : graph_(&graph), platform_(&platform), places_(graph, platform), near_(loom::nearData(graph)), releases_(graph.releases()),
+      transfers_(transfers), paths_(std::make_unique<Paths>()) {
     for (std::size_t i = 0; i < platform.nodeCount(); ++i) {
         const NodeId node(i);
         speed_.push_back(platform.computes(node) ? platform.node(node).speed : 0);
@@ -215,6 +215,12 @@ Time Estimator::computeTimeOfSpecial(TaskId task, NodeId node) const {
     const double truth = trueSeconds(task, node);
     if (truth == kCannotRun || isExact()) return Time::fromSeconds(truth);
     return Time::fromSeconds(guess_.empty() ? truth * factor_[task.index()] : guessed(task, node));
+}
+
+bool Estimator::isNearEnough(TaskId task, NodeId node, NodeId origin) const {
+    if (!origin.valid() || isNear(*platform_, origin, node)) return true;
+    if (canRun(task, origin)) return false;
+    return std::none_of(workers_.begin(), workers_.end(), [&](NodeId each) { return isNear(*platform_, origin, each) && canRun(task, each); });
 }
 
 Time Estimator::earliestStart(TaskId task, NodeId node) const {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <atomic>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -55,6 +56,10 @@ public:
     Estimator(const TaskGraph& graph, const Platform& platform, Knowledge knowledge = {},
               TransferEstimate transfers = TransferEstimate::parallel, std::uint64_t seed = 1);
 
+    // With the same knowledge, for one piece of the graph whose first task is `first` here. No task of the piece starts on a node
+    // before notBefore(task, node), which speaks of the piece's own numbers.
+    [[nodiscard]] Estimator ofPiece(const TaskGraph& piece, TaskId first, std::function<Time(TaskId, NodeId)> notBefore) const;
+
     [[nodiscard]] const TaskGraph& graph() const { return *graph_; }
     [[nodiscard]] const Platform& platform() const { return *platform_; }
     [[nodiscard]] const std::vector<NodeId>& workers() const { return workers_; }  // nodes with cores, ascending
@@ -70,6 +75,11 @@ public:
     [[nodiscard]] bool canRun(TaskId task, NodeId node) const {
         return plainWork_[task.index()] >= 0 ? speed_[node.index()] > 0 : !computeTimeOfSpecial(task, node).isNever();
     }
+    // The object that the task asks to be near (TaskTerms::near), or none().
+    [[nodiscard]] DataId nearData(TaskId task) const { return near_.empty() ? DataId::none() : near_[graph_->termsNumber(task)]; }
+    // Whether the first part of such a task may go to `node` when the object was made on `origin`. It may go anywhere when that is
+    // none(), or when no node near it can run the task.
+    [[nodiscard]] bool isNearEnough(TaskId task, NodeId node, NodeId origin) const;
     // Zero for an edge without data: nothing moves.
     [[nodiscard]] Time transferTime(EdgeId edge, NodeId from, NodeId to) const {
         const double bytes = paths().edgeBytes[edge.index()];
@@ -135,6 +145,8 @@ private:
     const TaskGraph* graph_;
     const Platform* platform_;
     Places places_;
+    std::vector<DataId> near_;  // by number of terms
+    std::function<Time(TaskId, NodeId)> notBefore_;  // of a piece; else empty
     std::span<const double> releases_;  // by task, s; empty: all 0
     TransferEstimate transfers_;
     std::vector<NodeId> workers_;

@@ -43,6 +43,7 @@ struct GraphColumns {
     std::vector<double> priorities;           // empty: all 0
     std::vector<TaskTerms> terms;             // distinct ones; the first is the plain one. Empty: all are plain
     std::vector<std::uint32_t> termsOf;       // subscript in `terms`; empty: all 0
+    std::vector<Addition> additions;
 
     // Either each edge carries exactly one object of its own (`dataPerEdge`: object e belongs to edge e and only
     // dataBytes is filled), or the general columns hold everything.

@@ -1,5 +1,6 @@
 #include "core/graph/task_graph.h"
 
+#include <algorithm>
 #include <charconv>
 
 #include "core/graph/graph_columns.h"
@@ -111,6 +112,13 @@ const TaskTerms& TaskGraph::terms(TaskId task) const {
 std::span<const TaskTerms> TaskGraph::distinctTerms() const { return columns_->terms; }
 std::uint32_t TaskGraph::termsNumber(TaskId task) const {
     return task.index() < columns_->termsOf.size() ? columns_->termsOf[task.index()] : 0;
+}
+
+std::span<const Addition> TaskGraph::additions() const { return columns_->additions; }
+const Addition* TaskGraph::additionOf(TaskId task) const {
+    const std::vector<Addition>& all = columns_->additions;
+    const auto later = std::partition_point(all.begin(), all.end(), [task](const Addition& each) { return each.firstTask <= task; });
+    return later != all.begin() && later[-1].has(task) ? &later[-1] : nullptr;
 }
 
 std::string_view TaskGraph::dataName(DataId data) const {

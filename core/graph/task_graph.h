@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "core/base/id.h"
+#include "core/graph/addition.h"
 #include "core/graph/task_terms.h"
 
 namespace loom {
@@ -116,6 +117,10 @@ public:
     [[nodiscard]] std::span<const TaskTerms> distinctTerms() const;
     [[nodiscard]] std::uint32_t termsNumber(TaskId task) const;
 
+    // Growth. The graph holds all pieces; the run and its scheduler learn of each when it is added.
+    [[nodiscard]] std::span<const Addition> additions() const;  // by first task; empty: all is known from the start
+    [[nodiscard]] const Addition* additionOf(TaskId task) const;  // null: known from the start. O(log pieces)
+
     // Data.
     [[nodiscard]] std::string_view dataName(DataId data) const;    // may be empty
     [[nodiscard]] double dataBytes(DataId data) const;
@@ -128,6 +133,7 @@ public:
 
 private:
     friend class GraphBuilder;
+    friend class GraphJoiner;
     struct Columns;
     std::unique_ptr<Columns> columns_;
 };

@@ -101,7 +101,8 @@ public:
     void send(ProcessId to, std::uint16_t kind, Words words, double bytes) {
         push(withWords(Request{Request::Kind::send, kind, to.value, 0, Time::zero(), bytes}, words));
     }
-    // What this call asks for from here on happens after so much work, and events wait meanwhile.
+    // What this call asks for from here on happens after so much work, and events wait meanwhile. A process with cores
+    // (ProgramInstance::cores) waits for them first, and is slowed down with its node.
     void spend(Time work) {
         if (work > Time::zero()) push(Request{Request::Kind::spend, 0, 0, 0, work});
     }

@@ -44,6 +44,7 @@ struct ProgramInstance {
     Params params;
     ProcessId first;
     std::uint32_t count = 0;
+    std::uint32_t cores = 0;  // of its node that a process takes while it works (ProcessContext::spend)
     [[nodiscard]] ProcessId process(std::size_t member) const {
         return ProcessId(first.value + static_cast<std::uint32_t>(member));
     }
@@ -136,6 +137,8 @@ struct Program {
     std::string (*tell)(std::uint16_t kind, Words) = nullptr;
     // The words of an input as people write it: "x=7". Null: a number, as one word.
     Result<std::vector<std::uint64_t>> (*ask)(const std::string&) = nullptr;
+    // Cores that a process takes while it works, unless the scenario says how many. 0: it works beside the tasks.
+    std::uint32_t cores = 0;
 };
 
 // All programs; the names of `clusterloom protocols`.

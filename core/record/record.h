@@ -47,9 +47,14 @@ enum class RecordKind : std::uint8_t {
     stateSaved = 35,        // subject task, a node, b how far it has come, in millionths, extra attempt
     workBegin = 36,         // subject process, a its node, b first lane, extra lanes: it computes, without a task
     workEnd = 37,           // subject process, a its node, b first lane, extra lanes
+    schedulerUp = 38,       // subject workload, by its place in the scenario, a node: its scheduler lives there from now on
+    schedulerDown = 39,     // subject workload, a node
+    orderLost = 40,         // subject workload, a node that its scheduler's message was for, b Reason: it is sent again
+    reportLost = 41,        // subject workload, a node whose message to its scheduler it was, b Reason: it is sent again
+    stateRestored = 42,     // subject task, a node, b how far the state had come, in millionths, extra attempt: it goes on from there
 };
 
-inline constexpr RecordKind kLastRecordKind = RecordKind::workEnd;
+inline constexpr RecordKind kLastRecordKind = RecordKind::stateRestored;
 
 // Why something was refused, retried, failed or went down.
 enum class Reason : std::uint8_t {
@@ -74,9 +79,11 @@ enum class Reason : std::uint8_t {
     notTogether,     // refused: the others of its group cannot begin now
     schedulerLost,   // the node of the task's scheduler went down
     anotherWon,      // an attempt: another one of the same task was first
+    overLimit,       // refused: its workload has as many cores as it may have now
+    farFromData,     // refused: the node is not near the data that the task asks to be near
 };
 
-inline constexpr Reason kLastReason = Reason::anotherWon;
+inline constexpr Reason kLastReason = Reason::farFromData;
 
 enum class Outcome : std::uint8_t {
     finished = 0,   // every task committed

@@ -63,6 +63,11 @@ inline constexpr std::array<KindRow, kRecordKinds> kKindRows = [] {
     row(RecordKind::stateSaved, "stateSaved", 1, Noun::task, Noun::node);
     row(RecordKind::workBegin, "workBegin", 1, Noun::process, Noun::node);
     row(RecordKind::workEnd, "workEnd", 1, Noun::process, Noun::node);
+    row(RecordKind::schedulerUp, "schedulerUp", 1, Noun::number, Noun::node);
+    row(RecordKind::schedulerDown, "schedulerDown", 1, Noun::number, Noun::node);
+    row(RecordKind::orderLost, "orderLost", 1, Noun::number, Noun::node, Noun::reason);
+    row(RecordKind::reportLost, "reportLost", 1, Noun::number, Noun::node, Noun::reason);
+    row(RecordKind::stateRestored, "stateRestored", 1, Noun::task, Noun::node);
     return rows;
 }();
 

@@ -16,7 +16,8 @@ enum class DiskTransfers : std::uint8_t {
 struct DiskModel {
     bool inputsOnDisk = false;  // workflow inputs are on every node's disk and read once a node; else as contract 7.4 says
     DiskTransfers transfers = DiskTransfers::memory;
-    [[nodiscard]] bool takePart() const { return inputsOnDisk || transfers != DiskTransfers::memory; }
+    bool savedStates = false;  // tasks write their state at save points; follows from the workload, and is no key
+    [[nodiscard]] bool takePart() const { return inputsOnDisk || savedStates || transfers != DiskTransfers::memory; }
     friend bool operator==(const DiskModel&, const DiskModel&) = default;
 };
 

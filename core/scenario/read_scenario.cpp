@@ -18,7 +18,7 @@ const std::vector<std::string>& fetchWords() {
 }
 
 const std::vector<std::string>& sharingWords() {
-    static const std::vector<std::string> words{"priority", "fair"};
+    static const std::vector<std::string> words{"fair", "order"};
     return words;
 }
 

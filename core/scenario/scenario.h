@@ -137,6 +137,7 @@ struct ProgramSpec {
     Spec run;                     // programRegistry()
     std::vector<std::string> on;  // nodes; empty: every node that computes
     std::vector<ProgramInput> inputs;
+    std::uint32_t cores = 0;  // of its node that a process takes while it works; 0: as the program says (Program::cores)
     friend bool operator==(const ProgramSpec&, const ProgramSpec&) = default;
 };
 
@@ -158,6 +159,15 @@ struct SchedulerHost {
     friend bool operator==(const SchedulerHost&, const SchedulerHost&) = default;
 };
 
+// Tasks that join a graph while it runs; see Addition.
+struct AdditionSpec {
+    std::string name;
+    WorkloadSource workload = Spec{"chain", {}};
+    double at = 0;      // s from the start of the run
+    std::string after;  // a task of the graph so far
+    friend bool operator==(const AdditionSpec&, const AdditionSpec&) = default;
+};
+
 // One of several task graphs on the same nodes.
 struct WorkloadSpec {
     std::string name;
@@ -168,11 +178,12 @@ struct WorkloadSpec {
     double priority = 0;            // of two that want the same cores the greater takes them
     std::uint32_t most = 0;         // cores it has at a time; 0: no limit
     SecondAttempts secondAttempts;
+    std::vector<AdditionSpec> additions;
     friend bool operator==(const WorkloadSpec&, const WorkloadSpec&) = default;
 };
 
-// How task graphs share nodes. fair: while another one waits, nobody takes more than an equal share.
-enum class GraphSharing : std::uint8_t { priority, fair };
+// Which of several graphs of equal priority gets a free core: the one that has fewest, or the first of the list.
+enum class GraphSharing : std::uint8_t { fair, order };
 
 // What stands in a scenario file. Every member has the default that an absent key means.
 struct ScenarioFile {
@@ -185,8 +196,9 @@ struct ScenarioFile {
     Spec compute{"slots", {}};
     WorkloadSource workload = Spec{"chain", {}};
     PlatformSource platform = Spec{"star", {{"nodes", "4"}}};
+    std::vector<AdditionSpec> additions;  // to `workload`
     std::vector<WorkloadSpec> workloads;  // several graphs, instead of `workload`
-    GraphSharing sharing = GraphSharing::priority;
+    GraphSharing sharing = GraphSharing::fair;
     SchedulerHost schedulerHost;
     SecondAttempts secondAttempts;
     std::vector<ProgramSpec> programs;

@@ -41,13 +41,13 @@ public:
         if (view_->estimate.graph().termsNumber(task) != 0) return partsOn(task, id) > 0 && isRoomForAll(task);
         const TaskGraph& graph = view_->estimate.graph();
         const NodeView& node = asLeft(id);
-        return std::min(node.freeCores, node.widestFree) >= graph.cores(task) && hasDevice(task, id) &&
+        return node.freeCores >= graph.cores(task) && hasDevice(task, id) &&
                node.freeMemory >= graph.memory(task) && view_->estimate.canRun(task, id);
     }
     [[nodiscard]] std::uint32_t freeCores(NodeId id) const { return open_.contains(id) ? asLeft(id).freeCores : 0; }
     // No task of more cores fits.
     [[nodiscard]] std::uint32_t widest(NodeId id) const {
-        return open_.contains(id) ? std::max(std::min(asLeft(id).freeCores, asLeft(id).widestFree), 1u) : 0;
+        return open_.contains(id) ? std::max(asLeft(id).freeCores, 1u) : 0;
     }
     [[nodiscard]] double freeMemory(NodeId id) const { return asLeft(id).freeMemory; }  // B
     [[nodiscard]] NodeId lowestFor(TaskId task) const {

@@ -31,7 +31,6 @@ struct NodeView {
     bool up = true;
     std::uint32_t freeCores = 0;                  // neither running nor held by an assigned task
     double freeMemory = 0;                        // bytes; infinite where memory is unlimited
-    std::uint32_t widestFree = 0xFFFFFFFFu;       // cores one task can get at most: a task takes neighbouring slots
     std::span<const std::uint32_t> freeDevices = {};  // by position in NodeInfo::accelerators; empty: nothing is known of them
     std::uint32_t queued = 0;                     // tasks assigned that have not begun; only where the scheduler uses queues
     std::span<const std::string_view> apart = {};  // the groups (TaskTerms::apart) of the tasks that hold cores here, in any order
@@ -74,6 +73,8 @@ public:
     [[nodiscard]] virtual bool has(DataId data, NodeId node) const = 0;
     // A live node that holds the object and from which fetching is cheapest (lowest index on ties); none() if lost.
     [[nodiscard]] virtual NodeId source(DataId data, NodeId destination) const = 0;
+    // Where an object was made that tasks ask to be near (Estimator::nearData); none() once that node has gone down.
+    [[nodiscard]] virtual NodeId origin(DataId) const { return {}; }
 };
 
 // What became of a task since the scheduler was last asked; only for schedulers that ask for it (wantsNews).
@@ -93,6 +94,8 @@ struct TaskNews {
 
 // Everything a scheduler may look at. `plan` uses only `estimate`; `react` uses all.
 struct View {
+    static constexpr std::uint32_t kUnlimited = 0xFFFFFFFFu;
+
     const Estimator& estimate;
     Time now = Time::zero();
     std::span<const TaskId> ready;    // unassigned tasks whose inputs exist, in the order they became ready (ties by id)
@@ -102,6 +105,9 @@ struct View {
     const NodeSet* open = nullptr;    // openNodes(nodes), kept up to date; null for `plan`
     const Progress* progress = nullptr;  // of who waits, or null: what takes long stops early once it is cancelled
     std::span<const TaskNews> news = {};  // in the order it happened
+    std::uint32_t knownTasks = kUnlimited;  // tasks from this number on have not been added yet: nothing may depend on them
+    std::uint32_t allowance = kUnlimited;   // beside other graphs: once placements take so many cores, further ones are refused
+    std::span<const std::vector<Time>> busyUntil = {};  // for `plan`, by node and lane: of earlier pieces; empty: all are idle
     [[nodiscard]] bool cancelled() const { return Progress::cancelled(progress); }
 };
 
@@ -151,6 +157,12 @@ public:
     // Online, asked after react(): when to be asked again though nothing changes. never(), or not later than now: not. The
     // last answer alone counts.
     [[nodiscard]] virtual Time wakeAt() const { return Time::never(); }
+
+    // A task has run on `running` for too long (SecondAttempts). `options` are the nodes with room for another attempt, the one
+    // where it would finish first in front; there is at least one. Returns one of them, or none() to be asked at the next change.
+    virtual NodeId placeSecondAttempt(const View&, TaskId, NodeId /*running*/, std::span<const Candidate> options) {
+        return options.front().node;
+    }
 
     // What went wrong in the last plan() or react(), null when nothing did: the run ends with it.
     [[nodiscard]] virtual const Error* failure() const { return nullptr; }

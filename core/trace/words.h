@@ -86,6 +86,10 @@ inline const char* reasonWord(Reason reason) {
             return "scheduler lost";
         case Reason::anotherWon:
             return "another won";
+        case Reason::overLimit:
+            return "over limit";
+        case Reason::farFromData:
+            return "far from data";
     }
     return "unknown";
 }

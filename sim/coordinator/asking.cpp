@@ -108,7 +108,6 @@ void Coordinator::useChanged(NodeId node) {
         NodeView& view = views_[node.index()];
         view.up = nodes_[node.index()].up;
         view.freeCores = bookings_.freeLanes(node);
-        view.widestFree = view.freeCores;
         view.queued = queues_ ? static_cast<std::uint32_t>(waiting_.waiting(node).size()) : 0;
         return open_.set(node, view.up && view.freeCores > 0);
     }
@@ -116,7 +115,7 @@ void Coordinator::useChanged(NodeId node) {
 }
 
 NodeView Coordinator::viewOf(NodeId node) const {
-    NodeView view{nodes_[node.index()].up, bookings_.freeLanes(node), holdings_.freeMemory(node), 0};
+    NodeView view{nodes_[node.index()].up, bookings_.freeLanes(node), holdings_.freeMemory(node)};
     if (queues_) view.queued = static_cast<std::uint32_t>(waiting_.waiting(node).size());
     if (lined_) {
         const std::size_t limit = queueLimit();
@@ -124,7 +123,6 @@ NodeView Coordinator::viewOf(NodeId node) const {
         for (std::uint32_t lane = 0; lane < lanes_.laneCount(node); ++lane)
             view.freeCores += static_cast<std::uint32_t>(limit - std::min(limit, lanes_.length(node, lane)));
     }
-    view.widestFree = view.freeCores;
     return view;
 }
 

@@ -93,7 +93,7 @@ private:
     std::vector<std::uint32_t> free_;    // by node
     std::vector<Stock> stocks_;          // by node
     std::vector<Owner> owners_;
-    GraphSharing sharing_ = GraphSharing::priority;
+    GraphSharing sharing_ = GraphSharing::order;
 };
 
 }  // namespace loom

@@ -89,7 +89,7 @@ void splitGraph(ShapeDice& dice, ScenarioFile& file) {
     }
     file.workloads[1].scheduler = Spec{dice.chance(50) ? "dask" : "fifo", {}};
     file.workload = InlineWorkload{};
-    file.sharing = dice.chance(50) ? GraphSharing::fair : GraphSharing::priority;
+    file.sharing = dice.chance(50) ? GraphSharing::fair : GraphSharing::order;
     file.fetchAhead = false;
 }
 

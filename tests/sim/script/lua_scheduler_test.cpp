@@ -45,7 +45,7 @@ std::string errorOf(const std::string& text, const WorkloadSource& workload = *p
     if (!scheduler) return scheduler.error().text();
     const Estimator estimate = (*scenario)->estimator();
     std::vector<Placement> placements;
-    std::vector<NodeView> nodes(estimate.platform().nodeCount(), NodeView{true, 1, 1e18, 1});
+    std::vector<NodeView> nodes(estimate.platform().nodeCount(), NodeView{true, 1, 1e18});
     const NodeSet open = openNodes(nodes);
     const TaskId ready[] = {TaskId(0)};
     const View view{estimate, Time::zero(), ready, nodes, nullptr, 1, &open};
