@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <map>
 
 #include "core/base/hash.h"
 #include "core/base/rng.h"
+#include "core/cost/pieces.h"
 
 namespace loom {
 
@@ -42,24 +44,6 @@ double secondsAnywhere(const TaskGraph& graph, const Platform& platform, TaskId 
     const double scaling = graph.scaling(task);
     if (runtimes.empty()) return graph.work(task) * scaling / speed + copies;
     return id.index() < runtimes.size() ? runtimes[id.index()] * scaling + copies : kCannotRun;
-}
-
-// On every node the mean of every group of tasks, over those that can run there: group x node.
-std::vector<double> groupMeans(const TaskGraph& graph, const Platform& platform, const Places& places, const std::vector<NodeId>& workers,
-                               const std::vector<std::uint32_t>& group, std::size_t groups) {
-    const std::size_t m = platform.nodeCount();
-    std::vector<double> mean(groups * m, 0);
-    std::vector<double> count(groups * m, 0);
-    for (std::size_t t = 0; t < group.size(); ++t)
-        for (const NodeId node : workers) {
-            const double seconds = places.allow(TaskId(t), node) ? secondsAnywhere(graph, platform, TaskId(t), node) : kCannotRun;
-            if (seconds == kCannotRun) continue;
-            mean[group[t] * m + node.index()] += seconds;
-            count[group[t] * m + node.index()] += 1;
-        }
-    for (std::size_t i = 0; i < mean.size(); ++i)
-        if (count[i] > 0) mean[i] /= count[i];
-    return mean;
 }
 
 // Sums over pairs of workers that have a route.
@@ -153,7 +137,14 @@ void Estimator::measureTasks() {
 
 void Estimator::measurePaths() const {
     std::call_once(paths_->once, [this] {
-        measureRoutes(*paths_);
+        if (whole_ == nullptr) measureRoutes(*paths_);
+        const Paths& routes = whole_ == nullptr ? *paths_ : whole_->paths();
+        paths_->hops = routes.table;
+        paths_->alike = routes.alike;
+        paths_->uniform = routes.uniform;
+        paths_->meanInverseBandwidth = routes.meanInverseBandwidth;
+        paths_->meanBandwidth = routes.meanBandwidth;
+        paths_->meanLatency = routes.meanLatency;
         measureEdges(*paths_);
         paths_->measured.store(true, std::memory_order_release);
     });
@@ -182,13 +173,13 @@ void Estimator::measureRoutes(Paths& paths) const {
     const std::size_t n = platform_->nodeCount();
     paths.alike = sums.uniform && sums.pairs > 0 && workers_.size() <= kMostPairedWorkers;
     paths.uniform = paths.alike && workers_.size() == n;
-    if (paths.uniform) paths.hops.push_back({Time::fromSeconds(sums.first.latency), sums.first.bandwidth});
+    if (paths.uniform) paths.table.push_back({Time::fromSeconds(sums.first.latency), sums.first.bandwidth});
     if (paths.uniform || n > kMostTabledNodes) return;
-    paths.hops.reserve(n * n);
+    paths.table.reserve(n * n);
     for (std::size_t i = 0; i < n; ++i)
         for (std::size_t j = 0; j < n; ++j) {
             const PathCost cost = platform_->pathCost(NodeId(i), NodeId(j));
-            paths.hops.push_back(
+            paths.table.push_back(
                 {cost.reachable ? Time::fromSeconds(cost.latency) : Time::never(), cost.reachable ? cost.bandwidth : 1});
         }
 }
@@ -202,9 +193,46 @@ void Estimator::estimateTasks(Knowledge knowledge, std::uint64_t seed) {
         return;
     }
     const bool byKind = knowledge.mode == Information::mean;
-    group_.assign(n, 0);
-    for (std::size_t i = 0; byKind && i < n; ++i) group_[i] = graph_->kind(TaskId(i)).value;
-    guess_ = groupMeans(*graph_, *platform_, places_, workers_, group_, byKind ? graph_->kindCount() : 1);
+    // A group is a kind in a piece. Its means are over the tasks of that kind in this piece and the earlier ones that can run there.
+    const std::size_t m = platform_->nodeCount();
+    std::vector<double> sum((byKind ? graph_->kindCount() : 1) * m, 0), count(sum.size(), 0);
+    group_.reserve(n);
+    std::size_t groups = 0;
+    for (const GraphPiece& piece : graphPieces(*graph_)) {
+        std::map<std::size_t, std::size_t> groupOf;  // by kind
+        for (const TaskId task : piece.tasks()) {
+            const std::size_t kind = byKind ? graph_->kind(task).index() : 0;
+            group_.push_back(static_cast<std::uint32_t>(groupOf.try_emplace(kind, groups + groupOf.size()).first->second));
+            for (const NodeId node : workers_) {
+                const double seconds = trueSeconds(task, node);
+                if (seconds == kCannotRun) continue;
+                sum[kind * m + node.index()] += seconds;
+                count[kind * m + node.index()] += 1;
+            }
+        }
+        groups += groupOf.size();
+        guess_.resize(groups * m);
+        for (const auto& [kind, group] : groupOf)
+            for (std::size_t i = 0; i < m; ++i) guess_[group * m + i] = sum[kind * m + i] / std::max(1.0, count[kind * m + i]);
+    }
+}
+
+Estimator Estimator::ofPiece(const TaskGraph& piece, TaskId first, const PieceInputs* inputs) const {
+    Estimator part(piece, *platform_, {}, transfers_);
+    part.whole_ = this;
+    part.inputs_ = inputs;
+    const std::size_t n = piece.taskCount();
+    if (isExact() || n == 0) return part;
+    part.plainWork_.assign(n, -1);
+    if (!factor_.empty()) {
+        part.factor_.assign(factor_.data() + first.index(), factor_.data() + first.index() + n);
+        return part;
+    }
+    const auto groups = std::span(group_).subspan(first.index(), n);
+    const auto [lowest, highest] = std::ranges::minmax(groups);
+    for (const std::uint32_t group : groups) part.group_.push_back(group - lowest);
+    part.guess_.assign(guess_.data() + lowest * speed_.size(), guess_.data() + (highest + 1) * speed_.size());
+    return part;
 }
 
 double Estimator::trueSeconds(TaskId task, NodeId node) const {
@@ -225,15 +253,20 @@ bool Estimator::isNearEnough(TaskId task, NodeId node, NodeId origin) const {
 
 Time Estimator::earliestStart(TaskId task, NodeId node) const {
     const Time released = releaseTime(task);
+    if (inputs_ != nullptr) return std::max(released, inputs_->ready(task, node));
+    return platform_->storage().valid() ? std::max(released, stagingTime(task, node)) : released;
+}
+
+Time Estimator::stagingTime(TaskId task, NodeId node) const {
     const NodeId storage = platform_->storage();
-    if (!storage.valid() || storage == node) return released;
+    if (!storage.valid() || storage == node) return Time::zero();
     double bytes = -1;
     for (DataId data : graph_->inputs(task)) {
         if (graph_->producer(data).valid()) continue;
         const double size = graph_->dataBytes(data);
         bytes = transfers_ == TransferEstimate::serial && bytes >= 0 ? bytes + size : std::max(bytes, size);
     }
-    return bytes < 0 ? released : std::max(released, duration(bytes, storage, node));
+    return bytes < 0 ? Time::zero() : duration(bytes, storage, node);
 }
 
 double Estimator::meanCompute(TaskId task) const {

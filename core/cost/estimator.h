@@ -3,7 +3,6 @@
 #pragma once
 
 #include <atomic>
-#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -17,7 +16,7 @@
 
 namespace loom {
 
-// How much an estimate knows (after Estee's information modes).
+// How much an estimate knows (after Estee's information modes). Means are over the tasks known when a task is added.
 enum class Information : std::uint8_t {
     exact,  // the true durations
     noisy,  // each task's true duration times a log-normal factor of median 1, keyed by task
@@ -50,15 +49,25 @@ std::optional<std::size_t> deviceFor(const TaskGraph& graph, const Platform& pla
 // latency + bytes / bandwidth; zero on one node; never() without a route. Zero bytes cost the latency.
 Time transferDuration(const Platform& platform, double bytes, NodeId from, NodeId to);
 
+// What an added piece, planned as a graph of its own, gets from outside. Tasks and objects have the piece's numbers.
+class PieceInputs {
+public:
+    virtual ~PieceInputs() = default;
+    // The piece is added, and what the task needs of earlier pieces and of the storage is on the node.
+    [[nodiscard]] virtual Time ready(TaskId task, NodeId node) const = 0;
+    // Where an earlier piece makes the object; none() for other objects.
+    [[nodiscard]] virtual NodeId origin(DataId data) const = 0;
+};
+
 // Immutable after construction; thread-safe. Refers to the graph and the platform, which must outlive it.
 class Estimator {
 public:
     Estimator(const TaskGraph& graph, const Platform& platform, Knowledge knowledge = {},
               TransferEstimate transfers = TransferEstimate::parallel, std::uint64_t seed = 1);
 
-    // With the same knowledge, for one piece of the graph whose first task is `first` here. No task of the piece starts on a node
-    // before notBefore(task, node), which speaks of the piece's own numbers.
-    [[nodiscard]] Estimator ofPiece(const TaskGraph& piece, TaskId first, std::function<Time(TaskId, NodeId)> notBefore) const;
+    // With the same knowledge and routes, for one piece of the graph whose first task is `first` here. Refers to this estimator
+    // and to `inputs`, which is null for a piece that is known from the start.
+    [[nodiscard]] Estimator ofPiece(const TaskGraph& piece, TaskId first, const PieceInputs* inputs) const;
 
     [[nodiscard]] const TaskGraph& graph() const { return *graph_; }
     [[nodiscard]] const Platform& platform() const { return *platform_; }
@@ -80,6 +89,8 @@ public:
     // Whether the first part of such a task may go to `node` when the object was made on `origin`. It may go anywhere when that is
     // none(), or when no node near it can run the task.
     [[nodiscard]] bool isNearEnough(TaskId task, NodeId node, NodeId origin) const;
+    // PieceInputs::origin; none() where this is not of an added piece.
+    [[nodiscard]] NodeId earlierOrigin(DataId data) const { return inputs_ != nullptr ? inputs_->origin(data) : NodeId::none(); }
     // Zero for an edge without data: nothing moves.
     [[nodiscard]] Time transferTime(EdgeId edge, NodeId from, NodeId to) const {
         const double bytes = paths().edgeBytes[edge.index()];
@@ -89,6 +100,7 @@ public:
     // When the task could start on `node` whatever its predecessors do: it is released, and its workflow inputs (objects
     // without producer) are there if fetched from storage at once.
     [[nodiscard]] Time earliestStart(TaskId task, NodeId node) const;
+    [[nodiscard]] Time stagingTime(TaskId task, NodeId node) const;  // of its workflow inputs alone
     [[nodiscard]] Time releaseTime(TaskId task) const {
         return releases_.empty() ? Time::zero() : Time::fromSeconds(releases_[task.index()]);
     }
@@ -113,7 +125,8 @@ private:
     struct Paths {
         std::once_flag once;
         std::atomic<bool> measured{false};
-        std::vector<Hop> hops;  // by pair of nodes; one entry if uniform; empty for large uneven platforms
+        std::vector<Hop> table;  // by pair of nodes; one entry if uniform; empty for large uneven platforms
+        std::span<const Hop> hops;  // the table, or that of the whole graph
         bool alike = false;     // every pair of workers has the same path
         bool uniform = false;   // every pair of nodes has
         double meanInverseBandwidth = 0;
@@ -146,7 +159,8 @@ private:
     const Platform* platform_;
     Places places_;
     std::vector<DataId> near_;  // by number of terms
-    std::function<Time(TaskId, NodeId)> notBefore_;  // of a piece; else empty
+    const Estimator* whole_ = nullptr;     // of a piece
+    const PieceInputs* inputs_ = nullptr;  // of an added piece
     std::span<const double> releases_;  // by task, s; empty: all 0
     TransferEstimate transfers_;
     std::vector<NodeId> workers_;

@@ -8,7 +8,8 @@ namespace loom {
 
 bool answersTo(const NodeInfo& node, std::string_view word) {
     if (word.empty()) return false;  // not the group of those that have none
-    return node.name == word || node.group == word || std::find(node.labels.begin(), node.labels.end(), word) != node.labels.end();
+    return node.name == word || node.group == word ||
+           std::find(node.labels.begin(), node.labels.end(), word) != node.labels.end();
 }
 
 bool isNamed(const TaskTerms& terms, const NodeInfo& node) {
@@ -21,7 +22,8 @@ Places::Places(const TaskGraph& graph, const Platform& platform) : graph_(&graph
     if (std::all_of(all.begin(), all.end(), [](const TaskTerms& terms) { return terms.on.empty(); })) return;
     std::map<std::vector<std::string>, std::uint32_t> rows;
     for (const TaskTerms& terms : all) {
-        const auto [row, isNew] = rows.try_emplace(terms.on, terms.on.empty() ? kAnywhere : static_cast<std::uint32_t>(allowed_.size() / nodes_));
+        const auto [row, isNew] =
+            rows.try_emplace(terms.on, terms.on.empty() ? kAnywhere : static_cast<std::uint32_t>(allowed_.size() / nodes_));
         rowOf_.push_back(row->second);
         for (std::size_t n = 0; isNew && !terms.on.empty() && n < nodes_; ++n)
             allowed_.push_back(isNamed(terms, platform.node(NodeId(n))));

@@ -165,7 +165,8 @@ public:
             priorities_.assign(problem.tail.size(), 0);
             for (const TaskId task : problem.tasks)
                 priorities_[task.index()] = (problem.shortest[task.index()] + problem.tail[task.index()]).seconds();
-            if (!report_.isOptimal() && !PartialSchedule(view, Fill::append, {}, nullptr).isScarce()) {
+            // The search counts cores alone, and begins with idle nodes.
+            if (!report_.isOptimal() && view.earlier == nullptr && !PartialSchedule(view, Fill::append, {}, nullptr).isScarce()) {
                 const std::vector<ExactState::Option> best = Search(problem, budget_, watch_, view, report_).run();
                 if (!best.empty()) order.clear();
                 for (const ExactState::Option& option : best) order.emplace_back(option.task, problem.workers[option.worker]);

@@ -34,7 +34,7 @@ void PartPlanner::look(const PartialSchedule& schedule, TaskId task) {
     lasts_.clear();
     for (std::size_t n = 0; n < nodes_; ++n) {
         const NodeId node(n);
-        const bool computes = schedule.estimate().platform().computes(node) && schedule.isNearItsData(task, node);
+        const bool computes = schedule.estimate().platform().computes(node);
         lasts_.push_back(computes ? schedule.estimate().computeTime(task, node) : Time::never());
         needs_.push_back(lasts_[n].isNever() ? Needs(0) : schedule.needs(task, node));
         if (lasts_[n].isNever()) continue;

@@ -10,7 +10,8 @@ std::uint32_t partsOnIdle(const Estimator& estimate, TaskId task, NodeId node) {
     const auto device = deviceFor(estimate.graph(), estimate.platform(), task, node);
     const double memory = info.memory > 0 ? info.memory : std::numeric_limits<double>::infinity();
     const std::uint32_t devices = device ? info.accelerators[*device].count : 0;
-    return std::min(estimate.graph().terms(task).parts, partsIn(estimate, task, node, estimate.platform().lanes(node), memory, devices));
+    return std::min(estimate.graph().terms(task).parts,
+                    partsIn(estimate, task, node, estimate.platform().lanes(node), memory, devices));
 }
 
 }  // namespace loom

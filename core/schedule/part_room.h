@@ -14,7 +14,8 @@ inline std::uint32_t coresOfPart(const Estimator& estimate, TaskId task, NodeId 
 }
 
 // On a node with so much free, which may run the task: cores, bytes, and devices of the kind it asks for.
-inline std::uint32_t partsIn(const Estimator& estimate, TaskId task, NodeId node, std::uint32_t cores, double memory, std::uint32_t devices) {
+inline std::uint32_t partsIn(const Estimator& estimate, TaskId task, NodeId node, std::uint32_t cores, double memory,
+                             std::uint32_t devices) {
     const double bytes = estimate.graph().memory(task);
     if (bytes > memory) return 0;
     std::uint32_t parts = cores / coresOfPart(estimate, task, node);

@@ -5,7 +5,8 @@
 #include <limits>
 #include <utility>
 
-#include "core/cost/places.h"
+#include "core/schedule/earlier_work.h"
+#include "core/schedule/part_room.h"
 #include "core/schedule/together.h"
 
 namespace loom {
@@ -55,13 +56,15 @@ PartialSchedule::PartialSchedule(const View& view, Fill fill, Rationale reason, 
       node_(view.estimate.graph().taskCount()) {
     const Platform& platform = view.estimate.platform();
     timelines_.reserve(platform.nodeCount());
-    const Demand demand = demandOf(graph(), platform);
+    Demand demand = demandOf(graph(), platform);
+    if (view.earlier != nullptr && demand.memory > 0) demand.memory = std::max(demand.memory, view.earlier->mostMemory());
     for (std::size_t i = 0; i < platform.nodeCount(); ++i) {
         const Scarce scarce = scarceOn(platform.node(NodeId(i)), platform.lanes(NodeId(i)), demand);
         scarce_ = scarce_ || scarce.any();
         timelines_.emplace_back(platform.lanes(NodeId(i)), fill, scarce);
     }
     if (!graph().distinctTerms().empty()) readTerms();
+    if (view.earlier != nullptr) takeEarlier(*view.earlier);
     placements_.reserve(finish_.size());
     row_.reserve(workers().size());
 }
@@ -72,30 +75,47 @@ void PartialSchedule::readTerms() {
         const auto next = static_cast<std::uint32_t>(groups.size());
         apart_.push_back(terms.apart.empty() ? Needs::kNone : groups.try_emplace(terms.apart, next).first->second);
         if (terms.parts > 1 && !planner_) planner_.emplace(estimate_->platform(), fill_);
+        near_ = near_ || !terms.near.empty();
         together_ = together_ || !terms.together.empty();
         scarce_ = scarce_ || together_ || terms.parts > 1 || terms.wholeNodes || !terms.apart.empty() || !terms.near.empty();
     }
     if (together_) laterLog_ = std::exchange(log_, nullptr);
-    near_ = nearData(graph());
-    if (std::none_of(near_.begin(), near_.end(), [](DataId data) { return data.valid(); })) near_.clear();
+    if (view_->earlier == nullptr) return;
+    for (const auto& [word, group] : groups) {
+        Needs presence(0);
+        presence.apart = group;
+        for (const auto& [node, until] : view_->earlier->apartUntil(word)) timelines_[node.index()].occupy(Time::zero(), until, presence);
+    }
+}
+
+void PartialSchedule::takeEarlier(const EarlierWork& earlier) {
+    for (const NodeId node : workers())
+        for (const EarlierWork::Hold& hold : earlier.holds(node)) {
+            timelines_[node.index()].occupy(Time::zero(), hold.until, hold.needs);
+            if (planner_) planner_->taken(Time::zero(), hold.until, hold.needs.cores);
+        }
+}
+
+Needs needsOfPart(const Estimator& estimate, TaskId task, NodeId node) {
+    const TaskGraph& graph = estimate.graph();
+    Needs needs(coresOfPart(estimate, task, node));
+    // A task may ask for all there is, and not all of a byte.
+    needs.memory = std::min(wholeBytes(std::ceil(graph.memory(task))), wholeBytes(estimate.platform().node(node).memory));
+    if (const auto device = deviceFor(graph, estimate.platform(), task, node)) needs.device = static_cast<std::uint32_t>(*device);
+    return needs;
 }
 
 Needs PartialSchedule::allNeeds(TaskId task, NodeId node) const {
-    Needs needs(graph().cores(task));
-    // A task may ask for all there is, and not all of a byte.
-    needs.memory = std::min(wholeBytes(std::ceil(graph().memory(task))), wholeBytes(estimate_->platform().node(node).memory));
-    if (const auto device = deviceFor(graph(), estimate_->platform(), task, node)) needs.device = static_cast<std::uint32_t>(*device);
-    if (apart_.empty()) return needs;
-    needs.apart = apart_[graph().termsNumber(task)];
-    if (graph().terms(task).wholeNodes) needs.cores = estimate_->platform().lanes(node);
+    Needs needs = needsOfPart(*estimate_, task, node);
+    if (!apart_.empty()) needs.apart = apart_[graph().termsNumber(task)];
     return needs;
 }
 
 bool PartialSchedule::isNearItsData(TaskId task, NodeId node) const {
-    if (near_.empty()) return true;
-    const DataId data = near_[graph().termsNumber(task)];
-    const TaskId producer = data.valid() ? graph().producer(data) : TaskId::none();
-    return !producer.valid() || !isPlaced(producer) || isNear(estimate_->platform(), node_[producer.index()], node);
+    const DataId data = near_ ? estimate_->nearData(task) : DataId::none();
+    if (!data.valid()) return true;
+    const TaskId producer = graph().producer(data);
+    return estimate_->isNearEnough(task, node, producer.valid() ? node_[producer.index()] : estimate_->earlierOrigin(data));
 }
 
 bool PartialSchedule::canPlaceSomewhere(TaskId task) const {
@@ -130,7 +150,7 @@ void PartialSchedule::dataReady(TaskId task, std::vector<Time>& row) const {
         for (std::size_t i = 0; i < nodes.size(); ++i)
             row[i] = std::max(row[i], finish + estimate_->transferTime(edges[p], from, nodes[i]));
     }
-    for (std::size_t i = 0; i < nodes.size() && !near_.empty(); ++i)
+    for (std::size_t i = 0; i < nodes.size() && near_; ++i)
         if (!isNearItsData(task, nodes[i])) row[i] = Time::never();
 }
 

@@ -101,6 +101,7 @@ public:
 
 private:
     void readTerms();
+    void takeEarlier(const EarlierWork& earlier);
     [[nodiscard]] bool canPlaceSomewhere(TaskId task) const;
     [[nodiscard]] Needs allNeeds(TaskId task, NodeId node) const;
     Time placeParts(TaskId task, const Candidate& chosen);
@@ -115,7 +116,7 @@ private:
     std::uint32_t step_ = 0;
     bool scarce_ = false;
     std::vector<std::uint32_t> apart_;      // by number of terms: that of the group that keeps apart; empty: there are none
-    std::vector<DataId> near_;              // by number of terms: what the task has to be near; empty: there is none
+    bool near_ = false;                     // some tasks have to be near their data
     bool together_ = false;                 // some tasks begin together: emit() decides when, and tells whoever wants to know
     DecisionLog* laterLog_ = nullptr;
     mutable std::optional<PartPlanner> planner_;  // only where tasks have several parts
@@ -127,6 +128,9 @@ private:
     std::vector<Time> readyRow_;
     std::vector<Candidate> row_;
 };
+
+// Cores, memory and device of one part of the task on the node.
+Needs needsOfPart(const Estimator& estimate, TaskId task, NodeId node);
 
 // Places the task on `node` or, where it cannot run there or gets no data, on its node of smallest finish; false if none can run it.
 bool placeOnOrElse(PartialSchedule& schedule, TaskId task, NodeId node, double priority);

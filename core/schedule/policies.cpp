@@ -69,7 +69,8 @@ int daskSlots(double saturation, int threads, int processing) {
 
 double rayScore(double utilisation, double threshold) { return utilisation >= threshold ? utilisation : 0; }
 
-std::vector<std::size_t> rayCandidates(std::span<const double> utilisation, std::size_t local, std::size_t count, double threshold) {
+std::vector<std::size_t> rayCandidates(std::span<const double> utilisation, std::size_t local, std::size_t count,
+                                       double threshold) {
     const auto score = [&](std::size_t i) { return rayScore(utilisation[i], threshold); };
     std::vector<std::size_t> order(utilisation.size());
     std::iota(order.begin(), order.end(), std::size_t{0});

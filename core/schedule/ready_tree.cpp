@@ -111,7 +111,8 @@ void ReadyTree::nodeTaken(NodeId node) {
     const auto at = static_cast<std::size_t>(std::lower_bound(workers.begin(), workers.end(), node) - workers.begin());
     for (auto& [needs, kind] : kinds_) {
         kind.idle[at] = idleFor(kind.like, node);
-        for (std::size_t i = 0; i < workers.size() && schedule_.isSpread(kind.like); ++i) kind.idle[i] = idleFor(kind.like, workers[i]);
+        for (std::size_t i = 0; i < workers.size() && schedule_.isSpread(kind.like); ++i)
+            kind.idle[i] = idleFor(kind.like, workers[i]);
     }
 }
 

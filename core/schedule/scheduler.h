@@ -92,6 +92,8 @@ struct TaskNews {
     Time took = Time::zero();
 };
 
+class EarlierWork;
+
 // Everything a scheduler may look at. `plan` uses only `estimate`; `react` uses all.
 struct View {
     static constexpr std::uint32_t kUnlimited = 0xFFFFFFFFu;
@@ -107,7 +109,7 @@ struct View {
     std::span<const TaskNews> news = {};  // in the order it happened
     std::uint32_t knownTasks = kUnlimited;  // tasks from this number on have not been added yet: nothing may depend on them
     std::uint32_t allowance = kUnlimited;   // beside other graphs: once placements take so many cores, further ones are refused
-    std::span<const std::vector<Time>> busyUntil = {};  // for `plan`, by node and lane: of earlier pieces; empty: all are idle
+    const EarlierWork* earlier = nullptr;   // for `plan`: what earlier pieces take of the nodes; null: all are idle
     [[nodiscard]] bool cancelled() const { return Progress::cancelled(progress); }
 };
 

@@ -17,7 +17,7 @@ void SearchReport::offer(Time makespan) {
 
 const SearchReport* searchReport(const Scheduler& scheduler) {
     const auto* searching = dynamic_cast<const ReportsSearch*>(&scheduler);
-    return searching != nullptr ? &searching->report() : nullptr;
+    return searching != nullptr && !searching->plannedInPieces ? &searching->report() : nullptr;
 }
 
 }  // namespace loom

@@ -34,8 +34,10 @@ public:
     virtual ~ReportsSearch() = default;
     // Of the last plan().
     [[nodiscard]] virtual const SearchReport& report() const = 0;
+
+    bool plannedInPieces = false;  // set by planPieces(): the report says nothing of the whole plan
 };
-// nullptr for a scheduler that does not search. Lives as long as the scheduler, until its next plan().
+// nullptr for a scheduler that does not search, or that planned piece by piece. Lives as long as the scheduler, until its next plan().
 const SearchReport* searchReport(const Scheduler& scheduler);
 
 }  // namespace loom

@@ -84,6 +84,7 @@ void SlotTimeline::occupy(Time start, Time duration, const Needs& needs) {
         holdings_.push_back({Needs::kNone, needs.apart, CapacityProfile(1)});
     for (Holding& holding : holdings_)
         if (const std::uint64_t share = shareOf(needs, holding); share > 0) holding.free.occupy(start, end, share);
+    if (needs.cores == 0) return;
     if (auto* ends = std::get_if<SlotEnds>(&slots_)) return ends->occupy(start, end, needs.cores);
     if (auto* gaps = std::get_if<GapList>(&slots_)) return gaps->occupy(start, end);
     std::get<CapacityProfile>(slots_).occupy(start, end, needs.cores);

@@ -14,7 +14,11 @@ namespace {
 class Gatherer {
 public:
     Gatherer(const View& view, std::span<const Placement> plan, DecisionLog* log)
-        : schedule_(view, Fill::insertion, {"the node planned, as soon as there is room; those that begin together when all have room", "EFT"}, nullptr), log_(log), graph_(view.estimate.graph()), rows_(graph_.taskCount()) {
+        : schedule_(view, Fill::insertion,
+                    {"the node planned, as soon as there is room; those that begin together when all have room", "EFT"}, nullptr),
+          log_(log),
+          graph_(view.estimate.graph()),
+          rows_(graph_.taskCount()) {
         schedule_.tell(log_);
         std::vector<Placement> sorted(plan.begin(), plan.end());
         std::stable_sort(sorted.begin(), sorted.end(), [](const Placement& a, const Placement& b) { return a.start < b.start; });

@@ -10,6 +10,7 @@ namespace {
 NodeId plannedSource(const View& view, const PartialSchedule* schedule, DataId data, NodeId node) {
     const TaskId producer = view.estimate.graph().producer(data);
     if (producer.valid()) return schedule != nullptr && schedule->isPlaced(producer) ? schedule->node(producer) : NodeId::none();
+    if (const NodeId origin = view.estimate.earlierOrigin(data); origin.valid()) return origin;
     const NodeId storage = view.estimate.platform().storage();
     return storage.valid() ? storage : node;
 }

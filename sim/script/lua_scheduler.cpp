@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <optional>
+#include <utility>
 
 #include "core/archive/input_file.h"
 #include "sim/script/lua_sandbox.h"
@@ -55,6 +56,7 @@ class LuaScheduler final : public Scheduler {
 public:
     Status open(const std::string& name, std::string_view text) {
         name_ = name;
+        text_ = text;
         Result<std::unique_ptr<LuaSandbox>> sandbox = LuaSandbox::load(name, text, &context_, prepare);
         if (!sandbox) return sandbox.error().in(name);
         sandbox_ = std::move(*sandbox);
@@ -69,6 +71,10 @@ public:
     [[nodiscard]] const Error* failure() const override { return failure_ ? &*failure_ : nullptr; }
 
     void plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) override {
+        // Each piece of a graph that grows numbers its tasks anew, so nothing that the script kept would be valid.
+        if (std::exchange(seeded_, false))
+            if (const Status opened = open(name_, std::string(text_)); !opened) failure_ = opened.error();
+        if (failure_) return;
         rule_ = "as plan() of " + name_ + " decides" + (context_.insertion ? "; gaps included" : "");
         PartialSchedule schedule(view, context_.insertion ? Fill::insertion : Fill::append, {rule_.c_str(), "EFT"}, log);
         begin(view, log);
@@ -119,7 +125,7 @@ private:
         if (const Status ran = sandbox_->run(body, mostInstructions); !ran) failure_ = ran.error().in(name_);
     }
 
-    std::string name_;
+    std::string name_, text_;
     std::string rule_;
     ScriptContext context_;
     PlacingRound round_;

@@ -40,7 +40,9 @@ std::string nodesOf(const Platform& platform, const std::function<bool(NodeId)>&
 
 TEST(Places, ANodeAnswersToItsNameItsLabelsAndItsGroup) {
     const Platform platform = labelled();
-    const auto answering = [&](std::string_view word) { return nodesOf(platform, [&](NodeId n) { return answersTo(platform.node(n), word); }); };
+    const auto answering = [&](std::string_view word) {
+        return nodesOf(platform, [&](NodeId n) { return answersTo(platform.node(n), word); });
+    };
     EXPECT_EQ(answering("c"), "c");
     EXPECT_EQ(answering("ssd"), "bd");
     EXPECT_EQ(answering("rack0"), "ab");

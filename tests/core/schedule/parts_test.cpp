@@ -22,7 +22,8 @@ TaskTerms inParts(std::uint32_t parts) {
     return terms;
 }
 
-std::unique_ptr<Instance> problemOf(const std::vector<Task>& tasks, const std::vector<std::uint32_t>& cores, const std::vector<double>& speeds = {},
+std::unique_ptr<Instance> problemOf(const std::vector<Task>& tasks, const std::vector<std::uint32_t>& cores,
+                                    const std::vector<double>& speeds = {},
                                     const std::vector<std::pair<std::uint32_t, std::uint32_t>>& edges = {}) {
     GraphBuilder builder;
     for (const Task& task : tasks) {
@@ -40,7 +41,8 @@ std::unique_ptr<Instance> problemOf(const std::vector<Task>& tasks, const std::v
         nodes[i].speed = speeds.empty() ? 1 : speeds[i];
     }
     const std::size_t pairs = cores.size() * cores.size();
-    Result<Platform> platform = fullPlatform(std::move(nodes), std::vector<double>(pairs, 1), std::vector<double>(pairs, 0), NodeId::none());
+    Result<Platform> platform =
+        fullPlatform(std::move(nodes), std::vector<double>(pairs, 1), std::vector<double>(pairs, 0), NodeId::none());
     return std::make_unique<Instance>(std::move(*builder.build()), std::move(*platform));
 }
 
@@ -51,7 +53,8 @@ std::string planOf(const std::string& scheduler, const Instance& problem) {
     std::string text;
     for (const Placement& p : plan.placements) {
         char line[64];
-        std::snprintf(line, sizeof line, "%s%u@%u %g-%g", text.empty() ? "" : ", ", p.task.value, p.node.value, p.start.seconds(), p.finish.seconds());
+        std::snprintf(line, sizeof line, "%s%u@%u %g-%g", text.empty() ? "" : ", ", p.task.value, p.node.value, p.start.seconds(),
+                      p.finish.seconds());
         text += line;
     }
     return text;
@@ -66,7 +69,8 @@ TEST(Parts, GoToSeveralNodesAtOnce) {
 
 TEST(Parts, WaitUntilThereIsRoomForAll) {
     const auto problem = problemOf({{9}, {5, 2, inParts(3)}}, {2, 4});
-    for (const char* scheduler : {"heft", "heft[insertion=false]"}) EXPECT_EQ(planOf(scheduler, *problem), "0@0 0-9, 1@0 9-14, 1@1 9-14, 1@1 9-14") << scheduler;
+    for (const char* scheduler : {"heft", "heft[insertion=false]"})
+        EXPECT_EQ(planOf(scheduler, *problem), "0@0 0-9, 1@0 9-14, 1@1 9-14, 1@1 9-14") << scheduler;
 }
 
 TEST(Parts, TakeAsLongAsOnTheSlowestNode) {
@@ -114,7 +118,8 @@ TaskTerms inGroup(const char* word) {
 
 TEST(Together, BeginAtTheLatestOfTheirStarts) {
     // Task 1 waits for task 0 and is one of three that begin together, on three nodes of one core.
-    const auto problem = problemOf({{4}, {1, 1, inGroup("all")}, {1, 1, inGroup("all")}, {2, 1, inGroup("all")}, {5}}, {1, 1, 1}, {}, {{0, 1}});
+    const auto problem =
+        problemOf({{4}, {1, 1, inGroup("all")}, {1, 1, inGroup("all")}, {2, 1, inGroup("all")}, {5}}, {1, 1, 1}, {}, {{0, 1}});
     EXPECT_EQ(planOf("heft", *problem), "0@0 0-4, 4@1 0-5, 1@0 5-6, 2@2 5-6, 3@1 5-7");
 }
 
@@ -134,8 +139,10 @@ TEST(Near, RunsWhereItsDataIs) {
     for (const double work : {9.0, 8.0, 1.0}) {
         TaskAttributes task;
         task.work = work;
-        if (work == 1) task.terms.near = "table";
-        else task.memory = 2;
+        if (work == 1)
+            task.terms.near = "table";
+        else
+            task.memory = 2;
         builder.addTask(std::move(task));
     }
     builder.addInput(TaskId(2), builder.addData("table", 1, TaskId(0)));
@@ -146,7 +153,8 @@ TEST(Near, RunsWhereItsDataIs) {
         nodes[i].speed = i == 3 ? 100 : 1;  // all would like to run there, but not the first task can
         nodes[i].memory = i == 3 ? 1 : 2;
     }
-    Result<Platform> platform = fullPlatform(std::move(nodes), std::vector<double>(16, 1e9), std::vector<double>(16, 0), NodeId::none());
+    Result<Platform> platform =
+        fullPlatform(std::move(nodes), std::vector<double>(16, 1e9), std::vector<double>(16, 0), NodeId::none());
     const Instance problem(std::move(*builder.build()), std::move(*platform));
     for (const std::string& form : staticForms()) {
         const Plan plan = planWith(form, problem.estimate);
@@ -167,7 +175,8 @@ TEST(Near, IdleNodesAreThoseOfTheGroupThatHoldsTheData) {
         nodes[i].name = "n" + std::to_string(i);
         nodes[i].group = i < 2 ? "left" : "right";
     }
-    Result<Platform> platform = fullPlatform(std::move(nodes), std::vector<double>(16, 1e9), std::vector<double>(16, 0), NodeId::none());
+    Result<Platform> platform =
+        fullPlatform(std::move(nodes), std::vector<double>(16, 1e9), std::vector<double>(16, 0), NodeId::none());
     const Instance problem(std::move(*builder.build()), std::move(*platform));
     class OnTheLast final : public DataLocations {
         [[nodiscard]] bool has(DataId, NodeId node) const override { return node == NodeId(3); }

@@ -1,0 +1,56 @@
+// What the plans of earlier pieces of a graph take of the nodes. A later piece is planned behind it, never in its gaps.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "core/schedule/scheduler.h"
+#include "core/schedule/slot_timeline.h"
+
+namespace loom {
+
+// Keeps when lanes, memory and devices are free for good, not the placements. Refers to the estimator of the whole graph.
+class EarlierWork {
+public:
+    // Taken from time zero on: a lane, or memory, or devices.
+    struct Hold {
+        Time until;
+        Needs needs;
+    };
+
+    explicit EarlierWork(const Estimator& estimate);
+
+    // The plan of one more piece, with the numbers of the whole graph.
+    void add(std::span<const Placement> plan);
+
+    [[nodiscard]] Time end() const { return end_; }
+    [[nodiscard]] std::vector<Hold> holds(NodeId node) const;        // lanes first, in their order
+    [[nodiscard]] double mostMemory() const { return mostMemory_; }  // B of one part
+    // When the last task of a group that keeps apart leaves each node.
+    [[nodiscard]] const std::map<NodeId, Time>& apartUntil(std::string_view group) const;
+    // Devices are taken in the order of the plan: the last start on those that the task would use there.
+    [[nodiscard]] Time deviceTurn(TaskId task, NodeId node) const;
+
+private:
+    // Of the memory or of one kind of device.
+    struct Usage {
+        std::map<Time, std::int64_t> freed;  // how much less is in use from then on
+        Time lastStart = Time::zero();
+    };
+    struct Node {
+        std::vector<Time> lanes;                // when each is free
+        std::map<std::uint32_t, Usage> usages;  // by Needs::device; kNone: the memory
+    };
+    void takeLanes(const Placement& placement, std::uint32_t count);
+
+    const Estimator* estimate_;
+    std::vector<Node> nodes_;
+    std::map<std::string_view, std::map<NodeId, Time>> apart_;
+    double mostMemory_ = 0;
+    Time end_ = Time::zero();
+};
+
+}  // namespace loom
