@@ -42,7 +42,7 @@ void fillDataColumns(GraphColumns& columns, std::vector<double> edgeBytes, std::
         return;
     }
     addOwnObjects(columns, edgeBytes, reads);
-    std::sort(reads.begin(), reads.end());
+    if (!std::is_sorted(reads.begin(), reads.end())) std::sort(reads.begin(), reads.end());
     reads.erase(std::unique(reads.begin(), reads.end()), reads.end());
 
     const std::size_t tasks = columns.structure.vertexCount();

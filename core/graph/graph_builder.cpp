@@ -8,6 +8,7 @@
 #include "core/graph/data_columns.h"
 #include "core/graph/edge_draft.h"
 #include "core/graph/graph_columns.h"
+#include "core/graph/terms_index.h"
 #include "core/graph/topological.h"
 
 namespace loom {
@@ -27,15 +28,6 @@ std::string_view leadingLetters(std::string_view name) {
     return length == 0 ? std::string_view("task") : name.substr(0, length);
 }
 
-// The number of `text` in a pool of distinct texts, added if it is new.
-std::uint32_t numberOf(StringPool& pool, NameIndex& index, std::string_view text) {
-    const std::uint32_t known = index.find(pool, text);
-    if (known != NameIndex::kNone) return known;
-    pool.add(text);
-    index.insert(pool, static_cast<std::uint32_t>(pool.size() - 1));
-    return static_cast<std::uint32_t>(pool.size() - 1);
-}
-
 bool refused(double value) { return !std::isfinite(value) || value < 0; }
 
 // Why a value is refused: "work is negative (-5)".
@@ -51,6 +43,7 @@ struct GraphBuilder::Draft {
     EdgeDraft edges;
     std::vector<TaskDataPair> reads;
     NameIndex kindIndex, acceleratorIndex;
+    TermsIndex termsIndex;
     std::string lastKind;  // tasks of one kind come in runs
     std::uint32_t lastKindNumber = 0;
     std::optional<Error> error;  // the first
@@ -67,7 +60,6 @@ struct GraphBuilder::Draft {
     void addKind(std::string_view kind);
     void addRuntimes(const TaskAttributes& task);
     void addScaling(const TaskAttributes& task);
-    std::uint32_t numberOfTerms(const TaskTerms& terms);
     void check(const TaskAttributes& task);
     void checkEnds();
     void addDataEdges();
@@ -75,25 +67,18 @@ struct GraphBuilder::Draft {
     void refuseCycle(const std::vector<std::uint32_t>& cycle);
 };
 
-// While all names are the default ones no index is kept: they can be computed.
 void GraphBuilder::Draft::addName(const std::string& name) {
-    const auto id = static_cast<std::uint32_t>(columns.names.size());
     if (columns.names.full(name.size() + 11)) fail("", "the task names exceed 4 GiB");
-    if (!name.empty() && columns.nameIndex.size() == 0) {
-        for (std::uint32_t earlier = 0; earlier < id; ++earlier) columns.nameIndex.insert(columns.names, earlier);
-    }
-    columns.names.add(name.empty() ? "t" + std::to_string(id) : name);
-    if (name.empty() && columns.nameIndex.size() == 0) return;
-    if (columns.nameIndex.insert(columns.names, id) != NameIndex::kNone) {
-        fail(std::string(columns.names[id]), "duplicate task name '" + std::string(columns.names[id]) + "'");
-    }
+    if (addTaskName(columns, name)) return;
+    const std::string taken(columns.names[columns.names.size() - 1]);
+    fail(taken, "duplicate task name '" + taken + "'");
 }
 
 void GraphBuilder::Draft::addKind(std::string_view kind) {
     const std::size_t id = columns.work.size();
     if (columns.kindNames.size() == 0 || kind != lastKind) {
         lastKind = kind;
-        lastKindNumber = numberOf(columns.kindNames, kindIndex, kind);
+        lastKindNumber = kindIndex.intern(columns.kindNames, kind);
     }
     setSparse(columns.kinds, id, lastKindNumber, 0u);
 }
@@ -111,16 +96,6 @@ void GraphBuilder::Draft::addScaling(const TaskAttributes& task) {
     columns.efficiencyStarts.resize(columns.work.size() + 1, columns.efficiencies.size());
     columns.efficiencies.insert(columns.efficiencies.end(), task.efficiency.begin(), task.efficiency.end());
     columns.efficiencyStarts.push_back(columns.efficiencies.size());
-}
-
-// Tasks of one kind come in runs, and there are few kinds of terms.
-std::uint32_t GraphBuilder::Draft::numberOfTerms(const TaskTerms& terms) {
-    if (terms.isPlain()) return 0;
-    if (columns.terms.empty()) columns.terms.emplace_back();
-    const auto known = std::find(columns.terms.rbegin(), columns.terms.rend(), terms);
-    if (known != columns.terms.rend()) return static_cast<std::uint32_t>(columns.terms.rend() - known - 1);
-    columns.terms.push_back(terms);
-    return static_cast<std::uint32_t>(columns.terms.size() - 1);
 }
 
 void GraphBuilder::Draft::check(const TaskAttributes& task) {
@@ -221,13 +196,13 @@ TaskId GraphBuilder::addTask(TaskAttributes task) {
     setSparse(columns.cores, id, task.cores, 1u);
     setSparse(columns.memory, id, task.memory, 0.0);
     const std::uint32_t accelerator =
-        task.accelerator.empty() ? 0 : 1 + numberOf(columns.acceleratorNames, draft_->acceleratorIndex, task.accelerator);
+        task.accelerator.empty() ? 0 : 1 + draft_->acceleratorIndex.intern(columns.acceleratorNames, task.accelerator);
     setSparse(columns.accelerators, id, accelerator, 0u);
     setSparse(columns.firstItems, id, task.firstItem, 0u);
     setSparse(columns.itemCounts, id, task.itemCount, 0u);
     setSparse(columns.releases, id, task.release, 0.0);
     setSparse(columns.priorities, id, task.priority, 0.0);
-    setSparse(columns.termsOf, id, draft_->numberOfTerms(task.terms), 0u);
+    setSparse(columns.termsOf, id, draft_->termsIndex.numberOf(columns.terms, task.terms), 0u);
     columns.work.push_back(task.work);
     draft_->check(task);
     return TaskId(id);
@@ -253,11 +228,7 @@ void GraphBuilder::addEdge(TaskId from, TaskId to, double bytes) {
 
 std::size_t GraphBuilder::taskCount() const { return draft_->taskCount(); }
 
-TaskId GraphBuilder::find(std::string_view name) const {
-    const GraphColumns& columns = draft_->columns;
-    if (columns.nameIndex.size() == 0) return defaultNamed(name, taskCount());
-    return TaskId(columns.nameIndex.find(columns.names, name));
-}
+TaskId GraphBuilder::find(std::string_view name) const { return taskNamed(draft_->columns, name); }
 
 Result<TaskGraph> GraphBuilder::build() {
     const std::unique_ptr<Draft> draft = std::exchange(draft_, std::make_unique<Draft>());

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 #include <vector>
 
 #include "core/graph/csr.h"
@@ -59,7 +60,9 @@ struct GraphColumns {
 
 struct TaskGraph::Columns : GraphColumns {};
 
-// The subscript in "t<index>" as GraphBuilder names tasks, if `name` is exactly that and below `count`; else none().
-TaskId defaultNamed(std::string_view name, std::size_t count);
+// Names the next task; empty: "t<index>". False where an earlier task has that name.
+bool addTaskName(GraphColumns& columns, std::string_view name);
+// none() where no task is called so.
+TaskId taskNamed(const GraphColumns& columns, std::string_view name);
 
 }  // namespace loom

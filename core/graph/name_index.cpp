@@ -31,6 +31,14 @@ std::uint32_t NameIndex::insert(const StringPool& pool, std::uint32_t subscript)
     return kNone;
 }
 
+std::uint32_t NameIndex::intern(StringPool& pool, std::string_view text) {
+    const std::uint32_t known = find(pool, text);
+    if (known != kNone) return known;
+    pool.add(text);
+    insert(pool, static_cast<std::uint32_t>(pool.size() - 1));
+    return static_cast<std::uint32_t>(pool.size() - 1);
+}
+
 std::uint32_t NameIndex::find(const StringPool& pool, std::string_view name) const {
     return slots_.empty() ? kNone : slots_[slotOf(pool, name)];
 }

@@ -16,6 +16,8 @@ public:
 
     // Enters pool[subscript] and returns kNone, or returns the subscript that already has this name.
     std::uint32_t insert(const StringPool& pool, std::uint32_t subscript);
+    // The subscript of `text` in a pool of distinct texts, where it is added if it is new.
+    std::uint32_t intern(StringPool& pool, std::string_view text);
     [[nodiscard]] std::uint32_t find(const StringPool& pool, std::string_view name) const;
     [[nodiscard]] std::size_t size() const { return used_; }
 

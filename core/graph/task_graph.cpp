@@ -1,7 +1,6 @@
 #include "core/graph/task_graph.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "core/graph/graph_columns.h"
 
@@ -20,15 +19,6 @@ Span slice(std::span<const std::uint32_t> starts, std::span<const std::uint32_t>
 }
 
 }  // namespace
-
-TaskId defaultNamed(std::string_view name, std::size_t count) {
-    if (name.size() < 2 || name[0] != 't' || (name[1] == '0' && name.size() > 2)) return TaskId::none();
-    std::uint32_t index = 0;
-    const char* end = name.data() + name.size();
-    const auto [stop, error] = std::from_chars(name.data() + 1, end, index);
-    if (error != std::errc{} || stop != end || index >= count) return TaskId::none();
-    return TaskId(index);
-}
 
 TaskGraph::TaskGraph() : columns_(std::make_unique<Columns>()) {}
 TaskGraph::~TaskGraph() = default;
@@ -61,8 +51,7 @@ TaskSpan TaskGraph::topologicalOrder() const {
 
 std::string_view TaskGraph::name(TaskId task) const { return columns_->names[task.index()]; }
 std::optional<TaskId> TaskGraph::find(std::string_view name) const {
-    const TaskId id = columns_->nameIndex.size() == 0 ? defaultNamed(name, taskCount())
-                                                      : TaskId(columns_->nameIndex.find(columns_->names, name));
+    const TaskId id = taskNamed(*columns_, name);
     return id.valid() ? std::optional(id) : std::nullopt;
 }
 KindId TaskGraph::kind(TaskId task) const { return KindId(columns_->kinds.empty() ? 0u : columns_->kinds[task.index()]); }

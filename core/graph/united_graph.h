@@ -3,10 +3,8 @@
 
 #include <cstdint>
 #include <memory>
-#include <span>
 #include <string>
 
-#include "core/base/result.h"
 #include "core/graph/task_graph.h"
 
 namespace loom {
@@ -17,11 +15,5 @@ struct GraphMember {
     std::uint32_t firstTask = 0;  // in the united graph
     std::uint32_t firstData = 0;
 };
-
-// Tasks and data of all members, one behind the other. Sets where each begins.
-Result<TaskGraph> unite(std::span<GraphMember> members);
-
-// The same graph with every release so much later, s.
-Result<TaskGraph> releasedLater(const TaskGraph& graph, double seconds);
 
 }  // namespace loom

@@ -16,7 +16,8 @@ Status checkMost(const WorkloadSpec& spec, const TaskGraph& graph, const std::st
     for (std::size_t t = 0; t < graph.taskCount(); ++t) {
         const std::uint64_t cores = std::uint64_t{graph.cores(TaskId(t))} * graph.terms(TaskId(t)).parts;
         if (cores > spec.most)
-            return failureAt(place + "most", "task '" + std::string(graph.name(TaskId(t))) + "' needs " + std::to_string(cores) + " cores");
+            return failureAt(place + "most",
+                             "task '" + std::string(graph.name(TaskId(t))) + "' needs " + std::to_string(cores) + " cores");
     }
     return Done{};
 }
@@ -31,7 +32,6 @@ Status checkWorkloads(const Scenario& scenario) {
         if (const Status host = checkHost(file.workloads[i].host, *scenario.platform, place); !host) return host;
         if (const Status most = checkMost(file.workloads[i], *scenario.members[i].graph, place); !most) return most;
     }
-    if (!file.workloads.empty() && file.fetchAhead) return failureAt("fetch", "'ahead' works with one workload only");
     const auto grouped = [](const TaskTerms& terms) { return !terms.together.empty(); };
     const std::span<const TaskTerms> terms = scenario.graph->distinctTerms();
     if (file.fetchAhead && std::any_of(terms.begin(), terms.end(), grouped))

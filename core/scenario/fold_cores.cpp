@@ -9,12 +9,6 @@ namespace loom {
 
 namespace {
 
-std::uint32_t widestNode(const Platform& platform) {
-    std::uint32_t cores = 0;
-    for (std::size_t i = 0; i < platform.nodeCount(); ++i) cores = std::max(cores, platform.node(NodeId(i)).cores);
-    return cores;
-}
-
 // One core a part; memory is that of all cores together.
 void takeOneByOne(TaskAttributes& task, std::uint32_t cores) {
     task.terms.parts = std::min(task.cores, cores);
@@ -29,6 +23,12 @@ std::string foldedWarning(std::size_t folded, bool spansNodes) {
 }
 
 }  // namespace
+
+std::uint32_t widestNode(const Platform& platform) {
+    std::uint32_t cores = 0;
+    for (std::size_t i = 0; i < platform.nodeCount(); ++i) cores = std::max(cores, platform.node(NodeId(i)).cores);
+    return cores;
+}
 
 std::shared_ptr<const TaskGraph> foldCores(const TaskGraph& graph, const Platform& platform, bool spansNodes,
                                            std::vector<std::string>& warnings) {

@@ -1,6 +1,7 @@
 // Recorded workflows meet platforms they were not recorded on.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <vector>
@@ -9,6 +10,9 @@
 #include "core/platform/platform.h"
 
 namespace loom {
+
+// The most cores that one node has.
+std::uint32_t widestNode(const Platform& platform);
 
 // A recorded trace says how many cores a task was given, which is a request rather than a need. Where no node has as many, a task
 // that `spansNodes` takes them one by one wherever they are, as far as the platform has them; any other takes a whole node. What

@@ -39,6 +39,7 @@ Result<ProgramSpec> readProgram(const Json& value, const std::string& path) {
     reader.text("name", program.name);
     reader.spec("run", program.run);
     reader.texts("on", program.on);
+    reader.whole("cores", program.cores, 1, kMostTaskCores);
     reader.array("inputs", [&](const Json& element, const std::string& place) -> Status {
         Result<ProgramInput> input = readInput(element, place);
         if (!input) return input.error();

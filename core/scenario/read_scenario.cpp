@@ -144,11 +144,10 @@ Result<ScenarioFile> readScenario(const Json& root) {
     reader.spec("compute", file.compute);
     readPart(reader, "platform", file.platform, readPlatform);
     readPart(reader, "workload", file.workload, readWorkload);
+    readAdditions(reader, file.additions);
     reader.array("workloads", [&](const Json& value, const std::string& path) -> Status {
         Result<WorkloadSpec> workload = readWorkloadSpec(value, path);
         if (!workload) return workload.error();
-        for (const WorkloadSpec& earlier : file.workloads)
-            if (earlier.name == workload->name) return failureAt(path + ".name", "two workloads are called '" + workload->name + "'");
         file.workloads.push_back(std::move(*workload));
         return Done{};
     });
@@ -165,7 +164,7 @@ Result<ScenarioFile> readScenario(const Json& root) {
     });
     reader.time("until", file.until);
     if (file.until == Time::zero()) reader.fail("until", "must be later than the start");
-    if ((!file.programs.empty() || !file.workloads.empty()) && !reader.has("workload")) file.workload = InlineWorkload{};
+    if ((!file.programs.empty() || !file.workloads.empty() || !file.additions.empty()) && !reader.has("workload")) file.workload = InlineWorkload{};
     readPart(reader, "failures", file.failures, readFailures);
     if (const Status status = readRetry(reader, file.retry); !status) reader.fail(status.error());
     reader.spec("information", file.information);

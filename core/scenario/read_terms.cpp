@@ -15,6 +15,7 @@ Result<SavePoints> readSavePoints(const Json& value, const std::string& path) {
     reader.quantity("every", Dimension::time, save.every);
     reader.quantity("cost", Dimension::time, save.cost);
     reader.quantity("bytes", Dimension::bytes, save.bytes);
+    reader.text("to", save.to);
     if (reader.ok() && save.every == 0) reader.fail("every", "must be positive");
     if (!reader.ok()) return reader.error();
     return save;

@@ -46,8 +46,10 @@ std::string element(const char* list, std::size_t index) {
 }
 
 // The task called `name`, or an error naming the place of the reference.
-Result<TaskId> findTask(const GraphBuilder& builder, const std::string& name, const std::string& place) {
+Result<TaskId> findTask(const GraphBuilder& builder, const GraphJoiner& earlier, const std::string& name, const std::string& place) {
     const TaskId task = builder.find(name);
+    if (!task.valid() && earlier.find(name).valid())
+        return failureAt(place, "'" + name + "' is an earlier task, and an addition cannot change what it waits for, reads or writes");
     if (!task.valid()) return failureAt(place, "no task is called '" + name + "'");
     return task;
 }
@@ -64,35 +66,50 @@ Status addTasks(GraphBuilder& builder, const InlineWorkload& workload, const Pla
     return Done{};
 }
 
-Status addEdges(GraphBuilder& builder, const InlineWorkload& workload) {
+Status addEdges(GraphBuilder& builder, const InlineWorkload& workload, const GraphJoiner& earlier, Joint& joint) {
     for (std::size_t i = 0; i < workload.edges.size(); ++i) {
         const InlineEdge& edge = workload.edges[i];
-        const Result<TaskId> from = findTask(builder, edge.from, element("edges", i) + ".from");
+        const TaskId known = earlier.find(edge.from);
+        const Result<TaskId> from = known.valid() ? Result<TaskId>(known) : findTask(builder, earlier, edge.from, element("edges", i) + ".from");
         if (!from) return from.error();
-        const Result<TaskId> to = findTask(builder, edge.to, element("edges", i) + ".to");
+        const Result<TaskId> to = findTask(builder, earlier, edge.to, element("edges", i) + ".to");
         if (!to) return to.error();
-        builder.addEdge(*from, *to, edge.bytes);
+        if (known.valid() && edge.bytes > 0)
+            return failureAt(element("edges", i) + ".bytes", "the earlier task '" + edge.from + "' cannot write more than it did; "
+                             "give it a file under 'files', and list that id here with its new consumers");
+        if (known.valid())
+            joint.edges.emplace_back(*from, *to);
+        else
+            builder.addEdge(*from, *to, edge.bytes);
     }
     return Done{};
 }
 
-Status addFiles(GraphBuilder& builder, const InlineWorkload& workload) {
+Status addFiles(GraphBuilder& builder, const InlineWorkload& workload, GraphJoiner& earlier, Joint& joint) {
     std::set<std::string_view> names;
     for (std::size_t i = 0; i < workload.files.size(); ++i) {
         const InlineFile& file = workload.files[i];
         if (!names.insert(file.id).second)
             return failureAt(element("files", i) + ".id", "two files are called '" + file.id + "'");
+        const DataId known = earlier.findData(file.id);
+        if (known.valid() && (file.bytes > 0 || !file.producer.empty()))
+            return failureAt(element("files", i) + ".id", "an earlier file is called '" + file.id + "'; to read it, give only 'id' and 'consumers'");
+        if (!known.valid() && !joint.addition.empty() && file.bytes == 0 && file.producer.empty())
+            return failureAt(element("files", i) + ".id", "no earlier file is called '" + file.id + "', and a new one needs 'bytes' or a 'producer'");
         TaskId producer = TaskId::none();
         if (!file.producer.empty()) {
-            const Result<TaskId> found = findTask(builder, file.producer, element("files", i) + ".producer");
+            const Result<TaskId> found = findTask(builder, earlier, file.producer, element("files", i) + ".producer");
             if (!found) return found.error();
             producer = *found;
         }
-        const DataId data = builder.addData(file.id, file.bytes, producer);
+        const DataId data = known.valid() ? known : builder.addData(file.id, file.bytes, producer);
         for (const std::string& name : file.consumers) {
-            const Result<TaskId> consumer = findTask(builder, name, element("files", i) + ".consumers");
+            const Result<TaskId> consumer = findTask(builder, earlier, name, element("files", i) + ".consumers");
             if (!consumer) return consumer.error();
-            builder.addInput(*consumer, data);
+            if (known.valid())
+                joint.reads.emplace_back(*consumer, data);
+            else
+                builder.addInput(*consumer, data);
         }
     }
     return Done{};
@@ -120,11 +137,17 @@ std::vector<double> expanded(const std::vector<double>& values, std::size_t coun
 }  // namespace
 
 Result<TaskGraph> buildInlineWorkload(const InlineWorkload& workload, const Platform& platform) {
+    GraphJoiner nothing;
+    Joint unused;
+    return buildInlineAddition(workload, platform, nothing, unused);
+}
+
+Result<TaskGraph> buildInlineAddition(const InlineWorkload& workload, const Platform& platform, GraphJoiner& earlier, Joint& joint) {
     GraphBuilder builder;
     builder.reserve(workload.tasks.size(), workload.edges.size());
     if (Status status = addTasks(builder, workload, platform); !status) return status.error();
-    if (Status status = addEdges(builder, workload); !status) return status.error();
-    if (Status status = addFiles(builder, workload); !status) return status.error();
+    if (Status status = addEdges(builder, workload, earlier, joint); !status) return status.error();
+    if (Status status = addFiles(builder, workload, earlier, joint); !status) return status.error();
     Result<TaskGraph> graph = builder.build();
     if (graph.ok()) return graph;
     const std::string& place = graph.error().place;

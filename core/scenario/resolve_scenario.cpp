@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <filesystem>
 #include <limits>
 #include <utility>
@@ -19,8 +20,10 @@
 #include "core/scenario/network_options.h"
 #include "core/scenario/platform_preset.h"
 #include "core/scenario/populate.h"
+#include "core/scenario/resolve_graph.h"
 #include "core/scenario/resolve_inline.h"
 #include "core/scenario/stock_platforms.h"
+#include "core/scenario/workload_sources.h"
 #include "core/schedule/scheduler.h"
 #include "core/text/json_fault.h"
 #include "core/workloads/registry.h"
@@ -94,62 +97,6 @@ Result<Platform> makePlatform(const PlatformSource& source, const std::string& b
     Result<Platform> built = buildPlatform(spec, seed);
     if (!built) return failureAt("platform", built.error().cause);
     return built;
-}
-
-Status loadWorkload(const std::string& path, const Assumptions& assume, Scenario& scenario) {
-    Result<ImportedWorkload> imported = importWorkload(path, assume);
-    if (!imported) return imported.error();
-    scenario.warnings.insert(scenario.warnings.end(), imported->warnings.begin(), imported->warnings.end());
-    scenario.graph = std::move(imported->graph);
-    scenario.recordedMakespan = imported->recordedMakespan();
-    scenario.spansNodes = imported->spansNodes;
-    scenario.recorded = std::move(imported->recorded);
-    scenario.report = std::move(imported->report);
-    // Which format the content was taken for is the first thing to doubt, and the scenario carries it nowhere else.
-    scenario.report.read.insert(scenario.report.read.begin(), "format: " + imported->format);
-    return Done{};
-}
-
-Status makeGraph(Scenario& scenario);
-
-// Each graph is read as if it stood alone; what readers see is all of them.
-Status makeGraphs(Scenario& scenario) {
-    for (std::size_t i = 0; i < scenario.file.workloads.size(); ++i) {
-        const WorkloadSpec& spec = scenario.file.workloads[i];
-        const std::string place = "workloads[" + std::to_string(i) + "]";
-        Scenario alone;
-        alone.file.workload = spec.workload;
-        alone.file.seed = scenario.file.seed + i;
-        alone.file.baseFolder = scenario.file.baseFolder;
-        alone.platform = scenario.platform;
-        if (const Status status = makeGraph(alone); !status) return status.error().in(place);
-        scenario.warnings.insert(scenario.warnings.end(), alone.warnings.begin(), alone.warnings.end());
-        if (std::holds_alternative<FileReference>(spec.workload))
-            if (auto folded = foldCores(*alone.graph, *scenario.platform, alone.spansNodes, scenario.warnings)) alone.graph = std::move(folded);
-        if (spec.submit > 0) {
-            Result<TaskGraph> later = releasedLater(*alone.graph, spec.submit);
-            if (!later) return later.error().in(place);
-            alone.graph = std::make_shared<const TaskGraph>(std::move(*later));
-        }
-        scenario.members.push_back(GraphMember{spec.name, alone.graph});
-    }
-    Result<TaskGraph> all = unite(scenario.members);
-    if (!all) return failureAt("workloads", all.error().text());
-    scenario.graph = std::make_shared<const TaskGraph>(std::move(*all));
-    return Done{};
-}
-
-Status makeGraph(Scenario& scenario) {
-    const ScenarioFile& file = scenario.file;
-    if (!file.workloads.empty()) return makeGraphs(scenario);
-    if (const auto* reference = std::get_if<FileReference>(&file.workload))
-        return loadWorkload(pathFrom(file.baseFolder, reference->path), reference->assume, scenario);
-    const auto* spec = std::get_if<Spec>(&file.workload);
-    Result<TaskGraph> graph = spec != nullptr ? buildWorkload(*spec, file.seed)
-                                              : buildInlineWorkload(std::get<InlineWorkload>(file.workload), *scenario.platform);
-    if (!graph) return spec != nullptr ? failureAt("workload", graph.error().text()) : graph.error();
-    scenario.graph = std::make_shared<const TaskGraph>(std::move(*graph));
-    return Done{};
 }
 
 Status settle(const char* key, Spec& spec, const std::vector<RegistryEntry>& table, const char* noun) {
@@ -245,8 +192,13 @@ bool samePlatform(const ScenarioFile& file, const ScenarioFile& like) {
 // Whether `like` has the graph that `file` describes. A generator draws from the seed; runtimes of inline and imported
 // tasks go by the platform's nodes.
 bool sameGraph(const ScenarioFile& file, const ScenarioFile& like, bool platformShared) {
-    if (file.workload != like.workload || file.workloads != like.workloads || file.baseFolder != like.baseFolder) return false;
-    return std::holds_alternative<Spec>(file.workload) ? file.seed == like.seed : platformShared;
+    const auto sameTasks = [](const WorkloadSpec& a, const WorkloadSpec& b) {
+        return a.name == b.name && a.submit == b.submit && a.workload == b.workload && a.additions == b.additions;
+    };
+    if (file.workload != like.workload || file.additions != like.additions || file.baseFolder != like.baseFolder) return false;
+    if (!std::ranges::equal(file.workloads, like.workloads, sameTasks)) return false;
+    if (file.seed != like.seed && hasWorkloadSource<Spec>(file)) return false;
+    return platformShared || !(hasWorkloadSource<FileReference>(file) || hasWorkloadSource<InlineWorkload>(file));
 }
 
 // A platform with all its cores, and who may not use them.
@@ -287,11 +239,11 @@ Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario
         scenario->recordedMakespan = like->recordedMakespan;
         scenario->recorded = like->recorded;
         scenario->report = like->report;
-    } else if (const Status status = makeGraph(*scenario); !status) {
-        return status.error();
     }
+    const Result<std::uint32_t> mostCores = graphShared ? Result<std::uint32_t>(0u) : resolveGraph(*scenario);
+    if (!mostCores) return mostCores.error();
+    const std::shared_ptr<const Platform> fitted = scenario->platform;
     if (const Status status = checkFailures(scenario->file.failures, *scenario->platform); !status) return status.error();
-    if (const Status status = checkWorkloads(*scenario); !status) return status.error();
     if (platformShared && graphShared) return scenario;
     const Moves moves = movesOf(*scenario->graph, *scenario->platform);
     if (platformShared && moves != movesOf(*like->graph, *like->platform)) {
@@ -305,9 +257,10 @@ Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario
         leaveOut(std::move(scenario->platform), bystanders, moves, multiprogrammingDegree(scenario->file.compute));
     if (!platform) return platform.error();
     scenario->platform = std::move(*platform);
+    // Which nodes take part follows from the graph, and wide imported tasks are fitted to those that do.
+    if (scenario->platform != fitted && *mostCores > std::min(widestNode(*fitted), widestNode(*scenario->platform)))
+        if (const Result<std::uint32_t> again = resolveGraph(*scenario); !again) return again.error();
     scenario->warnings.insert(scenario->warnings.begin(), scenario->platform->warnings().begin(), scenario->platform->warnings().end());
-    if (!graphShared && std::holds_alternative<FileReference>(scenario->file.workload))
-        if (auto folded = foldCores(*scenario->graph, *scenario->platform, scenario->spansNodes, scenario->warnings)) scenario->graph = std::move(folded);
     if (const Status status = checkTasks(*scenario->graph, *scenario->platform); !status) return status.error();
     return scenario;
 }
@@ -315,6 +268,7 @@ Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario
 Result<ScenarioPtr> resolve(ScenarioFile file, const Scenario* like) {
     Result<std::shared_ptr<Scenario>> scenario = resolveTasks(std::move(file), like);
     if (!scenario) return scenario.error();
+    if (const Status status = checkWorkloads(**scenario); !status) return status.error();
     Result<std::shared_ptr<const Population>> population = populate((*scenario)->file, *(*scenario)->platform);
     if (!population) return population.error();
     (*scenario)->population = std::move(*population);
@@ -336,18 +290,14 @@ Status settleRegistryTexts(ScenarioFile& file) {
         if (!namesStock(*platform))
             if (Status s = settle("platform", *platform, platformRegistry(), "platform"); !s) return s;
     }
-    if (auto* workload = std::get_if<Spec>(&file.workload))
-        if (Status s = settle("workload", *workload, workloadRegistry(), "workload"); !s) return s;
-    if (!namesScript(file.scheduler))
-        if (Status s = settle("scheduler", file.scheduler, schedulerRegistry(), "scheduler"); !s) return s;
-    for (std::size_t i = 0; i < file.workloads.size(); ++i) {
-        WorkloadSpec& workload = file.workloads[i];
-        const std::string place = "workloads[" + std::to_string(i) + "].";
-        if (auto* spec = std::get_if<Spec>(&workload.workload))
-            if (Status s = settle((place + "workload").c_str(), *spec, workloadRegistry(), "workload"); !s) return s;
-        if (workload.scheduler && !namesScript(*workload.scheduler))
-            if (Status s = settle((place + "scheduler").c_str(), *workload.scheduler, schedulerRegistry(), "scheduler"); !s) return s;
-    }
+    Status status = Done{};
+    forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string& place) {
+        if (auto* spec = std::get_if<Spec>(&source); spec != nullptr && status) status = settle(place.c_str(), *spec, workloadRegistry(), "workload");
+    });
+    forEachScheduler(file, [&](Spec& spec, const SchedulerHost&, const std::string& place) {
+        if (status && !namesScript(spec)) status = settle(place.c_str(), spec, schedulerRegistry(), "scheduler");
+    });
+    if (!status) return status;
     for (std::size_t i = 0; i < file.programs.size(); ++i)
         if (Status s = settle(("programs[" + std::to_string(i) + "].run").c_str(), file.programs[i].run, programEntries(), "program"); !s) return s;
     if (Status s = settle("compute", file.compute, computeRegistry(), "compute model"); !s) return s;

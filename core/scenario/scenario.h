@@ -225,7 +225,6 @@ struct Scenario {
     std::optional<double> recordedMakespan;  // s, of an imported trace; for comparison only
     std::shared_ptr<const RecordedRun> recorded;  // when and where its tasks ran; null = not known, also in saved runs
     ImportReport report;                          // what the importer did with the workload's file
-    bool spansNodes = false;                      // its tasks are batch jobs, whose processors may be those of several nodes
     // Estimates a scheduler may use, under the scenario's information mode and network model.
     [[nodiscard]] Estimator estimator() const { return estimatorOf(*graph); }
     // The same for one of its graphs.

@@ -4,7 +4,7 @@ namespace loom {
 
 namespace keys {
 const Keys scenario{"clusterloom", "name",     "description", "translations", "seed",      "scheduler", "network", "compute", "platform",
-                    "workload",    "workloads", "sharing", "secondAttempts", "programs", "until", "failures", "retry",       "information",  "viewDelay", "fetch",     "disks",   "real"};
+                    "workload",    "additions", "workloads", "sharing", "secondAttempts", "programs", "until", "failures", "retry",       "information",  "viewDelay", "fetch",     "disks",   "real"};
 const Keys translation{"name", "description"};
 const Keys file{"file"};
 const Keys workloadFile{"file", "assume"};
@@ -12,7 +12,7 @@ const Keys assume{"runtime", "size", "cores", "sizeFactor"};
 const Keys workload{"tasks", "edges", "files"};
 const Keys task{"id", "kind", "work", "runtimes", "cores", "serialFraction", "efficiency", "memory", "accelerator", "firstItem", "itemCount", "release", "priority",
                 "parts", "wholeNodes", "on", "near", "apart", "together", "save"};
-const Keys save{"every", "cost", "bytes"};
+const Keys save{"every", "cost", "bytes", "to"};
 const Keys edge{"from", "to", "bytes"};
 const Keys dataFile{"id", "bytes", "producer", "consumers"};
 const Keys platform{"nodes", "links"};
@@ -26,10 +26,11 @@ const Keys network{"latency", "bandwidth"};
 const Keys failures{"crashes", "random", "slowdowns", "cuts", "randomCuts", "messages", "partitions", "stallTimeout"};
 const Keys messageFault{"from", "to", "at", "duration", "loss", "duplicate", "delay", "jitter", "most"};
 const Keys partition{"at", "duration", "groups", "oneWay"};
-const Keys workloadSpec{"name", "workload", "scheduler", "submit", "priority", "most", "secondAttempts"};
+const Keys workloadSpec{"name", "workload", "scheduler", "submit", "priority", "most", "secondAttempts", "additions"};
+const Keys addition{"name", "at", "after", "workload"};
 const Keys schedulerHost{"use", "on", "hear", "tell", "perTask", "start", "transfer", "takeover"};
 const Keys secondAttempts{"after"};
-const Keys program{"name", "run", "on", "inputs"};
+const Keys program{"name", "run", "on", "cores", "inputs"};
 const Keys input{"at", "to", "word"};
 const Keys crash{"node", "at", "repair"};
 const Keys randomFailures{"nodes", "mttf", "mttr"};
@@ -71,6 +72,7 @@ std::vector<KeyTable> scenarioKeyTables() {
         {"messageFault", &keys::messageFault},
         {"partition", &keys::partition},
         {"workloadSpec", &keys::workloadSpec},
+        {"addition", &keys::addition},
         {"schedulerHost", &keys::schedulerHost},
         {"secondAttempts", &keys::secondAttempts},
         {"program", &keys::program},

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "core/base/units.h"
 #include "core/scenario/json_document.h"
@@ -28,6 +29,7 @@ Result<WorkloadSpec> readWorkloadSpec(const Json& value, const std::string& path
 // Text, or an object that says where the scheduler lives and how long it takes.
 void readScheduler(ObjectReader& outer, const char* key, Spec& scheduler, SchedulerHost& host);
 void readSecondAttempts(ObjectReader& outer, SecondAttempts& out);
+void readAdditions(ObjectReader& outer, std::vector<AdditionSpec>& out);
 Result<ProgramSpec> readProgram(const Json& value, const std::string& path);
 
 Json workloadJson(const WorkloadSource& source);
@@ -37,6 +39,7 @@ Json failuresJson(const FailurePlan& failures);
 Json workloadSpecJson(const WorkloadSpec& spec);
 Json schedulerJson(const Spec& scheduler, const SchedulerHost& host);
 Json secondAttemptsJson(const SecondAttempts& second);
+Json additionJson(const AdditionSpec& addition);
 Json programJson(const ProgramSpec& program);
 Json messageFaultJson(const MessageFault& fault);
 Json partitionJson(const Partition& partition);

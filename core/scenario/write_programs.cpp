@@ -21,6 +21,7 @@ Json programJson(const ProgramSpec& program) {
     out["name"] = program.name;
     out["run"] = program.run.text();
     if (!program.on.empty()) out["on"] = program.on;
+    if (program.cores != 0) out["cores"] = program.cores;
     for (const ProgramInput& input : program.inputs)
         out["inputs"].push_back(Json{{"at", timeJson(input.at)}, {"to", input.to}, {"word", wordJson(input.word)}});
     return out;

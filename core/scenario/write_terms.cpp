@@ -16,6 +16,7 @@ void putTerms(Json& task, const TaskTerms& terms) {
     save["every"] = quantityJson(terms.save.every, Dimension::time);
     putQuantity(save, "cost", terms.save.cost, 0, Dimension::time);
     putQuantity(save, "bytes", terms.save.bytes, 0, Dimension::bytes);
+    if (!terms.save.to.empty()) save["to"] = terms.save.to;
 }
 
 }  // namespace loom

@@ -71,7 +71,7 @@ TaskTerms anyTerms() {
     terms.near = anyText();
     terms.apart = anyText();
     terms.together = anyText();
-    if (*rc::gen::arbitrary<bool>()) terms.save = {anyQuantity(1e-9), anyQuantity(), anyQuantity()};
+    if (*rc::gen::arbitrary<bool>()) terms.save = {anyQuantity(1e-9), anyQuantity(), anyQuantity(), anyText()};
     return terms;
 }
 
@@ -171,6 +171,29 @@ WorkloadSource anyWorkload() {
     }
 }
 
+double anyDelay() { return std::fmod(anyQuantity(), 1e9); }
+
+AdditionSpec anyAddition() { return {anyText(), anyWorkload(), anyDelay(), anyText()}; }
+
+SchedulerHost anyHost() {
+    if (*rc::gen::arbitrary<bool>()) return {};
+    return {anyText(), anyDelay(), anyDelay(), anyDelay(), anyDelay(), anyDelay(), anyDelay()};
+}
+
+WorkloadSpec anyWorkloadSpec() {
+    WorkloadSpec spec;
+    spec.name = anyName();
+    spec.workload = anyWorkload();
+    if (*rc::gen::arbitrary<bool>()) spec.scheduler = anySpec(anyWord());
+    if (spec.scheduler) spec.host = anyHost();
+    spec.submit = anyDelay();
+    spec.priority = *inRange(-9, 10);
+    spec.most = *inRange(0u, 9u);
+    spec.secondAttempts.after = *inRange(0, 3) * 1.5;
+    spec.additions = several<AdditionSpec>(anyAddition);
+    return spec;
+}
+
 PlatformSource anyPlatform() {
     switch (*inRange(0, 3)) {
         case 0:
@@ -212,12 +235,17 @@ ScenarioFile anyScenario() {
     file.scheduler = anySpec(anyWord());
     file.network = anySpec(anyWord());
     file.compute = anySpec(anyWord());
-    file.workload = anyWorkload();
+    if (*inRange(0, 3) == 1) file.workloads = several<WorkloadSpec>(anyWorkloadSpec, 1);
+    file.workload = file.workloads.empty() ? anyWorkload() : InlineWorkload{};
+    if (file.workloads.empty()) file.additions = several<AdditionSpec>(anyAddition);
+    file.sharing = static_cast<GraphSharing>(*inRange(0, 2));
+    file.schedulerHost = anyHost();
+    file.secondAttempts.after = *inRange(0, 3) * 1.5;
     file.platform = anyPlatform();
     file.failures = anyFailures();
     file.programs = several<ProgramSpec>([] {
         return ProgramSpec{anyText(), anySpec(anyWord()), several<std::string>([] { return anyText(); }),
-                           several<ProgramInput>([] { return ProgramInput{anyTime(), anyText(), anyText()}; })};
+                           several<ProgramInput>([] { return ProgramInput{anyTime(), anyText(), anyText()}; }), *inRange(0u, 9u)};
     });
     if (*rc::gen::arbitrary<bool>()) file.until = anyTime() + Time::fromNanoseconds(1);
     file.retry = {*inRange(1u, 1'000'001u), anyQuantity(), 1 + static_cast<double>(*inRange(0, 1000)) / 7};

@@ -78,6 +78,10 @@ std::vector<std::string> refusedBySchema(const std::vector<fs::path>& files, con
 const std::vector<std::string>& accepted() {
     static const std::vector<std::string> texts{
         R"({"clusterloom": 1})",
+        R"({"clusterloom": 1, "workload": "chain", "additions": [{"name": "x", "at": "5 s", "after": "t0", "workload": {"tasks":
+            [{"id": "a", "work": 1, "save": {"every": 1, "to": "n0"}}]}}], "programs": [{"name": "p", "run": "raft", "cores": 2}]})",
+        R"({"clusterloom": 1, "sharing": "order", "workloads": [{"name": "a", "workload": "chain", "submit": 1, "most": 2, "priority": -1,
+            "scheduler": {"use": "fifo", "on": "n0", "tell": "1 ms"}, "secondAttempts": {"after": 2}, "additions": [{"workload": "w.dot"}]}]})",
         R"({"clusterloom": 1, "name": "a", "translations": {"zh": {"name": "b"}, "de": {"description": "c"}, "fr": {}}})",
         R"({"clusterloom": 1, "seed": 5, "scheduler": "fifo", "network": "max-min[tcp=lv08]", "compute": "sharing[degree=3]",
             "platform": "star[nodes=2]", "workload": "a.json"})",
@@ -113,6 +117,9 @@ const std::vector<std::string>& accepted() {
 const std::vector<std::string>& refused() {
     static const std::vector<std::string> texts{
         R"({})",
+        R"({"clusterloom": 1, "additions": [{"at": 1}]})",
+        R"({"clusterloom": 1, "workloads": [{"workload": "chain"}]})",
+        R"({"clusterloom": 1, "programs": [{"name": "p", "run": "raft", "cores": 0}]})",
         R"({"clusterloom": 2})",
         R"({"clusterloom": 1, "sede": 1})",
         R"({"clusterloom": 1, "seed": -1})",

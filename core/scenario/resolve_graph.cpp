@@ -1,0 +1,167 @@
+#include "core/scenario/resolve_graph.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <memory>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/hash.h"
+#include "core/base/units.h"
+#include "core/graph/graph_joiner.h"
+#include "core/import/importer.h"
+#include "core/scenario/fold_cores.h"
+#include "core/scenario/resolve_inline.h"
+#include "core/scenario/workload_sources.h"
+#include "core/workloads/registry.h"
+
+namespace loom {
+namespace {
+
+using SharedGraph = std::shared_ptr<const TaskGraph>;
+
+constexpr std::size_t kMostWorkloads = 1000;  // each has a scheduler with tables of all nodes
+constexpr std::size_t kLongestPrefix = 100;   // bytes; every task's name repeats it
+
+// '/' parts a name from those of its tasks, '.' from the keys in the path of a sweep.
+Status claimName(const std::string& name, const std::string& place, const char* plural, std::set<std::string>& taken) {
+    const auto isControl = [](char c) { return static_cast<unsigned char>(c) < ' '; };
+    if (name.empty() || name.size() > kLongestPrefix)
+        return failureAt(place, "must have 1 to " + std::to_string(kLongestPrefix) + " bytes");
+    if (name.find_first_of("/.") != std::string::npos || std::any_of(name.begin(), name.end(), isControl))
+        return failureAt(place, "may hold no '/', '.' or control character");
+    if (!taken.insert(name).second) return failureAt(place, std::string("two ") + plural + " are called '" + name + "'");
+    return Done{};
+}
+
+Result<SharedGraph> sharedOrPlaced(Result<TaskGraph> graph, const std::string& place) {
+    if (!graph) return failureAt(place + graph.error().place, graph.error().cause);
+    return std::make_shared<const TaskGraph>(std::move(*graph));
+}
+
+// `place` is what stands before the key "workload": "", "workloads[0].", "additions[1].".
+class GraphResolver {
+public:
+    explicit GraphResolver(Scenario& scenario) : scenario_(scenario), file_(scenario.file) {}
+
+    Result<SharedGraph> all() {
+        if (file_.workloads.empty()) return grown(file_.workload, {}, file_.additions, "");
+        if (!file_.additions.empty())
+            return failureAt("additions", "with 'workloads', additions stand in the workload that they join");
+        if (file_.workloads.size() > kMostWorkloads)
+            return failureAt("workloads", "more than " + std::to_string(kMostWorkloads) + " workloads");
+        std::set<std::string> names;
+        GraphJoiner joiner;
+        std::uint32_t tasks = 0, objects = 0;
+        for (std::size_t i = 0; i < file_.workloads.size(); ++i) {
+            const WorkloadSpec& spec = file_.workloads[i];
+            const std::string place = placeInList("workloads", i);
+            if (const Status named = claimName(spec.name, place + "name", "workloads", names); !named) return named.error();
+            const Result<SharedGraph> graph =
+                grown(spec.workload, {.addition = spec.submit > 0 ? spec.name : "", .at = spec.submit}, spec.additions, place);
+            if (!graph) return graph;
+            if (const Status joined = join(joiner, graph, {.prefix = spec.name + "/"}, place); !joined) return joined.error();
+            scenario_.members.push_back({spec.name, *graph, tasks, objects});
+            tasks += static_cast<std::uint32_t>((*graph)->taskCount());
+            objects += static_cast<std::uint32_t>((*graph)->dataCount());
+        }
+        return std::make_shared<const TaskGraph>(joiner.build());
+    }
+
+    [[nodiscard]] std::uint32_t mostCores() const { return mostCores_; }
+
+private:
+    static Status join(GraphJoiner& joiner, const Result<SharedGraph>& piece, Joint joint, const std::string& place) {
+        if (!piece) return piece.error();
+        if ((*piece)->taskCount() == 0) return failureAt(place + "workload", "names no task");
+        if (const Status joined = joiner.append(**piece, std::move(joint)); !joined)
+            return failureAt(place + "workload", joined.error().cause);
+        return Done{};
+    }
+
+    Result<SharedGraph> grown(const WorkloadSource& source, Joint first, const std::vector<AdditionSpec>& additions,
+                              const std::string& place) {
+        if (additions.empty() && first.at == 0) return load(source, file_.seed, place);
+        GraphJoiner joiner;
+        double at = first.at;
+        first.countsOn = true;
+        if (const Status joined = join(joiner, load(source, file_.seed, place), std::move(first), place); !joined)
+            return joined.error();
+        std::set<std::string> names;
+        for (std::size_t i = 0; i < additions.size(); ++i) {
+            const AdditionSpec& spec = additions[i];
+            const std::string here = placeInList(place + "additions", i);
+            if (spec.at > 0 && spec.at < at)
+                return failureAt(here + "at", std::string("is before ") +
+                                                  (i == 0 ? "the workload's 'submit'" : "the addition before it") + " (" +
+                                                  formatQuantity(at, Dimension::time) + ")");
+            at = std::max(at, spec.at);
+            Joint joint{.addition = additionName(spec, i), .at = at, .after = joiner.find(spec.after)};
+            if (const Status named = claimName(joint.addition, here + "name", "additions", names); !named) return named.error();
+            if (!spec.after.empty() && !joint.after.valid())
+                return failureAt(here + "after", "no earlier task is called '" + spec.after + "'");
+            const Result<SharedGraph> piece = loadAddition(spec, mix64(file_.seed) + i + 1, joiner, joint, here);
+            if (const Status joined = join(joiner, piece, std::move(joint), here); !joined) return joined.error();
+        }
+        return std::make_shared<const TaskGraph>(joiner.build());
+    }
+
+    Result<SharedGraph> loadAddition(const AdditionSpec& spec, std::uint64_t seed, GraphJoiner& earlier, Joint& joint,
+                                     const std::string& place) {
+        if (const auto* tasks = std::get_if<InlineWorkload>(&spec.workload))
+            return sharedOrPlaced(buildInlineAddition(*tasks, *scenario_.platform, earlier, joint), place);
+        joint.prefix = joint.addition + "/";
+        joint.countsOn = spec.name.empty();
+        return load(spec.workload, seed, place);
+    }
+
+    Result<SharedGraph> load(const WorkloadSource& source, std::uint64_t seed, const std::string& place) {
+        if (const auto* reference = std::get_if<FileReference>(&source)) return loadFile(*reference);
+        if (const auto* tasks = std::get_if<InlineWorkload>(&source))
+            return sharedOrPlaced(buildInlineWorkload(*tasks, *scenario_.platform), place);
+        Result<TaskGraph> graph = buildWorkload(std::get<Spec>(source), seed);
+        if (!graph) return failureAt(place + "workload", graph.error().text());
+        return std::make_shared<const TaskGraph>(std::move(*graph));
+    }
+
+    Result<SharedGraph> loadFile(const FileReference& reference) {
+        Result<ImportedWorkload> imported =
+            importWorkload((std::filesystem::path(file_.baseFolder) / reference.path).string(), reference.assume);
+        if (!imported) return imported.error();
+        for (const std::uint32_t cores : imported->graph->coreCounts()) mostCores_ = std::max(mostCores_, cores);
+        const SharedGraph folded = foldCores(*imported->graph, *scenario_.platform, imported->spansNodes, imported->warnings);
+        for (const std::string& warning : imported->warnings)
+            scenario_.warnings.push_back(hasOneSource(file_) ? warning : reference.path + ": " + warning);
+        if (hasOneSource(file_)) keepRecording(*imported);
+        return folded ? folded : SharedGraph(imported->graph);
+    }
+
+    // A recording says nothing of a run that has other tasks, too.
+    void keepRecording(ImportedWorkload& imported) {
+        scenario_.recordedMakespan = imported.recordedMakespan();
+        scenario_.recorded = std::move(imported.recorded);
+        scenario_.report = std::move(imported.report);
+        // Which format the content was taken for is the first thing to doubt, and the scenario carries it nowhere else.
+        scenario_.report.read.insert(scenario_.report.read.begin(), "format: " + imported.format);
+    }
+
+    Scenario& scenario_;
+    const ScenarioFile& file_;
+    std::uint32_t mostCores_ = 0;
+};
+
+}  // namespace
+
+Result<std::uint32_t> resolveGraph(Scenario& scenario) {
+    scenario.members.clear();
+    scenario.warnings.clear();
+    GraphResolver resolver(scenario);
+    Result<SharedGraph> graph = resolver.all();
+    if (!graph) return graph.error();
+    scenario.graph = std::move(*graph);
+    return resolver.mostCores();
+}
+
+}  // namespace loom

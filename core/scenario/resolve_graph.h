@@ -1,0 +1,15 @@
+// The workloads and additions of a scenario file turned into graphs.
+#pragma once
+
+#include <cstdint>
+
+#include "core/base/result.h"
+#include "core/scenario/scenario.h"
+
+namespace loom {
+
+// Sets graph, members, warnings and what importers report, from the scenario's file and platform. Gives the most cores that an
+// imported task asked for before it was fitted to that platform (foldCores).
+Result<std::uint32_t> resolveGraph(Scenario& scenario);
+
+}  // namespace loom
