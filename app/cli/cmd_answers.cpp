@@ -9,9 +9,52 @@
 #include "app/cli/watched.h"
 #include "core/base/units.h"
 #include "core/laws/scenario_laws.h"
+#include "core/scenario/scheduler_choice.h"
+#include "sim/real/real_scenario.h"
 #include "sim/session.h"
 
 namespace loom::cli {
+
+namespace {
+
+nlohmann::ordered_json modelledJson(const Scenario& scenario, double makespan) {
+    const FormulaMakespan formula = formulaMakespan(scenario);
+    nlohmann::ordered_json json;
+    json["scenario"] = scenario.file.name;
+    json["scheduler"] = schedulersText(scenario.file);
+    json["tasks"] = scenario.graph->taskCount();
+    json["formula"] = {{"serialTotal", formula.serialTotal}, {"parallelForm", formula.parallelForm}, {"lowerBound", formula.lowerBound}};
+    json["simulation"] = makespan;
+    return json;
+}
+
+// Prints the heading; the table has the rows of formulas and simulation.
+Table beginAnswers(const Scenario& scenario, double makespan) {
+    const FormulaMakespan formula = formulaMakespan(scenario);
+    std::printf("%s: %s, %zu tasks on %s\n\n", scenario.file.name.c_str(), schedulersText(scenario.file).c_str(),
+                scenario.graph->taskCount(), scenario.platform->description().c_str());
+    Table table({"answer", "makespan", "difference", "beside"});
+    table.add({"formula: serial total T = Σ(tᵢ+cᵢ)+r", seconds(formula.serialTotal), percentDifference(formula.serialTotal, makespan), "simulation"});
+    table.add({"formula: parallel form max(tᵢ+cᵢ)+r", seconds(formula.parallelForm), percentDifference(formula.parallelForm, makespan), "simulation"});
+    table.add({"formula: lower bound max(critical path, area)", seconds(formula.lowerBound), percentDifference(formula.lowerBound, makespan), "simulation"});
+    table.add({"simulation", seconds(makespan), "", ""});
+    return table;
+}
+
+void printWithoutReal(const Scenario& scenario, double makespan, const std::string& why, bool asJson) {
+    if (!asJson) {
+        beginAnswers(scenario, makespan).print();
+        std::printf("\nreal: %s\n", why.c_str());
+        return;
+    }
+    nlohmann::ordered_json json = modelledJson(scenario, makespan);
+    for (const char* key : {"real", "realShare", "realAtFullLength", "predicted", "error"}) json[key] = nullptr;
+    json["notes"].push_back(why);
+    json["summary"] = "";
+    printJson(json);
+}
+
+}  // namespace
 
 int answers(const RunOptions& options) {
     const Result<ScenarioPtr> scenario = loadScenario(options.input, options.overrides);
@@ -23,6 +66,11 @@ int answers(const RunOptions& options) {
     }();
     if (!simulated) return reportError(simulated.error().in(options.input));
     if ((*simulated)->outcome == Outcome::cancelled) return runStatus(**simulated, options.input);
+    const double makespan = computeMetrics(**simulated).makespan;
+    if (const Status possible = checkRunsForReal(**scenario); !possible) {
+        printWithoutReal(**scenario, makespan, possible.error().cause, options.json);
+        return runStatus(**simulated, options.input);
+    }
     const Result<RealReport> real = [&] {
         const Watched watched(realControl.progress, "running for real");
         return runReal(*scenario, realControl);
@@ -31,17 +79,10 @@ int answers(const RunOptions& options) {
 
     // Only a run that did the tasks' stated work speaks of the job that the others speak of.
     const double atFullLength = real->shareOfWork > 0 ? real->measuredMakespan / real->shareOfWork : 0;
-    const FormulaMakespan formula = formulaMakespan(**scenario);
-    const double makespan = computeMetrics(**simulated).makespan;
     const int simulatedStatus = runStatus(**simulated, options.input);
     const int status = simulatedStatus != kDone ? simulatedStatus : runStatus(*real->run, options.input);
     if (options.json) {
-        nlohmann::ordered_json json;
-        json["scenario"] = (*scenario)->file.name;
-        json["scheduler"] = (*scenario)->file.scheduler.text();
-        json["tasks"] = (*scenario)->graph->taskCount();
-        json["formula"] = {{"serialTotal", formula.serialTotal}, {"parallelForm", formula.parallelForm}, {"lowerBound", formula.lowerBound}};
-        json["simulation"] = makespan;
+        nlohmann::ordered_json json = modelledJson(**scenario, makespan);
         json["real"] = real->measuredMakespan;
         json["realShare"] = real->shareOfWork > 0 ? nlohmann::ordered_json(real->shareOfWork) : nlohmann::ordered_json();
         json["realAtFullLength"] = real->shareOfWork > 0 ? nlohmann::ordered_json(atFullLength) : nlohmann::ordered_json();
@@ -52,13 +93,7 @@ int answers(const RunOptions& options) {
         printJson(json);
         return status;
     }
-    std::printf("%s: %s, %zu tasks on %s\n\n", (*scenario)->file.name.c_str(), (*scenario)->file.scheduler.text().c_str(),
-                (*scenario)->graph->taskCount(), (*scenario)->platform->description().c_str());
-    Table table({"answer", "makespan", "difference", "beside"});
-    table.add({"formula: serial total T = Σ(tᵢ+cᵢ)+r", seconds(formula.serialTotal), percentDifference(formula.serialTotal, makespan), "simulation"});
-    table.add({"formula: parallel form max(tᵢ+cᵢ)+r", seconds(formula.parallelForm), percentDifference(formula.parallelForm, makespan), "simulation"});
-    table.add({"formula: lower bound max(critical path, area)", seconds(formula.lowerBound), percentDifference(formula.lowerBound, makespan), "simulation"});
-    table.add({"simulation", seconds(makespan), "", ""});
+    Table table = beginAnswers(**scenario, makespan);
     const std::uint32_t workers = real->run->scenario->platform->totalCores();
     const std::string machine = "real run on this machine, " + std::to_string(workers) + (workers == 1 ? " worker" : " workers");
     if (real->shareOfWork >= 1) {

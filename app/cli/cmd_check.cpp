@@ -7,6 +7,7 @@
 #include "app/cli/output.h"
 #include "core/runfile/load_scenario.h"
 #include "core/scenario/models_in_use.h"
+#include "core/scenario/scheduler_choice.h"
 #include "sim/flow/network.h"
 #include "sim/script/lua_scheduler.h"
 
@@ -39,7 +40,8 @@ Result<nlohmann::ordered_json> checkScenario(const std::string& path) {
     if (!file) return file.error();
     const Result<ScenarioPtr> scenario = resolveScenario(*file);
     if (!scenario) return scenario.error();
-    if (const auto scheduler = openScheduler(file->scheduler, file->baseFolder); !scheduler) return scheduler.error();
+    for (const Spec& spec : schedulersInUse(*file))
+        if (const auto scheduler = openScheduler(spec, file->baseFolder); !scheduler) return scheduler.error();
     return nlohmann::ordered_json{{"tasks", (*scenario)->graph->taskCount()}, {"nodes", (*scenario)->platform->nodeCount()},
                                   {"warnings", (*scenario)->warnings}, {"models", modelsInUse(**scenario)}};
 }

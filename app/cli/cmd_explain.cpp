@@ -8,6 +8,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/output.h"
 #include "app/cli/watched.h"
+#include "core/scenario/scheduler_choice.h"
 #include "core/schedule/decision_words.h"
 #include "sim/divergence.h"
 #include "sim/place_words.h"
@@ -35,8 +36,8 @@ double marginOf(const Decision& decision, const Candidate& second) {
     return second.score - (chosen == nullptr ? 0 : chosen->score);
 }
 
-std::string priorityLabel(const Scenario& scenario, bool recovery) {
-    const std::string name = recovery ? "place in the plan" : priorityName(scenario.file.scheduler);
+std::string priorityLabel(const Scenario& scenario, TaskId task, bool recovery) {
+    const std::string name = recovery ? "place in the plan" : priorityName(schedulerOf(scenario, task));
     return name.empty() ? "priority" : name;
 }
 
@@ -52,7 +53,7 @@ Json decisionJson(const Scenario& scenario, const Decision& decision, bool recov
     json["chosen"] = scenario.platform->node(decision.chosen).name;
     json["step"] = decision.step;
     json["priority"] = decision.priority;
-    json["priorityName"] = priorityLabel(scenario, recovery);
+    json["priorityName"] = priorityLabel(scenario, decision.task, recovery);
     json["rule"] = decision.rule;
     json["scoreName"] = decision.scoreName;
     const Candidate* second = runnerUp(decision);
@@ -65,12 +66,12 @@ Json decisionJson(const Scenario& scenario, const Decision& decision, bool recov
 void printDecision(const Scenario& scenario, const Decision& decision, const MadeDecision* made = nullptr) {
     const std::string chosen = scenario.platform->node(decision.chosen).name;
     const bool recovery = made != nullptr && made->recovery;
-    const std::string who = recovery ? std::string("recovery") : scenario.file.scheduler.text() + ": decision " + std::to_string(decision.step + 1);
+    const std::string who = recovery ? std::string("recovery") : schedulerOf(scenario, decision.task).text() + ": decision " + std::to_string(decision.step + 1);
     const std::string when = made != nullptr && made->at > Time::zero() ? " at " + seconds(made->at.seconds()) : "";
     std::printf("%s%s places %s on %s\nrule: %s\n", who.c_str(), when.c_str(), std::string(scenario.graph->name(decision.task)).c_str(),
                 chosen.c_str(), decision.rule.c_str());
     if (decision.priority != 0)
-        std::printf("%s: %s\n", priorityLabel(scenario, recovery).c_str(), formatNumber(decision.priority, 6).c_str());
+        std::printf("%s: %s\n", priorityLabel(scenario, decision.task, recovery).c_str(), formatNumber(decision.priority, 6).c_str());
     const std::vector<Candidate> options = ranked(decision);
     if (const Candidate* second = runnerUp(decision)) {
         const double margin = marginOf(decision, *second);
@@ -137,7 +138,7 @@ int explain(const ExplainOptions& options) {
     if (!explained) return reportError(explained.error().in(options.input), kRunFailed);
     const TaskReasons& reasons = explained->reasons;
     if (reasons.decisions.empty())
-        return reportError(Error{options.input, {}, (*scenario)->file.scheduler.text() + " was not asked about task '" + options.task + "'"}, kRunFailed);
+        return reportError(Error{options.input, {}, schedulerOf(**scenario, *task).text() + " was not asked about task '" + options.task + "'"}, kRunFailed);
     // Where it was at the end of the run; what a lost node left without a place was last decided about before.
     const MadeDecision* const inForce = reasons.inForce(Time::never());
     const MadeDecision& last = inForce != nullptr ? *inForce : reasons.decisions.back();

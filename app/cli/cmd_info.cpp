@@ -7,12 +7,14 @@
 #include "app/cli/commands.h"
 #include "app/cli/output.h"
 #include "app/cli/recorded_report.h"
+#include "app/cli/workloads_report.h"
 #include "core/graph/graph_measures.h"
 #include "core/graph/graph_summary.h"
 #include "core/import/importer.h"
 #include "core/runfile/load_scenario.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/models_in_use.h"
+#include "core/scenario/scheduler_choice.h"
 
 namespace loom::cli {
 
@@ -110,7 +112,7 @@ nlohmann::ordered_json factsJson(const WorkloadFacts& facts) {
     if (facts.scenario) {
         const Platform& platform = *facts.scenario->platform;
         json["name"] = facts.scenario->file.name;
-        json["scheduler"] = facts.scenario->file.scheduler.text();
+        json["scheduler"] = schedulersText(facts.scenario->file);
         json["network"] = facts.scenario->file.network.text();
         if (facts.scenario->file.compute != ScenarioFile{}.compute) json["compute"] = facts.scenario->file.compute.text();
         json["models"] = modelsInUse(*facts.scenario);
@@ -118,6 +120,7 @@ nlohmann::ordered_json factsJson(const WorkloadFacts& facts) {
         json["nodes"] = platform.nodeCount();
         json["cores"] = platform.totalCores();
         json["links"] = platform.linkCount();
+        addWorkloadsJson(*facts.scenario, nullptr, json);
     }
     if (!facts.scenario || !facts.report.empty()) json["report"] = reportJson(facts.report);
     json["warnings"] = facts.warnings;
@@ -183,11 +186,12 @@ int info(const std::string& path, const std::vector<std::string>& assume, bool j
     if (facts->recordedMakespan) addRecordedRows(table, facts->recorded.get(), *facts->recordedMakespan, {});
     if (facts->scenario) {
         table.add({"platform", facts->scenario->platform->description()});
-        table.add({"scheduler", facts->scenario->file.scheduler.text()});
+        table.add({"scheduler", schedulersText(facts->scenario->file)});
         table.add({"network", facts->scenario->file.network.text()});
         for (const std::string& model : modelsInUse(*facts->scenario)) table.add({"model", model});
     }
     table.print();
+    if (facts->scenario) printWorkloads(*facts->scenario, nullptr);
     printReport(facts->report);
     return kDone;
 }

@@ -9,6 +9,7 @@
 #include "app/cli/output.h"
 #include "app/cli/sweep_report.h"
 #include "app/cli/watched.h"
+#include "core/scenario/scheduler_choice.h"
 
 namespace loom::cli {
 
@@ -35,7 +36,7 @@ int runAllNetworks(RunOptions options) {
     if (options.json) {
         nlohmann::ordered_json json;
         json["scenario"] = file.name;
-        json["scheduler"] = file.scheduler.text();
+        json["scheduler"] = schedulersText(file);
         json["seed"] = file.seed;
         json["tasks"] = (*scenario)->graph->taskCount();
         json["reference"] = kReference;
@@ -47,7 +48,7 @@ int runAllNetworks(RunOptions options) {
         printJson(json);
         return sweepStatus(*result, options.input);
     }
-    std::printf("%s: %s on %s, every network model, seed %llu\n\n", file.name.c_str(), file.scheduler.text().c_str(),
+    std::printf("%s: %s on %s, every network model, seed %llu\n\n", file.name.c_str(), schedulersText(file).c_str(),
                 (*scenario)->platform->description().c_str(), static_cast<unsigned long long>(file.seed));
     Table table({"network", "makespan", std::string("vs ") + kReference, "utilisation", "moved", "records", "simulated in"});
     for (const SweepRow& row : result->rows)

@@ -7,6 +7,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/output.h"
 #include "app/cli/watched.h"
+#include "core/scenario/scheduler_choice.h"
 #include "sim/sweep/ties.h"
 
 namespace loom::cli {
@@ -40,7 +41,7 @@ void printHistogram(const std::vector<double>& values) {
 }
 
 void printSpread(const Scenario& scenario, const TieSpread& spread) {
-    std::printf("%s: %s on %s, %zu random orders of tasks and nodes\n\n", scenario.file.name.c_str(), scenario.file.scheduler.text().c_str(),
+    std::printf("%s: %s on %s, %zu random orders of tasks and nodes\n\n", scenario.file.name.c_str(), schedulersText(scenario.file).c_str(),
                 scenario.platform->description().c_str(), spread.makespans.size());
     Table table({"order", "makespan", "vs best"});
     const double best = std::min(spread.asGiven, spread.makespans.front());
@@ -71,7 +72,7 @@ int ties(const TiesOptions& options) {
         return kDone;
     }
     nlohmann::ordered_json json;
-    json["scheduler"] = (*scenario)->file.scheduler.text();
+    json["scheduler"] = schedulersText((*scenario)->file);
     json["asGiven"] = spread->asGiven;
     json["best"] = spread->makespans.front();
     json["median"] = quantile(spread->makespans, 0.5);

@@ -9,7 +9,9 @@
 #include "core/import/importer.h"
 #include "core/runfile/load_scenario.h"
 #include "core/scenario/input_kind.h"
+#include "core/scenario/scheduler_choice.h"
 #include "core/scenario/stock_platforms.h"
+#include "core/scenario/workload_sources.h"
 #include "core/schedule/scheduler.h"
 #include "sim/script/lua_scheduler.h"
 
@@ -62,10 +64,14 @@ std::vector<NamedFile> filesRead(const std::string& input, const ScenarioFile& f
 
 Status applyAssumptions(const std::vector<std::string>& words, ScenarioFile& file) {
     if (words.empty()) return Done{};
-    auto* reference = std::get_if<FileReference>(&file.workload);
-    if (reference == nullptr) return failure("--assume: the workload is not read from a file, so nothing is missing in it");
-    for (const std::string& word : words)
-        if (const Status read = readAssumption(word, reference->assume); !read) return failure("--assume: " + read.error().cause);
+    std::vector<FileReference*> references;
+    forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string&) {
+        if (auto* reference = std::get_if<FileReference>(&source)) references.push_back(reference);
+    });
+    if (references.empty()) return failure("--assume: the workload is not read from a file, so nothing is missing in it");
+    for (FileReference* reference : references)
+        for (const std::string& word : words)
+            if (const Status read = readAssumption(word, reference->assume); !read) return failure("--assume: " + read.error().cause);
     return Done{};
 }
 
@@ -127,7 +133,7 @@ Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overr
         if (!spec) return spec.error();
         std::vector<Spec> one{*spec};
         if (const Status placed = placeScripts(one, *file); !placed) return placed.error();
-        file->scheduler = one.front();
+        useScheduler(*file, one.front());
     }
     if (const Status placed = placeScripts(schedulers, *file); !placed) return placed.error();
     if (!overrides.platform.empty()) {
@@ -149,8 +155,9 @@ Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overr
     if (const Status assumed = applyAssumptions(overrides.assume, *file); !assumed) return assumed.error();
     Result<ScenarioPtr> scenario = resolveScenario(std::move(*file));
     if (!scenario) return saidBy(overrides, scenario.error()).in(path);
-    if (namesScript((*scenario)->file.scheduler))
-        if (const auto script = openScheduler((*scenario)->file.scheduler, (*scenario)->file.baseFolder); !script) return script.error();
+    for (const Spec& scheduler : schedulersInUse((*scenario)->file))
+        if (namesScript(scheduler))
+            if (const auto script = openScheduler(scheduler, (*scenario)->file.baseFolder); !script) return script.error();
     tellWarnings(**scenario, path, overrides.platform);
     return scenario;
 }

@@ -57,7 +57,7 @@ void addSurroundings(CLI::App& command, Overrides& overrides) {
 }
 
 void addOverrides(CLI::App& command, Overrides& overrides) {
-    command.add_option("--scheduler", overrides.scheduler, "e.g. heft[insertion=false], or a script: my.lua; see 'clusterloom schedulers'")->check(notEmpty());
+    command.add_option("--scheduler", overrides.scheduler, "e.g. heft[insertion=false], or a script: my.lua; for all workloads; see 'clusterloom schedulers'")->check(notEmpty());
     addSurroundings(command, overrides);
 }
 

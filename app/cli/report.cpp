@@ -20,6 +20,12 @@ nlohmann::ordered_json metricsJson(const Run& run, const Metrics& m) {
     json["busySeconds"] = m.busySeconds;
     json["wastedSeconds"] = m.wastedSeconds;
     json["stoppedSeconds"] = m.stoppedSeconds;
+    json["savePoints"] = m.savePoints;
+    json["savedBytes"] = m.savedBytes;
+    json["restores"] = m.restores;
+    json["restoredSeconds"] = m.restoredSeconds;
+    json["schedulerFailures"] = m.schedulerFailures;
+    json["lostSchedulerMessages"] = m.lostSchedulerMessages;
     json["downSeconds"] = m.downSeconds;
     json["utilisation"] = m.utilisation;
     json["throughput"] = m.throughput;
@@ -65,6 +71,12 @@ void printMetrics(const Run& run, const Metrics& m) {
     table.add({"wasted core time", seconds(m.wastedSeconds)});
     if (m.stoppedAttempts > 0)
         table.add({"of it in stopped attempts", seconds(m.stoppedSeconds) + " in " + std::to_string(m.stoppedAttempts) + ", another was first"});
+    if (m.savePoints > 0) {
+        table.add({"save points", std::to_string(m.savePoints) + ", " + formatQuantity(m.savedBytes, Dimension::bytes) + " in all"});
+        table.add({"restores (core time kept)", std::to_string(m.restores) + " (" + seconds(m.restoredSeconds) + ")"});
+    }
+    if (m.schedulerFailures > 0) table.add({"scheduler failures", std::to_string(m.schedulerFailures)});
+    if (m.lostSchedulerMessages > 0) table.add({"lost scheduler messages", std::to_string(m.lostSchedulerMessages)});
     const bool measured = run.world == WorldKind::real;
     // Runs saved before one worker was measured alone have the sum of their tasks' times.
     const char* base = !measured ? "speed-up over the best single node" : run.cpuSeconds > 0 ? "speed-up over one worker alone" : "speed-up over the tasks one by one";

@@ -13,7 +13,9 @@
 #include "app/cli/recorded_report.h"
 #include "app/cli/report.h"
 #include "app/cli/watched.h"
+#include "app/cli/workloads_report.h"
 #include "core/scenario/models_in_use.h"
+#include "core/scenario/scheduler_choice.h"
 
 namespace loom::cli {
 
@@ -62,7 +64,7 @@ nlohmann::ordered_json runJson(const Run& run, const Metrics& metrics) {
     const Scenario& scenario = *run.scenario;
     nlohmann::ordered_json json;
     json["scenario"] = scenario.file.name;
-    json["scheduler"] = scenario.file.scheduler.text();
+    json["scheduler"] = schedulersText(scenario.file);
     json["network"] = scenario.file.network.text();
     if (scenario.file.compute != ScenarioFile{}.compute) json["compute"] = scenario.file.compute.text();
     json["models"] = modelsInUse(scenario);
@@ -84,6 +86,7 @@ nlohmann::ordered_json runJson(const Run& run, const Metrics& metrics) {
     json["peakMemory"] = peakMemoryBytes();
     if (run.search) json["search"] = searchJson(*run.search);
     json["metrics"] = metricsJson(run, metrics);
+    addWorkloadsJson(scenario, &run, json);
     json["laws"] = lawsJson(scenario);
     if (scenario.population != nullptr) json["programs"] = programsJson(run);
     return json;
@@ -92,7 +95,7 @@ nlohmann::ordered_json runJson(const Run& run, const Metrics& metrics) {
 void printRun(const Run& run, const Metrics& metrics) {
     const Scenario& scenario = *run.scenario;
     const bool real = run.world == WorldKind::real;
-    const std::string scheduler = scenario.graph->taskCount() > 0 ? scenario.file.scheduler.text() : "programs";
+    const std::string scheduler = scenario.graph->taskCount() > 0 ? schedulersText(scenario.file) : "programs";
     std::printf("%s: %s on %s, %s network, seed %llu\n", scenario.file.name.c_str(), scheduler.c_str(),
                 scenario.platform->description().c_str(), scenario.file.network.text().c_str(),
                 static_cast<unsigned long long>(scenario.file.seed));
@@ -101,6 +104,7 @@ void printRun(const Run& run, const Metrics& metrics) {
     printPrograms(run);
     if (scenario.graph->taskCount() > 0) {
         printMetrics(run, metrics);
+        printWorkloads(scenario, &run);
         std::printf("\n");
         printFormulas(scenario, metrics.makespan);
     }

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <cstdio>
 #include <limits>
+#include <set>
 
 #include <nlohmann/json.hpp>
 
@@ -12,6 +13,8 @@
 #include "app/cli/programs_report.h"
 #include "app/cli/watched.h"
 #include "core/scenario/network_models.h"
+#include "core/scenario/scheduler_choice.h"
+#include "core/scenario/workload_sources.h"
 #include "core/schedule/scheduler.h"
 #include "sim/sweep/interval.h"
 
@@ -36,7 +39,7 @@ Json valueJson(const std::string& path, const std::string& text) {
 Json rowJson(const SweepRow& row, bool times) {
     Json json;
     for (const Setting& setting : row.settings) json[setting.path] = valueJson(setting.path, setting.value);
-    json["scheduler"] = row.scheduler.text();
+    json["scheduler"] = row.schedulers;
     json["network"] = row.network.text();
     json["makespan"] = row.makespans.empty() ? Json() : Json(mean(row.makespans));
     json["ci95"] = halfWidth95(row.makespans);
@@ -50,8 +53,7 @@ Json rowJson(const SweepRow& row, bool times) {
     json["tasks"] = row.metrics.tasks;
     json["attempts"] = row.metrics.attempts;
     json["failedAttempts"] = row.metrics.failedAttempts;
-    json["stoppedAttempts"] = row.metrics.stoppedAttempts;
-    json["stoppedSeconds"] = row.metrics.stoppedSeconds;
+    for (const ShapeFigure& each : row.shapes) json[each.key] = each.value;
     for (const ProgramFigure& each : row.figures) json[each.program + "." + figureKey(each.figure.name)] = each.figure.value;
     json["records"] = row.records;
     json["fingerprint"] = row.fingerprint;
@@ -90,7 +92,7 @@ Result<std::vector<Spec>> specList(const std::string& option, const std::string&
 
 std::string pointText(const SweepRow& row) {
     const std::string settings = settingsText(row.settings);
-    return settings + (settings.empty() ? "" : ", ") + row.scheduler.text() + ", " + row.network.text();
+    return settings + (settings.empty() ? "" : ", ") + row.schedulers + ", " + row.network.text();
 }
 
 }  // namespace
@@ -122,9 +124,9 @@ Json rowsJson(const SweepResult& result, bool times) {
 void printHeading(const Scenario& scenario, const SweepPlan& plan) {
     const ScenarioFile& file = scenario.file;
     std::string subject = scenario.platform->description();
-    if (hasNoTasks(file.workload))
+    if (hasNoTasks(file))
         subject = "programs on " + subject;
-    else if (plan.schedulers.size() < 2) subject = (plan.schedulers.empty() ? file.scheduler : plan.schedulers[0]).text() + " on " + subject;
+    else if (plan.schedulers.size() < 2) subject = (plan.schedulers.empty() ? schedulersText(file) : plan.schedulers[0].text()) + " on " + subject;
     if (plan.networks.size() < 2) subject += ", " + (plan.networks.empty() ? file.network : plan.networks[0]).text() + " network";
     std::printf("%s: %s, %s\n\n", file.name.c_str(), subject.c_str(), seedsText(scenario, plan).c_str());
 }
@@ -135,6 +137,22 @@ std::string seedsText(const Scenario& scenario, const SweepPlan& plan) {
 }
 
 namespace {
+
+// Of all rows: what is varied may switch a column on.
+std::vector<std::string> shapeTitles(const SweepResult& result) {
+    std::vector<std::string> titles;
+    std::set<std::string> seen{""};
+    for (const SweepRow& row : result.rows)
+        for (const ShapeFigure& each : row.shapes)
+            if (seen.insert(each.title).second) titles.push_back(each.title);
+    return titles;
+}
+
+std::string shapeCell(const SweepRow& row, const std::string& title) {
+    const auto found = std::ranges::find(row.shapes, title, &ShapeFigure::title);
+    if (found == row.shapes.end() || std::isnan(found->value)) return kNoFigure;
+    return found->isSeconds ? seconds(found->value) : figure(found->value, 6);
+}
 
 // Where no tasks run the figures of the programs are what was asked for.
 void printFigureRows(const SweepPlan& plan, const SweepResult& result) {
@@ -158,7 +176,7 @@ void printFigureRows(const SweepPlan& plan, const SweepResult& result) {
 
 void printRows(const SweepPlan& plan, const SweepResult& result) {
     if (result.rows.empty()) return;  // cancelled before the first was done
-    if (hasNoTasks(plan.base->file.workload)) return printFigureRows(plan, result);
+    if (hasNoTasks(plan.base->file)) return printFigureRows(plan, result);
     double best = std::numeric_limits<double>::infinity();
     for (const SweepRow& row : result.rows)
         if (row.failure.empty()) best = std::min(best, mean(row.makespans));
@@ -167,11 +185,13 @@ void printRows(const SweepPlan& plan, const SweepResult& result) {
     if (!plan.schedulers.empty()) heading.push_back("scheduler");
     if (plan.networks.size() > 1) heading.push_back("network");
     for (const char* title : {"makespan", "± 95 %", "vs best", "speed-up", "efficiency", "SLR", "utilisation", "moved"}) heading.push_back(title);
+    const std::vector<std::string> shapes = shapeTitles(result);
+    heading.insert(heading.end(), shapes.begin(), shapes.end());
     Table table(heading);
     for (const SweepRow& row : result.rows) {
         std::vector<std::string> cells;
         for (const Setting& setting : row.settings) cells.push_back(setting.value);
-        if (!plan.schedulers.empty()) cells.push_back(row.scheduler.text());
+        if (!plan.schedulers.empty()) cells.push_back(row.schedulers);
         if (plan.networks.size() > 1) cells.push_back(row.network.text());
         const double makespan = mean(row.makespans);
         for (const std::string& cell : {row.makespans.empty() ? "-" : seconds(makespan), row.makespans.size() > 1 ? secondsBeside(halfWidth95(row.makespans), makespan) : "-",
@@ -179,22 +199,23 @@ void printRows(const SweepPlan& plan, const SweepResult& result) {
                                         figure(row.metrics.efficiency, 4), figure(row.metrics.slr, 4),
                                         figure(row.metrics.utilisation * 100, 3) + " %", formatQuantity(row.metrics.bytesMoved, Dimension::bytes)})
             cells.push_back(cell);
+        for (const std::string& title : shapes) cells.push_back(shapeCell(row, title));
         table.add(std::move(cells));
     }
     table.print();
 }
 
 void printCsv(const Json& rows) {
-    std::vector<std::string> columns;
+    if (rows.empty()) return;
+    std::vector<std::string> columns, heading;
+    std::set<std::string> seen{"failure"};
+    for (const Json& row : rows)
+        for (const auto& [key, value] : row.items())
+            if (seen.insert(key).second) columns.push_back(key);
+    columns.push_back("failure");
+    for (const std::string& column : columns) heading.push_back(csvCell(column));
+    printCsvLine(heading);
     for (const Json& row : rows) {
-        if (columns.empty()) {
-            for (const auto& [key, value] : row.items())
-                if (key != "failure") columns.push_back(key);
-            columns.push_back("failure");
-            std::vector<std::string> heading;
-            for (const std::string& column : columns) heading.push_back(csvCell(column));
-            printCsvLine(heading);
-        }
         std::vector<std::string> cells;
         for (const std::string& column : columns) cells.push_back(row.contains(column) ? csvCell(row[column]) : "");
         printCsvLine(cells);

@@ -24,8 +24,9 @@ std::string faultOf(const Task& task) {
     if (task.cores == 0 || task.cores > loom::kMostTaskCores) return "cores must be 1 to " + std::to_string(loom::kMostTaskCores);
     if (task.parts == 0 || task.parts > loom::kMostParts) return "parts must be 1 to " + std::to_string(loom::kMostParts);
     if (!task.runtimes.empty() && task.work != 0) return "needs either work or runtimes";
-    for (const auto& [what, amount] :
-         {std::pair("work", task.work), std::pair("memory", task.memory), std::pair("release", task.release)})
+    for (const auto& [what, amount] : {std::pair("work", task.work), std::pair("memory", task.memory),
+                                       std::pair("release", task.release), std::pair("save.every", task.save.every),
+                                       std::pair("save.cost", task.save.cost), std::pair("save.bytes", task.save.bytes)})
         if (std::string fault = faultOf(what, amount); !fault.empty()) return fault;
     for (const auto& runtime : task.runtimes)
         if (std::string fault = faultOf("a runtime", runtime.second); !fault.empty()) return fault;
@@ -118,6 +119,9 @@ loom::Result<loom::InlineWorkload> inlineForm(const Workload& workload) {
         added.terms.on = task.on;
         added.terms.apart = task.apart;
         added.terms.together = task.together;
+        added.terms.wholeNodes = task.wholeNodes;
+        added.terms.near = task.near;
+        if (task.save.every != 0) added.terms.save = {task.save.every, task.save.cost, task.save.bytes, task.save.to};
     }
     for (std::size_t e = 0; e < workload.edges.size(); ++e) {
         const Edge& edge = workload.edges[e];

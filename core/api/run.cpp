@@ -1,4 +1,5 @@
 #include "include/clusterloom/run.h"
+#include "core/trace/workload_figures.h"
 
 #include <utility>
 
@@ -66,6 +67,10 @@ Metrics Run::metrics() const {
     out.slr = all.slr;
     out.stoppedAttempts = all.stoppedAttempts;
     out.stoppedSeconds = all.stoppedSeconds;
+    out.savePoints = all.savePoints;
+    out.restores = all.restores;
+    out.restoredSeconds = all.restoredSeconds;
+    out.lostSchedulerMessages = all.lostSchedulerMessages;
     return out;
 }
 
@@ -108,6 +113,16 @@ std::vector<Transfer> Run::transfers() const {
         out[*at].arrived = record.kind == loom::RecordKind::transferEnd;
         open.erase(record.subject, record.a, record.b);
     });
+    return out;
+}
+
+std::vector<WorkloadRun> Run::workloads() const {
+    std::vector<WorkloadRun> out;
+    for (const loom::WorkloadFigures& each : loom::workloadFigures(*state_->run)) {
+        const TaskId first{state_->run->scenario->members[out.size()].firstTask};
+        out.push_back(
+            {each.name, each.scheduler, first, each.tasks, each.submit, each.firstStart, each.end, each.coreSeconds, each.share});
+    }
     return out;
 }
 

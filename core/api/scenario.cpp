@@ -1,4 +1,5 @@
 #include "include/clusterloom/scenario.h"
+#include "core/scenario/scheduler_choice.h"
 
 #include <exception>
 #include <mutex>
@@ -33,7 +34,8 @@ struct Scenario::State {
     // The same error, naming the file where what is wrong stands in it.
     [[nodiscard]] Error placed(const loom::Error& error) const {
         const std::string key = error.place.substr(0, error.place.find_first_of(".[, "));
-        const bool isOwn = changed.contains(key) || changed.contains("workload") || changed.contains("platform");
+        const bool isOwn = changed.contains(key) || changed.contains("workload") || changed.contains("workloads") ||
+                           changed.contains("platform");
         return errorOf(isOwn ? error : error.in(source));
     }
 
@@ -100,6 +102,7 @@ Result<Scenario> Scenario::parse(std::string_view json, const std::string& folde
 
 Scenario& Scenario::setWorkload(std::string_view text) {
     take(*state_, "workload", loom::parseWorkloadSource(text), state_->file.workload);
+    if (!state_->faults.contains("workload")) state_->file.workloads.clear();
     return *this;
 }
 
@@ -110,6 +113,7 @@ Scenario& Scenario::setPlatform(std::string_view text) {
 
 Scenario& Scenario::setWorkload(const Workload& workload) {
     take(*state_, "workload", inlineForm(workload), state_->file.workload);
+    if (!state_->faults.contains("workload")) state_->file.workloads.clear();
     return *this;
 }
 
@@ -120,6 +124,7 @@ Scenario& Scenario::setPlatform(const Platform& platform) {
 
 Scenario& Scenario::setScheduler(std::string_view text) {
     take(*state_, "scheduler", loom::parseSpec(text), state_->file.scheduler);
+    if (!state_->faults.contains("scheduler")) loom::useScheduler(state_->file, state_->file.scheduler);
     return *this;
 }
 

@@ -19,7 +19,7 @@ struct RunColumn {
 struct RunTableShape {
     const char* name;
     std::span<const RunColumn> columns;
-    bool stored;  // in saved runs as it is; what loading reads is kept there in another form
+    bool stored;              // in saved runs as it is; what loading reads is kept there in another form
     std::uint32_t since = 2;  // the first format that has it, where it is stored
 };
 
@@ -44,6 +44,22 @@ inline constexpr std::array kAttemptColumns{
     RunColumn{"lanes", integer}, RunColumn{"begin", real, "s"}, RunColumn{"end", real, "s"}, RunColumn{"outcome"}};
 inline constexpr std::array kPartColumns{RunColumn{"task", integer}, RunColumn{"attempt", integer}, RunColumn{"node", integer},
                                          RunColumn{"lane", integer}, RunColumn{"lanes", integer}};
+inline constexpr std::array kWorkloadColumns{RunColumn{"id", integer},
+                                             RunColumn{"name"},
+                                             RunColumn{"scheduler"},
+                                             RunColumn{"first_task", integer},
+                                             RunColumn{"tasks", integer},
+                                             RunColumn{"committed", integer},
+                                             RunColumn{"submit", real, "s"},
+                                             RunColumn{"first_start", real, "s"},
+                                             RunColumn{"end", real, "s"},
+                                             RunColumn{"response", real, "s"},
+                                             RunColumn{"core_time", real, "s"},
+                                             RunColumn{"share", real}};
+inline constexpr std::array kAdditionColumns{RunColumn{"id", integer},         RunColumn{"name"},
+                                             RunColumn{"first_task", integer}, RunColumn{"tasks", integer},
+                                             RunColumn{"at", real, "s"},       RunColumn{"after_task", integer},
+                                             RunColumn{"added", real, "s"}};
 inline constexpr std::array kTransferColumns{
     RunColumn{"data", integer},    RunColumn{"name"},           RunColumn{"from_node", integer}, RunColumn{"to_node", integer},
     RunColumn{"begin", real, "s"}, RunColumn{"end", real, "s"}, RunColumn{"bytes", real, "B"},   RunColumn{"outcome"}};
@@ -96,6 +112,8 @@ inline constexpr std::array kRunTableShapes{
     RunTableShape{"metrics", run_columns::kMetricColumns, true},
     RunTableShape{"decisions", run_columns::kDecisionColumns, true},
     RunTableShape{"parts", run_columns::kPartColumns, true, 6},
+    RunTableShape{"workloads", run_columns::kWorkloadColumns, true, 6},
+    RunTableShape{"additions", run_columns::kAdditionColumns, true, 6},
     RunTableShape{"incumbents", run_columns::kIncumbentColumns, false},
     RunTableShape{"records", run_columns::kRecordColumns, false},
 };

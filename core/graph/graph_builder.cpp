@@ -226,6 +226,8 @@ void GraphBuilder::addEdge(TaskId from, TaskId to, double bytes) {
     draft_->fail(pair, "dependency " + pair + ": " + complaint("its size", bytes));
 }
 
+void GraphBuilder::setAdditions(std::span<const Addition> additions) { draft_->columns.additions.assign(additions.begin(), additions.end()); }
+
 std::size_t GraphBuilder::taskCount() const { return draft_->taskCount(); }
 
 TaskId GraphBuilder::find(std::string_view name) const { return taskNamed(draft_->columns, name); }

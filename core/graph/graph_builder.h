@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -54,6 +55,9 @@ public:
     // A dependency with a data object of its own, read by `to` alone. Zero bytes = pure control.
     // Two such edges between one pair are an error ("duplicate edge").
     void addEdge(TaskId from, TaskId to, double bytes);
+
+    // For the copy of a graph that grows: its pieces, whose ranges of ids the caller keeps.
+    void setAdditions(std::span<const Addition> additions);
 
     [[nodiscard]] std::size_t taskCount() const;
     [[nodiscard]] TaskId find(std::string_view name) const;  // none() if no such task

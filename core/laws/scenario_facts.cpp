@@ -71,16 +71,23 @@ Time overPath(const ScenarioFacts& facts, double bytes) {
     return Time::fromSeconds(facts.pathLatency) + Time::fromSeconds(bytes / facts.pathBandwidth);
 }
 
+// Of all its parts. `plain`: no task of the graph has terms.
+double coresInAll(const TaskGraph& graph, TaskId task, bool plain) {
+    return static_cast<double>(graph.cores(task)) * (plain ? 1 : graph.terms(task).parts);
+}
+
 void measureTasks(const TaskGraph& graph, const std::vector<Time>& times, TaskId reducer, ScenarioFacts& facts) {
     std::uint64_t firstItem = std::numeric_limits<std::uint64_t>::max(), endItem = 0;
+    const bool plain = graph.distinctTerms().empty();
     for (std::size_t i = 0; i < graph.taskCount(); ++i) {
         const TaskId task(i);
         const double seconds = times[i].isNever() ? kEndless : times[i].seconds();
-        facts.work += graph.cores(task) * seconds;
-        facts.multicore = facts.multicore || graph.cores(task) > 1;
+        const double cores = coresInAll(graph, task, plain);
+        facts.work += cores * seconds;
+        facts.multicore = facts.multicore || cores > 1;
         facts.lastRelease = std::max(facts.lastRelease, Time::fromSeconds(graph.release(task)));
         if (task == reducer) continue;
-        facts.slots += graph.cores(task);
+        facts.slots += cores;
         facts.alike = facts.alike && (facts.compute.empty() || seconds == facts.compute.front());
         facts.onlyItems = facts.onlyItems && graph.itemCount(task) > 0;
         Time moved = Time::zero();
@@ -112,13 +119,14 @@ void measureLeast(const TaskGraph& graph, const Platform& platform, const std::v
     facts.area = areaTime(graph, platform);
     const std::vector<Time> least = fastestTimes(graph, platform, Pace::highest);
     std::vector<Time> ends(times.size());
+    const bool plain = graph.distinctTerms().empty();
     for (const TaskId task : graph.topologicalOrder()) {
         Time& end = ends[task.index()];
         for (const TaskId parent : graph.predecessors(task)) end = std::max(end, ends[parent.index()]);
         end += times[task.index()];
         facts.span = std::max(facts.span, end);
         const bool besideCores = platform.sharesCores() && !graph.accelerator(task).empty();
-        if (!besideCores) facts.leastWork += graph.cores(task) * (least[task.index()].isNever() ? kEndless : least[task.index()].seconds());
+        if (!besideCores) facts.leastWork += coresInAll(graph, task, plain) * (least[task.index()].isNever() ? kEndless : least[task.index()].seconds());
     }
 }
 

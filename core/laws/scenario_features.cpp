@@ -4,6 +4,8 @@
 #include <cmath>
 
 #include "core/base/units.h"
+#include "core/scenario/scheduler_choice.h"
+#include "core/scenario/shapes_in_use.h"
 #include "core/schedule/families.h"
 #include "core/trace/bounds.h"
 
@@ -92,11 +94,23 @@ void describeScheduler(const Scenario& scenario, const ScenarioFacts& f, Feature
     const ScenarioFile& file = scenario.file;
     if (file.viewDelay > 0)
         out.lateView = "the scheduler learns of changes " + formatQuantity(file.viewDelay, Dimension::time) + " late";
-    const Idling idling = idlingOf(file.scheduler);
     if (file.fetchAhead && f.cores > 1)
         out.queued = "tasks are given to nodes ahead of time and may wait there while another core idles";
-    if (idling == Idling::always || (idling == Idling::amongSeveral && f.cores > 1))
-        out.idling = "the scheduler '" + file.scheduler.name + "' may leave a core idle while a task is ready";
+    for (const Spec& scheduler : schedulersInUse(file))
+        if (const Idling idling = idlingOf(scheduler);
+            idling == Idling::always || (idling == Idling::amongSeveral && f.cores > 1))
+            out.idling = "the scheduler '" + scheduler.name + "' may leave a core idle while a task is ready";
+}
+
+void describeShapes(const ShapesInUse& has, Features& out) {
+    if (has.wholeNodes + has.places + has.apart + has.together > 0)
+        out.choosy = "some tasks wait for certain nodes or for each other while cores idle";
+    if (has.saves > 0) out.saves = "tasks pause to save their state, at intervals of their own";
+    if (has.secondAttempts) out.secondAttempts = "second attempts take cores, too";
+    if (has.hostedScheduler) out.hosted = "decisions and messages of the scheduler take time";
+    if (has.workloads) out.workloads = "workloads have schedulers and limits of their own";
+    if (has.additions) out.additions = "some tasks are added while the run goes on";
+    if (has.programCores) out.processes = "processes compete with tasks for cores";
 }
 
 }  // namespace
@@ -107,6 +121,7 @@ Features describe(const Scenario& scenario, const ScenarioFacts& facts) {
     describeNodes(scenario, facts, out);
     describeData(scenario, facts, out);
     describeScheduler(scenario, facts, out);
+    describeShapes(shapesInUse(scenario), out);
     return out;
 }
 

@@ -17,6 +17,8 @@ struct Features {
     std::string transfers, overlap, sharedNetwork, gathering, disks;
     // The scheduler.
     std::string lateView, queued, idling;
+    // The shape of the work (core/scenario/shapes_in_use.h).
+    std::string choosy, saves, secondAttempts, hosted, workloads, additions, processes;
 };
 Features describe(const Scenario& scenario, const ScenarioFacts& facts);
 

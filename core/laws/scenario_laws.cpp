@@ -80,7 +80,8 @@ std::string pathNote(const ScenarioFacts& f) {
 // What keeps a single core from doing one thing after another without a pause.
 Table::Sentences breaksSerial(const Features& has) {
     Table::Sentences all{&has.oneWorker, &has.overlap, &has.failures,    &has.stragglers, &has.speeds,
-                         &has.releases,  &has.disks,   &has.besideCores, &has.lateView};
+                         &has.releases,  &has.disks,   &has.besideCores, &has.lateView,   &has.saves,
+                         &has.hosted,    &has.processes};
     if (has.oneWorker.empty()) all.push_back(&has.idling);  // of several cores some idle in any case
     return all;
 }
@@ -89,7 +90,8 @@ Table::Sentences breaksSerial(const Features& has) {
 Table::Sentences breaksGreedy(const Features& has) {
     return {&has.transfers, &has.heterogeneous, &has.multicore, &has.failures, &has.stragglers, &has.speeds,   &has.releases,
             &has.memory,    &has.accelerators,  &has.sharing,   &has.apart,    &has.disks,      &has.lateView, &has.queued,
-            &has.idling};
+            &has.idling,    &has.choosy,        &has.saves,     &has.hosted,   &has.workloads,  &has.additions, &has.processes,
+            &has.secondAttempts};
 }
 
 // What keeps every task from running at once on a core of its own.
@@ -164,12 +166,13 @@ void addSpeedups(const ScenarioFacts& f, const Features& has, Table& table) {
     const double fraction = f.work > 0 ? std::min(1.0, secondsOf(f.span) / f.work) : 1;
     const std::vector<LawInput> inputs{{"f", fraction, "-"}, {"p", f.cores, "-"}, {"S(inf)", laws::amdahlLimit(fraction), "-"}};
     const std::string note = "f = critical path / work: the share no hardware can divide";
-    const Table::Sentences violated{&has.transfers, &has.heterogeneous, &has.failures, &has.stragglers, &has.speeds, &has.releases};
+    const Table::Sentences violated{&has.transfers, &has.heterogeneous, &has.failures, &has.stragglers, &has.speeds, &has.releases,
+                                    &has.saves,     &has.hosted,        &has.processes};
     table.add("amdahl", laws::amdahl(fraction, f.cores), inputs, violated, note);
     table.add("gustafson", laws::gustafson(fraction, f.cores), {{"s", fraction, "-"}, {"p", f.cores, "-"}}, violated, note);
 }
 
-void addFailures(const ScenarioFacts& f, Table& table) {
+void addFailures(const ScenarioFacts& f, const Features& has, Table& table) {
     if (f.failingNodes == 0) return;
     const double mtbf = f.systemMtbf, time = lowerBound(f);
     const LawInput between{"M (system)", mtbf, "s"}, job{"t", time, "s"}, restart{"R", f.meanRepair, "s"};
@@ -182,7 +185,7 @@ void addFailures(const ScenarioFacts& f, Table& table) {
                                        : "failures come so much faster than the job that it never ends");
     const double moved = secondsOf(f.transferTotal) / static_cast<double>(std::max<std::size_t>(1, f.workers));
     const double cost = moved > 0 && std::isfinite(moved) ? moved : 1;
-    const std::string none = "no checkpoints are taken in this scenario";
+    const std::string none = has.saves.empty() ? "no checkpoints are taken in this scenario" : has.saves;
     const std::string note = moved > 0 ? "checkpoint cost d = every worker moves its share of all outputs once"
                                        : "checkpoint cost d = 1 s, assumed: nothing moves in this scenario";
     const std::vector<LawInput> inputs{{"d", cost, "s"}, between};
@@ -206,7 +209,7 @@ std::vector<LawValue> scenarioLaws(const Scenario& scenario) {
     addTaskTotals(facts, has, table);
     addItemTotals(facts, has, table);
     addSpeedups(facts, has, table);
-    addFailures(facts, table);
+    addFailures(facts, has, table);
     return table.take();
 }
 

@@ -51,7 +51,7 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path) {
     if (!text) return text.error().in(path);
     if (!hasTopLevelKey(*text, "clusterloom")) {
         // No format of workloads has such a key.
-        if (hasTopLevelKey(*text, "workload"))
+        if (hasTopLevelKey(*text, "workload") || hasTopLevelKey(*text, "workloads"))
             return Error{path, "clusterloom", "the key is missing: a scenario begins with \"clusterloom\": 1"};
         return aroundWorkload(path);
     }

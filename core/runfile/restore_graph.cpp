@@ -58,6 +58,7 @@ Result<TaskGraph> restoreLike(const TaskGraph& present, const StoredWorkload& st
     if (!stored.data.empty() && stored.data.back().id >= present.dataCount()) return failure("it lacks a data object");
     GraphBuilder builder;
     builder.reserve(present.taskCount(), present.edgeCount());
+    builder.setAdditions(present.additions());
     for (std::size_t t = 0; t < stored.tasks.size(); ++t)
         builder.addTask(overwritten(attributesOf(present, TaskId(t)), stored.tasks[t]));
     auto sent = stored.data.begin();

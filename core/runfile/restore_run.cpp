@@ -4,7 +4,6 @@
 #include <optional>
 #include <string_view>
 #include <utility>
-#include <variant>
 
 #include "core/archive/input_file.h"
 #include "core/import/formats.h"
@@ -17,14 +16,14 @@
 #include "core/scenario/check_scenario.h"
 #include "core/scenario/compute_models.h"
 #include "core/scenario/populate.h"
-#include "core/scenario/resolve_inline.h"
+#include "core/scenario/resolve_graph.h"
+#include "core/scenario/workload_sources.h"
 #include "core/trace/checker.h"
 
 namespace loom {
 
 namespace {
 
-using GraphPtr = std::shared_ptr<const TaskGraph>;
 using PlatformPtr = std::shared_ptr<const Platform>;
 
 constexpr std::string_view kRestored =
@@ -71,15 +70,15 @@ Result<PlatformPtr> platformOf(OpenedRun& opened, const FormerRun& run) {
     return std::make_shared<const Platform>(std::move(*restored));
 }
 
-// The very graph that the run had, if the file kept it or this version still makes it.
-GraphPtr sameGraph(const FormerRun& run, const Platform& platform) {
+// A scenario with the very graphs that the run had, if the file kept them or this version still makes them; else null.
+ScenarioPtr sameGraphs(const FormerRun& run, const PlatformPtr& platform) {
     const auto same = [&](const TaskGraph& graph) { return workloadHash(graph) == run.workloadHash; };
-    if (run.present != nullptr && same(*run.present->graph)) return run.present->graph;
-    std::optional<InlineWorkload> text = keptWorkload(run.path);
-    if (const auto* written = std::get_if<InlineWorkload>(&run.file.workload)) text = *written;
-    if (!text) return nullptr;
-    Result<TaskGraph> graph = buildInlineWorkload(*text, platform);
-    return graph && same(*graph) ? std::make_shared<const TaskGraph>(std::move(*graph)) : nullptr;
+    if (run.present != nullptr && same(*run.present->graph)) return run.present;
+    auto kept = std::make_shared<Scenario>();
+    kept->file = keptWorkload(run.path).value_or(run.file);
+    kept->platform = platform;
+    if (hasWorkloadSource<FileReference>(kept->file) || kept->file.workloads.size() != run.file.workloads.size()) return nullptr;
+    return resolveGraph(*kept) && same(*kept->graph) ? kept : nullptr;
 }
 
 // Whether all that was recorded can have happened.
@@ -121,7 +120,10 @@ Result<RestoredRun> restoreRun(OpenedRun& opened, FormerRun run) {
     out.trace = std::move(*trace);
     scenario.warnings = {std::string(kRestored) + kRunAgain};
 
-    scenario.graph = sameGraph(run, *scenario.platform);
+    if (const ScenarioPtr same = sameGraphs(run, scenario.platform)) {
+        scenario.graph = same->graph;
+        scenario.members = same->members;
+    }
     if (scenario.graph != nullptr && scenario.graph->taskCount() == stored->tasks.size() &&
         dataCountOf(*out.trace) <= scenario.graph->dataCount()) {
         if (const Status sound = checkScenario(scenario); !sound) return sound.error();
@@ -130,9 +132,11 @@ Result<RestoredRun> restoreRun(OpenedRun& opened, FormerRun run) {
     if (run.present != nullptr) {
         if (Result<TaskGraph> like = restoreLike(*run.present->graph, *stored)) {
             scenario.graph = std::make_shared<const TaskGraph>(std::move(*like));
+            scenario.members = run.present->members;
             if (fits(out, run.world)) return out;
         }
     }
+    if (!run.file.workloads.empty()) return failure("its tables do not tell the graphs of several workloads");
     Result<TaskGraph> told = restoreFromRecords(*stored, *out.trace, dataCountOf(*out.trace));
     if (!told) return told.error();
     scenario.graph = std::make_shared<const TaskGraph>(std::move(*told));

@@ -14,7 +14,7 @@ void add(Hasher& hasher, const TaskTerms& terms) {
     hasher.add((static_cast<std::uint64_t>(terms.parts) << 1) | (terms.wholeNodes ? 1 : 0));
     hasher.add(terms.on.size());
     for (const std::string& word : terms.on) hasher.add(word);
-    for (const std::string& word : {terms.near, terms.apart, terms.together}) hasher.add(word);
+    for (const std::string& word : {terms.near, terms.apart, terms.together, terms.save.to}) hasher.add(word);
     for (const double value : {terms.save.every, terms.save.cost, terms.save.bytes}) add(hasher, value);
 }
 
@@ -62,6 +62,10 @@ std::string workloadHash(const TaskGraph& graph) {
         if (graph.termsNumber(task) != 0) add(hasher, graph.terms(task));
         hasher.add((static_cast<std::uint64_t>(graph.cores(task)) << 32) | graph.itemCount(task));
         for (const TaskId next : graph.successors(task)) hasher.add(next.value);
+    }
+    for (const Addition& addition : graph.additions()) {
+        hasher.add((static_cast<std::uint64_t>(addition.firstTask.value) << 32) | addition.after.value);
+        add(hasher, addition.at);
     }
     hasher.add(graph.dataCount());
     for (std::size_t d = 0; d < graph.dataCount(); ++d) {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
+#include <set>
 #include <system_error>
 #include <utility>
 #include <variant>
@@ -11,6 +13,7 @@
 #include "core/import/formats.h"
 #include "core/import/simgrid_xml.h"
 #include "core/scenario/inline_form.h"
+#include "core/scenario/workload_sources.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -36,15 +39,32 @@ Result<std::string> readWhatIsNamed(const std::string& path) {
     return fs::is_directory(path, failed) ? readContent(path) : readInputFile(path, ImportLimits{}.bytes);
 }
 
-// Reads the file and names it as it is kept; `path` becomes where it was.
-Status take(std::string& path, const std::string& baseFolder, const char* role, std::vector<RunInputFile>& inputs) {
-    const std::string name = role + lastName(path);
-    path = (fs::path(baseFolder) / path).string();
-    Result<std::string> content = readWhatIsNamed(path);
-    if (!content) return content.error();
-    inputs.push_back({name, std::move(*content)});
-    return Done{};
-}
+// Every file once, under a name that no other has.
+class InputCollector {
+public:
+    InputCollector(const std::string& baseFolder, std::vector<RunInputFile>& inputs) : folder_(baseFolder), inputs_(inputs) {}
+
+    // Reads the file; `path` becomes the name under which it is kept.
+    Status take(std::string& path, const char* role) {
+        std::string& name = nameOf_[role + path];
+        if (name.empty()) {
+            Result<std::string> content = readWhatIsNamed((folder_ / path).string());
+            if (!content) return content.error();
+            name = role + lastName(path);
+            for (std::size_t n = inputs_.size() + 1; !names_.insert(name).second; ++n)
+                name = role + std::to_string(n) + "-" + lastName(path);
+            inputs_.push_back({name, std::move(*content)});
+        }
+        path = name;
+        return Done{};
+    }
+
+private:
+    fs::path folder_;
+    std::vector<RunInputFile>& inputs_;
+    std::map<std::string, std::string> nameOf_;  // by role and path
+    std::set<std::string> names_;
+};
 
 // A platform file's profiles are files of their own.
 Status takeProfiles(const std::string& platform, std::vector<RunInputFile>& inputs) {
@@ -73,34 +93,39 @@ bool isKeptName(const std::string& name, const std::string& role) {
 
 Result<std::vector<RunInputFile>> takeInputFiles(ScenarioFile& file) {
     std::vector<RunInputFile> inputs;
-    if (auto* workload = std::get_if<FileReference>(&file.workload)) {
-        if (const Status taken = take(workload->path, file.baseFolder, kWorkload, inputs); !taken) return taken.error();
-        workload->path = inputs.back().name;
+    InputCollector collector(file.baseFolder, inputs);
+    Status status = Done{};
+    forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string&) {
+        if (auto* workload = std::get_if<FileReference>(&source); workload != nullptr && status)
+            status = collector.take(workload->path, kWorkload);
+    });
+    if (auto* platform = std::get_if<FileReference>(&file.platform); platform != nullptr && status) {
+        const std::string path = (fs::path(file.baseFolder) / platform->path).string();
+        status = collector.take(platform->path, kPlatform);
+        if (status) status = takeProfiles(path, inputs);
     }
-    if (auto* platform = std::get_if<FileReference>(&file.platform)) {
-        if (const Status taken = take(platform->path, file.baseFolder, kPlatform, inputs); !taken) return taken.error();
-        const std::string path = std::exchange(platform->path, inputs.back().name);
-        if (const Status taken = takeProfiles(path, inputs); !taken) return taken.error();
-    }
-    if (namesScript(file.scheduler)) {
-        if (const Status taken = take(file.scheduler.name, file.baseFolder, kScheduler, inputs); !taken) return taken.error();
-        file.scheduler.name = inputs.back().name;
-    }
+    forEachScheduler(file, [&](Spec& scheduler, const SchedulerHost&, const std::string&) {
+        if (status && namesScript(scheduler)) status = collector.take(scheduler.name, kScheduler);
+    });
+    if (!status) return status.error();
     return inputs;
 }
 
-RunInputFile keepWorkload(const TaskGraph& graph) {
+RunInputFile keepWorkload(const Scenario& scenario) {
     ScenarioFile file;
-    file.workload = inlineWorkload(graph);
+    file.workload = InlineWorkload{};
+    file.additions = scenario.file.additions;
+    file.workloads = scenario.file.workloads;
+    inlineWorkloads(scenario, file);
     return {kBuiltWorkload, formatScenario(file)};
 }
 
-std::optional<InlineWorkload> keptWorkload(const std::string& path) {
+std::optional<ScenarioFile> keptWorkload(const std::string& path) {
     const Result<std::string> text = readInputFile(path + "/" + kBuiltWorkload, ImportLimits{}.bytes);
     if (!text) return std::nullopt;
     Result<ScenarioFile> file = parseScenario(*text, "");
-    if (!file || !std::holds_alternative<InlineWorkload>(file->workload)) return std::nullopt;
-    return std::get<InlineWorkload>(std::move(file->workload));
+    if (!file) return std::nullopt;
+    return std::move(*file);
 }
 
 Status writeInputFiles(SqliteFile& file, const std::vector<RunInputFile>& inputs) {
@@ -127,9 +152,13 @@ Status findInputFiles(ScenarioFile& file, const std::string& path) {
         return true;
     };
     // Formats before kept no scripts: those stay where they were.
-    if (namesScript(file.scheduler) && isKeptName(file.scheduler.name, kScheduler))
-        file.scheduler.name = lastName(path) + "/" + file.scheduler.name;
-    if (!find(file.workload, kWorkload) || !find(file.platform, kPlatform)) return failure("its scenario needs another file");
+    forEachScheduler(file, [&](Spec& scheduler, const SchedulerHost&, const std::string&) {
+        if (namesScript(scheduler) && isKeptName(scheduler.name, kScheduler))
+            scheduler.name = lastName(path) + "/" + scheduler.name;
+    });
+    bool found = true;
+    forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string&) { found = found && find(source, kWorkload); });
+    if (!found || !find(file.platform, kPlatform)) return failure("its scenario needs another file");
     return Done{};
 }
 

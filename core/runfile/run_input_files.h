@@ -1,4 +1,4 @@
-// The files a scenario names (workload, platform, the platform's profiles), kept in the saved run as they were: read
+// The files a scenario names (workloads, scripts, the platform and its profiles), kept in the saved run as they were: read
 // again, they give the same graph, the same routes and the same recorded run, on any machine.
 #pragma once
 
@@ -23,10 +23,11 @@ Result<std::vector<RunInputFile>> takeInputFiles(ScenarioFile& file);
 // What a saved run keeps of its platform's file beside it: the ways that its data took (restore_platform.h).
 inline constexpr const char* kBuiltWays = "built/ways.json";
 
-// The graph that was made of the workload's file, as text beside it: no later reading of that file can change the run.
-RunInputFile keepWorkload(const TaskGraph& graph);
+// The graphs that were made of the workloads' files, as a scenario of inline forms: no later reading of those files can change
+// the run.
+RunInputFile keepWorkload(const Scenario& scenario);
 // Of the saved run at `path`; nullopt if it has none, as those of earlier builds.
-std::optional<InlineWorkload> keptWorkload(const std::string& path);
+std::optional<ScenarioFile> keptWorkload(const std::string& path);
 
 Status writeInputFiles(SqliteFile& file, const std::vector<RunInputFile>& inputs);
 

@@ -43,9 +43,21 @@ Status writeMetricRows(const Run& run, RowSink& sink) {
     };
     for (const Line& line : lines)
         if (Status status = write(line); !status) return status;
-    if (m.stoppedAttempts == 0) return Done{};
-    if (Status status = write({"stoppedAttempts", count(m.stoppedAttempts), ""}); !status) return status;
-    return write({"stoppedSeconds", m.stoppedSeconds, "core s"});
+    const Line unlessZero[] = {
+        {"stoppedAttempts", count(m.stoppedAttempts), ""},
+        {"stoppedSeconds", m.stoppedSeconds, "core s"},
+        {"savePoints", count(m.savePoints), ""},
+        {"savedBytes", m.savedBytes, "B"},
+        {"restores", count(m.restores), ""},
+        {"restoredSeconds", m.restoredSeconds, "core s"},
+        {"schedulerFailures", count(m.schedulerFailures), ""},
+        {"lostSchedulerMessages", count(m.lostSchedulerMessages), ""},
+    };
+    for (const Line& line : unlessZero) {
+        if (line.value == 0) continue;
+        if (Status status = write(line); !status) return status;
+    }
+    return Done{};
 }
 
 Status writeIncumbentRows(const Run& run, RowSink& sink) {

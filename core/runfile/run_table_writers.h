@@ -8,6 +8,8 @@ namespace loom {
 Status writeTaskRows(const Run& run, RowSink& sink);
 Status writeAttemptRows(const Run& run, RowSink& sink);
 Status writePartRows(const Run& run, RowSink& sink);
+Status writeWorkloadRows(const Run& run, RowSink& sink);
+Status writeAdditionRows(const Run& run, RowSink& sink);
 Status writeDecisionRows(const Run& run, RowSink& sink);
 Status writeTransferRows(const Run& run, RowSink& sink);
 Status writeNodeRows(const Run& run, RowSink& sink);

@@ -16,16 +16,10 @@ consteval RunTableDef tableOf(std::string_view name, Status (*write)(const Run&,
 }
 
 constexpr std::array kTables{
-    tableOf("tasks", writeTaskRows),
-    tableOf("attempts", writeAttemptRows),
-    tableOf("transfers", writeTransferRows),
-    tableOf("nodes", writeNodeRows),
-    tableOf("links", writeLinkRows),
-    tableOf("metrics", writeMetricRows),
-    tableOf("decisions", writeDecisionRows),
-    tableOf("parts", writePartRows),
-    tableOf("incumbents", writeIncumbentRows),
-    tableOf("records", writeRecordRows),
+    tableOf("tasks", writeTaskRows),         tableOf("attempts", writeAttemptRows),     tableOf("transfers", writeTransferRows),
+    tableOf("nodes", writeNodeRows),         tableOf("links", writeLinkRows),           tableOf("metrics", writeMetricRows),
+    tableOf("decisions", writeDecisionRows), tableOf("parts", writePartRows),           tableOf("workloads", writeWorkloadRows),
+    tableOf("additions", writeAdditionRows), tableOf("incumbents", writeIncumbentRows), tableOf("records", writeRecordRows),
 };
 static_assert(kTables.size() == kRunTableShapes.size());
 

@@ -8,11 +8,13 @@
 #include "core/base/units.h"
 #include "core/runfile/restore_platform.h"
 #include "core/runfile/run_file.h"
-#include "core/runfile/run_file_parts.h"
 #include "core/runfile/run_file_messages.h"
+#include "core/runfile/run_file_parts.h"
 #include "core/runfile/run_file_records.h"
 #include "core/runfile/run_input_files.h"
 #include "core/scenario/inline_form.h"
+#include "core/scenario/shapes_in_use.h"
+#include "core/scenario/workload_sources.h"
 #include "core/trace/words.h"
 
 namespace loom {
@@ -45,8 +47,8 @@ Result<StandingAlone> asWritten(const Scenario& scenario, const std::string& fol
     ScenarioFile file = seenFrom(scenario.file, folder);
     Result<std::vector<RunInputFile>> inputs = takeInputFiles(file);
     if (!inputs) return inputs.error();
-    const bool keeps = std::holds_alternative<FileReference>(file.workload) && fitsText(*scenario.graph);
-    if (keeps) inputs->push_back(keepWorkload(*scenario.graph));
+    const bool keeps = hasWorkloadSource<FileReference>(file) && fitsText(*scenario.graph);
+    if (keeps) inputs->push_back(keepWorkload(scenario));
     std::string text = formatScenario(file);
     if (const Result<ScenarioFile> read = parseScenario(text, ""); !read) return read.error();
     return StandingAlone{std::move(text), std::move(*inputs), keeps};
@@ -56,14 +58,15 @@ Result<StandingAlone> asWritten(const Scenario& scenario, const std::string& fol
 Result<StandingAlone> inlined(const Scenario& scenario, const std::string& folder, bool everything) {
     if (!fitsText(*scenario.graph)) return failure("its workload is too large for text");
     ScenarioFile file = seenFrom(scenario.file, folder);
-    if (everything || std::holds_alternative<FileReference>(file.workload))
-        file.workload = inlineWorkload(*scenario.graph, scenario.platform.get());
+    if (everything || hasWorkloadSource<FileReference>(file)) inlineWorkloads(scenario, file);
     if (everything || std::holds_alternative<FileReference>(file.platform)) file.platform = inlinePlatform(*scenario.platform);
     std::string text = formatScenario(file);
     Result<ScenarioFile> read = parseScenario(text, "");
     if (!read) return read.error();
     if (const Status same = remakes(std::move(*read), scenario); !same) return same.error();
-    return StandingAlone{std::move(text), {}, false};
+    Result<std::vector<RunInputFile>> scripts = takeInputFiles(file);
+    if (scripts && !scripts->empty()) return StandingAlone{formatScenario(file), std::move(*scripts), false};
+    return StandingAlone{std::move(text), {}, false};  // a run is shown without its scripts, too
 }
 
 // The scenario as it can be read again from the saved run alone. Where its files are gone or have changed since, or it never
@@ -146,7 +149,17 @@ Status writeIncumbents(SqliteFile& file, const SearchReport& search) {
     return Done{};
 }
 
+// Keys that readers of format 5 do not know.
+bool hasNewerKeys(const Scenario& scenario) {
+    bool newer = shapesInUse(scenario).any() || scenario.file.sharing != ScenarioFile{}.sharing;
+    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n) newer |= !scenario.platform->node(NodeId(n)).labels.empty();
+    if (const auto* generator = std::get_if<Spec>(&scenario.file.workload))
+        for (const auto& [key, value] : generator->arguments) newer |= key == "parts";
+    return newer;
+}
+
 std::uint32_t formatFor(const Run& run) {
+    if (hasNewerKeys(*run.scenario)) return kRunFileVersion;
     for (std::size_t i = 0; i < run.trace->size(); ++i)
         if ((*run.trace)[i].kind >= RecordKind::partHeld) return kRunFileVersion;
     return run.scenario->population != nullptr ? kWithPrograms : kPlainRuns;

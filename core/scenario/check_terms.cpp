@@ -1,20 +1,25 @@
 #include "core/scenario/check_terms.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 #include <string>
+#include <tuple>
+#include <utility>
 #include <vector>
 
 #include "core/base/nearest.h"
+#include "core/base/units.h"
 #include "core/cost/estimator.h"
 #include "core/cost/places.h"
+#include "core/scenario/check_scenario.h"
 
 namespace loom {
 
 namespace {
 
-constexpr std::size_t kMostCompared = 3000;  // words, for "did you mean"
+constexpr std::size_t kMostCompared = 3000;     // words, for "did you mean"
+constexpr double kMostSavePoints = 1e6;         // of one task
+constexpr double kShortestSaveInterval = 1e-6;  // s
 
 std::string called(const TaskGraph& graph, TaskId task) { return "task '" + std::string(graph.name(task)) + "'"; }
 
@@ -39,7 +44,8 @@ Status checkOn(const TaskGraph& graph, const Platform& platform, TaskId task) {
         bool known = false;
         for (std::size_t n = 0; n < platform.nodeCount() && !known; ++n) known = answersTo(platform.node(NodeId(n)), word);
         if (!known)
-            return failureAt(called(graph, task) + ", on", "no node, label or group is called '" + word + "'" + meant(word, placeNames(platform)));
+            return failureAt(called(graph, task) + ", on",
+                             "no node, label or group is called '" + word + "'" + meant(word, placeNames(platform)));
     }
     return Done{};
 }
@@ -56,7 +62,8 @@ Status checkNear(const TaskGraph& graph, TaskId task, DataId data) {
         return failureAt(place, "no file is called '" + name + "'" + meant(name, names));
     }
     const TaskId producer = graph.producer(data);
-    if (!producer.valid()) return failureAt(place, "no task makes '" + name + "', so no node holds it more than another; name the nodes with 'on'");
+    if (!producer.valid())
+        return failureAt(place, "no task makes '" + name + "', so no node holds it more than another; name the nodes with 'on'");
     const auto before = graph.predecessors(task);
     if (std::find(before.begin(), before.end(), producer) == before.end())
         return failureAt(place, "the task does not wait for " + called(graph, producer) + ", which makes '" + name + "'");
@@ -69,8 +76,10 @@ std::uint64_t roomFor(const TaskGraph& graph, const Platform& platform, TaskId t
     if (graph.terms(task).wholeNodes) return 1;
     const NodeInfo& node = platform.node(id);
     std::uint64_t room = platform.lanes(id) / graph.cores(task);
-    if (node.memory > 0 && graph.memory(task) > 0) room = std::min(room, static_cast<std::uint64_t>(node.memory / graph.memory(task)));
-    if (const auto device = deviceFor(graph, platform, task, id)) room = std::min<std::uint64_t>(room, node.accelerators[*device].count);
+    if (node.memory > 0 && graph.memory(task) > 0)
+        room = static_cast<std::uint64_t>(std::min(static_cast<double>(room), node.memory / graph.memory(task)));
+    if (const auto device = deviceFor(graph, platform, task, id))
+        room = std::min<std::uint64_t>(room, node.accelerators[*device].count);
     return room;
 }
 
@@ -79,57 +88,41 @@ Status checkParts(const TaskGraph& graph, const Platform& platform, TaskId task)
     std::uint64_t room = 0;
     for (std::size_t n = 0; n < platform.nodeCount() && room < parts; ++n) room += roomFor(graph, platform, task, NodeId(n));
     if (room >= parts || room == 0) return Done{};  // where none fits, the cause is another
-    return failureAt(called(graph, task), "has " + std::to_string(parts) + " parts, but the nodes have room for " + std::to_string(room) + " at once");
+    return failureAt(called(graph, task),
+                     "has " + std::to_string(parts) + " parts, but the nodes have room for " + std::to_string(room) + " at once");
 }
 
-// Tasks that begin together are one point of the graph, which must still be without a cycle.
-class Gatherings {
-public:
-    explicit Gatherings(const TaskGraph& graph) : graph_(graph), pointOf_(graph.taskCount()) {
-        std::map<std::string_view, std::uint32_t> gathered;
-        for (std::size_t t = 0; t < graph.taskCount(); ++t) {
-            const std::string& word = graph.terms(TaskId(t)).together;
-            const auto fresh = static_cast<std::uint32_t>(members_.size());
-            pointOf_[t] = word.empty() ? fresh : gathered.try_emplace(word, fresh).first->second;
-            if (pointOf_[t] == fresh) members_.emplace_back();
-            members_[pointOf_[t]].emplace_back(t);
-        }
-    }
+// The state must get to its keeper and back, from wherever the task may run.
+Status checkKeeper(const TaskGraph& graph, const Platform& platform, TaskId task) {
+    const TaskTerms& terms = graph.terms(task);
+    const std::string place = called(graph, task) + ", save.to";
+    if (!terms.save.to.empty())
+        if (const Status known = checkNodeName(terms.save.to, platform, place); !known) return known;
+    const NodeId keeper = terms.save.to.empty() ? platform.storage() : platform.find(terms.save.to);
+    return keeper.valid() && terms.save.bytes > 0 ? checkReached(keeper, terms, platform, place) : Status(Done{});
+}
 
-    [[nodiscard]] Status check() const {
-        std::vector<std::uint32_t> open(members_.size(), 0);  // dependencies to come, by point
-        for (std::size_t t = 0; t < pointOf_.size(); ++t)
-            for (const TaskId next : graph_.successors(TaskId(t))) ++open[pointOf_[next.index()]];
-        std::vector<std::uint32_t> free;
-        for (std::uint32_t p = 0; p < open.size(); ++p)
-            if (open[p] == 0) free.push_back(p);
-        for (std::size_t i = 0; i < free.size(); ++i)
-            for (const TaskId task : members_[free[i]])
-                for (const TaskId next : graph_.successors(task))
-                    if (--open[pointOf_[next.index()]] == 0) free.push_back(pointOf_[next.index()]);
-        const auto stuck = std::find_if(open.begin(), open.end(), [](std::uint32_t count) { return count > 0; });
-        return stuck == open.end() ? Status(Done{}) : refused(static_cast<std::uint32_t>(stuck - open.begin()), open);
-    }
+// By the first node that can run the task.
+Status checkSaveCount(const TaskGraph& graph, const Platform& platform, TaskId task) {
+    const double every = graph.terms(task).save.every;
+    if (every == 0) return Done{};
+    if (every < kShortestSaveInterval) return failureAt(called(graph, task) + ", save.every", "must be at least 1 us");
+    Time time = Time::never();
+    for (std::size_t n = 0; n < platform.nodeCount() && time.isNever(); ++n)
+        time = trueComputeTime(graph, platform, task, NodeId(n));
+    if (time.isNever() || time.seconds() / every <= kMostSavePoints) return Done{};
+    return failureAt(called(graph, task) + ", save.every",
+                     "gives more than a million save points in the task's " + formatQuantity(time.seconds(), Dimension::time));
+}
 
-private:
-    // Who waits for ever waits for another that does: so far back that it must be in the cycle, and on to a group in it.
-    [[nodiscard]] Status refused(std::uint32_t point, const std::vector<std::uint32_t>& open) const {
-        for (std::size_t i = 0; i < members_.size() || members_[point].size() == 1; ++i) point = stuckBefore(point, open);
-        const std::vector<TaskId>& members = members_[point];
-        return failureAt(called(graph_, members[0]) + ", together",
-                         "the tasks of '" + graph_.terms(members[0]).together + "' can never begin together: one of them waits for another");
-    }
-    [[nodiscard]] std::uint32_t stuckBefore(std::uint32_t point, const std::vector<std::uint32_t>& open) const {
-        for (const TaskId task : members_[point])
-            for (const TaskId before : graph_.predecessors(task))
-                if (open[pointOf_[before.index()]] > 0) return pointOf_[before.index()];
-        return point;
-    }
-
-    const TaskGraph& graph_;
-    std::vector<std::uint32_t> pointOf_;  // by task
-    std::vector<std::vector<TaskId>> members_;
-};
+Status checkCombination(const TaskGraph& graph, const Platform& platform, TaskId task) {
+    const TaskTerms& terms = graph.terms(task);
+    if (!terms.near.empty() && !terms.together.empty())
+        return failureAt(called(graph, task) + ", near",
+                         "cannot be used with 'together': the group might never fit near the data; name the nodes with 'on'");
+    const char* key = terms.parts > 1 ? "parts" : terms.wholeNodes ? "wholeNodes" : terms.save.every > 0 ? "save" : nullptr;
+    return key == nullptr ? Status(Done{}) : checkOwnCores(platform, called(graph, task) + ", " + key);
+}
 
 }  // namespace
 
@@ -138,17 +131,41 @@ Status checkTerms(const TaskGraph& graph, const Platform& platform) {
     if (all.empty()) return Done{};
     const std::vector<DataId> near = nearData(graph);
     std::vector<bool> seen(all.size());
+    std::set<std::tuple<std::vector<std::string>, std::string, bool>> places;  // checked; many groups name the same
     for (std::size_t t = 0; t < graph.taskCount(); ++t) {
         const TaskId task(t);
         const std::uint32_t number = graph.termsNumber(task);
-        if (!seen[number])
-            if (const Status on = checkOn(graph, platform, task); !on) return on;
+        if (number == 0) continue;
+        if (!seen[number]) {
+            if (const Status sound = checkCombination(graph, platform, task); !sound) return sound;
+            if (places.emplace(all[number].on, all[number].save.to, all[number].save.bytes > 0).second) {
+                if (const Status on = checkOn(graph, platform, task); !on) return on;
+                if (const Status keeper = checkKeeper(graph, platform, task); !keeper) return keeper;
+            }
+        }
         seen[number] = true;
         if (const Status data = checkNear(graph, task, near[number]); !data) return data;
         if (const Status parts = checkParts(graph, platform, task); !parts) return parts;
+        if (const Status saves = checkSaveCount(graph, platform, task); !saves) return saves;
     }
-    if (std::all_of(all.begin(), all.end(), [](const TaskTerms& terms) { return terms.together.empty(); })) return Done{};
-    return Gatherings(graph).check();
+    return Done{};
+}
+
+Status checkOwnCores(const Platform& platform, const std::string& place) {
+    if (!platform.sharesCores()) return Done{};
+    return failureAt(place, "cannot be used with the compute model 'sharing'; use 'slots'");
+}
+
+Status checkReached(NodeId node, const TaskTerms& terms, const Platform& platform, const std::string& place) {
+    for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
+        const NodeId other(n);
+        if (other == node || !platform.computes(other) || !isNamed(terms, platform.node(other))) continue;
+        for (const auto& [from, to] : {std::pair(other, node), std::pair(node, other)})
+            if (!platform.pathCost(from, to).reachable)
+                return failureAt(place,
+                                 "no route leads from '" + platform.node(from).name + "' to '" + platform.node(to).name + "'");
+    }
+    return Done{};
 }
 
 }  // namespace loom

@@ -1,24 +1,66 @@
 #include <algorithm>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
 
 #include "core/scenario/check_scenario.h"
+#include "core/scenario/check_terms.h"
+#include "core/scenario/workload_sources.h"
 
 namespace loom {
 
 namespace {
 
 Status checkHost(const SchedulerHost& host, const Platform& platform, const std::string& place) {
-    return host.on.empty() ? Status(Done{}) : checkNodeName(host.on, platform, place + "scheduler.on");
+    if (host.start > 0)
+        if (const Status own = checkOwnCores(platform, place + ".start"); !own) return own;
+    if (host.on.empty() && host.takeover > 0)
+        return failureAt(place + ".takeover", "needs 'on': only a scheduler that lives on a node can die");
+    if (host.on.empty()) return Done{};
+    if (const Status known = checkNodeName(host.on, platform, place + ".on"); !known) return known;
+    return checkReached(platform.find(host.on), {}, platform, place + ".on");
 }
 
-// A limit of cores must leave room for every single task.
-Status checkMost(const WorkloadSpec& spec, const TaskGraph& graph, const std::string& place) {
-    if (spec.most == 0) return Done{};
-    for (std::size_t t = 0; t < graph.taskCount(); ++t) {
-        const std::uint64_t cores = std::uint64_t{graph.cores(TaskId(t))} * graph.terms(TaskId(t)).parts;
-        if (cores > spec.most)
-            return failureAt(place + "most",
-                             "task '" + std::string(graph.name(TaskId(t))) + "' needs " + std::to_string(cores) + " cores");
+Status checkSecondAttempts(const SecondAttempts& second, const Platform& platform, const std::string& place) {
+    return second.after > 0 ? checkOwnCores(platform, place + "secondAttempts") : Status(Done{});
+}
+
+// Whole nodes count as the widest that the task may be given: schedulers do not choose nodes by a workload's limit.
+std::uint64_t coresAtMost(const TaskGraph& graph, const Platform& platform, const std::vector<NodeId>& widestFirst, TaskId task) {
+    std::uint32_t parts = graph.terms(task).parts;
+    if (!graph.terms(task).wholeNodes) return std::uint64_t{graph.cores(task)} * parts;
+    std::uint64_t cores = 0;
+    for (auto node = widestFirst.begin(); node != widestFirst.end() && parts > 0; ++node) {
+        if (trueComputeTime(graph, platform, task, *node).isNever()) continue;
+        cores += platform.lanes(*node);
+        --parts;
     }
+    return cores;
+}
+
+// A limit of cores must leave room for every single task and group.
+Status checkMost(std::uint32_t most, const TaskGraph& graph, const Platform& platform, const std::string& place) {
+    if (most == 0) return Done{};
+    std::vector<NodeId> nodes;
+    for (std::size_t n = 0; n < platform.nodeCount(); ++n) nodes.emplace_back(n);
+    std::ranges::sort(nodes, [&](NodeId a, NodeId b) { return platform.lanes(a) > platform.lanes(b); });
+    const auto refusal = [&](const std::string& who, std::uint64_t cores) {
+        return failureAt(place + "most",
+                         "is " + std::to_string(most) + ", but " + who + " " + std::to_string(cores) + " cores at once");
+    };
+    std::map<std::string_view, std::uint64_t> groups;
+    for (std::size_t t = 0; t < graph.taskCount(); ++t) {
+        const TaskTerms& terms = graph.terms(TaskId(t));
+        const std::uint64_t cores = coresAtMost(graph, platform, nodes, TaskId(t));
+        if (cores > most)
+            return refusal(
+                "task '" + std::string(graph.name(TaskId(t))) + (terms.wholeNodes ? "' takes whole nodes with up to" : "' needs"),
+                cores);
+        if (!terms.together.empty()) groups[terms.together] += cores;
+    }
+    for (const auto& [name, cores] : groups)
+        if (cores > most) return refusal("the tasks of '" + std::string(name) + "' need", cores);
     return Done{};
 }
 
@@ -26,12 +68,17 @@ Status checkMost(const WorkloadSpec& spec, const TaskGraph& graph, const std::st
 
 Status checkWorkloads(const Scenario& scenario) {
     const ScenarioFile& file = scenario.file;
-    if (const Status host = checkHost(file.schedulerHost, *scenario.platform, ""); !host) return host;
-    for (std::size_t i = 0; i < file.workloads.size(); ++i) {
-        const std::string place = "workloads[" + std::to_string(i) + "].";
-        if (const Status host = checkHost(file.workloads[i].host, *scenario.platform, place); !host) return host;
-        if (const Status most = checkMost(file.workloads[i], *scenario.members[i].graph, place); !most) return most;
+    const Platform& platform = *scenario.platform;
+    Status status = checkSecondAttempts(file.secondAttempts, platform, "");
+    forEachScheduler(file, [&](const Spec&, const SchedulerHost& host, const std::string& place) {
+        if (status) status = checkHost(host, platform, place);
+    });
+    for (std::size_t i = 0; i < file.workloads.size() && status; ++i) {
+        const std::string place = placeInList("workloads", i);
+        status = checkSecondAttempts(file.workloads[i].secondAttempts, platform, place);
+        if (status) status = checkMost(file.workloads[i].most, *scenario.members[i].graph, platform, place);
     }
+    if (!status) return status;
     const auto grouped = [](const TaskTerms& terms) { return !terms.together.empty(); };
     const std::span<const TaskTerms> terms = scenario.graph->distinctTerms();
     if (file.fetchAhead && std::any_of(terms.begin(), terms.end(), grouped))

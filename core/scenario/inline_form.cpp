@@ -1,6 +1,7 @@
 #include "core/scenario/inline_form.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -40,10 +41,11 @@ std::pair<TaskId, TaskId> ends(const TaskGraph& graph, DataId data) { return {gr
 
 // The first object from which on all become edges. Objects of edges are numbered behind the files in the order of
 // (producer, reader), so only a rising tail keeps its numbers.
-std::size_t firstEdgeObject(const TaskGraph& graph) {
-    std::size_t first = graph.dataCount();
-    while (first > 0 && fitsAnEdge(graph, DataId(first - 1)) &&
-           (first == graph.dataCount() || ends(graph, DataId(first - 1)) < ends(graph, DataId(first))))
+std::size_t firstEdgeObject(const TaskGraph& graph, const Addition& piece) {
+    const std::size_t end = piece.firstData.index() + piece.objects;
+    std::size_t first = end;
+    while (first > piece.firstData.index() && fitsAnEdge(graph, DataId(first - 1)) && piece.has(graph.consumers(DataId(first - 1))[0]) &&
+           (first == end || ends(graph, DataId(first - 1)) < ends(graph, DataId(first))))
         --first;
     return first;
 }
@@ -73,30 +75,72 @@ void addProfiles(const LinkInfo& link, const std::string& name, std::vector<Inli
 
 std::string taskName(const TaskGraph& graph, TaskId task) { return task.valid() ? std::string(graph.name(task)) : std::string(); }
 
-}  // namespace
+// What the piece needs of earlier ones.
+void addEarlier(const TaskGraph& graph, const Addition& piece, const FileNames& names, InlineWorkload& out) {
+    std::map<DataId, std::vector<std::string>> readers;
+    for (TaskId task = piece.firstTask; piece.has(task); ++task.value) {
+        for (const DataId data : graph.inputs(task))
+            if (data < piece.firstData) readers[data].push_back(taskName(graph, task));
+        const TaskSpan before = graph.predecessors(task);
+        for (std::size_t i = 0; i < before.size(); ++i)
+            if (!piece.has(before[i]) && graph.edgeData(graph.inEdges(task)[i]).empty())
+                out.edges.push_back({taskName(graph, before[i]), taskName(graph, task), 0});
+    }
+    for (auto& [data, tasks] : readers) out.files.push_back({names.nameOf(graph, data), 0, {}, std::move(tasks)});
+}
 
-InlineWorkload inlineWorkload(const TaskGraph& graph, const Platform* platform) {
+InlineWorkload inlinePiece(const TaskGraph& graph, const Addition& piece, const FileNames& names, const Platform* platform) {
     InlineWorkload out;
-    out.tasks.reserve(graph.taskCount());
-    for (std::size_t t = 0; t < graph.taskCount(); ++t) out.tasks.push_back(inlineTask(graph, TaskId(t), platform));
-    const std::size_t firstEdge = firstEdgeObject(graph);
-    const FileNames names(graph);
-    for (std::size_t d = 0; d < firstEdge; ++d) {
+    out.tasks.reserve(piece.tasks);
+    for (TaskId task = piece.firstTask; piece.has(task); ++task.value) out.tasks.emplace_back(inlineTask(graph, task, platform)).release -= piece.at;
+    const std::size_t firstEdge = firstEdgeObject(graph, piece);
+    for (std::size_t d = piece.firstData.index(); d < firstEdge; ++d) {
         const DataId data(d);
         InlineFile file{names.nameOf(graph, data), graph.dataBytes(data), taskName(graph, graph.producer(data)), {}};
-        for (const TaskId consumer : graph.consumers(data)) file.consumers.emplace_back(graph.name(consumer));
+        for (const TaskId consumer : graph.consumers(data))
+            if (piece.has(consumer)) file.consumers.emplace_back(graph.name(consumer));
         out.files.push_back(std::move(file));
     }
-    for (std::size_t d = firstEdge; d < graph.dataCount(); ++d) {
+    for (std::size_t d = firstEdge; d < piece.firstData.index() + piece.objects; ++d) {
         const auto [from, to] = ends(graph, DataId(d));
         out.edges.push_back({taskName(graph, from), taskName(graph, to), graph.dataBytes(DataId(d))});
     }
-    for (std::size_t e = 0; e < graph.edgeCount(); ++e) {
-        const EdgeId edge(e);
-        if (graph.edgeData(edge).empty())
-            out.edges.push_back({taskName(graph, graph.source(edge)), taskName(graph, graph.target(edge)), 0});
-    }
+    for (TaskId task = piece.firstTask; piece.has(task); ++task.value)
+        for (const EdgeId edge : graph.outEdges(task))
+            if (piece.has(graph.target(edge)) && graph.edgeData(edge).empty())
+                out.edges.push_back({taskName(graph, task), taskName(graph, graph.target(edge)), 0});
+    if (piece.firstTask != TaskId(0)) addEarlier(graph, piece, names, out);
     return out;
+}
+
+Addition firstPiece(std::size_t tasks, std::size_t objects, double at) {
+    return {{}, TaskId(0), static_cast<std::uint32_t>(tasks), DataId(0), static_cast<std::uint32_t>(objects), at, {}};
+}
+
+void inlinePieces(const TaskGraph& graph, double submit, const Platform* platform, WorkloadSource& first, std::vector<AdditionSpec>& additions) {
+    const FileNames names(graph);
+    additions.resize(std::min(additions.size(), graph.additions().size()));  // a graph restored from records has none
+    const std::span<const Addition> later = graph.additions().last(additions.size());
+    const Addition known = later.empty() ? firstPiece(graph.taskCount(), graph.dataCount(), submit)
+                                         : firstPiece(later[0].firstTask.index(), later[0].firstData.index(), submit);
+    first = inlinePiece(graph, known, names, platform);
+    for (std::size_t i = 0; i < later.size(); ++i) additions[i].workload = inlinePiece(graph, later[i], names, platform);
+}
+
+}  // namespace
+
+InlineWorkload inlineWorkload(const TaskGraph& graph, const Platform* platform) {
+    return inlinePiece(graph, firstPiece(graph.taskCount(), graph.dataCount(), 0), FileNames(graph), platform);
+}
+
+void inlineWorkloads(const Scenario& scenario, ScenarioFile& file) {
+    const Platform* platform = scenario.platform.get();
+    file.workloads.resize(scenario.members.size());
+    if (scenario.members.empty()) inlinePieces(*scenario.graph, 0, platform, file.workload, file.additions);
+    for (std::size_t i = 0; i < scenario.members.size(); ++i) {
+        WorkloadSpec& spec = file.workloads[i];
+        inlinePieces(*scenario.members[i].graph, spec.submit, platform, spec.workload, spec.additions);
+    }
 }
 
 InlinePlatform inlinePlatform(const Platform& platform) {

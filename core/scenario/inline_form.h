@@ -9,6 +9,8 @@ namespace loom {
 // objects with one reader become edges, the others files (nameless ones get a name). `platform` names the nodes of
 // runtimes; without it runtimes are left out.
 InlineWorkload inlineWorkload(const TaskGraph& graph, const Platform* platform = nullptr);
+// The same for every workload and addition of `file`, which lists those of the scenario.
+void inlineWorkloads(const Scenario& scenario, ScenarioFile& file);
 
 // What buildInlinePlatform makes the same platform of, if it is a star without backbone or has a private link for every
 // pair; of any other it keeps the nodes and what a path costs, not which paths share links.

@@ -1,8 +1,12 @@
 #include "core/scenario/models_in_use.h"
 
+#include <utility>
+
 #include "core/base/units.h"
 #include "core/scenario/compute_models.h"
 #include "core/scenario/information_modes.h"
+#include "core/scenario/scheduler_choice.h"
+#include "core/scenario/shapes_in_use.h"
 
 namespace loom {
 
@@ -12,11 +16,39 @@ std::string counted(std::size_t count, const char* one, const char* many) {
     return std::to_string(count) + " " + (count == 1 ? one : many);
 }
 
-template <class Test>
-std::size_t tasksWith(const TaskGraph& graph, Test test) {
-    std::size_t count = 0;
-    for (std::size_t t = 0; !graph.distinctTerms().empty() && t < graph.taskCount(); ++t) count += test(graph.terms(TaskId(t))) ? 1 : 0;
-    return count;
+std::string hostText(const SchedulerHost& host) {
+    std::string delays;
+    for (const auto& [key, seconds] : {std::pair("hear", host.hear), {"tell", host.tell}, {"perTask", host.perTask}, {"start", host.start},
+                                       {"transfer", host.transfer}, {"takeover", host.takeover}})
+        if (seconds > 0) delays += std::string(delays.empty() ? ": " : ", ") + key + " " + formatQuantity(seconds, Dimension::time);
+    return (host.on.empty() ? "takes time" : "lives on " + host.on) + delays;
+}
+
+// `whose`: "", or " of 'night'".
+void addGraphModels(const std::string& whose, const SchedulerHost& host, SecondAttempts second, std::size_t additions, std::vector<std::string>& out) {
+    if (additions > 0) out.push_back("the graph" + whose + " grows by " + counted(additions, "addition", "additions"));
+    if (host != SchedulerHost()) out.push_back("the scheduler" + whose + " " + hostText(host));
+    if (second.after > 0) out.push_back("tasks" + whose + " get a second attempt after " + formatNumber(second.after) + " times their expected duration");
+}
+
+void addShapeModels(const Scenario& scenario, std::vector<std::string>& out) {
+    const ShapesInUse has = shapesInUse(scenario);
+    if (has.parts > 0) out.push_back(counted(has.parts, "task runs", "tasks run") + " in parts, on one node or several");
+    if (has.wholeNodes > 0) out.push_back(counted(has.wholeNodes, "task has", "tasks have") + " whole nodes");
+    if (has.places > 0) out.push_back(counted(has.places, "task asks", "tasks ask") + " for certain nodes");
+    if (has.apart > 0) out.push_back(counted(has.apart, "task keeps", "tasks keep") + " apart from others");
+    if (has.together > 0) out.push_back(counted(has.together, "task begins", "tasks begin") + " together with others");
+    if (has.saves > 0) out.push_back(counted(has.saves, "task has", "tasks have") + " save points");
+    if (has.programCores) out.push_back("processes take cores while they compute");
+    const ScenarioFile& file = scenario.file;
+    if (file.workloads.size() > 1)
+        out.push_back(std::to_string(file.workloads.size()) + " workloads share the nodes by priority, then " +
+                      (file.sharing == GraphSharing::fair ? "in equal shares" : "in their order"));
+    addGraphModels("", usesOwnScheduler(file) ? file.schedulerHost : SchedulerHost(), file.secondAttempts, file.additions.size(), out);
+    for (const WorkloadSpec& each : file.workloads) {
+        if (each.most > 0) out.push_back("'" + each.name + "' has at most " + counted(each.most, "core", "cores"));
+        addGraphModels(" of '" + each.name + "'", each.host, each.secondAttempts, each.additions.size(), out);
+    }
 }
 
 std::size_t scalingTasks(const TaskGraph& graph) {
@@ -50,12 +82,7 @@ std::vector<std::string> modelsInUse(const Scenario& scenario) {
     std::vector<std::string> out;
     const std::size_t tasks = scalingTasks(*scenario.graph);
     if (tasks > 0) out.push_back(counted(tasks, "task scales", "tasks scale") + " with the number of cores");
-    const std::size_t wide = tasksWith(*scenario.graph, [](const TaskTerms& terms) { return terms.parts > 1; });
-    if (wide > 0) out.push_back(counted(wide, "task runs", "tasks run") + " in parts, on one node or several");
-    const std::size_t alone = tasksWith(*scenario.graph, [](const TaskTerms& terms) { return terms.wholeNodes; });
-    if (alone > 0) out.push_back(counted(alone, "task has", "tasks have") + " whole nodes");
-    const std::size_t choosy = tasksWith(*scenario.graph, [](const TaskTerms& terms) { return !terms.on.empty() || !terms.near.empty(); });
-    if (choosy > 0) out.push_back(counted(choosy, "task asks", "tasks ask") + " for certain nodes");
+    addShapeModels(scenario, out);
     if (scenario.platform->sharesCores())
         out.push_back("tasks share the cores of their node, up to " +
                       std::to_string(multiprogrammingDegree(scenario.file.compute)) + " for each");

@@ -9,6 +9,7 @@
 #include "core/base/typed_text.h"
 #include "core/import/importer.h"
 #include "core/import/simgrid_xml.h"
+#include "core/scenario/workload_sources.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -65,12 +66,16 @@ std::vector<NamedFile> namedFiles(const ScenarioFile& file) {
     const fs::path folder(file.baseFolder);
     std::vector<NamedFile> files;
     const auto add = [&](FileRole role, const std::string& name) { files.push_back({role, (folder / name).string()}); };
-    if (const auto* workload = std::get_if<FileReference>(&file.workload)) add(FileRole::workload, workload->path);
+    forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string&) {
+        if (const auto* workload = std::get_if<FileReference>(&source)) add(FileRole::workload, workload->path);
+    });
     if (const auto* platform = std::get_if<FileReference>(&file.platform)) {
         add(FileRole::platform, platform->path);
         addProfiles(files.back().path, files);
     }
-    if (namesScript(file.scheduler)) add(FileRole::script, file.scheduler.name);
+    forEachScheduler(file, [&](const Spec& scheduler, const SchedulerHost&, const std::string&) {
+        if (namesScript(scheduler)) add(FileRole::script, scheduler.name);
+    });
     if (!file.real.images.empty()) add(FileRole::images, file.real.images);
     for (const auto& [key, value] : file.real.kernel.arguments) add(FileRole::kernel, value);
     for (NamedFile& named : files) named.path = fileHolding(named.path);

@@ -1,5 +1,6 @@
 #include "core/scenario/reorder.h"
 
+#include <algorithm>
 #include <vector>
 
 #include "core/graph/graph_builder.h"
@@ -39,7 +40,23 @@ Result<TaskGraph> reorderedGraph(const TaskGraph& graph, std::span<const TaskId>
     for (std::size_t e = 0; e < graph.edgeCount(); ++e)
         if (graph.edgeData(EdgeId(e)).empty())
             builder.addEdge(place[graph.source(EdgeId(e)).index()], place[graph.target(EdgeId(e)).index()]);
+    std::vector<Addition> additions(graph.additions().begin(), graph.additions().end());
+    for (Addition& addition : additions)
+        if (addition.after.valid()) addition.after = place[addition.after.index()];
+    builder.setAdditions(additions);
     return builder.build();
+}
+
+// The same order inside every workload and addition, which keep their ranges of ids.
+std::vector<TaskId> insidePieces(const Scenario& scenario, std::span<const TaskId> tasks) {
+    std::vector<std::uint32_t> firsts{0};
+    for (const GraphMember& member : scenario.members) firsts.push_back(member.firstTask);
+    for (const Addition& addition : scenario.graph->additions()) firsts.push_back(addition.firstTask.value);
+    std::ranges::sort(firsts);
+    std::vector<std::uint32_t> next = firsts;
+    std::vector<TaskId> order(tasks.size());
+    for (const TaskId task : tasks) order[next[static_cast<std::size_t>(std::ranges::upper_bound(firsts, task.value) - firsts.begin()) - 1]++] = task;
+    return order;
 }
 
 // Asks the old platform, which it keeps alive.
@@ -78,7 +95,8 @@ Result<Platform> reorderedPlatform(const std::shared_ptr<const Platform>& platfo
 }  // namespace
 
 Result<ScenarioPtr> reordered(const Scenario& scenario, std::span<const TaskId> tasks, std::span<const NodeId> nodes) {
-    Result<TaskGraph> graph = reorderedGraph(*scenario.graph, tasks, nodes);
+    const std::vector<TaskId> order = insidePieces(scenario, tasks);
+    Result<TaskGraph> graph = reorderedGraph(*scenario.graph, order, nodes);
     if (!graph) return graph.error();
     const std::uint32_t degree = scenario.platform->sharesCores() ? multiprogrammingDegree(scenario.file.compute) : 1;
     Result<Platform> platform = reorderedPlatform(scenario.platform, nodes, degree);
@@ -86,6 +104,19 @@ Result<ScenarioPtr> reordered(const Scenario& scenario, std::span<const TaskId> 
     auto made = std::make_shared<Scenario>(scenario);
     made->graph = std::make_shared<const TaskGraph>(std::move(*graph));
     made->platform = std::make_shared<const Platform>(std::move(*platform));
+    for (GraphMember& member : made->members) {
+        std::vector<TaskId> own;
+        for (std::size_t t = 0; t < member.graph->taskCount(); ++t) own.emplace_back(order[member.firstTask + t].value - member.firstTask);
+        Result<TaskGraph> alone = reorderedGraph(*member.graph, own, nodes);
+        if (!alone) return alone.error();
+        member.graph = std::make_shared<const TaskGraph>(std::move(*alone));
+    }
+    if (scenario.population != nullptr) {  // processes stay on the nodes of the same names
+        auto population = std::make_shared<Population>(*scenario.population);
+        const std::vector<NodeId> place = places(nodes);
+        for (ProcessPlace& process : population->processes) process.node = place[process.node.index()];
+        made->population = std::move(population);
+    }
     return ScenarioPtr(std::move(made));
 }
 

@@ -8,7 +8,7 @@
 namespace loom {
 
 // `tasks` and `nodes` are permutations: the task and node that come i-th now. Names stay; the file is that of `scenario`, so the
-// result runs but cannot be written. Shares nothing that changes with `scenario`.
+// result runs but cannot be written. Shares nothing that changes with `scenario`. Tasks stay in their workload and addition.
 Result<ScenarioPtr> reordered(const Scenario& scenario, std::span<const TaskId> tasks, std::span<const NodeId> nodes);
 
 }  // namespace loom

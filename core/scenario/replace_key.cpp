@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core/scenario/json_document.h"
 
@@ -12,7 +13,9 @@ Status replaceKey(ScenarioFile& file, std::string_view key, std::string_view jso
     Result<Json> value = parseJson(json);
     if (!value) return failureAt(std::string(key), value.error().text());
     // A workload of a million tasks is not written and read again for the sake of another key.
-    WorkloadSource workload = std::exchange(file.workload, ScenarioFile{}.workload);
+    WorkloadSource workload = std::exchange(file.workload, InlineWorkload{});
+    std::vector<WorkloadSpec> workloads = std::exchange(file.workloads, {});
+    std::vector<AdditionSpec> additions = std::exchange(file.additions, {});
     PlatformSource platform = std::exchange(file.platform, ScenarioFile{}.platform);
     Result<Json> whole = parseJson(formatScenario(file));
     if (whole) (*whole)[std::string(key)] = std::move(*value);
@@ -20,7 +23,11 @@ Status replaceKey(ScenarioFile& file, std::string_view key, std::string_view jso
                                          : Result<ScenarioFile>(whole.error());
     if (changed) changed->baseFolder = std::exchange(file.baseFolder, {});
     if (changed) file = std::move(*changed);
-    if (!changed || key != "workload") file.workload = std::move(workload);
+    if (!changed || (key != "workload" && key != "workloads")) {  // each takes the place of the other
+        file.workload = std::move(workload);
+        file.workloads = std::move(workloads);
+    }
+    if (!changed || key != "additions") file.additions = std::move(additions);
     if (!changed || key != "platform") file.platform = std::move(platform);
     return changed ? Status(Done{}) : Status(changed.error());
 }

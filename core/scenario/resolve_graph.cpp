@@ -110,8 +110,15 @@ private:
 
     Result<SharedGraph> loadAddition(const AdditionSpec& spec, std::uint64_t seed, GraphJoiner& earlier, Joint& joint,
                                      const std::string& place) {
-        if (const auto* tasks = std::get_if<InlineWorkload>(&spec.workload))
+        if (const auto* tasks = std::get_if<InlineWorkload>(&spec.workload)) {
+            const auto misspelt = std::ranges::find_if(tasks->files, [&](const InlineFile& file) {
+                return file.bytes == 0 && file.producer.empty() && !earlier.findData(file.id).valid();
+            });
+            if (misspelt != tasks->files.end())
+                scenario_.warnings.push_back(place + "workload: no earlier file is called '" + misspelt->id +
+                                             "', so it is a new input of 0 bytes");
             return sharedOrPlaced(buildInlineAddition(*tasks, *scenario_.platform, earlier, joint), place);
+        }
         joint.prefix = joint.addition + "/";
         joint.countsOn = spec.name.empty();
         return load(spec.workload, seed, place);
@@ -131,7 +138,8 @@ private:
             importWorkload((std::filesystem::path(file_.baseFolder) / reference.path).string(), reference.assume);
         if (!imported) return imported.error();
         for (const std::uint32_t cores : imported->graph->coreCounts()) mostCores_ = std::max(mostCores_, cores);
-        const SharedGraph folded = foldCores(*imported->graph, *scenario_.platform, imported->spansNodes, imported->warnings);
+        const bool inParts = imported->spansNodes && !scenario_.platform->sharesCores();
+        const SharedGraph folded = foldCores(*imported->graph, *scenario_.platform, inParts, imported->warnings);
         for (const std::string& warning : imported->warnings)
             scenario_.warnings.push_back(hasOneSource(file_) ? warning : reference.path + ": " + warning);
         if (hasOneSource(file_)) keepRecording(*imported);

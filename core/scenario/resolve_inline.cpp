@@ -94,8 +94,6 @@ Status addFiles(GraphBuilder& builder, const InlineWorkload& workload, GraphJoin
         const DataId known = earlier.findData(file.id);
         if (known.valid() && (file.bytes > 0 || !file.producer.empty()))
             return failureAt(element("files", i) + ".id", "an earlier file is called '" + file.id + "'; to read it, give only 'id' and 'consumers'");
-        if (!known.valid() && !joint.addition.empty() && file.bytes == 0 && file.producer.empty())
-            return failureAt(element("files", i) + ".id", "no earlier file is called '" + file.id + "', and a new one needs 'bytes' or a 'producer'");
         TaskId producer = TaskId::none();
         if (!file.producer.empty()) {
             const Result<TaskId> found = findTask(builder, earlier, file.producer, element("files", i) + ".producer");

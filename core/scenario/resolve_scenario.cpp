@@ -180,7 +180,7 @@ Status checkTasks(const TaskGraph& graph, const Platform& platform) {
                          cause.empty() ? "no node can run it; it needs " + demands(graph, task)
                                        : "no node can run it within the 292 years that simulated time can count: " + cause);
     }
-    return Done{};
+    return checkGroups(graph, platform);
 }
 
 // Whether `like` has the platform that `file` describes. A registry's builder may draw speeds from the seed.

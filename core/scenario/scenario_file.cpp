@@ -4,6 +4,7 @@
 
 #include "core/base/file.h"
 #include "core/scenario/scenario.h"
+#include "core/scenario/workload_sources.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -48,9 +49,11 @@ ScenarioFile seenFrom(ScenarioFile file, const std::string& folder) {
     const fs::path from = fs::weakly_canonical(fs::absolute(file.baseFolder.empty() ? "." : file.baseFolder, failed), failed);
     const fs::path to = fs::weakly_canonical(fs::absolute(folder.empty() ? "." : folder, failed), failed);
     if (failed || from / "" == to / "") return file;
-    moveReference(file.workload, from, to);
+    forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string&) { moveReference(source, from, to); });
     moveReference(file.platform, from, to);
-    if (namesScript(file.scheduler)) file.scheduler.name = moved(file.scheduler.name, from, to);
+    forEachScheduler(file, [&](Spec& scheduler, const SchedulerHost&, const std::string&) {
+        if (namesScript(scheduler)) scheduler.name = moved(scheduler.name, from, to);
+    });
     file.real.images = moved(file.real.images, from, to);
     file.baseFolder = folder;
     return file;

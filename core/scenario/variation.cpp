@@ -7,11 +7,13 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/nearest.h"
 #include "core/base/typed_text.h"
 #include "core/scenario/compute_models.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/network_models.h"
 #include "core/scenario/scenario_keys.h"
+#include "core/scenario/scheduler_choice.h"
 #include "core/schedule/scheduler.h"
 #include "core/workloads/registry.h"
 
@@ -20,6 +22,7 @@ namespace loom {
 namespace {
 
 constexpr std::size_t kLongestPath = 1000;
+constexpr std::size_t kMostNamesCompared = 1000;
 
 // The parts of "failures.random.0.mttf"; brackets work, too: "failures.random[0].mttf".
 Result<std::vector<std::string>> splitPath(const std::string& path) {
@@ -59,7 +62,18 @@ Status setParameter(Json& text, const std::string& owner, const std::string& key
 
 Result<Json*> element(Json& array, const std::string& owner, const std::string& part) {
     const std::optional<std::size_t> index = subscript(part);
-    if (!index) return failure("'" + owner + "' is a list; its parts are numbers from 0, not '" + part + "'");
+    if (!index) {
+        std::vector<std::string> names;
+        for (Json& each : array) {
+            const auto name = each.find(each.contains("id") ? "id" : "name");
+            if (name == each.end() || !name->is_string()) continue;
+            if (*name == part) return &each;
+            if (names.size() < kMostNamesCompared) names.push_back(name->get<std::string>());
+        }
+        if (names.empty()) return failure("'" + owner + "' is a list; its parts are numbers from 0, not '" + part + "'");
+        const std::string near = nearestWord(part, names);
+        return failure("nothing in '" + owner + "' is called '" + part + (near.empty() ? "'; the first is '" + names[0] + "'" : "'; did you mean '" + near + "'?"));
+    }
     if (*index >= array.size())
         return failure("'" + owner + "' has " + std::to_string(array.size()) + (array.size() == 1 ? " part" : " parts") + "; there is no '" +
                        part + "'");
@@ -81,6 +95,23 @@ std::string ownerOf(const std::string& name, const Json& root) {
     return {};
 }
 
+bool isSchedulerParameter(const Json& text, const std::string& key) {
+    const Result<Spec> spec = parseSpec(text.is_string() ? text.get<std::string>() : std::string());
+    if (!spec) return false;
+    if (std::ranges::any_of(spec->arguments, [&](const auto& argument) { return argument.first == key; })) return true;
+    const Result<const RegistryEntry*> entry = findEntry(schedulerRegistry(), spec->name, "scheduler");
+    return entry && std::ranges::any_of((*entry)->params, [&](const ParamDef& param) { return sameWord(param.name, key); });
+}
+
+// A scheduler is registry text, or an object with that text as "use". Gives the one of the two that has `next`, the path's next
+// key; the text where the path ends.
+Json& schedulerPart(Json& scheduler, const std::string& next) {
+    const bool ofHost = std::ranges::count(keys::schedulerHost, next) > 0;
+    if (scheduler.is_object()) return ofHost ? scheduler : scheduler["use"];
+    if (ofHost && !isSchedulerParameter(scheduler, next)) scheduler = Json{{"use", scheduler}};
+    return scheduler;
+}
+
 Status apply(Json& root, const Setting& setting) {
     const Result<std::vector<std::string>> parts = splitPath(setting.path);
     if (!parts) return parts.error();
@@ -98,6 +129,10 @@ Status apply(Json& root, const Setting& setting) {
             at = *found;
         } else if (at->is_object()) {
             at = &(*at)[part];  // an unknown key is found by the reader, which knows the nearest
+            if (part == "scheduler" && (i == 0 || (i == 2 && parts->front() == "workloads"))) {
+                if (at->is_null()) *at = root["scheduler"];
+                at = &schedulerPart(*at, last ? std::string() : (*parts)[i + 1]);
+            }
             if (at->is_null() && !last) *at = Json::object();
         } else if (at->is_string() && last) {
             return setParameter(*at, owner, part, setting.value);
@@ -130,7 +165,7 @@ struct ScenarioVariation::Tree {
 ScenarioVariation::ScenarioVariation(const ScenarioFile& base) : base_(base) {
     auto tree = std::make_unique<Tree>();
     ScenarioFile brief = base;
-    if (std::holds_alternative<InlineWorkload>(brief.workload)) brief.workload = ScenarioFile{}.workload;
+    if (brief.workloads.empty() && std::holds_alternative<InlineWorkload>(brief.workload)) brief.workload = ScenarioFile{}.workload;
     if (std::holds_alternative<InlinePlatform>(brief.platform)) brief.platform = ScenarioFile{}.platform;
     const auto read = [&tree](const ScenarioFile& file, Json& into) {
         Result<Json> json = parseJson(formatScenario(file));
@@ -147,6 +182,10 @@ ScenarioVariation::~ScenarioVariation() = default;
 Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) const {
     if (settings.empty()) return base_;
     if (tree_->problem) return *tree_->problem;
+    if (!base_.workloads.empty() && concerns(settings, "workload"))
+        return failureAt(settingsText(settings), "the scenario has 'workloads'; a path is workloads." + base_.workloads[0].name + ".workload");
+    if (!usesOwnScheduler(base_) && concerns(settings, "scheduler"))
+        return failureAt(settingsText(settings), "every workload has its own scheduler; a path is workloads." + base_.workloads[0].name + ".scheduler");
     const bool whole = concerns(settings, "workload") || concerns(settings, "platform");
     Json json = whole ? tree_->whole : tree_->brief;
     for (const Setting& setting : settings)

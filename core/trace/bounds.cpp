@@ -34,7 +34,8 @@ public:
 
     Time timeOf(TaskId task) {
         if (!graph_.runtimes(task).empty()) return smallest(task, byFallingSpeed_);
-        if (const std::string_view kind = graph_.accelerator(task); !kind.empty()) return smallest(task, nodesWith(kind));
+        if (const std::string_view kind = graph_.accelerator(task); !kind.empty())
+            return smallest(task, graph_.terms(task).on.empty() ? nodesWith(kind) : byFallingSpeed_);
         for (const NodeId node : byFallingSpeed_) {
             const Time time = timeOn(task, node);
             if (!time.isNever()) return time;
@@ -107,7 +108,6 @@ Time serialOn(const TaskGraph& graph, const Platform& platform, NodeId node) {
 
 // Time is work / speed for every task, so that the fastest node that can run them all is the best.
 bool fasterIsBetter(const TaskGraph& graph) {
-    if (!graph.distinctTerms().empty()) return false;
     for (std::size_t i = 0; i < graph.taskCount(); ++i) {
         if (!graph.runtimes(TaskId(i)).empty() || !graph.accelerator(TaskId(i)).empty()) return false;
     }
@@ -150,11 +150,12 @@ Time areaTime(const TaskGraph& graph, const Platform& platform) {
     // Quotients and remainders apart: cores x time alone could overflow 64 bits, these products cannot.
     Time whole = Time::zero();
     std::uint64_t rest = 0;
+    const bool plain = graph.distinctTerms().empty();
     for (std::size_t i = 0; i < graph.taskCount(); ++i) {
         const Time time = fastest.timeOf(TaskId(i));
         if (time.isNever()) return Time::never();
         if (platform.sharesCores() && !graph.accelerator(TaskId(i)).empty()) continue;
-        const std::uint64_t width = graph.cores(TaskId(i)) * std::uint64_t{graph.terms(TaskId(i)).parts};
+        const std::uint64_t width = graph.cores(TaskId(i)) * std::uint64_t{plain ? 1 : graph.terms(TaskId(i)).parts};
         if (width > (platform.sharesCores() ? Record::kNone : cores)) return Time::never();
         const std::uint64_t ns = static_cast<std::uint64_t>(time.nanoseconds());
         const std::uint64_t remainder = ns % cores * width + rest;
@@ -174,10 +175,15 @@ double areaBound(const TaskGraph& graph, const Platform& platform) { return seco
 
 double serialSeconds(const TaskGraph& graph, const Platform& platform) {
     const FastestNode nodes(graph, platform, Pace::nominal);
-    const bool firstWins = fasterIsBetter(graph);
+    const bool bySpeed = fasterIsBetter(graph);
+    const bool firstWins = bySpeed && graph.distinctTerms().empty();
     Time best = Time::never();
+    std::uint32_t widest = 0;  // of the faster nodes that can run all: a slower one needs more cores to be better
     for (NodeId node : nodes.byFallingSpeed()) {
-        best = std::min(best, serialOn(graph, platform, node));
+        if (bySpeed && platform.node(node).cores <= widest) continue;
+        const Time alone = serialOn(graph, platform, node);
+        if (!alone.isNever()) widest = platform.node(node).cores;
+        best = std::min(best, alone);
         if (firstWins && !best.isNever()) break;
     }
     return secondsOf(best);

@@ -1,6 +1,7 @@
 #include "core/trace/job_times.h"
 
 #include <algorithm>
+#include <span>
 #include <vector>
 
 #include "core/trace/held_parts.h"
@@ -34,11 +35,23 @@ std::vector<Stay> lastAttempts(const Run& run) {
     return stays;
 }
 
+// The time at which a piece is added makes no jobs of its tasks.
+bool statesReleases(const TaskGraph& graph) {
+    const std::span<const double> releases = graph.releases();
+    const std::span<const Addition> additions = graph.additions();
+    auto next = additions.begin();
+    for (std::size_t t = 0; t < releases.size(); ++t) {
+        if (next != additions.end() && t == next->firstTask.index() + next->tasks) ++next;
+        if (releases[t] > (next != additions.end() && next->has(TaskId(t)) ? next->at : 0)) return true;
+    }
+    return false;
+}
+
 }  // namespace
 
 std::optional<JobTimes> jobTimes(const Run& run) {
     const TaskGraph& graph = *run.scenario->graph;
-    if (graph.releases().empty() || run.detail == RecordDetail::none) return std::nullopt;
+    if (!statesReleases(graph) || run.detail == RecordDetail::none) return std::nullopt;
     const std::vector<Stay> stays = lastAttempts(run);
     JobTimes mean;
     double jobs = 0, running = 0;

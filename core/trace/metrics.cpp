@@ -1,7 +1,6 @@
 #include "core/trace/metrics.h"
 
 #include <algorithm>
-#include <map>
 #include <memory>
 #include <span>
 #include <utility>
@@ -10,6 +9,7 @@
 #include "core/graph/graph_measures.h"
 #include "core/trace/core_account.h"
 #include "core/trace/held_parts.h"
+#include "core/trace/metrics_saves.h"
 #include "core/trace/metrics_series.h"
 #include "core/trace/record_fits.h"
 
@@ -42,7 +42,16 @@ public:
             case RecordKind::partHeld:
                 return held_.hold(record);
             case RecordKind::stateSaved:
-                saved_[{record.task(), record.extra}] = record.time;
+                return save(record);
+            case RecordKind::stateRestored:
+                ++metrics_.restores;
+                return saved_.restored(record);
+            case RecordKind::schedulerDown:
+                ++metrics_.schedulerFailures;
+                return;
+            case RecordKind::orderLost:
+            case RecordKind::reportLost:
+                ++metrics_.lostSchedulerMessages;
                 return;
             case RecordKind::workBegin:
                 work_.begin(record);
@@ -90,6 +99,7 @@ public:
         for (const auto& [key, other] : held_.attempts())
             if (ended_) metrics_.wastedSeconds += coreSeconds(other.begin, other.lanes, end);
         for (std::size_t n = 0; n < nodes_.size(); ++n) endWork(NodeId(n), end);
+        for (double* seconds : {&metrics_.wastedSeconds, &metrics_.stoppedSeconds}) *seconds = std::max(0.0, *seconds);  // see keep()
         const double makespan = makespan_.seconds();
         metrics_.makespan = makespan;
         for (const Work& work : works_) {
@@ -185,6 +195,7 @@ private:
             attempt.lastCommitted = seconds;
             attempt.committed = true;
             makespan_ = record.time;
+            saved_.committed(record, [&](const SavedWork::Work& work, bool failed) { keep(attempt, work, failed); });
             return;
         }
         if (record.kind == RecordKind::computeStopped) {
@@ -194,13 +205,27 @@ private:
             return;
         }
         ++metrics_.failedAttempts;
-        const auto saved = saved_.empty() ? saved_.end() : saved_.find({record.task(), record.extra});
-        // What came before its last saved state is not lost: the next attempt goes on from there.
-        const double kept = saved == saved_.end() || record.time <= begin
-                                ? 0
-                                : seconds * ((saved->second - begin).seconds() / (record.time - begin).seconds());
-        if (kept > 0) addBusy(lanes, kept);
-        metrics_.wastedSeconds += seconds - kept;
+        metrics_.wastedSeconds += seconds;
+        saved_.failed(record);
+    }
+
+    void save(const Record& record) {
+        ++metrics_.savePoints;
+        metrics_.savedBytes += graph_.terms(record.task()).save.bytes;
+        if (const HeldAttempt* other = held_.find(record)) return saved_.saved(record, other->lanes, coreSeconds(other->begin, other->lanes, record.time));
+        const Attempt& attempt = attempts_[record.subject];
+        if (!attempt.node.valid()) return;
+        const HeldLanes lanes = lanesOf(attempt, record.task());
+        saved_.saved(record, {&lanes, 1}, coreSeconds(attempt.begin, {&lanes, 1}, record.time));
+    }
+
+    // The work counts as wasted when its own attempt ends, before or after this.
+    void keep(Attempt& committed, const SavedWork::Work& work, bool failed) {
+        addBusy(work.lanes, work.coreSeconds);
+        committed.lastCommitted += work.coreSeconds;
+        metrics_.restoredSeconds += work.coreSeconds;
+        metrics_.wastedSeconds -= work.coreSeconds;
+        if (!failed) metrics_.stoppedSeconds -= work.coreSeconds;
     }
 
     const TaskGraph& graph_;
@@ -210,7 +235,7 @@ private:
     const Platform& platform_;
     std::vector<Node> nodes_;
     HeldParts held_;
-    std::map<std::pair<TaskId, std::uint16_t>, Time> saved_;  // by task and number of the attempt: its last saved state
+    SavedWork saved_;
     RunningWork work_;
     std::vector<Work> works_;
     RecordBounds bounds_;

@@ -37,6 +37,12 @@ struct Metrics {
     double areaBound = 0;                 // s, best-case work / cores: a lower bound
     double slr = 0;                       // makespan / criticalPathSeconds (schedule length ratio, Topcuoglu et al. 2002)
     double downSeconds = 0;               // node-seconds down within the makespan
+    std::size_t savePoints = 0;           // states that were saved completely
+    double savedBytes = 0;                // B of them; not among bytesMoved
+    std::size_t restores = 0;             // attempts that went on from a saved state
+    double restoredSeconds = 0;           // core-seconds of other attempts that committed ones went on from: busy, not wasted
+    std::size_t schedulerFailures = 0;    // a scheduler went down with its node
+    std::size_t lostSchedulerMessages = 0;  // orders and reports
 };
 Metrics computeMetrics(const Run& run);
 

@@ -112,4 +112,17 @@ std::vector<WorkloadFigures> workloadFigures(const Run& run) {
     return tally.finish(count == 0 ? Time::zero() : (*run.trace)[count - 1].time);
 }
 
+std::vector<std::optional<double>> additionTimes(const Run& run) {
+    const TaskGraph& graph = *run.scenario->graph;
+    std::vector<std::optional<double>> times(graph.additions().size());
+    const std::size_t count = times.empty() ? 0 : run.trace->size();
+    for (std::size_t i = 0; i < count; ++i) {
+        const Record& record = (*run.trace)[i];
+        if (record.kind != RecordKind::workAdded) continue;
+        if (const Addition* addition = graph.additionOf(record.task()))
+            times[static_cast<std::size_t>(addition - graph.additions().data())] = record.time.seconds();
+    }
+    return times;
+}
+
 }  // namespace loom

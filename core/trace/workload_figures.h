@@ -1,4 +1,4 @@
-// What each of several workloads got of a run.
+// What each of several workloads got of a run, and when work was added.
 #pragma once
 
 #include <cstddef>
@@ -27,5 +27,8 @@ struct WorkloadFigures {
 // In the scenario's order, from one pass over the published records. Empty without `workloads`, and where the records of attempts
 // were not kept.
 std::vector<WorkloadFigures> workloadFigures(const Run& run);
+
+// When each of TaskGraph::additions() was added, s; none: the records do not say.
+std::vector<std::optional<double>> additionTimes(const Run& run);
 
 }  // namespace loom

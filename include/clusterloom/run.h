@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -49,16 +50,33 @@ struct Metrics {
     double wastedSeconds = 0;             // core-seconds of all others
     std::size_t attempts = 0;             // begun
     std::size_t failedAttempts = 0;
-    std::size_t transfers = 0;       // that arrived
-    double bytesMoved = 0;           // B, of these
-    double serialSeconds = 0;        // s, all tasks one after another on the best single node
-    double speedup = 0;              // serialSeconds / makespan
-    double efficiency = 0;           // speedup / cores
-    double criticalPathSeconds = 0;  // s, each task on its fastest node, no transfers: no schedule is shorter
-    double areaSeconds = 0;          // s, all work spread over all cores: no schedule is shorter
-    double slr = 0;                  // makespan / criticalPathSeconds: the schedule length ratio
+    std::size_t transfers = 0;        // that arrived
+    double bytesMoved = 0;            // B, of these
+    double serialSeconds = 0;         // s, all tasks one after another on the best single node
+    double speedup = 0;               // serialSeconds / makespan
+    double efficiency = 0;            // speedup / cores
+    double criticalPathSeconds = 0;   // s, each task on its fastest node, no transfers: no schedule is shorter
+    double areaSeconds = 0;           // s, all work spread over all cores: no schedule is shorter
+    double slr = 0;                   // makespan / criticalPathSeconds: the schedule length ratio
     std::size_t stoppedAttempts = 0;  // because another attempt of their task was first; these have not failed
     double stoppedSeconds = 0;        // core-seconds of them, which are among the wasted
+    std::size_t savePoints = 0;       // states that were saved
+    std::size_t restores = 0;         // attempts that went on from one
+    double restoredSeconds = 0;       // core-seconds that these kept: busy, not wasted
+    std::size_t lostSchedulerMessages = 0;
+};
+
+// What one of a scenario's "workloads" got.
+struct WorkloadRun {
+    std::string name;
+    std::string scheduler;
+    TaskId firstTask;  // its tasks are numbered on from here
+    std::size_t tasks = 0;
+    double submit = 0;                 // s
+    std::optional<double> firstStart;  // s; none: no task began
+    std::optional<double> end;         // s; none: not all tasks ended
+    double coreSeconds = 0;            // of all its attempts
+    double share = 0;                  // of the core-seconds of all workloads
 };
 
 // A finished simulation. Copies share it; any number of threads may read it. Lists are made when they are asked for.
@@ -69,9 +87,10 @@ public:
     [[nodiscard]] double makespan() const;          // s, when the last task ended
     [[nodiscard]] std::string fingerprint() const;  // 16 hexadecimal digits; equal for equal runs, on every machine
     [[nodiscard]] Metrics metrics() const;
-    [[nodiscard]] std::vector<TaskRun> tasks() const;       // by number
-    [[nodiscard]] std::vector<Transfer> transfers() const;  // in the order in which they began
-    [[nodiscard]] std::vector<std::string> nodes() const;   // their names, by number
+    [[nodiscard]] std::vector<TaskRun> tasks() const;          // by number
+    [[nodiscard]] std::vector<Transfer> transfers() const;     // in the order in which they began
+    [[nodiscard]] std::vector<WorkloadRun> workloads() const;  // in the scenario's order; empty without "workloads"
+    [[nodiscard]] std::vector<std::string> nodes() const;      // their names, by number
     [[nodiscard]] std::vector<std::string> warnings()
         const;  // what was assumed or left out when files were read, a sentence each
 

@@ -14,6 +14,14 @@
 
 namespace clusterloom {
 
+// A task with save points goes on from its last one after a failure.
+struct SavePoints {
+    double every = 0;     // s of computing between two; 0: none
+    double cost = 0;      // s for which the task pauses
+    double bytes = 0;     // B of its state
+    std::string to = {};  // the node that keeps it; empty: the node without cores, else the task's own
+};
+
 // One task. It takes work / speed of its node, or what `runtimes` says, on each of its cores.
 struct Task {
     std::string name = {};                        // unique; empty: "t" and its number
@@ -25,10 +33,13 @@ struct Task {
     double priority = 0;                          // yours, for schedulers that ask; greater goes first
     std::string kind = {};                        // tasks of one kind share a colour and a mean; empty: its name's first letters
     std::string accelerator = {};                 // kind of device it needs; empty: none
-    std::uint32_t parts = 1;                      // so many times its cores, memory and device, on one node or several, all at once
-    std::vector<std::string> on = {};             // names, labels or groups of nodes, any of which will do; empty: anywhere
-    std::string apart = {};                       // no two tasks that name the same word run on one node at a time
-    std::string together = {};                    // tasks that name the same word begin in one instant
+    std::uint32_t parts = 1;           // so many times its cores, memory and device, on one node or several, all at once
+    std::vector<std::string> on = {};  // names, labels or groups of nodes, any of which will do; empty: anywhere
+    std::string apart = {};            // no two tasks that name the same word run on one node at a time
+    std::string together = {};         // tasks that name the same word begin in one instant
+    bool wholeNodes = false;           // every part has a node to itself
+    std::string near = {};             // a file: it runs on the node that made it, or in that node's group
+    SavePoints save = {};
 };
 
 // `to` starts after `from` has ended and its data have arrived.
@@ -121,12 +132,12 @@ public:
     [[nodiscard]] static Result<Scenario> parse(std::string_view json, const std::string& folder = {});
 
     // A text form, `cholesky[tiles=8]`, or the path of a file. `clusterloom workloads` and `clusterloom platforms` list the
-    // forms.
+    // forms. A workload takes the place of "workloads"; those and "additions" are given with set().
     Scenario& setWorkload(std::string_view text);
     Scenario& setPlatform(std::string_view text);
     Scenario& setWorkload(const Workload& workload);
     Scenario& setPlatform(const Platform& platform);
-    // `heft`, `heft[insertion=false]`, or the path of a script in Lua. `clusterloom schedulers` lists them.
+    // `heft`, `heft[insertion=false]`, or the path of a script in Lua. `clusterloom schedulers` lists them. For all workloads.
     Scenario& setScheduler(std::string_view text);
     // `unshared` (every transfer is alone), `max-min` and others that `clusterloom networks` lists.
     Scenario& setNetwork(std::string_view text);

@@ -25,6 +25,14 @@ Result<Run> answer(const Scenario& scenario, Simulate&& run) {
     }
 }
 
+loom::Result<loom::RunPtr> simulateOwn(loom::Scheduler& scheduler, const loom::ScenarioPtr& scenario) {
+    if (!scenario->members.empty())
+        return loom::failureAt("workloads",
+                               "a scheduler object serves one 'workload'; name a scheduler or a script for each instead");
+    loom::RunControl control;
+    return loom::simulateUnder(scheduler, scenario, control, {}, loom::RecordDetail::full, nullptr);
+}
+
 }  // namespace
 
 Result<Run> simulate(const Scenario& scenario) {
@@ -36,17 +44,15 @@ Result<Run> simulate(const Scenario& scenario) {
 
 Result<Run> simulate(const Scenario& scenario, StaticScheduler& scheduler) {
     return answer(scenario, [&](const loom::ScenarioPtr& resolved) {
-        loom::RunControl control;
         OwnStatic own(scheduler);
-        return loom::simulateUnder(own, resolved, control, {}, loom::RecordDetail::full, nullptr);
+        return simulateOwn(own, resolved);
     });
 }
 
 Result<Run> simulate(const Scenario& scenario, OnlineScheduler& scheduler) {
     return answer(scenario, [&](const loom::ScenarioPtr& resolved) -> loom::Result<loom::RunPtr> {
-        loom::RunControl control;
         OwnOnline own(scheduler);
-        loom::Result<loom::RunPtr> run = loom::simulateUnder(own, resolved, control, {}, loom::RecordDetail::full, nullptr);
+        loom::Result<loom::RunPtr> run = simulateOwn(own, resolved);
         if (!run) return run;
         if (own.failure() != nullptr) return *own.failure();
         if ((*run)->outcome == loom::Outcome::stuck && own.leftWaiting() != nullptr) return *own.leftWaiting();

@@ -4,10 +4,13 @@
 #include <limits>
 #include <set>
 #include <thread>
+#include <utility>
 
 #include "core/cost/places.h"
 #include "core/graph/graph_builder.h"
 #include "core/graph/graph_measures.h"
+#include "core/scenario/check_terms.h"
+#include "core/scenario/shapes_in_use.h"
 
 namespace loom {
 
@@ -22,6 +25,7 @@ template <class Change>
 Result<TaskGraph> rebuilt(const TaskGraph& graph, Change change) {
     GraphBuilder builder;
     builder.reserve(graph.taskCount(), graph.edgeCount());
+    builder.setAdditions(graph.additions());
     for (std::size_t i = 0; i < graph.taskCount(); ++i) {
         const TaskId task(i);
         TaskAttributes attributes = attributesOf(graph, task);
@@ -51,7 +55,7 @@ struct Workers {
     std::vector<NodeId> standsFor;
 };
 
-Workers nameWorkers(const Platform& platform, std::uint32_t count) {
+Workers nameWorkers(const Platform& platform, std::uint32_t count, bool labelled) {
     std::vector<NodeId> compute;
     std::set<std::string> taken;
     for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
@@ -73,7 +77,7 @@ Workers nameWorkers(const Platform& platform, std::uint32_t count) {
         node.group = platform.node(original).group;
         node.labels = platform.node(original).labels;
         // Tasks that ask for the node may go to all its workers.
-        if (node.id != platform.node(original).name) node.labels.push_back(platform.node(original).name);
+        if (labelled && node.id != platform.node(original).name) node.labels.push_back(platform.node(original).name);
         node.storage = original == platform.storage() && i < compute.size();
         workers.nodes.push_back(std::move(node));
         workers.standsFor.push_back(original);
@@ -142,9 +146,6 @@ Result<std::shared_ptr<const TaskGraph>> graphForThreads(const std::shared_ptr<c
             return failure("task '" + std::string(graph->name(task)) + "' needs " + std::to_string(graph->cores(task)) +
                            " cores of one node, but a worker has one; run as many workers as the platform has slots, shaped");
         }
-        if (graph->terms(task).parts > 1)
-            return failure("task '" + std::string(graph->name(task)) + "' runs in " + std::to_string(graph->terms(task).parts) +
-                           " parts, but a worker is one; run as many workers as the platform has slots, shaped");
         const bool inVain = !graph->terms(task).on.empty() && asksInVain(graph->terms(task), workers);
         freed += inVain ? 1 : 0;
         plain &= graph->runtimes(task).empty() && graph->accelerator(task).empty() && !inVain;
@@ -161,7 +162,17 @@ Result<std::shared_ptr<const TaskGraph>> graphForThreads(const std::shared_ptr<c
 
 }  // namespace
 
+Status checkRunsForReal(const Scenario& scenario) {
+    const ShapesInUse has = shapesInUse(scenario);
+    for (const auto& [used, what] : {std::pair(has.workloads, "several workloads"), {has.hostedScheduler, "a scheduler that lives on a node or takes time"},
+                                     {has.saves > 0, "save points"}, {has.secondAttempts, "second attempts"},
+                                     {has.parts > 0, "tasks of several parts"}, {has.programCores, "programs that take cores"}})
+        if (used) return failure(std::string("a real run cannot have ") + what + "; this scenario can only be simulated");
+    return Done{};
+}
+
 Result<RealScenario> realScenario(const Scenario& scenario) {
+    if (const Status possible = checkRunsForReal(scenario); !possible) return possible.error();
     const Platform& platform = *scenario.platform;
     const RealSpec& real = scenario.file.real;
     const std::uint32_t hardware = std::max(1u, std::thread::hardware_concurrency());
@@ -178,7 +189,7 @@ Result<RealScenario> realScenario(const Scenario& scenario) {
     derived->file.compute = Spec{"slots", {}};
     if (!real.shaped || platform.totalCores() != workers) {
         std::size_t freed = 0;
-        InlinePlatform description = linkWorkers(platform, nameWorkers(platform, workers), real.shaped);
+        InlinePlatform description = linkWorkers(platform, nameWorkers(platform, workers, !scenario.graph->distinctTerms().empty()), real.shaped);
         Result<Platform> built = build(description);
         if (!built) return built.error();
         derived->platform = std::make_shared<const Platform>(std::move(*built));
@@ -194,6 +205,8 @@ Result<RealScenario> realScenario(const Scenario& scenario) {
         (void)slots->shareCores(1);  // as it was built
         derived->platform = std::move(slots);
     }
+    if (const Status fit = checkGroups(*derived->graph, *derived->platform); !fit)
+        return failureAt(fit.error().place, fit.error().cause + " of the real run; give it more workers than " + std::to_string(workers));
     out.notes.emplace_back(real.shaped ? "Transfers take the time the modelled network gives them."
                                        : "Data is handed over in memory: transfers take no time.");
     if (const std::size_t dropped = keepKnownFailures(derived->file.failures, *derived->platform); dropped > 0) {

@@ -24,4 +24,7 @@ Result<RealScenario> realScenario(const Scenario& scenario);
 // The same with every task taking `seconds[task]` on every node, and a person's interventions as fixed failures.
 Result<ScenarioPtr> measuredScenario(const Scenario& run, const std::vector<double>& seconds, const Trace& trace);
 
+// Refuses what worker threads cannot do, however many they are. realScenario() asks this first.
+Status checkRunsForReal(const Scenario& scenario);
+
 }  // namespace loom

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "core/scenario/scenario_keys.h"
+#include "core/scenario/scheduler_choice.h"
+
 namespace loom {
 
 namespace {
@@ -12,11 +15,19 @@ bool sets(const SweepPlan& plan, const std::string& key) {
                        [&](const Axis& axis) { return axis.path == key || axis.path.rfind(key + ".", 0) == 0; });
 }
 
+// Whether the axis sets a scheduler or a parameter of one. Where it lives and how long it takes goes with any.
+bool choosesScheduler(const Axis& axis) {
+    const std::string path = "." + axis.path + ".";
+    const std::size_t at = path.find(".scheduler.");
+    if (at == std::string::npos || (at > 0 && !path.starts_with(".workloads"))) return false;
+    return std::ranges::none_of(keys::schedulerHost, [&](const std::string& key) { return key != "use" && path.ends_with(".scheduler." + key + "."); });
+}
+
 Status checkPaths(const SweepPlan& plan) {
     for (std::size_t i = 0; i < plan.axes.size(); ++i)
         for (std::size_t j = 0; j < i; ++j)
             if (plan.axes[i].path == plan.axes[j].path) return failureAt(plan.axes[i].path, "is varied twice");
-    if (!plan.schedulers.empty() && sets(plan, "scheduler")) return failureAt("scheduler", "is varied and listed; give one of the two");
+    if (!plan.schedulers.empty() && std::ranges::any_of(plan.axes, choosesScheduler)) return failureAt("scheduler", "is varied and listed; give one of the two");
     if (!plan.networks.empty() && sets(plan, "network")) return failureAt("network", "is varied and listed; give one of the two");
     return Done{};
 }
@@ -94,7 +105,7 @@ SweepRow SweepGrid::row(std::size_t point) const {
 Result<ScenarioFile> SweepGrid::file(const SweepRow& row, std::uint32_t repetition) const {
     Result<ScenarioFile> file = variation_->with(row.settings);
     if (!file) return file.error();
-    if (!schedulers_.empty()) file->scheduler = row.scheduler;
+    if (!schedulers_.empty()) useScheduler(*file, row.scheduler);
     if (!networks_.empty()) file->network = row.network;
     file->seed += repetition;
     return file;

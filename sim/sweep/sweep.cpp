@@ -9,6 +9,8 @@
 #include <system_error>
 #include <thread>
 
+#include "core/scenario/scheduler_choice.h"
+#include "core/scenario/shapes_in_use.h"
 #include "sim/session.h"
 #include "sim/sweep/grid.h"
 #include "sim/sweep/interval.h"
@@ -28,6 +30,7 @@ struct RunSlot {
     std::array<double, std::size(kAveraged)> averaged{};
     double cpuSeconds = 0;
     std::vector<double> figures;  // of the programs, one after the other
+    std::vector<double> shapes;
     std::string failure;
     bool done = false;
 };
@@ -84,6 +87,7 @@ private:
     void runPoint(std::size_t point, std::uint32_t repetition, RunSlot& slot) {
         SweepRow row = work_->grid.row(point);
         Result<ScenarioFile> file = work_->grid.file(row, repetition);
+        row.schedulers = file ? schedulersText(*file) : row.scheduler.text();
         if (file) {
             row.scheduler = file->scheduler;
             row.network = file->network;
@@ -97,7 +101,8 @@ private:
         Result<ScenarioPtr> scenario = resolveScenario(std::move(*file), *last_);
         if (!scenario) return fail(slot, scenario.error().text());
         last_ = *scenario;
-        const Result<RunPtr> run = simulate(*scenario, control_, {}, first ? RecordDetail::full : RecordDetail::none);
+        const RecordDetail later = shapesInUse(**scenario).any() ? RecordDetail::tasks : RecordDetail::none;
+        const Result<RunPtr> run = simulate(*scenario, control_, {}, first ? RecordDetail::full : later);
         if (!run) return fail(slot, run.error().text());
         const Run& finished = **run;
         if (finished.outcome == Outcome::cancelled) return;
@@ -108,6 +113,8 @@ private:
         slot.cpuSeconds = finished.cpuSeconds;
         for (const std::vector<Figure>& ofProgram : finished.figures)
             for (const Figure& each : ofProgram) slot.figures.push_back(each.value);
+        row.shapes = shapeFigures(finished, metrics);
+        for (const ShapeFigure& each : row.shapes) slot.shapes.push_back(each.value);
         if (!finished.complete()) slot.failure = finished.failure;
         slot.done = true;
         if (!first) return;
@@ -155,6 +162,10 @@ void average(const PlanWork& work, std::size_t point, SweepRow& row) {
     for (std::size_t k = 0; k < std::size(kAveraged); ++k) {
         for (std::size_t seed = 0; seed < seeds; ++seed) values[seed] = work.slots[point + seed * work.rows.size()].averaged[k];
         row.metrics.*kAveraged[k] = mean(values);
+    }
+    for (std::size_t k = 0; k < row.shapes.size(); ++k) {
+        for (std::size_t seed = 0; seed < seeds; ++seed) values[seed] = work.slots[point + seed * work.rows.size()].shapes[k];
+        row.shapes[k].value = mean(values);
     }
     for (std::size_t k = 0; k < row.figures.size(); ++k) {
         for (std::size_t seed = 0; seed < seeds; ++seed) {

@@ -11,6 +11,7 @@
 #include "core/trace/metrics.h"
 #include "core/trace/run.h"
 #include "sim/sweep/axis.h"
+#include "sim/sweep/shape_figures.h"
 
 namespace loom {
 
@@ -20,7 +21,7 @@ namespace loom {
 struct SweepPlan {
     ScenarioPtr base;
     std::vector<Axis> axes;
-    std::vector<Spec> schedulers;  // empty: the scenario's
+    std::vector<Spec> schedulers;  // each for all workloads; empty: the scenario's
     std::vector<Spec> networks;    // empty: the scenario's
     std::uint32_t repeat = 1;
 };
@@ -43,6 +44,8 @@ struct SweepRow {
     std::string fingerprint;        // of the first seed
     double cpuSeconds = 0;          // of all seeds together
     std::vector<ProgramFigure> figures;  // of the programs, means over the seeds that were run
+    std::vector<ShapeFigure> shapes;     // means, too
+    std::string schedulers;         // schedulersText(): workloads may have others than `scheduler`
     std::string failure;            // why the first seed that failed could not begin or did not finish; else empty
 };
 

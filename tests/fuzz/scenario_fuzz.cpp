@@ -9,13 +9,14 @@
 
 #include "core/scenario/json_document.h"
 #include "core/scenario/scenario.h"
+#include "core/scenario/workload_sources.h"
 
 namespace {
 
 // Registry text may name platforms and workloads that are legal but large; file references must not reach the disk.
 bool cheapToResolve(const loom::ScenarioFile& file) {
     return std::holds_alternative<loom::InlinePlatform>(file.platform) &&
-           std::holds_alternative<loom::InlineWorkload>(file.workload);
+           !loom::hasWorkloadSource<loom::Spec>(file) && !loom::hasWorkloadSource<loom::FileReference>(file);
 }
 
 }  // namespace

@@ -46,11 +46,13 @@ TEST_F(SavedRun, EveryDocumentedTableAndColumnIsThere) {
     for (std::string line; std::getline(lines, line);) {
         if (!line.starts_with("| `")) continue;
         const std::size_t name = line.find('`', 3), columns = line.find("| ", name);
-        const std::string table = line.substr(3, name - 3), list = line.substr(columns + 2, line.find(" |", columns + 2) - columns - 2);
+        const std::string table = line.substr(3, name - 3),
+                          list = line.substr(columns + 2, line.find(" |", columns + 2) - columns - 2);
         SCOPED_TRACE(table);
         ++tables;
         if (table == "messages") continue;  // of runs with programs: saved_programs_test
-        if (table == "parts") continue;     // of runs with such attempts: saved_parts_test
+        if (table == "parts" || table == "workloads" || table == "additions")
+            continue;  // of format 6: saved_parts_test, shapes_cli_test
         const double count = askSql(path_, "SELECT count(*) FROM pragma_table_info('" + table + "')");
         EXPECT_EQ(count, 1 + static_cast<double>(std::count(list.begin(), list.end(), ',')));
     }
@@ -95,7 +97,8 @@ protected:
         for (const RunFileTable& table : runTables(version)) {
             sql += table.sql + "; ";
             const auto same = [&](const RunFileTable& other) { return other.sql == table.sql; };
-            if (std::any_of(today.begin(), today.end(), same)) sql += "INSERT INTO " + table.name + " SELECT * FROM today." + table.name + "; ";
+            if (std::any_of(today.begin(), today.end(), same))
+                sql += "INSERT INTO " + table.name + " SELECT * FROM today." + table.name + "; ";
         }
         runSql(former, sql);
         Result<SqliteFile> file = SqliteFile::create(former.string(), 16384);
@@ -149,11 +152,13 @@ TEST_F(SavedRun, CsvHasTheRowsOfTheTables) {
         }
         for (const auto& row : rows) ASSERT_EQ(row.size(), table.columns.size());
         const std::string name = table.name;
-        const double expected = name == "records" ? static_cast<double>(run_->trace->size()) : askSql(path_, "SELECT count(*) FROM " + name);
+        const double expected =
+            name == "records" ? static_cast<double>(run_->trace->size()) : askSql(path_, "SELECT count(*) FROM " + name);
         EXPECT_EQ(static_cast<double>(rows.size() - 1), expected);
     }
     const auto attempts = parsedCsv(csvTable(*run_, *findRunTable("attempts")).value());
-    EXPECT_EQ(attempts[0], (std::vector<std::string>{"task", "attempt", "node", "lane", "lanes", "begin [s]", "end [s]", "outcome"}));
+    EXPECT_EQ(attempts[0],
+              (std::vector<std::string>{"task", "attempt", "node", "lane", "lanes", "begin [s]", "end [s]", "outcome"}));
     double last = 0;
     for (std::size_t i = 1; i < attempts.size(); ++i)
         if (attempts[i][7] == "committed") last = std::max(last, std::stod(attempts[i][6]));
@@ -161,7 +166,8 @@ TEST_F(SavedRun, CsvHasTheRowsOfTheTables) {
 }
 
 TEST(Csv, NamesAreQuotedAndNoValueIsEmpty) {
-    const loom::Run run = runFromText("node a,b ; task x\"y 1", "0 ready x\"y ; 0 refuse x\"y a,b ; 1 begin x\"y a,b:0 ; 2 over stuck");
+    const loom::Run run =
+        runFromText("node a,b ; task x\"y 1", "0 ready x\"y ; 0 refuse x\"y a,b ; 1 begin x\"y a,b:0 ; 2 over stuck");
     const auto tasks = parsedCsv(csvTable(run, *findRunTable("tasks")).value());
     EXPECT_EQ(tasks[1][1], "x\"y");
     EXPECT_EQ(tasks[1][9], "");  // it did not finish

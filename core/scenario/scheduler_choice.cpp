@@ -1,0 +1,47 @@
+#include "core/scenario/scheduler_choice.h"
+
+#include <algorithm>
+
+namespace loom {
+
+void useScheduler(ScenarioFile& file, const Spec& scheduler) {
+    file.scheduler = scheduler;
+    for (WorkloadSpec& workload : file.workloads) {
+        if (workload.scheduler && workload.host != file.schedulerHost) {
+            workload.scheduler = file.scheduler;
+        } else {
+            workload.scheduler.reset();
+            workload.host = {};
+        }
+    }
+}
+
+bool usesOwnScheduler(const ScenarioFile& file) {
+    return file.workloads.empty() ||
+           std::ranges::any_of(file.workloads, [](const WorkloadSpec& each) { return !each.scheduler; });
+}
+
+std::vector<Spec> schedulersInUse(const ScenarioFile& file) {
+    if (file.workloads.empty()) return {file.scheduler};
+    std::vector<Spec> all;
+    for (const WorkloadSpec& workload : file.workloads) {
+        const Spec& scheduler = workload.scheduler ? *workload.scheduler : file.scheduler;
+        if (std::ranges::find(all, scheduler) == all.end()) all.push_back(scheduler);
+    }
+    return all;
+}
+
+std::string schedulersText(const ScenarioFile& file) {
+    std::string text;
+    for (const Spec& scheduler : schedulersInUse(file)) text += (text.empty() ? "" : " + ") + scheduler.text();
+    return text;
+}
+
+const Spec& schedulerOf(const Scenario& scenario, TaskId task) {
+    if (scenario.members.empty()) return scenario.file.scheduler;
+    const auto later = std::ranges::upper_bound(scenario.members, task.value, {}, &GraphMember::firstTask);
+    const WorkloadSpec& workload = scenario.file.workloads[static_cast<std::size_t>(later - scenario.members.begin()) - 1];
+    return workload.scheduler ? *workload.scheduler : scenario.file.scheduler;
+}
+
+}  // namespace loom

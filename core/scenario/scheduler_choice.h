@@ -1,0 +1,25 @@
+// Which scheduler decides about which tasks, where workloads may have their own.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/scenario/scenario.h"
+
+namespace loom {
+
+// Puts every workload under this scheduler. Where each scheduler lives and how long it takes stays as it is.
+void useScheduler(ScenarioFile& file, const Spec& scheduler);
+
+// Whether the scenario's own scheduler has tasks: false where every workload names another.
+bool usesOwnScheduler(const ScenarioFile& file);
+
+// Those that have tasks, each once, in the order of the workloads.
+std::vector<Spec> schedulersInUse(const ScenarioFile& file);
+// The same for headings: "heft", "fifo + dask".
+std::string schedulersText(const ScenarioFile& file);
+
+// Of a task of Scenario::graph.
+const Spec& schedulerOf(const Scenario& scenario, TaskId task);
+
+}  // namespace loom

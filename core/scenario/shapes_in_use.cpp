@@ -1,0 +1,34 @@
+#include "core/scenario/shapes_in_use.h"
+
+#include <string>
+
+#include "core/scenario/workload_sources.h"
+
+namespace loom {
+
+ShapesInUse shapesInUse(const Scenario& scenario) {
+    ShapesInUse has;
+    const TaskGraph& graph = *scenario.graph;
+    for (std::size_t t = 0; !graph.distinctTerms().empty() && t < graph.taskCount(); ++t) {
+        const TaskTerms& terms = graph.terms(TaskId(t));
+        has.parts += terms.parts > 1 ? 1 : 0;
+        has.wholeNodes += terms.wholeNodes ? 1 : 0;
+        has.places += terms.on.empty() && terms.near.empty() ? 0 : 1;
+        has.apart += terms.apart.empty() ? 0 : 1;
+        has.together += terms.together.empty() ? 0 : 1;
+        has.saves += terms.save.every > 0 ? 1 : 0;
+    }
+    const ScenarioFile& file = scenario.file;
+    has.workloads = !file.workloads.empty();
+    has.additions = !graph.additions().empty();
+    has.secondAttempts = file.secondAttempts.after > 0;
+    for (const WorkloadSpec& workload : file.workloads) has.secondAttempts |= workload.secondAttempts.after > 0;
+    forEachScheduler(file, [&](const Spec&, const SchedulerHost& host, const std::string&) {
+        has.hostedScheduler |= host != SchedulerHost();
+    });
+    if (scenario.population != nullptr)
+        for (const ProgramInstance& program : scenario.population->programs) has.programCores |= program.cores > 0;
+    return has;
+}
+
+}  // namespace loom

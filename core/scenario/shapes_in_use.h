@@ -1,0 +1,26 @@
+// What a scenario has beyond one fixed graph of tasks that each run once, on any one node, under a scheduler that takes no time.
+#pragma once
+
+#include <cstddef>
+
+#include "core/scenario/scenario.h"
+
+namespace loom {
+
+struct ShapesInUse {
+    // Numbers of tasks with such terms; `places` is `on` or `near`.
+    std::size_t parts = 0, wholeNodes = 0, places = 0, apart = 0, together = 0, saves = 0;
+    bool workloads = false;
+    bool additions = false;  // also workloads that are submitted later
+    bool secondAttempts = false;
+    bool hostedScheduler = false;  // it lives on a node or takes time
+    bool programCores = false;     // processes compete with tasks for cores
+
+    [[nodiscard]] bool any() const { return *this != ShapesInUse(); }
+    friend bool operator==(const ShapesInUse&, const ShapesInUse&) = default;
+};
+
+// Looks at no task where all are plain.
+ShapesInUse shapesInUse(const Scenario& scenario);
+
+}  // namespace loom
