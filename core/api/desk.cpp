@@ -26,6 +26,7 @@ void Desk::openPlan(const loom::View& view, loom::PartialSchedule& schedule) {
 
 void Desk::openMoment(const loom::View& view, std::vector<loom::Placement>& placements) {
     view_ = &view;
+    inMoment_ = true;
     round_.begin(view, placements);
     ready_.resize(graph().taskCount(), false);
     book_.sync(
@@ -34,6 +35,9 @@ void Desk::openMoment(const loom::View& view, std::vector<loom::Placement>& plac
 }
 
 void Desk::close() {
+    std::uint32_t step = 0;
+    if (std::exchange(inMoment_, false)) round_.end(nullptr, step);
+    if (schedule_ != nullptr) ranks = {};  // they may be those of one piece
     view_ = nullptr;
     schedule_ = nullptr;
 }
@@ -45,13 +49,13 @@ void Desk::place(loom::TaskId task, loom::NodeId node) {
 }
 
 loom::TaskId Desk::task(TaskId id, const char* asked) {
-    return checked<loom::TaskId>(*this, id, graph().taskCount(), asked, "task");
+    return checked<loom::TaskId>(*this, id, loom::knownTaskCount(view()), asked, "task");
 }
 loom::NodeId Desk::node(NodeId id, const char* asked) {
     return checked<loom::NodeId>(*this, id, platform().nodeCount(), asked, "node");
 }
 loom::DataId Desk::data(DataId id, const char* asked) {
-    return checked<loom::DataId>(*this, id, graph().dataCount(), asked, "data object");
+    return checked<loom::DataId>(*this, id, loom::knownDataCount(view()), asked, "data object");
 }
 
 void Desk::mistake(std::string cause) {

@@ -18,13 +18,14 @@ public:
     // From here to close() a plan is made, or decisions of a moment. What is referred to must last as long.
     void openPlan(const loom::View& view, loom::PartialSchedule& schedule);
     void openMoment(const loom::View& view, std::vector<loom::Placement>& placements);
+    void openQuestion(const loom::View& view) { view_ = &view; }  // nothing can be placed
     void close();
 
     [[nodiscard]] const loom::View& view() const { return *view_; }
     [[nodiscard]] const loom::TaskGraph& graph() const { return view_->estimate.graph(); }
     [[nodiscard]] const loom::Platform& platform() const { return view_->estimate.platform(); }
     [[nodiscard]] loom::PartialSchedule* schedule() const { return schedule_; }  // null in a moment
-    [[nodiscard]] const loom::PlacingRound* round() const { return schedule_ == nullptr ? &round_ : nullptr; }  // null in a plan
+    [[nodiscard]] const loom::PlacingRound* round() const { return inMoment_ ? &round_ : nullptr; }  // null outside a moment
     [[nodiscard]] bool isReady(loom::TaskId task) const { return ready_[task.index()]; }                        // and not placed
     // In a moment: the task must be ready and fit.
     void place(loom::TaskId task, loom::NodeId node);
@@ -43,11 +44,13 @@ public:
 
     // Filled by View::options.
     std::vector<Option> options;
+    loom::KnownRanks ranks;
 
 private:
     const loom::View* view_ = nullptr;
     loom::PartialSchedule* schedule_ = nullptr;
     loom::PlacingRound round_;
+    bool inMoment_ = false;
     loom::ReadyBook book_;
     std::vector<bool> ready_;  // by task
     std::optional<loom::Error> mistake_;

@@ -1,6 +1,7 @@
 #include "core/api/own_scheduler.h"
 
 #include <exception>
+#include <utility>
 
 namespace clusterloom {
 
@@ -33,6 +34,27 @@ std::optional<loom::Error> waitingForNothing(const loom::View& view) {
     return std::nullopt;
 }
 
+// A view in which nothing can be placed.
+struct Question final : View {
+    explicit Question(Desk& desk) : View(desk) {}
+};
+
+// `choose(view, options)` is the user's answer, which must be one of the options or no node.
+template <class Choose>
+loom::NodeId askForAttempt(Desk& desk, const loom::View& view, std::span<const loom::Candidate> candidates, Choose choose) {
+    std::vector<Option> options;
+    for (const loom::Candidate& each : candidates)
+        options.push_back({NodeId{each.node.value}, secondsOf(each.start), secondsOf(each.finish)});
+    NodeId chosen;
+    desk.openQuestion(view);
+    ask(desk, [&] { chosen = choose(Question(desk), options); });
+    desk.close();
+    for (const loom::Candidate& each : candidates)
+        if (each.node.value == chosen.index) return each.node;
+    if (chosen.valid()) desk.mistake("secondAttempt() must return the node of one of its options, or no node");
+    return loom::NodeId::none();
+}
+
 }  // namespace
 
 void OwnStatic::plan(const loom::View& view, std::vector<loom::Placement>& placements, loom::DecisionLog* log) {
@@ -54,10 +76,31 @@ void OwnOnline::react(const loom::View& view, std::vector<loom::Placement>& plac
     desk_.openMoment(view, placements);
     ask(desk_, [this] {
         Moment now(desk_);
+        tellOfTasks(now);
         own_->react(now);
     });
     desk_.close();
     if (placements.empty()) leftWaiting_ = waitingForNothing(view);
+}
+
+void OwnOnline::tellOfTasks(const View& view) {
+    const std::size_t first = std::exchange(toldTasks_, view.tasks.size());
+    if (toldTasks_ > first) own_->grew(view, TaskId{static_cast<std::uint32_t>(first)}, toldTasks_ - first);
+}
+
+loom::NodeId OwnStatic::placeSecondAttempt(const loom::View& view, loom::TaskId task, loom::NodeId running,
+                                           std::span<const loom::Candidate> options) {
+    return askForAttempt(desk_, view, options, [&](const View& seen, std::span<const Option> offered) {
+        return own_->secondAttempt(seen, TaskId{task.value}, NodeId{running.value}, offered);
+    });
+}
+
+loom::NodeId OwnOnline::placeSecondAttempt(const loom::View& view, loom::TaskId task, loom::NodeId running,
+                                           std::span<const loom::Candidate> options) {
+    return askForAttempt(desk_, view, options, [&](const View& seen, std::span<const Option> offered) {
+        tellOfTasks(seen);
+        return own_->secondAttempt(seen, TaskId{task.value}, NodeId{running.value}, offered);
+    });
 }
 
 }  // namespace clusterloom

@@ -15,6 +15,8 @@ public:
     [[nodiscard]] bool isStatic() const override { return true; }
     [[nodiscard]] const loom::Error* failure() const override { return desk_.firstMistake(); }
     void plan(const loom::View& view, std::vector<loom::Placement>& placements, loom::DecisionLog* log) override;
+    loom::NodeId placeSecondAttempt(const loom::View& view, loom::TaskId task, loom::NodeId running,
+                                    std::span<const loom::Candidate> options) override;
 
 private:
     StaticScheduler* own_;
@@ -28,13 +30,18 @@ public:
     [[nodiscard]] bool isStatic() const override { return false; }
     [[nodiscard]] const loom::Error* failure() const override { return desk_.firstMistake(); }
     void react(const loom::View& view, std::vector<loom::Placement>& placements, loom::DecisionLog* log) override;
+    loom::NodeId placeSecondAttempt(const loom::View& view, loom::TaskId task, loom::NodeId running,
+                                    std::span<const loom::Candidate> options) override;
     // What it left waiting when it was last asked, though a node was idle and nothing was under way: why a run is stuck. Null
     // where that was not so.
     [[nodiscard]] const loom::Error* leftWaiting() const { return leftWaiting_ ? &*leftWaiting_ : nullptr; }
 
 private:
+    void tellOfTasks(const View& view);
+
     OnlineScheduler* own_;
     Desk desk_;
+    std::size_t toldTasks_ = 0;  // those that grew() was called for
     std::optional<loom::Error> leftWaiting_;
 };
 

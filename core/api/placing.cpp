@@ -56,7 +56,7 @@ std::span<const Option> View::options(TaskId task) {
     if (!id.valid()) return {};
     if (desk_->schedule() != nullptr)
         findPlanned(*desk_, id);
-    else
+    else if (desk_->round() != nullptr)
         findNow(*desk_, id);
     return desk_->options;
 }

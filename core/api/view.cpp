@@ -29,12 +29,12 @@ loom::EdgeId edgeOf(Desk& desk, TaskId parent, TaskId child, const char* asked) 
 
 }  // namespace
 
-std::size_t Tasks::size() const { return desk_->graph().taskCount(); }
+std::size_t Tasks::size() const { return loom::knownTaskCount(desk_->view()); }
 IdList<TaskId> Tasks::all() const { return {nullptr, 0, size()}; }
-IdList<TaskId> Tasks::topological() const { return listOf<TaskId>(desk_->graph().topologicalOrder()); }
+IdList<TaskId> Tasks::topological() const { return listOf<TaskId>(loom::knownTopologicalOrder(desk_->view())); }
 TaskId Tasks::find(std::string_view name) const {
     const std::optional<loom::TaskId> task = desk_->graph().find(name);
-    return task ? TaskId{task->value} : TaskId{};
+    return task && task->index() < size() ? TaskId{task->value} : TaskId{};
 }
 
 std::string_view Tasks::name(TaskId task) const {
@@ -82,13 +82,26 @@ std::string_view Tasks::together(TaskId task) const {
     const loom::TaskId id = desk_->task(task, "tasks.together");
     return id.valid() ? std::string_view(desk_->graph().terms(id).together) : std::string_view();
 }
+DataId Tasks::near(TaskId task) const {
+    const loom::TaskId id = desk_->task(task, "tasks.near");
+    const loom::DataId data = id.valid() ? desk_->view().estimate.nearData(id) : loom::DataId::none();
+    return data.valid() ? DataId{data.value} : DataId{};
+}
+bool Tasks::wholeNodes(TaskId task) const {
+    const loom::TaskId id = desk_->task(task, "tasks.wholeNodes");
+    return id.valid() && desk_->graph().terms(id).wholeNodes;
+}
+double Tasks::saveEvery(TaskId task) const {
+    const loom::TaskId id = desk_->task(task, "tasks.saveEvery");
+    return id.valid() ? desk_->graph().terms(id).save.every : 0;
+}
 IdList<TaskId> Tasks::parents(TaskId task) const {
     const loom::TaskId id = desk_->task(task, "tasks.parents");
     return id.valid() ? listOf<TaskId>(desk_->graph().predecessors(id)) : IdList<TaskId>();
 }
 IdList<TaskId> Tasks::children(TaskId task) const {
     const loom::TaskId id = desk_->task(task, "tasks.children");
-    return id.valid() ? listOf<TaskId>(desk_->graph().successors(id)) : IdList<TaskId>();
+    return id.valid() ? listOf<TaskId>(loom::knownChildren(desk_->view(), id)) : IdList<TaskId>();
 }
 IdList<DataId> Tasks::inputs(TaskId task) const {
     const loom::TaskId id = desk_->task(task, "tasks.inputs");
@@ -99,7 +112,10 @@ IdList<DataId> Tasks::outputs(TaskId task) const {
     return id.valid() ? listOf<DataId>(desk_->graph().outputs(id)) : IdList<DataId>();
 }
 
-std::vector<double> Tasks::ranks() const { return loom::meanUpwardRanks(desk_->view().estimate, loom::Averaging::pairs); }
+std::vector<double> Tasks::ranks() const {
+    const std::span<const double> known = desk_->ranks.of(desk_->view());
+    return {known.begin(), known.end()};
+}
 std::vector<TaskId> Tasks::by(std::span<const double> keys) const {
     std::vector<TaskId> order;
     if (keys.size() != size()) {
@@ -146,6 +162,10 @@ double Nodes::freeMemory(NodeId node) const {
     return desk_->round() != nullptr ? desk_->round()->idle().freeMemory(id) : loom::nodeNow(desk_->view(), id).freeMemory;
 }
 bool Nodes::anyFree() const { return desk_->round() == nullptr || desk_->round()->idle().any(); }
+std::optional<std::uint32_t> Nodes::allowance() const {
+    const std::uint32_t cores = desk_->round() != nullptr ? desk_->round()->idle().allowance() : desk_->view().allowance;
+    return cores == loom::View::kUnlimited ? std::nullopt : std::optional(cores);
+}
 
 double Estimate::compute(TaskId task, NodeId node) const {
     const loom::TaskId id = desk_->task(task, "estimate.compute");

@@ -19,6 +19,7 @@ public:
     }
     void assign(TaskId task, NodeId node) {
         Row& row = rows_[task.index()];
+        row.earlier = row.before;
         row.before = row.node;
         put(task, node);
     }
@@ -26,8 +27,13 @@ public:
         if (news.what == TaskNews::What::undone) return;
         // A task that was to move stays; one that was to be assigned is not.
         Row& row = rows_[news.task.index()];
+        if (news.what == TaskNews::What::refused && news.node != row.node) {
+            // It is late: the task has ended, or was moved once more.
+            if (news.node == row.before) row.before = row.earlier;
+            return;
+        }
         put(news.task, news.what == TaskNews::What::refused ? row.before : NodeId::none());
-        row.before = row.node;
+        row.before = row.earlier = row.node;
     }
 
     [[nodiscard]] NodeId of(TaskId task) const { return rows_[task.index()].node; }  // none(): it is not assigned
@@ -39,7 +45,7 @@ public:
 
 private:
     struct Row {
-        NodeId node, before;
+        NodeId node, before, earlier;  // now, and before the last two placements
     };
     struct Node {
         std::uint32_t tasks = 0;

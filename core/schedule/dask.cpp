@@ -40,11 +40,11 @@ private:
         groups_.emplace(graph);
         order_ = daskOrder(graph);
         workers_.emplace(graph, view.nodes.size(), parameters_.bandwidth);
-        runs_.resize(std::max<std::size_t>(1, graph.kindCount()));
+        runs_.resize(groups_->count());
         confirmed_.resize(graph.taskCount(), false);
     }
 
-    void heard(const View& view, const TaskNews& news) override {
+    void heard(const View& view, const TaskNews& news, NodeId assigned) override {
         if (!groups_) begin(view);
         workers_->look(view);
         changed_ = true;
@@ -52,7 +52,8 @@ private:
             case TaskNews::What::undone:
                 return;
             case TaskNews::What::refused:
-                workers_->remove(news.task, news.node);
+                if (assigned != news.node) return;
+                workers_->remove(news.task, assigned);
                 if (book().of(news.task).valid()) workers_->add(news.task, book().of(news.task));
                 confirmed_[news.task.index()] = book().of(news.task).valid();  // it runs where it is
                 return;
@@ -61,7 +62,7 @@ private:
                 [[fallthrough]];
             default:
                 confirmed_[news.task.index()] = false;
-                return workers_->remove(news.task, news.node);
+                if (assigned.valid()) workers_->remove(news.task, assigned);
         }
     }
 
@@ -85,7 +86,7 @@ private:
     [[nodiscard]] std::pair<std::uint32_t, TaskId> entry(TaskId task) const { return {order_[task.index()], task}; }
     // A task that asks for something particular is restricted in Dask's words, and no root.
     [[nodiscard]] bool isRootish(const View& view, TaskId task) const {
-        return view.estimate.isPlain(task) && groups_->isRootish(view.estimate.graph().kind(task), workers_->liveThreads());
+        return view.estimate.isPlain(task) && groups_->isRootish(task, workers_->liveThreads());
     }
     [[nodiscard]] bool isHeldBack(const View& view, TaskId task) const {
         return std::isfinite(parameters_.saturation) && isRootish(view, task);
@@ -94,7 +95,9 @@ private:
     void placeFresh(const View& view) {
         for (auto at = fresh_.begin(); at != fresh_.end();) {
             const TaskId task = at->second;
-            at = chooseFor(view, task) ? fresh_.erase(at) : std::next(at);
+            const bool placed = chooseFor(view, task);
+            if (placed) ready_.taken(task);
+            at = placed ? fresh_.erase(at) : std::next(at);
         }
     }
     bool chooseFor(const View& view, TaskId task) {
@@ -112,13 +115,13 @@ private:
     }
     // Neighbours in the order go to one worker, until it has its share of the group.
     bool together(const View& view, TaskId task) {
-        Run& run = runs_[view.estimate.graph().kind(task).index()];
+        Run& run = runs_[groups_->of(task)];
         const bool goesOn = run.left > 0 && view.nodes[run.worker.index()].up;
         if (!goesOn) {
             std::vector<NodeId> pool = workers_->idle();
             if (pool.empty()) pool = workers_->live();
             run.worker = workers_->best(task, pool);
-            const double share = static_cast<double>(groups_->size(view.estimate.graph().kind(task))) *
+            const double share = static_cast<double>(groups_->size(task)) *
                                  static_cast<double>(workers_->threads(run.worker)) / static_cast<double>(workers_->liveThreads());
             run.left = static_cast<std::size_t>(share);
             byObjective(task, run.worker, pool, "a root, and the last worker has its share: the one that would start it first");
@@ -160,6 +163,7 @@ private:
             if (!best.valid()) return;
             const TaskId task = held_.begin()->second;
             held_.erase(held_.begin());
+            ready_.taken(task);
             give(task, best, "a root, and a worker has a slot: the one with fewest tasks a thread", "tasks / thread",
                  [&](NodeId node) { return slots(node) > 0 ? loadOf(node) : kNever; });
         }
@@ -178,10 +182,9 @@ private:
             nextRound_ = Time::never();
             changed_ = false;
             daskStealingRound(
-                *workers_, [&](TaskId task) { return !confirmed_[task.index()]; },
-                [&](TaskId task, NodeId victim, NodeId thief) {
+                *workers_, [&](TaskId task) { return !confirmed_[task.index()] && !isInGang(view.estimate.graph(), task); },
+                [&](TaskId task, NodeId, NodeId thief) {
                     changed_ = true;
-                    workers_->remove(task, victim);
                     give(task, thief, "stolen by an idle worker that gains by it", "objective",
                          [&](NodeId node) { return workers_->ledger().objective(task, node).first; });
                 });
@@ -197,7 +200,7 @@ private:
     }
     template <class Score>
     void give(TaskId task, NodeId worker, const char* rule, const char* scoreName, Score score) {
-        if (!book().of(task).valid()) ready_.taken(task);
+        if (const NodeId before = book().of(task); before.valid()) workers_->remove(task, before);
         assign(task, worker, order_[task.index()], rule, scoreName, score);
         workers_->add(task, worker);
         changed_ = true;

@@ -4,23 +4,35 @@
 #include <set>
 #include <utility>
 
+#include "core/cost/pieces.h"
+
 namespace loom {
 
-DaskGroups::DaskGroups(const TaskGraph& graph) : groups_(std::max<std::size_t>(1, graph.kindCount())) {
-    std::set<std::pair<KindId, KindId>> reads;
-    for (std::size_t t = 0; t < graph.taskCount(); ++t) {
-        const KindId kind = graph.kind(TaskId(t));
-        ++groups_[kind.index()].size;
-        for (const TaskId parent : graph.predecessors(TaskId(t))) reads.insert({kind, graph.kind(parent)});
+DaskGroups::DaskGroups(const TaskGraph& graph) : groupOf_(graph.taskCount()) {
+    std::vector<std::uint32_t> latest(std::max<std::size_t>(1, graph.kindCount()), 0);  // by kind: its group, counted from 1
+    for (const GraphPiece& piece : graphPieces(graph)) {
+        const std::size_t earlier = groups_.size();
+        for (const TaskId task : piece.tasks()) {
+            std::uint32_t& group = latest[graph.kind(task).index()];
+            if (group <= earlier) {
+                groups_.emplace_back();
+                group = static_cast<std::uint32_t>(groups_.size());
+            }
+            groupOf_[task.index()] = group - 1;
+            ++groups_[group - 1].size;
+        }
     }
-    for (const auto& [kind, from] : reads) {
-        ++groups_[kind.index()].dependencies;
-        groups_[kind.index()].dependencyTasks += size(from);
+    std::set<std::pair<std::size_t, std::size_t>> reads;
+    for (std::size_t t = 0; t < graph.taskCount(); ++t)
+        for (const TaskId parent : graph.predecessors(TaskId(t))) reads.insert({groupOf_[t], of(parent)});
+    for (const auto& [group, from] : reads) {
+        ++groups_[group].dependencies;
+        groups_[group].dependencyTasks += groups_[from].size;
     }
 }
 
-bool DaskGroups::isRootish(KindId kind, std::size_t threads) const {
-    const Group& group = groups_[kind.index()];
+bool DaskGroups::isRootish(TaskId task, std::size_t threads) const {
+    const Group& group = groups_[of(task)];
     return group.size > 2 * threads && group.dependencies < 5 && group.dependencyTasks < 5;
 }
 
@@ -34,7 +46,8 @@ std::vector<std::uint32_t> depthFirstOrder(const TaskGraph& graph) {
     std::uint32_t place = 0;
     std::vector<Visit> path;
     for (std::size_t t = 0; t < graph.taskCount(); ++t) {
-        if (!graph.successors(TaskId(t)).empty()) continue;
+        if (!childrenInPiece(graph, TaskId(t)).empty()) continue;
+        seen[t] = true;
         path.push_back({TaskId(t)});
         while (!path.empty()) {
             Visit& visit = path.back();

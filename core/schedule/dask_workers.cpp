@@ -1,5 +1,7 @@
 #include "core/schedule/dask_workers.h"
 
+#include "core/schedule/terms_fit.h"
+
 namespace loom {
 
 DaskWorkers::DaskWorkers(const TaskGraph& graph, std::size_t nodes, double bandwidth)
@@ -65,10 +67,11 @@ std::vector<NodeId> DaskWorkers::idle() {
 }
 
 NodeId DaskWorkers::best(TaskId task, const std::vector<NodeId>& pool) {
+    const bool near = view_->estimate.nearData(task).valid();
     NodeId best;
     std::pair<double, double> least;
     for (const NodeId node : pool) {
-        if (!view_->estimate.canRun(task, node)) continue;
+        if (!view_->estimate.canRun(task, node) || (near && !isNearData(*view_, task, node))) continue;
         const std::pair<double, double> now = ledger_.objective(task, node);
         if (best.valid() && now >= least) continue;
         best = node;

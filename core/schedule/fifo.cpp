@@ -1,5 +1,4 @@
 #include <limits>
-#include <set>
 
 #include "core/schedule/idle_nodes.h"
 #include "core/schedule/ready_book.h"
@@ -21,46 +20,57 @@ public:
         if (view.ready.empty()) return;
         idle_.look(view);
         tooWide_ = std::numeric_limits<std::uint32_t>::max();
-        if (!byIndex_) {
-            for (const TaskId task : view.ready)
-                if (!offer(view, task, placements, log)) return;
-            return;
-        }
-        book_.sync(
-            view, [&](TaskId task) { queue_.insert(task); }, [&](TaskId task) { queue_.erase(task); });
-        for (auto at = queue_.begin(); at != queue_.end();) {
-            const TaskId task = *at++;
-            const std::size_t placed = placements.size();
-            if (!offer(view, task, placements, log)) return;
-            if (placements.size() == placed) continue;
-            book_.taken(task);
-            queue_.erase(task);
-        }
+        if (byIndex_) serveByIndex(view, placements, log);
+        else serveInTurn(view, placements, log);
+        idle_.completeGangs(placements, log, step_);
     }
 
 private:
-    // Places the task if it fits an idle node; false when those behind it have no chance.
-    bool offer(const View& view, TaskId task, std::vector<Placement>& placements, DecisionLog* log) {
-        if (!idle_.any()) return false;
+    enum class Offered : std::uint8_t { placed, passedOver, noMore };
+
+    void serveInTurn(const View& view, std::vector<Placement>& placements, DecisionLog* log) {
+        for (std::size_t next = 0; next < view.ready.size();) {
+            const Offered offered = offer(view, view.ready[next++], placements, log);
+            if (offered == Offered::noMore) return;
+            if (offered == Offered::passedOver && !blocking_) next = idle_.skipWide(view.ready, next);
+        }
+    }
+
+    void serveByIndex(const View& view, std::vector<Placement>& placements, DecisionLog* log) {
+        // Where a wide task blocks the others, all count as narrow.
+        book_.sync(
+            view, [&](TaskId task) { queue_.insert(blocking_ ? CoreWidth() : idle_.width(task), task); },
+            [&](TaskId task) { queue_.erase(task); });
+        Offered offered = Offered::placed;
+        queue_.serve([&] { return offered == Offered::noMore ? 0 : idle_.widest(); },
+                     [&](TaskId task) {
+                         offered = offer(view, task, placements, log);
+                         if (offered == Offered::placed) book_.taken(task);
+                         return offered == Offered::placed;
+                     });
+    }
+
+    // Places the task if it fits an idle node; noMore when those behind it have no chance.
+    Offered offer(const View& view, TaskId task, std::vector<Placement>& placements, DecisionLog* log) {
+        if (!idle_.any()) return Offered::noMore;
         // A task of one core that asks for nothing else fits nowhere only when no core is free; wider ones are asked about
         // once a width, so a long queue of wide tasks is passed over quickly.
         const TaskGraph& graph = view.estimate.graph();
         const bool plain = view.estimate.isPlain(task) ||
                            (graph.termsNumber(task) == 0 && graph.memory(task) == 0 && graph.accelerator(task).empty() && graph.runtimes(task).empty());
-        if (plain && graph.cores(task) >= tooWide_) return true;
+        if (plain && graph.cores(task) >= tooWide_) return Offered::passedOver;
         const NodeId node = idle_.lowestFor(task);
         if (!node.valid()) {
             if (plain) tooWide_ = graph.cores(task);
-            return !blocking_ || !idle_.anyCouldRun(task);
+            return blocking_ && idle_.anyCouldRun(task) ? Offered::noMore : Offered::passedOver;
         }
-        if (log != nullptr && log->wants(task)) explain(view, idle_, task, node, *log);
+        const bool explains = log != nullptr && log->wants(task);
+        placements.push_back({task, explains ? takeExplained(view, task, node, *log) : idle_.take(task, node)});
         ++step_;
-        idle_.take(task, node);
-        placements.push_back({task, node});
-        return true;
+        return Offered::placed;
     }
 
-    void explain(const View& view, const IdleNodes& idle, TaskId task, NodeId chosen, DecisionLog& log) const {
+    NodeId takeExplained(const View& view, TaskId task, NodeId chosen, DecisionLog& log) {
         Decision decision{task,
                           chosen,
                           step_,
@@ -69,10 +79,12 @@ private:
                                    : "first task of the queue; the idle node of lowest number",
                           "node index",
                           {}};
-        decision.candidates = idleCandidates(view, idle, task);
+        decision.candidates = idleCandidates(view, idle_, task);
         for (Candidate& option : decision.candidates)
-            if (idle.fits(task, option.node)) option.score = static_cast<double>(option.node.index());
+            if (idle_.fits(task, option.node)) option.score = static_cast<double>(option.node.index());
+        chosen = decision.chosen = idle_.take(task, chosen);
         log.record(std::move(decision));
+        return chosen;
     }
 
     bool byIndex_;
@@ -80,7 +92,7 @@ private:
     IdleNodes idle_;
     std::uint32_t tooWide_ = 0;  // cores that no idle node has in this instant
     ReadyBook book_;
-    std::set<TaskId> queue_;  // where index order counts
+    WidthQueue<TaskId> queue_;  // where index order counts
     std::uint32_t step_ = 0;
 };
 

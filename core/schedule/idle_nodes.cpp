@@ -1,69 +1,49 @@
 #include "core/schedule/idle_nodes.h"
 
 #include <limits>
-
-#include "core/cost/places.h"
-#include "core/schedule/part_room.h"
+#include <utility>
 
 namespace loom {
 
-bool NearData::allows(const View& view, TaskId task, NodeId node) const {
-    const TaskGraph& graph = view.estimate.graph();
-    if (std::exchange(graph_, &graph) != &graph) near_ = nearData(graph);
-    const DataId data = near_[graph.termsNumber(task)];
-    if (!data.valid() || view.data == nullptr || view.data->has(data, node)) return true;
-    const std::vector<NodeId>& workers = view.estimate.workers();
-    return std::any_of(workers.begin(), workers.end(), [&](NodeId holder) {
-        return isNear(view.estimate.platform(), holder, node) && view.data->has(data, holder);
-    });
+void IdleNodes::lookAtLimits() {
+    allowance_ = left_.view().allowance;
+    if (allowance_ == 0) left_.closeAll();
+    if (!terms_ && !estimate().graph().distinctTerms().empty()) terms_ = std::make_unique<TermsFit>(left_);
+    if (terms_) terms_->look();
+    plain_ = !terms_ && allowance_ == View::kUnlimited;
 }
 
-std::uint32_t IdleNodes::partsOn(TaskId task, NodeId id) const {
-    if (!open_.contains(id) || !view_->estimate.canRun(task, id) || !near_.allows(*view_, task, id)) return 0;
-    const TaskGraph& graph = view_->estimate.graph();
-    const NodeView& node = asLeft(id);
-    if (const std::string_view apart = graph.terms(task).apart; !apart.empty()) {
-        const Taken* taken = find(id);
-        if (std::find(node.apart.begin(), node.apart.end(), apart) != node.apart.end()) return 0;
-        if (taken != nullptr && std::find(taken->apart.begin(), taken->apart.end(), apart) != taken->apart.end()) return 0;
+std::size_t IdleNodes::skipWide(std::span<const TaskId> tasks, std::size_t from) const {
+    if (!terms_) return from;
+    const auto isNarrow = [widths = terms_->widths().data(), most = widest()](TaskId task) { return widths[task.value] <= most; };
+    return static_cast<std::size_t>(std::find_if(tasks.data() + from, tasks.data() + tasks.size(), isNarrow) - tasks.data());
+}
+
+NodeId IdleNodes::takeAny(TaskId task, NodeId id) {
+    std::uint32_t cores = 0;
+    if (terms_) {
+        const std::uint32_t before = terms_->freeCores();
+        id = terms_->take(task, id);
+        cores = before - std::min(before, terms_->freeCores());
+    } else {
+        cores = left_.take(task, {id, 1});
     }
-    std::uint32_t devices = std::numeric_limits<std::uint32_t>::max();
-    if (const auto device = deviceFor(graph, view_->estimate.platform(), task, id); device && *device < node.freeDevices.size())
-        devices = node.freeDevices[*device] - static_cast<std::uint32_t>(usedDevices(id, *device));
-    return partsIn(view_->estimate, task, id, node.freeCores, node.freeMemory, devices);
+    if (allowance_ != View::kUnlimited) allowance_ -= std::min(allowance_, cores);
+    if (allowance_ == 0) left_.closeAll();
+    return id;
 }
 
-bool IdleNodes::isRoomForAll(TaskId task) const {
-    const std::uint32_t parts = view_->estimate.graph().terms(task).parts;
-    if (parts == 1 || roomFor_ == task) return parts == 1 || isRoom_;
-    roomFor_ = task;
-    std::uint64_t room = 0;
-    for (NodeId id = open_.first(); id.valid() && room < parts; id = open_.next(NodeId(id.value + 1))) room += partsOn(task, id);
-    return isRoom_ = room >= parts;
-}
-
-bool couldHoldAll(const View& view, TaskId task) {
-    const std::uint32_t parts = view.estimate.graph().terms(task).parts;
-    std::uint64_t room = 0;
-    for (const NodeId node : view.estimate.workers())
-        if (room < parts && view.nodes[node.index()].up) room += partsOnIdle(view.estimate, task, node);
-    return room >= parts;
-}
-
-void IdleNodes::takeParts(TaskId task, NodeId first) {
-    const TaskGraph& graph = view_->estimate.graph();
-    const TaskTerms& terms = graph.terms(task);
-    std::vector<NodeParts> nodes;
-    spreadParts(terms.parts, first, view_->nodes.size(), [&](NodeId id) { return partsOn(task, id); }, nodes);
-    for (const NodeParts& each : nodes) {
-        if (find(each.node) == nullptr) taken_.push_back(Taken{each.node, view_->nodes[each.node.index()], {}});
-        Taken& taken = *find(each.node);
-        taken.view.freeCores -= each.parts * coresOfPart(view_->estimate, task, each.node);
-        taken.view.freeMemory -= each.parts * graph.memory(task);
-        if (const auto device = deviceFor(graph, view_->estimate.platform(), task, each.node))
-            taken.devices.insert(taken.devices.end(), each.parts, *device);
-        if (!terms.apart.empty()) taken.apart.push_back(terms.apart);
-        if (taken.view.freeCores == 0) open_.set(each.node, false);
+void IdleNodes::appendUnnamed(std::vector<Placement>& placements, DecisionLog* log, std::uint32_t& step) const {
+    for (const Placement& member : terms_->unnamed()) {
+        if (log != nullptr && log->wants(member.task)) {
+            Decision decision{member.task, member.node, step, 0, "it begins together with a task that was placed; the node set aside for it",
+                              "node index", idleCandidates(left_.view(), *this, member.task)};
+            for (Candidate& option : decision.candidates)
+                if (option.node == member.node) option.score = static_cast<double>(option.node.index());
+            log->record(std::move(decision));
+        }
+        ++step;
+        placements.push_back(member);
     }
 }
 

@@ -58,7 +58,7 @@ void PendingTasks::inLists(const Row& row, Visit visit) {
     for (const std::size_t rack : racks) visit(byRack_[rack]);
 }
 
-void PendingTasks::add(TaskId task, std::int64_t order, std::uint32_t cores, std::vector<NodeId> preferred) {
+void PendingTasks::add(TaskId task, std::int64_t order, CoreWidth cores, std::vector<NodeId> preferred) {
     const auto [at, isNew] = rows_.try_emplace(task, Row{order, cores, std::move(preferred)});
     if (!isNew) return;
     inLists(at->second, [&](List& list) { list.insert(cores, {order, task}); });

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/schedule/scheduler.h"
+#include "core/schedule/width_queue.h"
 
 namespace loom {
 
@@ -31,14 +32,14 @@ public:
     explicit PendingTasks(const Platform& platform);
 
     // `order` decides among tasks of one locality, smallest first, ties to the lowest index. The task takes `cores`.
-    void add(TaskId task, std::int64_t order, std::uint32_t cores, std::vector<NodeId> preferred);
+    void add(TaskId task, std::int64_t order, CoreWidth cores, std::vector<NodeId> preferred);
     void remove(TaskId task);
     [[nodiscard]] bool empty() const { return all_.empty(); }
     // A task waits that prefers a node, has no preference, prefers a rack, or at all.
     [[nodiscard]] bool anyAt(Locality locality) const;
     // The nearest task for the node that is no farther than `farthest`, takes no more than `free` cores and that fits(task).
     template <class Fits>
-    [[nodiscard]] Found first(NodeId node, Locality farthest, std::uint32_t free, Fits fits) const {
+    [[nodiscard]] Found first(NodeId node, Locality farthest, CoreWidth free, Fits fits) const {
         const TaskId local = byNode_[node.index()].first(free, fits);
         if (local.valid()) return {local, Locality::node};
         if (farthest == Locality::node) return {};
@@ -52,7 +53,7 @@ public:
 
     // The first of all tasks that takes no more than `free` cores and fits(task), wherever its data is; none() if there is none.
     template <class Fits>
-    [[nodiscard]] TaskId oldest(std::uint32_t free, Fits fits) const {
+    [[nodiscard]] TaskId oldest(CoreWidth free, Fits fits) const {
         return all_.first(free, fits);
     }
 
@@ -62,35 +63,17 @@ private:
         TaskId task;
         friend auto operator<=>(const Entry&, const Entry&) = default;
     };
-    // By cores, so that a node with few of them free does not pass by all the tasks that take more.
-    class List {
-    public:
-        void insert(std::uint32_t cores, const Entry& entry) { byCores_[cores].insert(entry); }
-        void erase(std::uint32_t cores, const Entry& entry) {
-            const auto at = byCores_.find(cores);
-            at->second.erase(entry);
-            if (at->second.empty()) byCores_.erase(at);
-        }
-        [[nodiscard]] bool empty() const { return byCores_.empty(); }
+    struct List : WidthQueue<Entry> {
+        List() = default;
         template <class Fits>
-        [[nodiscard]] TaskId first(std::uint32_t free, Fits fits) const {
-            const Entry* best = nullptr;
-            for (auto some = byCores_.begin(); some != byCores_.end() && some->first <= free; ++some)
-                for (const Entry& entry : some->second) {
-                    if (best != nullptr && *best < entry) break;
-                    if (!fits(entry.task)) continue;
-                    best = &entry;
-                    break;
-                }
+        [[nodiscard]] TaskId first(CoreWidth free, Fits fits) const {
+            const Entry* best = WidthQueue::first(free, [&](const Entry& entry) { return fits(entry.task); });
             return best != nullptr ? best->task : TaskId::none();
         }
-
-    private:
-        std::map<std::uint32_t, std::set<Entry>> byCores_;
     };
     struct Row {
         std::int64_t order;
-        std::uint32_t cores;
+        CoreWidth cores;
         std::vector<NodeId> preferred;
     };
     // Calls visit(list) for every list the task stands in.

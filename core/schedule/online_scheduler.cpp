@@ -12,6 +12,7 @@ void OnlineScheduler::react(const View& view, std::vector<Placement>& placements
     placements_ = &placements;
     log_ = log;
     choose(view);
+    idle_.completeGangs(placements, log, step_);
 }
 
 double localBytes(const View& view, TaskId task, NodeId node) {

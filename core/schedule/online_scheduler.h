@@ -32,10 +32,12 @@ protected:
             Decision decision{task, node, step_, priority, rule, scoreName, idleCandidates(*view_, idle_, task)};
             for (Candidate& option : decision.candidates)
                 if (idle_.fits(task, option.node)) option.score = score(option);
+            node = decision.chosen = idle_.take(task, node);
             log_->record(std::move(decision));
+        } else {
+            node = idle_.take(task, node);
         }
         ++step_;
-        idle_.take(task, node);
         placements_->push_back({task, node});
     }
     // During choose(): ask again at `time`, or sooner. Forgotten when it is asked again.

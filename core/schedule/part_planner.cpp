@@ -104,7 +104,7 @@ void PartPlanner::findGap(const PartialSchedule& schedule, NodeId first, Time re
         }
         Time next = Time::never();
         for (std::size_t n = 0; n < nodes_; ++n)
-            if (!lasts_[n].isNever()) next = std::min(next, schedule.timeline(NodeId(n)).changeAfter(start));
+            if (!lasts_[n].isNever()) next = std::min(next, schedule.timeline(NodeId(n)).changeAfter(start, needs_[n]));
         start = next;
     }
     found_.start = start;

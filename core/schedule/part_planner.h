@@ -29,6 +29,7 @@ public:
     const Found& find(const PartialSchedule& schedule, TaskId task, NodeId first, Time ready);
     // To be called for whatever is placed.
     void taken(Time start, Time finish, std::uint32_t slots);
+    [[nodiscard]] const CapacityProfile& slots() const { return slots_; }
 
 private:
     void look(const PartialSchedule& schedule, TaskId task);

@@ -7,6 +7,7 @@
 
 #include "core/schedule/earlier_work.h"
 #include "core/schedule/part_room.h"
+#include "core/schedule/task_shapes.h"
 #include "core/schedule/together.h"
 
 namespace loom {
@@ -74,11 +75,12 @@ void PartialSchedule::readTerms() {
     for (const TaskTerms& terms : graph().distinctTerms()) {
         const auto next = static_cast<std::uint32_t>(groups.size());
         apart_.push_back(terms.apart.empty() ? Needs::kNone : groups.try_emplace(terms.apart, next).first->second);
-        if (terms.parts > 1 && !planner_) planner_.emplace(estimate_->platform(), fill_);
+        if ((terms.parts > 1 || !terms.together.empty()) && !planner_) planner_.emplace(estimate_->platform(), fill_);
         near_ = near_ || !terms.near.empty();
         together_ = together_ || !terms.together.empty();
         scarce_ = scarce_ || together_ || terms.parts > 1 || terms.wholeNodes || !terms.apart.empty() || !terms.near.empty();
     }
+    shapes_ = termShapes(graph());
     if (together_) laterLog_ = std::exchange(log_, nullptr);
     if (view_->earlier == nullptr) return;
     for (const auto& [word, group] : groups) {
@@ -99,8 +101,10 @@ void PartialSchedule::takeEarlier(const EarlierWork& earlier) {
 Needs needsOfPart(const Estimator& estimate, TaskId task, NodeId node) {
     const TaskGraph& graph = estimate.graph();
     Needs needs(coresOfPart(estimate, task, node));
-    // A task may ask for all there is, and not all of a byte.
-    needs.memory = std::min(wholeBytes(std::ceil(graph.memory(task))), wholeBytes(estimate.platform().node(node).memory));
+    // A task may ask for all there is, and not all of a byte. Parts and gangs that just fit a node must not be rounded out of it.
+    const TaskTerms& terms = graph.terms(task);
+    const double bytes = terms.parts > 1 || !terms.together.empty() ? graph.memory(task) : std::ceil(graph.memory(task));
+    needs.memory = std::min(wholeBytes(bytes), wholeBytes(estimate.platform().node(node).memory));
     if (const auto device = deviceFor(graph, estimate.platform(), task, node)) needs.device = static_cast<std::uint32_t>(*device);
     return needs;
 }
@@ -111,11 +115,11 @@ Needs PartialSchedule::allNeeds(TaskId task, NodeId node) const {
     return needs;
 }
 
-bool PartialSchedule::isNearItsData(TaskId task, NodeId node) const {
-    const DataId data = near_ ? estimate_->nearData(task) : DataId::none();
-    if (!data.valid()) return true;
+NodeId PartialSchedule::origin(TaskId task) const {
+    const DataId data = estimate_->nearData(task);
+    if (!data.valid()) return NodeId::none();
     const TaskId producer = graph().producer(data);
-    return estimate_->isNearEnough(task, node, producer.valid() ? node_[producer.index()] : estimate_->earlierOrigin(data));
+    return producer.valid() ? node_[producer.index()] : estimate_->earlierOrigin(data);
 }
 
 bool PartialSchedule::canPlaceSomewhere(TaskId task) const {
@@ -123,8 +127,7 @@ bool PartialSchedule::canPlaceSomewhere(TaskId task) const {
                        [&](NodeId node) { return !candidate(task, node, dataReady(task, node)).finish.isNever(); });
 }
 
-Time PartialSchedule::dataReady(TaskId task, NodeId node) const {
-    if (!isNearItsData(task, node)) return Time::never();
+Time PartialSchedule::inputsReady(TaskId task, NodeId node) const {
     Time ready = estimate_->earliestStart(task, node);
     const TaskSpan parents = graph().predecessors(task);
     const EdgeSpan edges = graph().inEdges(task);
@@ -204,14 +207,32 @@ void PartialSchedule::place(TaskId task, const Candidate& chosen, double priorit
 // Where they go is found anew: a candidate names the first node alone.
 Time PartialSchedule::placeParts(TaskId task, const Candidate& chosen) {
     const PartPlanner::Found found = planner_->find(*this, task, chosen.node, chosen.start);
-    for (const NodeParts& each : found.nodes) {
-        const Needs taken = needs(task, each.node).times(each.parts);
-        timelines_[each.node.index()].occupy(found.start, found.finish - found.start, taken);
-        planner_->taken(found.start, found.finish, taken.cores);
-        placements_.insert(placements_.end(), each.parts, Placement{task, each.node, found.start, found.finish});
-    }
-    spreadStart_[task] = found.start;
+    takeParts(task, found.nodes, found.start, found.finish - found.start, found.finish - found.start);
     return found.finish;
+}
+
+void PartialSchedule::takeParts(TaskId task, std::span<const NodeParts> nodes, Time start, Time duration, Time held) {
+    for (const NodeParts& each : nodes) {
+        const Needs taken = needs(task, each.node).times(each.parts);
+        timelines_[each.node.index()].occupy(start, held, taken);
+        planner_->taken(start, start + held, taken.cores);
+        placements_.insert(placements_.end(), each.parts, Placement{task, each.node, start, start + duration});
+    }
+    if (isSpread(task)) spreadStart_[task] = start;
+}
+
+void PartialSchedule::placeMember(TaskId task, std::span<const NodeParts> nodes, Time start, Time duration) {
+    const NodeId first = nodes.front().node;
+    if (wants(task)) {
+        const Candidate chosen{first, inputsReady(task, first), start, start + duration, (start + duration).seconds()};
+        const std::span<Candidate> options = candidates(task);
+        *std::ranges::find(options, first, &Candidate::node) = chosen;
+        record(task, chosen, 0, options);
+    }
+    ++step_;
+    node_[task.index()] = first;
+    finish_[task.index()] = start + heldByMember(duration);
+    takeParts(task, nodes, start, duration, heldByMember(duration));
 }
 
 void PartialSchedule::place(TaskId task, const Candidate& chosen, double priority) {

@@ -34,7 +34,10 @@ public:
     // When the inputs would be on `node`: the latest of finish(parent) + transfer, the staging of workflow
     // inputs, and the release of the task.
     // never() while a parent is not placed, and where the task is not near the data it has to be near.
-    [[nodiscard]] Time dataReady(TaskId task, NodeId node) const;
+    [[nodiscard]] Time dataReady(TaskId task, NodeId node) const {
+        return isNearItsData(task, node) ? inputsReady(task, node) : Time::never();
+    }
+    [[nodiscard]] Time inputsReady(TaskId task, NodeId node) const;  // the same, near or not
     // dataReady() for every worker, in their order. Replaces `row`.
     void dataReady(TaskId task, std::vector<Time>& row) const;
     // Earliest start and finish on a node, given when the inputs are there; start, finish never() and an infinite score
@@ -52,6 +55,10 @@ public:
     void place(TaskId task, const Candidate& chosen, double priority, std::span<const Candidate> options);
     // The same with options made only if the log wants them, scored by finish.
     void place(TaskId task, const Candidate& chosen, double priority);
+    // A member of a gang, on nodes that have room for it.
+    void placeMember(TaskId task, std::span<const NodeParts> nodes, Time start, Time duration);
+    // The free slots of all nodes together; only where tasks begin together and gaps are filled.
+    [[nodiscard]] const CapacityProfile& allSlots() const { return planner_->slots(); }
     // A task no node can run, or whose inputs never exist: its successors are left out with it.
     [[nodiscard]] bool isPlaced(TaskId task) const { return !finish_[task.index()].isNever(); }
     [[nodiscard]] Time finish(TaskId task) const { return finish_[task.index()]; }  // never() if not placed
@@ -76,7 +83,7 @@ public:
     using Needed = std::tuple<std::uint32_t, double, std::string_view, std::uint32_t>;  // cores, memory, accelerator, terms
     [[nodiscard]] Needed needed(TaskId task) const {
         if (!scarce_) return {graph().cores(task), 0, {}, 0};
-        return {graph().cores(task), graph().memory(task), graph().accelerator(task), graph().termsNumber(task)};
+        return {graph().cores(task), graph().memory(task), graph().accelerator(task), shapes_.empty() ? 0 : shapes_[graph().termsNumber(task)]};
     }
     [[nodiscard]] bool needAlike(TaskId a, TaskId b) const {
         return graph().cores(a) == graph().cores(b) && (!scarce_ || needed(a) == needed(b));
@@ -87,7 +94,10 @@ public:
     // Some node can run the task, its parents being placed, and others further parts. For who looks at estimates of nodes, not at
     // candidates.
     [[nodiscard]] bool canPlace(TaskId task) const { return apart_.empty() || graph().termsNumber(task) == 0 || canPlaceSomewhere(task); }
-    [[nodiscard]] bool isNearItsData(TaskId task, NodeId node) const;
+    [[nodiscard]] bool isNearItsData(TaskId task, NodeId node) const {
+        return !near_ || estimate_->isNearEnough(task, node, origin(task));
+    }
+    [[nodiscard]] NodeId origin(TaskId task) const;  // where the plan makes what the task has to be near, or none()
     // Whoever waits has given up: what is placed by now is thrown away, so loops that place tasks end.
     [[nodiscard]] bool cancelled() const { return Progress::cancelled(progress_); }
     [[nodiscard]] bool wants(TaskId task) const { return log_ != nullptr && log_->wants(task); }
@@ -105,6 +115,7 @@ private:
     [[nodiscard]] bool canPlaceSomewhere(TaskId task) const;
     [[nodiscard]] Needs allNeeds(TaskId task, NodeId node) const;
     Time placeParts(TaskId task, const Candidate& chosen);
+    void takeParts(TaskId task, std::span<const NodeParts> nodes, Time start, Time duration, Time held);
     void record(TaskId task, const Candidate& chosen, double priority, std::span<const Candidate> options);
 
     const View* view_;
@@ -116,6 +127,7 @@ private:
     std::uint32_t step_ = 0;
     bool scarce_ = false;
     std::vector<std::uint32_t> apart_;      // by number of terms: that of the group that keeps apart; empty: there are none
+    std::vector<std::uint32_t> shapes_;     // termShapes(); empty without terms
     bool near_ = false;                     // some tasks have to be near their data
     bool together_ = false;                 // some tasks begin together: emit() decides when, and tells whoever wants to know
     DecisionLog* laterLog_ = nullptr;
@@ -128,6 +140,10 @@ private:
     std::vector<Time> readyRow_;
     std::vector<Candidate> row_;
 };
+
+// A member of a gang holds its slots for a nanosecond at least. Else two gangs of one instant could each stand before the other
+// in some lane, and wait for ever.
+inline Time heldByMember(Time duration) { return std::max(duration, Time::fromNanoseconds(1)); }
 
 // Cores, memory and device of one part of the task on the node.
 Needs needsOfPart(const Estimator& estimate, TaskId task, NodeId node);

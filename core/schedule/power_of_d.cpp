@@ -30,26 +30,26 @@ public:
 
 private:
     void choose(const View& view) override {
-        if (free_.empty()) free_.resize(view.nodes.size());
-        for (std::size_t n = 0; n < free_.size(); ++n) free_[n] = view.nodes[n].freeCores;
-        for (const TaskId task : view.ready) {
-            if (!idle().any()) return;
+        for (std::size_t next = 0; next < view.ready.size() && idle().any();) {
+            const TaskId task = view.ready[next++];
+            if (!idle().mayFit(task)) {
+                next = idle().skipWide(view.ready, next);
+                continue;
+            }
             fitting_.clear();
-            for (const NodeId node : view.estimate.workers())
-                if (idle().fits(task, node)) fitting_.push_back(node);
+            for (NodeId node = idle().lowestFor(task); node.valid(); node = idle().nextFor(task, NodeId(node.value + 1)))
+                fitting_.push_back(node);
             if (fitting_.empty()) continue;
             NodeId best;
             draw(fitting_, d_, view.seed, step(), [&](NodeId node) {
-                if (!best.valid() || free_[node.index()] > free_[best.index()]) best = node;
+                if (!best.valid() || idle().freeCores(node) > idle().freeCores(best)) best = node;
             });
             place(task, best, 0, "first task of the queue; of some drawn nodes the one with most free cores", "- free cores",
-                  [&](const Candidate& c) { return -static_cast<double>(free_[c.node.index()]); });
-            free_[best.index()] = idle().freeCores(best);
+                  [&](const Candidate& c) { return -static_cast<double>(idle().freeCores(c.node)); });
         }
     }
 
     std::size_t d_;
-    std::vector<std::uint32_t> free_;  // cores, by node index
     std::vector<NodeId> fitting_;
 };
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <numeric>
 #include <queue>
 #include <utility>
@@ -22,20 +23,20 @@ struct Entry {
 }  // namespace
 
 std::vector<TaskId> priorityOrder(const TaskGraph& graph, const std::vector<double>& keys) {
-    std::vector<std::size_t> missing(graph.taskCount());
+    std::vector<std::size_t> missing(keys.size());
     std::priority_queue<Entry> ready;
-    for (std::size_t i = 0; i < graph.taskCount(); ++i) {
+    for (std::size_t i = 0; i < keys.size(); ++i) {
         missing[i] = graph.predecessors(TaskId(i)).size();
         if (missing[i] == 0) ready.push({keys[i], TaskId(i)});
     }
     std::vector<TaskId> order;
-    order.reserve(graph.taskCount());
+    order.reserve(keys.size());
     while (!ready.empty()) {
         const TaskId task = ready.top().task;
         ready.pop();
         order.push_back(task);
         for (const TaskId child : graph.successors(task))
-            if (--missing[child.index()] == 0) ready.push({keys[child.index()], child});
+            if (child.index() < missing.size() && --missing[child.index()] == 0) ready.push({keys[child.index()], child});
     }
     return order;
 }
@@ -61,11 +62,20 @@ EdgeWeight meanTransfer(const Estimator& estimate, Averaging averaging) {
     return [&estimate](EdgeId edge) { return estimate.meanTransferByBandwidth(edge); };
 }
 
+// No longest path takes an edge into a later piece.
+std::vector<double> ranksByPiece(const TaskGraph& graph, const TaskWeight& task, const EdgeWeight& weight) {
+    if (graph.additions().empty()) return upwardRanks(graph, task, weight);
+    return upwardRanks(graph, task, [&](EdgeId edge) {
+        const bool inside = graph.additionOf(graph.source(edge)) == graph.additionOf(graph.target(edge));
+        return inside ? weight(edge) : -std::numeric_limits<double>::infinity();
+    });
+}
+
 }  // namespace
 
 std::vector<double> meanUpwardRanks(const Estimator& estimate, Averaging averaging) {
     const auto compute = [&estimate](TaskId task) { return estimate.meanCompute(task); };
-    return upwardRanks(estimate.graph(), compute, meanTransfer(estimate, averaging));
+    return ranksByPiece(estimate.graph(), compute, meanTransfer(estimate, averaging));
 }
 
 std::vector<double> meanDownwardRanks(const Estimator& estimate, Averaging averaging) {
@@ -74,12 +84,12 @@ std::vector<double> meanDownwardRanks(const Estimator& estimate, Averaging avera
 }
 
 std::vector<double> upwardRanksOf(const Estimator& estimate, const std::vector<double>& seconds) {
-    return upwardRanks(
+    return ranksByPiece(
         estimate.graph(), [&](TaskId task) { return seconds[task.index()]; }, meanTransfer(estimate, Averaging::pairs));
 }
 
 std::vector<double> staticLevels(const TaskGraph& graph, const std::vector<double>& seconds) {
-    return upwardRanks(
+    return ranksByPiece(
         graph, [&](TaskId task) { return seconds[task.index()]; }, [](EdgeId) { return 0.0; });
 }
 

@@ -19,7 +19,8 @@ struct GreaterKey {
 };
 
 // Parents before children; among the tasks whose parents are out, the greatest key first, ties to the lowest index.
-// Equals a plain sort by key wherever that is topological. O((n + e) log n).
+// Equals a plain sort by key wherever that is topological. O((n + e) log n). With keys for the first pieces of a graph that
+// grows, it orders those.
 std::vector<TaskId> priorityOrder(const TaskGraph& graph, const std::vector<double>& keys);
 
 // Task ids in ascending order if that is topological, else the topological order.
@@ -28,7 +29,8 @@ std::vector<TaskId> indexOrder(const TaskGraph& graph);
 // How the mean transfer time of an edge is taken over pairs of nodes: mean of bytes / bandwidth, or bytes / mean bandwidth.
 enum class Averaging : std::uint8_t { pairs, bandwidth };
 
-// rank_u and rank_d of Topcuoglu et al. 2002 on mean costs, in seconds.
+// rank_u and rank_d of Topcuoglu et al. 2002 on mean costs, in seconds. Upward ranks, here and below, ignore edges into later
+// pieces of a graph that grows.
 std::vector<double> meanUpwardRanks(const Estimator& estimate, Averaging averaging);
 std::vector<double> meanDownwardRanks(const Estimator& estimate, Averaging averaging);
 

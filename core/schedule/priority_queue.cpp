@@ -1,8 +1,6 @@
 // A central queue with static keys: the ready task of greatest key goes first, to the idle node of lowest number or to the one
 // where it would finish first. With rank_u it is the dynamic form of HEFT. O(log r) a task that becomes ready, O(m) a
 // placement, and tasks that fit nowhere are passed over one by one.
-#include <set>
-
 #include "core/schedule/online_scheduler.h"
 #include "core/schedule/online_schedulers.h"
 #include "core/schedule/priority_order.h"
@@ -28,18 +26,19 @@ private:
     void choose(const View& view) override {
         if (keys_.empty()) keys_ = keysOf(view.estimate);
         book_.sync(
-            view, [&](TaskId task) { queue_.insert(task); }, [&](TaskId task) { queue_.erase(task); });
-        for (auto at = queue_.begin(); at != queue_.end() && idle().any();) {
-            const TaskId task = *at++;
-            const NodeId node = byFinish_ ? soonest(view, task) : idle().lowestFor(task);
-            if (!node.valid()) continue;
-            const char* rule = byFinish_ ? "the ready task of greatest key; the idle node where it finishes first"
-                                         : "the ready task of greatest key; the idle node of lowest number";
-            place(task, node, keys_[task.index()], rule, byFinish_ ? "finish" : "node index",
-                  [&](const Candidate& c) { return byFinish_ ? c.finish.seconds() : static_cast<double>(c.node.index()); });
-            book_.taken(task);
-            queue_.erase(task);
-        }
+            view, [&](TaskId task) { queue_.insert(idle().width(task), task); }, [&](TaskId task) { queue_.erase(task); });
+        queue_.serve([&] { return idle().widest(); }, [&](TaskId task) { return offer(view, task); });
+    }
+    bool offer(const View& view, TaskId task) {
+        if (!idle().mayFit(task)) return false;
+        const NodeId node = byFinish_ ? soonest(view, task) : idle().lowestFor(task);
+        if (!node.valid()) return false;
+        const char* rule = byFinish_ ? "the ready task of greatest key; the idle node where it finishes first"
+                                     : "the ready task of greatest key; the idle node of lowest number";
+        place(task, node, keys_[task.index()], rule, byFinish_ ? "finish" : "node index",
+              [&](const Candidate& c) { return byFinish_ ? c.finish.seconds() : static_cast<double>(c.node.index()); });
+        book_.taken(task);
+        return true;
     }
     [[nodiscard]] std::vector<double> keysOf(const Estimator& estimate) const {
         switch (key_) {
@@ -70,7 +69,7 @@ private:
     bool byFinish_;
     std::vector<double> keys_;  // by task
     ReadyBook book_;
-    std::set<TaskId, GreaterKey> queue_{GreaterKey{&keys_}};  // ready tasks, the greatest key first, ties to the lowest index
+    WidthQueue<TaskId, GreaterKey> queue_{GreaterKey{&keys_}};  // ready tasks, the greatest key first, ties to the lowest index
 };
 
 }  // namespace

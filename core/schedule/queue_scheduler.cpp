@@ -13,8 +13,9 @@ void QueueScheduler::react(const View& view, std::vector<Placement>& placements,
     askedFor_ = TaskId::none();
     for (const TaskNews& news : view.news) {
         if (!news.task.valid() || news.task.index() >= view.estimate.graph().taskCount()) continue;
+        const NodeId assigned = book_.of(news.task);
         book_.hear(news);
-        heard(view, news);
+        heard(view, news, assigned);
     }
     decide(view);
 }

@@ -23,8 +23,9 @@ public:
 protected:
     // Calls assign() for what is to go to a node now, or to another node.
     virtual void decide(const View& view) = 0;
-    // For each of the news, after the book has taken it in.
-    virtual void heard(const View&, const TaskNews&) {}
+    // For each of the news, after the book has taken it in. `assigned` is where the book had the task until then, or none(); the
+    // news may name another node, as when a second attempt won or a gang was placed as a whole.
+    virtual void heard(const View&, const TaskNews&, NodeId /*assigned*/) {}
 
     [[nodiscard]] const AssignmentBook& book() const { return book_; }
     [[nodiscard]] std::uint32_t step() const { return step_; }
@@ -46,7 +47,7 @@ protected:
     // The node is up and could run the task if it, and those that further parts need, were idle.
     [[nodiscard]] bool couldRun(const View& view, TaskId task, NodeId node) const {
         return view.nodes[node.index()].up && view.estimate.canRun(task, node) &&
-               (view.estimate.graph().termsNumber(task) == 0 || (near_.allows(view, task, node) && hasNodes(view, task)));
+               (view.estimate.graph().termsNumber(task) == 0 || (isNearData(view, task, node) && hasNodes(view, task)));
     }
 
 private:
@@ -55,7 +56,6 @@ private:
     [[nodiscard]] bool hasNodes(const View& view, TaskId task) const;
 
     AssignmentBook book_;
-    NearData near_;
     mutable TaskId askedFor_;        // the task hasNodes() was last asked about in this instant
     mutable bool hasNodes_ = false;  // its answer
     std::uint32_t step_ = 0;

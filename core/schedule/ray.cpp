@@ -56,16 +56,17 @@ private:
     };
     // What a lease is for, and whether its task has arguments.
     using Shape = std::tuple<std::uint32_t, double, std::string_view, std::uint32_t, bool>;
-    [[nodiscard]] static Shape shapeOf(const View& view, TaskId task) {
+    [[nodiscard]] Shape shapeOf(const View& view, TaskId task) {
         const TaskGraph& graph = view.estimate.graph();
-        return {graph.cores(task), graph.memory(task), graph.accelerator(task), graph.termsNumber(task), !graph.inputs(task).empty()};
+        if (terms_.empty()) terms_ = termShapes(graph);
+        return {graph.cores(task), graph.memory(task), graph.accelerator(task), terms_[graph.termsNumber(task)], !graph.inputs(task).empty()};
     }
     [[nodiscard]] static bool hasArguments(const View& view, TaskId task) { return !view.estimate.graph().inputs(task).empty(); }
 
-    void heard(const View& view, const TaskNews& news) override {
+    void heard(const View& view, const TaskNews& news, NodeId assigned) override {
         if (news.what == TaskNews::What::committed && !hasArguments(view, news.task)) leases_.emplace_back(news.node, shapeOf(view, news.task));
         // Also where a move was refused: the task has begun.
-        for (const NodeId node : {news.node, book().of(news.task)})
+        for (const NodeId node : {assigned, book().of(news.task)})
             if (node.valid() && node.index() < waiting_.size()) std::erase(waiting_[node.index()], news.task);
         lookAgainAt_ = known_.nextUpdate(view.now);
     }
@@ -132,7 +133,7 @@ private:
             anyWaits = anyWaits || !tasks.empty();
             if (!knowMore) continue;
             for (const TaskId task : tasks)
-                if (!onItsWay(task) && !passOn(view, task, node)) break;
+                if (!isInGang(view.estimate.graph(), task) && !onItsWay(task) && !passOn(view, task, node)) break;
         }
         return anyWaits;
     }
@@ -314,6 +315,7 @@ private:
     RayParameters parameters_;
     RayView known_;
     ReadyBook ready_;
+    std::vector<std::uint32_t> terms_;              // termShapes()
     std::map<Shape, std::deque<Kept>> kept_;        // ready tasks that ask for no lease yet, in the order they became ready
     std::uint64_t order_ = 0, knowledge_ = 0;       // of tasks that became ready; of times that raylets heard of each other
     std::vector<std::vector<TaskId>> waiting_;      // by node: whose requests wait there, first come first; they may have begun

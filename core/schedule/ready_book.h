@@ -2,6 +2,8 @@
 #pragma once
 
 #include <algorithm>
+#include <bit>
+#include <cstdint>
 #include <vector>
 
 #include "core/schedule/online_scheduler.h"
@@ -16,24 +18,25 @@ public:
     // and when nothing else would happen any more.
     template <class Add, class Drop>
     void sync(const View& view, Add add, Drop drop) {
-        isIn_.resize(view.estimate.graph().taskCount(), false);
+        if (words_.empty()) words_.resize(view.estimate.graph().taskCount() / 64 + 1);
         std::size_t first = view.ready.size();
-        while (first > 0 && !isIn_[view.ready[first - 1].index()]) --first;
+        while (first > 0 && !isIn(view.ready[first - 1])) --first;
         enter(view.ready.subspan(first), add);
         if (view.ready.size() > kShort && count_ == view.ready.size() && !isStill(view)) return;
         enter(view.ready, add);
         if (count_ == view.ready.size()) return;
-        std::vector<bool> isReady(isIn_.size(), false);
-        for (const TaskId task : view.ready) isReady[task.index()] = true;
-        for (std::size_t t = 0; t < isIn_.size(); ++t) {
-            if (!isIn_[t] || isReady[t]) continue;
-            taken(TaskId(t));
-            drop(TaskId(t));
-        }
+        std::vector<std::uint64_t> gone = words_;
+        for (const TaskId task : view.ready) gone[task.index() / 64] &= ~bitOf(task);
+        for (std::size_t word = 0; word < gone.size(); ++word)
+            for (std::uint64_t bits = gone[word]; bits != 0; bits &= bits - 1) {
+                const TaskId task(word * 64 + static_cast<std::size_t>(std::countr_zero(bits)));
+                taken(task);
+                drop(task);
+            }
     }
     // The task was placed.
     void taken(TaskId task) {
-        isIn_[task.index()] = false;
+        words_[task.index() / 64] &= ~bitOf(task);
         --count_;
     }
 
@@ -42,13 +45,16 @@ private:
     template <class Add>
     void enter(std::span<const TaskId> tasks, Add add) {
         for (const TaskId task : tasks) {
-            if (isIn_[task.index()]) continue;
-            isIn_[task.index()] = true;
+            if (isIn(task)) continue;
+            words_[task.index() / 64] |= bitOf(task);
             ++count_;
             add(task);
         }
     }
-    std::vector<bool> isIn_;  // by task
+    static std::uint64_t bitOf(TaskId task) { return std::uint64_t{1} << (task.value % 64); }
+    [[nodiscard]] bool isIn(TaskId task) const { return (words_[task.index() / 64] & bitOf(task)) != 0; }
+
+    std::vector<std::uint64_t> words_;  // a bit a task
     std::size_t count_ = 0;
 };
 

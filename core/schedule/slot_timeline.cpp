@@ -34,15 +34,19 @@ bool Scarce::any() const {
 }
 
 SlotTimeline::SlotTimeline(std::uint32_t cores, Fill fill, const Scarce& scarce) : slots_(emptySlots(cores, fill)) {
-    if (scarce.memory) holdings_.push_back({Needs::kNone, Needs::kNone, CapacityProfile(*scarce.memory)});
+    if (scarce.memory) holdings_.push_back({Needs::kNone, CapacityProfile(*scarce.memory)});
     for (std::uint32_t i = 0; i < scarce.devices.size(); ++i)
-        if (scarce.devices[i]) holdings_.push_back({i, Needs::kNone, CapacityProfile(*scarce.devices[i])});
+        if (scarce.devices[i]) holdings_.push_back({i, CapacityProfile(*scarce.devices[i])});
 }
 
 std::uint64_t SlotTimeline::shareOf(const Needs& needs, const Holding& holding) {
-    if (holding.apart != Needs::kNone) return holding.apart == needs.apart ? 1 : 0;
     if (holding.device == Needs::kNone) return needs.memory;
     return holding.device == needs.device ? needs.devices : 0;
+}
+
+const CapacityProfile* SlotTimeline::groupOf(const Needs& needs) const {
+    const auto group = apart_.find(needs.apart);
+    return group != apart_.end() ? &group->second : nullptr;
 }
 
 Time SlotTimeline::earliestSlots(Time ready, Time duration, std::uint32_t cores) const {
@@ -53,7 +57,8 @@ Time SlotTimeline::earliestSlots(Time ready, Time duration, std::uint32_t cores)
 
 Time SlotTimeline::earliest(Time ready, Time duration, const Needs& needs) const {
     Time start = earliestSlots(ready, duration, needs.cores);
-    if (holdings_.empty() || start.isNever()) return start;
+    if ((holdings_.empty() && apart_.empty()) || start.isNever()) return start;
+    const CapacityProfile* group = groupOf(needs);
     const bool behind = std::holds_alternative<SlotEnds>(slots_);
     // Each may push the start past a gap that another one has, so all are asked until nothing moves.
     for (Time before = Time::never(); start != before;) {
@@ -63,6 +68,7 @@ Time SlotTimeline::earliest(Time ready, Time duration, const Needs& needs) const
             if (share == 0) continue;
             start = behind ? std::max(start, holding.free.freeForGood(share)) : holding.free.earliest(start, duration, share);
         }
+        if (group != nullptr) start = behind ? std::max(start, group->freeForGood(1)) : group->earliest(start, duration, 1);
         if (start != before) start = earliestSlots(start, duration, needs.cores);
     }
     return start;
@@ -73,15 +79,15 @@ SlotTimeline SlotTimeline::from(Time time) const {
     if (const auto* ends = std::get_if<SlotEnds>(&slots_)) later.slots_ = *ends;
     else if (const auto* gaps = std::get_if<GapList>(&slots_)) later.slots_ = gaps->from(time);
     else later.slots_ = std::get<CapacityProfile>(slots_).from(time);
-    for (const Holding& holding : holdings_) later.holdings_.push_back({holding.device, holding.apart, holding.free.from(time)});
+    for (const Holding& holding : holdings_) later.holdings_.push_back({holding.device, holding.free.from(time)});
+    for (const auto& [group, free] : apart_)
+        if (free.freeForGood(1) >= time) later.apart_.emplace(group, free.from(time));
     return later;
 }
 
 void SlotTimeline::occupy(Time start, Time duration, const Needs& needs) {
     const Time end = start + duration;
-    const auto isGroup = [&](const Holding& holding) { return holding.apart == needs.apart; };
-    if (needs.apart != Needs::kNone && std::none_of(holdings_.begin(), holdings_.end(), isGroup))
-        holdings_.push_back({Needs::kNone, needs.apart, CapacityProfile(1)});
+    if (needs.apart != Needs::kNone) apart_.try_emplace(needs.apart, 1).first->second.occupy(start, end, 1);
     for (Holding& holding : holdings_)
         if (const std::uint64_t share = shareOf(needs, holding); share > 0) holding.free.occupy(start, end, share);
     if (needs.cores == 0) return;
@@ -93,7 +99,7 @@ void SlotTimeline::occupy(Time start, Time duration, const Needs& needs) {
 template <class Limit>
 void SlotTimeline::eachHeld(const Needs& part, Limit limit) const {
     for (const Holding& holding : holdings_)
-        if (const std::uint64_t share = shareOf(part, holding); share > 0) limit(holding, share);
+        if (const std::uint64_t share = shareOf(part, holding); share > 0) limit(holding.free, share);
 }
 
 std::uint32_t SlotTimeline::mostParts(const Needs& part) const {
@@ -101,9 +107,7 @@ std::uint32_t SlotTimeline::mostParts(const Needs& part) const {
     if (const auto* ends = std::get_if<SlotEnds>(&slots_)) slots = ends->ends().size();
     else if (const auto* profile = std::get_if<CapacityProfile>(&slots_)) slots = profile->capacity();
     std::uint64_t most = slots / part.cores;
-    eachHeld(part, [&](const Holding& holding, std::uint64_t share) {
-        if (holding.apart == Needs::kNone) most = std::min(most, holding.free.capacity() / share);
-    });
+    eachHeld(part, [&](const CapacityProfile& free, std::uint64_t share) { most = std::min(most, free.capacity() / share); });
     return static_cast<std::uint32_t>(most);
 }
 
@@ -111,18 +115,19 @@ std::uint32_t SlotTimeline::partsDuring(Time start, Time duration, const Needs& 
     std::uint64_t most = 0;
     if (const auto* gaps = std::get_if<GapList>(&slots_)) most = part.cores == 1 && gaps->isIdle(start, duration) ? 1 : 0;
     else most = std::get<CapacityProfile>(slots_).freeDuring(start, duration) / part.cores;
-    eachHeld(part, [&](const Holding& holding, std::uint64_t share) {
-        const std::uint64_t free = holding.free.freeDuring(start, duration);
-        if (holding.apart == Needs::kNone || free == 0) most = std::min(most, free / share);
+    eachHeld(part, [&](const CapacityProfile& free, std::uint64_t share) {
+        most = std::min(most, free.freeDuring(start, duration) / share);
     });
+    if (const CapacityProfile* group = groupOf(part); group != nullptr && group->freeDuring(start, duration) == 0) return 0;
     return static_cast<std::uint32_t>(most);
 }
 
-Time SlotTimeline::changeAfter(Time time) const {
+Time SlotTimeline::changeAfter(Time time, const Needs& part) const {
     const auto* gaps = std::get_if<GapList>(&slots_);
     Time next = gaps != nullptr ? gaps->changeAfter(time) : std::get<CapacityProfile>(slots_).changeAfter(time);
     for (const Holding& holding : holdings_) next = std::min(next, holding.free.changeAfter(time));
-    return next;
+    const CapacityProfile* group = groupOf(part);
+    return group != nullptr ? std::min(next, group->changeAfter(time)) : next;
 }
 
 void SlotTimeline::appendStarts(const Needs& part, std::uint32_t most, std::vector<Time>& out) const {
@@ -131,9 +136,10 @@ void SlotTimeline::appendStarts(const Needs& part, std::uint32_t most, std::vect
     std::sort(ends.begin(), ends.end());
     for (std::uint32_t parts = 1; parts <= most; ++parts) {
         Time start = ends[std::size_t{parts} * part.cores - 1];
-        eachHeld(part, [&](const Holding& holding, std::uint64_t share) {
-            start = std::max(start, holding.free.freeForGood(holding.apart == Needs::kNone ? share * parts : share));
+        eachHeld(part, [&](const CapacityProfile& free, std::uint64_t share) {
+            start = std::max(start, free.freeForGood(share * parts));
         });
+        if (const CapacityProfile* group = groupOf(part)) start = std::max(start, group->freeForGood(1));
         out.push_back(start);
     }
 }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <variant>
 #include <vector>
@@ -76,7 +77,7 @@ public:
     [[nodiscard]] std::uint32_t mostParts(const Needs& part) const;
     // Insertion: how many fit during [start, start + duration), and the first moment after `time` at which that may change.
     [[nodiscard]] std::uint32_t partsDuring(Time start, Time duration, const Needs& part) const;
-    [[nodiscard]] Time changeAfter(Time time) const;
+    [[nodiscard]] Time changeAfter(Time time, const Needs& part) const;
     // Append: when the first part may start, when the second beside it, and so on; at most `most` are added to `out`.
     void appendStarts(const Needs& part, std::uint32_t most, std::vector<Time>& out) const;
 
@@ -85,18 +86,19 @@ public:
 
 private:
     struct Holding {
-        std::uint32_t device;  // kNone: memory, or
-        std::uint32_t apart;   // a group whose tasks keep apart
+        std::uint32_t device;  // kNone: memory
         CapacityProfile free;
     };
     [[nodiscard]] static std::uint64_t shareOf(const Needs& needs, const Holding& holding);
-    // Calls limit(holding, share) for what a part needs beside slots; a task has one share in its group, however many parts.
+    // Calls limit(profile, share) for the memory and devices that a part needs.
     template <class Limit>
     void eachHeld(const Needs& part, Limit limit) const;
+    [[nodiscard]] const CapacityProfile* groupOf(const Needs& needs) const;  // null: none of its tasks was here
     [[nodiscard]] Time earliestSlots(Time ready, Time duration, std::uint32_t cores) const;
 
     std::variant<GapList, CapacityProfile, SlotEnds> slots_;
     std::vector<Holding> holdings_;
+    std::map<std::uint32_t, CapacityProfile> apart_;  // by group that keeps apart: 1 while none of its tasks is here
 };
 
 }  // namespace loom

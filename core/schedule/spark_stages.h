@@ -9,7 +9,8 @@ namespace loom {
 
 // Graphs do not say which of their edges are shuffles. A stage here is all tasks of one kind on one level (longest hop distance
 // from an entry): they are what one call over the partitions of a data set makes. Stages are numbered by level, then by their
-// lowest task, so that parents have lower numbers, as in DAGScheduler.scala.
+// lowest task, so that parents have lower numbers, as in DAGScheduler.scala. Each piece of a graph that grows is a job with
+// stages of its own.
 class SparkStages {
 public:
     explicit SparkStages(const TaskGraph& graph);

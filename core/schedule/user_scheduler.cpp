@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "core/cost/pieces.h"
+#include "core/schedule/priority_order.h"
+
 namespace loom {
 
 namespace {
@@ -24,10 +27,32 @@ void PlacingRound::begin(const View& view, std::vector<Placement>& placements) {
     placedIn_.resize(view.estimate.graph().taskCount(), 0);
 }
 
-void PlacingRound::place(TaskId task, NodeId node) {
-    idle_.take(task, node);
+NodeId PlacingRound::place(TaskId task, NodeId node) {
+    node = idle_.take(task, node);
     placedIn_[task.index()] = round_;
     placements_->push_back({task, node});
+    return node;
+}
+
+std::size_t knownDataCount(const View& view) {
+    const TaskGraph& graph = view.estimate.graph();
+    const Addition* next = view.knownTasks < graph.taskCount() ? graph.additionOf(TaskId(view.knownTasks)) : nullptr;
+    return next != nullptr ? next->firstData.index() : graph.dataCount();
+}
+
+TaskSpan knownChildren(const View& view, TaskId task) {
+    return tasksBelow(view.estimate.graph().successors(task), view.knownTasks);
+}
+
+// The order takes the smallest free id first, so it ends one piece before it begins the next.
+TaskSpan knownTopologicalOrder(const View& view) {
+    const std::uint32_t* order = view.estimate.graph().topologicalOrder().rawItems();
+    return order != nullptr ? TaskSpan(order, knownTaskCount(view)) : TaskSpan::consecutive(0, knownTaskCount(view));
+}
+
+std::span<const double> KnownRanks::of(const View& view) {
+    if (ranks_.empty() || view.estimate.graph().additions().empty()) ranks_ = meanUpwardRanks(view.estimate, Averaging::pairs);
+    return std::span(ranks_).first(knownTaskCount(view));
 }
 
 EdgeId edgeBetween(const TaskGraph& graph, TaskId parent, TaskId child) {

@@ -2,7 +2,9 @@
 // placements of one moment.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <span>
 #include <vector>
 
 #include "core/schedule/idle_nodes.h"
@@ -23,13 +25,31 @@ public:
     [[nodiscard]] NodeId nextFit(TaskId task, NodeId from) const {
         return isPlaced(task) ? NodeId::none() : idle_.nextFor(task, from);
     }
-    void place(TaskId task, NodeId node);
+    NodeId place(TaskId task, NodeId node);  // returns what IdleNodes::take() does
+    void end(DecisionLog* log, std::uint32_t& step) { idle_.completeGangs(*placements_, log, step); }
 
 private:
     IdleNodes idle_;
     std::vector<Placement>* placements_ = nullptr;
     std::uint32_t round_ = 0;
     std::vector<std::uint32_t> placedIn_;  // by task: the round in which it was last placed
+};
+
+// Of a graph that grows, users see the tasks and objects that have been added: the first so many.
+inline std::uint32_t knownTaskCount(const View& view) {
+    return std::min(view.knownTasks, static_cast<std::uint32_t>(view.estimate.graph().taskCount()));
+}
+std::size_t knownDataCount(const View& view);
+TaskSpan knownChildren(const View& view, TaskId task);
+TaskSpan knownTopologicalOrder(const View& view);
+
+// rank_u of the known tasks. Those of a piece never change, so a graph that grows is ranked once. One for each run.
+class KnownRanks {
+public:
+    std::span<const double> of(const View& view);
+
+private:
+    std::vector<double> ranks_;
 };
 
 // The edge from a task to one of its children; none() when there is none.

@@ -37,7 +37,7 @@ private:
         // A node that took one task goes to the back of the line: all take their first before one takes its second.
         while (again && idle().any()) {
             again = false;
-            for (const NodeId node : view.estimate.workers()) again = takeOne(view, node) || again;
+            for (const NodeId node : view.estimate.workers()) again = (idle().has(node) && takeOne(view, node)) || again;
         }
         for (const auto& [thief, loot] : underWay_) wakeBy(loot.arrival);
     }
@@ -55,12 +55,18 @@ private:
 
     // Tasks that became ready, or ready again, since the last time.
     void push(const View& view) {
+        if (deques_.empty()) hasTerms_ = !view.estimate.graph().distinctTerms().empty();
         deques_.resize(view.nodes.size());
         placedAt_.resize(view.estimate.graph().taskCount(), 0);
         nodeOf_.resize(placedAt_.size());
-        const auto add = [&](TaskId task) { deques_[homeOf(view, task).index()].push_back(task); };
+        const auto add = [&](TaskId task) {
+            deques_[homeOf(view, task).index()].push_back(task);
+            if (hasTerms_) byWidth_.insert(idle().width(task), task);
+        };
         const auto drop = [&](TaskId task) {
-            for (std::deque<TaskId>& deque : deques_) std::erase(deque, task);
+            byWidth_.erase(task);
+            for (std::deque<TaskId>& deque : deques_)
+                if (const auto at = std::find(deque.begin(), deque.end(), task); at != deque.end()) deque.erase(at);
             for (auto& [thief, loot] : underWay_) std::erase(loot.tasks, task);
         };
         book_.sync(view, add, drop);
@@ -76,9 +82,9 @@ private:
         return home;
     }
     bool takeOne(const View& view, NodeId node) {
-        if (!idle().has(node)) return false;
-        std::deque<TaskId>& own = deques_[node.index()];
         const auto fits = [&](TaskId task) { return idle().fits(task, node); };
+        if (hasTerms_ && byWidth_.first(idle().widest(node), fits) == nullptr) return false;
+        std::deque<TaskId>& own = deques_[node.index()];
         auto at = std::find_if(own.rbegin(), own.rend(), fits);
         if (at != own.rend()) {
             const TaskId task = *at;
@@ -140,6 +146,7 @@ private:
     void start(const View& view, TaskId task, NodeId node, const char* rule) {
         place(task, node, 0, rule, "- local bytes", [&](const Candidate& c) { return -localBytes(view, task, c.node); });
         book_.taken(task);
+        byWidth_.erase(task);
         placedAt_[task.index()] = step();
         nodeOf_[task.index()] = node;
     }
@@ -148,6 +155,8 @@ private:
     bool locality_;
     Time latency_;
     ReadyBook book_;
+    bool hasTerms_ = false;
+    WidthQueue<TaskId> byWidth_;              // the ready tasks where some have terms: no deque is searched when none fits
     std::map<NodeId, Loot> underWay_;         // by thief
     std::vector<std::deque<TaskId>> deques_;  // by node; the front is the top
     std::vector<std::uint64_t> placedAt_;     // by task: number of the decision, from 1; 0 = not placed

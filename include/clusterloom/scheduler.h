@@ -20,7 +20,7 @@ namespace clusterloom {
 
 class Desk;  // the library's side of what follows
 
-// What the workload says of its tasks.
+// What the workload says of its tasks. Of a graph that grows (`additions`) only those that have been added exist here.
 class Tasks {
 public:
     [[nodiscard]] std::size_t size() const;
@@ -39,12 +39,15 @@ public:
     [[nodiscard]] std::span<const std::string> on(TaskId task) const;  // the places it asks for; empty: anywhere
     [[nodiscard]] std::string_view apart(TaskId task) const;           // of its group, no two run on one node at a time
     [[nodiscard]] std::string_view together(TaskId task) const;        // its group begins in one instant
+    [[nodiscard]] DataId near(TaskId task) const;                      // it runs near where this was made; !valid(): anywhere
+    [[nodiscard]] bool wholeNodes(TaskId task) const;                  // every part has a node to itself
+    [[nodiscard]] double saveEvery(TaskId task) const;                 // s between its save points; 0: it has none
     [[nodiscard]] IdList<TaskId> parents(TaskId task) const;
     [[nodiscard]] IdList<TaskId> children(TaskId task) const;
     [[nodiscard]] IdList<DataId> inputs(TaskId task) const;
     [[nodiscard]] IdList<DataId> outputs(TaskId task) const;
 
-    // By task its longest way to the end of the workload in mean times, s: HEFT's upward rank.
+    // By task its longest way to the end of the workload, or of its piece of one that grows, in mean times, s: HEFT's upward rank.
     [[nodiscard]] std::vector<double> ranks() const;
     // All tasks, the largest key first, but none before its parents; ties go to the lowest number. One key a task.
     [[nodiscard]] std::vector<TaskId> by(std::span<const double> keys) const;
@@ -68,6 +71,8 @@ public:
     [[nodiscard]] std::uint32_t freeCores(NodeId node) const;  // what you have placed just now is taken off, here and below
     [[nodiscard]] double freeMemory(NodeId node) const;        // B; infinity: without limit
     [[nodiscard]] bool anyFree() const;                        // some node has a free core
+    // Cores you may still take beside other workloads; at 0 nothing fits any more. Nothing: there is no limit.
+    [[nodiscard]] std::optional<std::uint32_t> allowance() const;
 
 private:
     friend class View;
@@ -158,6 +163,8 @@ public:
     // The node has room for the task now.
     [[nodiscard]] bool canPlace(TaskId task, NodeId node) const;
     // The task takes its cores at once, fetches its inputs and starts. It must be ready, and the node must have room.
+    // A task that begins together with others has room only if all have, and places them all: name the nodes of the others in the
+    // same moment, or they get the lowest with room.
     void place(TaskId task, NodeId node);
 };
 
@@ -174,10 +181,15 @@ public:
 class StaticScheduler {
 public:
     virtual ~StaticScheduler() = default;
-    // Called once a run. Must place every task.
+    // Called once a run. Must place every task. Of a graph that grows it is called once for each piece, which it sees as a
+    // graph of its own, numbered from 0, on nodes that are busy with the earlier pieces.
     virtual void plan(Plan& plan) = 0;
     // Whether a task may go into an idle gap before tasks that were placed earlier.
     [[nodiscard]] virtual bool usesGaps() const { return true; }
+    // As OnlineScheduler::secondAttempt. Tasks have the numbers of the whole graph.
+    virtual NodeId secondAttempt(const View& /*view*/, TaskId /*task*/, NodeId /*running*/, std::span<const Option> options) {
+        return options.front().node;
+    }
 };
 
 //     class Fifo : public clusterloom::OnlineScheduler {
@@ -192,6 +204,13 @@ public:
     // Called whenever something has changed while tasks are ready: tasks became ready or ended, nodes failed or came back. Need
     // not place anything, but a run in which nothing else can happen any more ends there.
     virtual void react(Moment& now) = 0;
+    // Called before anything else is asked whenever there are new tasks, also for those known from the start.
+    virtual void grew(const View& /*view*/, TaskId /*first*/, std::size_t /*count*/) {}
+    // The task has run on `running` for too long (`secondAttempts`). Returns the node of one of the options, of which the first
+    // would finish soonest, or NodeId{} to be asked again at the next change.
+    virtual NodeId secondAttempt(const View& /*view*/, TaskId /*task*/, NodeId /*running*/, std::span<const Option> options) {
+        return options.front().node;
+    }
 };
 
 }  // namespace clusterloom

@@ -31,6 +31,8 @@ bool isFunction(lua_State* state, const char* name) {
 int findFunctions(lua_State* state) {
     script::contextOf(state).plans = isFunction(state, "plan");
     script::contextOf(state).reacts = isFunction(state, "react");
+    script::contextOf(state).hearsGrowth = isFunction(state, "grew");
+    script::contextOf(state).placesAttempts = isFunction(state, "second_attempt");
     lua_getglobal(state, "insertion");
     script::contextOf(state).insertion = lua_isnil(state, -1) || lua_toboolean(state, -1);
     lua_pop(state, 1);
@@ -52,6 +54,33 @@ int callReact(lua_State* state) {
     return 0;
 }
 
+int callGrew(lua_State* state) {
+    const ScriptContext& context = script::contextOf(state);
+    lua_getglobal(state, "grew");
+    script::pushId(state, TaskId(context.toldTasks));
+    lua_pushinteger(state, context.tasks - context.toldTasks);
+    lua_call(state, 2, 0);
+    return 0;
+}
+
+int callSecondAttempt(lua_State* state) {
+    auto& attempt = script::contextOf(state).attempt;
+    lua_getglobal(state, "second_attempt");
+    script::pushId(state, attempt.task);
+    script::pushId(state, attempt.running);
+    lua_createtable(state, static_cast<int>(attempt.options.size()), 0);
+    for (std::size_t i = 0; i < attempt.options.size(); ++i) {
+        script::pushId(state, attempt.options[i].node);
+        lua_rawseti(state, -2, static_cast<lua_Integer>(i) + 1);
+    }
+    lua_call(state, 3, 1);
+    if (lua_toboolean(state, -1) == 0) return 0;
+    const lua_Integer answer = lua_tointeger(state, -1);
+    for (const Candidate& option : attempt.options)
+        if (answer == lua_Integer{option.node.value} + 1) attempt.chosen = option.node;
+    return attempt.chosen.valid() ? 0 : luaL_error(state, "second_attempt() must return one of the nodes it was given, or nil");
+}
+
 class LuaScheduler final : public Scheduler {
 public:
     Status open(const std::string& name, std::string_view text) {
@@ -71,9 +100,7 @@ public:
     [[nodiscard]] const Error* failure() const override { return failure_ ? &*failure_ : nullptr; }
 
     void plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) override {
-        // Each piece of a graph that grows numbers its tasks anew, so nothing that the script kept would be valid.
-        if (std::exchange(seeded_, false))
-            if (const Status opened = open(name_, std::string(text_)); !opened) failure_ = opened.error();
+        if (std::exchange(planned_, true)) reopen();
         if (failure_) return;
         rule_ = "as plan() of " + name_ + " decides" + (context_.insertion ? "; gaps included" : "");
         PartialSchedule schedule(view, context_.insertion ? Fill::insertion : Fill::append, {rule_.c_str(), "EFT"}, log);
@@ -93,22 +120,48 @@ public:
 
     void react(const View& view, std::vector<Placement>& placements, DecisionLog* log) override {
         begin(view, log);
-        if (context_.plans && !prepared_) run(callPlan, kPlanInstructions);
-        prepared_ = true;
+        if (context_.toldTasks != context_.tasks) tellOfTasks();
         if (!failure_) {
             round_.begin(view, placements);
             context_.round = &round_;
             run(callReact, kReactInstructions);
             context_.round = nullptr;
+            round_.end(log, context_.step);
         }
         end();
     }
 
+    NodeId placeSecondAttempt(const View& view, TaskId task, NodeId running, std::span<const Candidate> options) override {
+        if (!context_.placesAttempts) return Scheduler::placeSecondAttempt(view, task, running, options);
+        if (std::exchange(planned_, false) && !view.estimate.graph().additions().empty()) reopen();
+        context_.attempt = {task, running, NodeId::none(), options};
+        begin(view, nullptr);
+        if (context_.reacts && context_.toldTasks != context_.tasks) tellOfTasks();
+        if (!failure_) run(callSecondAttempt, kReactInstructions);
+        end();
+        return context_.attempt.chosen;
+    }
+
 private:
+    // The plan of a piece numbers its tasks from 1 in a graph that ends with the plan, so nothing the script kept stays valid.
+    void reopen() {
+        context_ = {};
+        seeded_ = false;
+        if (const Status opened = open(name_, std::string(text_)); !opened) failure_ = opened.error();
+    }
+
+    // An online script prepares in plan(); without grew() it does so again when there are more tasks.
+    void tellOfTasks() {
+        if (context_.hearsGrowth && (context_.toldTasks > 0 || !context_.plans)) run(callGrew, kPlanInstructions);
+        else if (context_.plans) run(callPlan, kPlanInstructions);
+        context_.toldTasks = context_.tasks;
+    }
+
     void begin(const View& view, DecisionLog* log) {
         if (!seeded_) sandbox_->seed(view.seed);
         seeded_ = true;
         context_.view = &view;
+        context_.tasks = knownTaskCount(view);
         ++context_.asked;
         sandbox_->watch(view.progress);
         context_.log = log;
@@ -130,7 +183,7 @@ private:
     ScriptContext context_;
     PlacingRound round_;
     std::unique_ptr<LuaSandbox> sandbox_;
-    bool prepared_ = false, seeded_ = false;
+    bool planned_ = false, seeded_ = false;
     std::optional<Error> failure_;
 };
 

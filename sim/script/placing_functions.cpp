@@ -132,7 +132,6 @@ void explain(lua_State* state, TaskId task, NodeId node) {
         }
         decision.candidates.push_back(option);
     }
-    context.log->record(decision);
 }
 
 // place(task, node), in react(): the task takes its cores at once.
@@ -143,9 +142,11 @@ int reactPlace(lua_State* state) {
     if (!round.fits(task, node))
         return luaL_argerror(state, 2, "the task is placed already, or the node has no room for it now, or can never run it");
     ScriptContext& context = contextOf(state);
-    if (context.log != nullptr && context.log->wants(task)) explain(state, task, node);
+    const bool explains = context.log != nullptr && context.log->wants(task);
+    if (explains) explain(state, task, node);
     ++context.step;
-    round.place(task, node);
+    context.decision.chosen = round.place(task, node);
+    if (explains) context.log->record(context.decision);
     return 0;
 }
 

@@ -12,11 +12,21 @@ namespace loom {
 // One a script; the pointers are set while the scheduler is asked.
 struct ScriptContext {
     bool plans = false, reacts = false;   // the script defines plan(), react()
+    bool hearsGrowth = false, placesAttempts = false;  // and grew(), second_attempt()
     bool insertion = true;                // its global of that name: plan() uses gaps
     const View* view = nullptr;           // null while the top level runs
     PartialSchedule* schedule = nullptr;  // while it plans
     PlacingRound* round = nullptr;        // while it reacts
     DecisionLog* log = nullptr;
+    std::uint32_t tasks = 0;      // knownTaskCount() of the view
+    std::uint32_t toldTasks = 0;  // those that plan() or grew() were called for
+    KnownRanks ranks;
+    // The question of second_attempt(), and its answer.
+    struct {
+        TaskId task;
+        NodeId running, chosen;
+        std::span<const Candidate> options;
+    } attempt;
     // Scratch of functions, here because an error raised in Lua skips destructors.
     std::vector<double> keys;
     std::vector<TaskId> order;

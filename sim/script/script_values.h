@@ -32,13 +32,14 @@ inline std::uint32_t idAt(lua_State* state, int argument, std::size_t count, con
 }
 // An argument that names a task, node or data object; anything else raises an error that says what was expected.
 inline TaskId taskAt(lua_State* state, int argument) {
-    return TaskId(idAt(state, argument, viewOf(state).estimate.graph().taskCount(), "tasks"));
+    viewOf(state);
+    return TaskId(idAt(state, argument, contextOf(state).tasks, "tasks"));
 }
 inline NodeId nodeAt(lua_State* state, int argument) {
     return NodeId(idAt(state, argument, viewOf(state).estimate.platform().nodeCount(), "nodes"));
 }
 inline DataId dataAt(lua_State* state, int argument) {
-    return DataId(idAt(state, argument, viewOf(state).estimate.graph().dataCount(), "data objects"));
+    return DataId(idAt(state, argument, knownDataCount(viewOf(state)), "data objects"));
 }
 
 template <class IdType>

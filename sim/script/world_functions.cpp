@@ -1,4 +1,6 @@
 // tasks, nodes, estimate and data in a script: what there is and what is known of it.
+#include <limits>
+
 #include "core/schedule/priority_order.h"
 #include "sim/script/script_values.h"
 
@@ -18,6 +20,11 @@ int pushNumber(lua_State* state, double number) {
     return 1;
 }
 
+int pushNil(lua_State* state) {
+    lua_pushnil(state);
+    return 1;
+}
+
 int pushCount(lua_State* state, std::size_t count) {
     lua_pushinteger(state, static_cast<lua_Integer>(count));
     return 1;
@@ -33,7 +40,7 @@ EdgeId edgeAt(lua_State* state, int parentArgument, int childArgument) {
     return edge;
 }
 
-int taskCount(lua_State* state) { return pushCount(state, graphOf(state).taskCount()); }
+int taskCount(lua_State* state) { return pushCount(state, knownTaskCount(viewOf(state))); }
 int taskName(lua_State* state) { return pushText(state, graphOf(state).name(taskAt(state, 1))); }
 int taskKind(lua_State* state) {
     const TaskGraph& graph = graphOf(state);
@@ -63,20 +70,34 @@ int taskOn(lua_State* state) {
     return 1;
 }
 // nil where the task is in no such group.
-int pushGroup(lua_State* state, const std::string& group) { return group.empty() ? 0 : pushText(state, group); }
+int pushGroup(lua_State* state, const std::string& group) { return group.empty() ? pushNil(state) : pushText(state, group); }
 int taskApart(lua_State* state) { return pushGroup(state, termsOf(state).apart); }
 int taskTogether(lua_State* state) { return pushGroup(state, termsOf(state).together); }
+int taskNear(lua_State* state) {
+    const DataId data = viewOf(state).estimate.nearData(taskAt(state, 1));
+    if (!data.valid()) return pushNil(state);
+    pushId(state, data);
+    return 1;
+}
+int taskWholeNodes(lua_State* state) {
+    lua_pushboolean(state, termsOf(state).wholeNodes);
+    return 1;
+}
+int taskSaveEvery(lua_State* state) {
+    const double every = termsOf(state).save.every;
+    return every > 0 ? pushNumber(state, every) : pushNil(state);
+}
 
 int parents(lua_State* state) { return pushIds(state, graphOf(state).predecessors(taskAt(state, 1))); }
-int children(lua_State* state) { return pushIds(state, graphOf(state).successors(taskAt(state, 1))); }
+int children(lua_State* state) { return pushIds(state, knownChildren(viewOf(state), taskAt(state, 1))); }
 int inputs(lua_State* state) { return pushIds(state, graphOf(state).inputs(taskAt(state, 1))); }
 int outputs(lua_State* state) { return pushIds(state, graphOf(state).outputs(taskAt(state, 1))); }
-int topological(lua_State* state) { return pushIds(state, graphOf(state).topologicalOrder()); }
+int topological(lua_State* state) { return pushIds(state, knownTopologicalOrder(viewOf(state))); }
 
 // tasks.by(keys): all tasks, the largest key first, but none before its parents; ties go to the lowest task.
 int byKeys(lua_State* state) {
     ScriptContext& context = contextOf(state);
-    const std::size_t count = graphOf(state).taskCount();
+    const std::size_t count = knownTaskCount(viewOf(state));
     luaL_checktype(state, 1, LUA_TTABLE);
     context.keys.resize(count);
     for (std::size_t t = 0; t < count; ++t) {
@@ -96,13 +117,13 @@ int byKeys(lua_State* state) {
     return 1;
 }
 
-// tasks.ranks(): by task its longest way to the end in mean times, s: HEFT's rank_u.
+// tasks.ranks(first): by task its longest way to the end in mean times, s: HEFT's rank_u. From task `first` on, if it is given.
 int ranks(lua_State* state) {
-    ScriptContext& context = contextOf(state);
-    context.keys = meanUpwardRanks(viewOf(state).estimate, Averaging::pairs);
-    lua_createtable(state, static_cast<int>(context.keys.size()), 0);
-    for (std::size_t t = 0; t < context.keys.size(); ++t) {
-        lua_pushnumber(state, context.keys[t]);
+    const std::size_t first = lua_isnoneornil(state, 1) ? 0 : taskAt(state, 1).index();
+    const std::span<const double> all = contextOf(state).ranks.of(viewOf(state));
+    lua_createtable(state, first == 0 ? static_cast<int>(all.size()) : 0, 0);
+    for (std::size_t t = first; t < all.size(); ++t) {
+        lua_pushnumber(state, all[t]);
         lua_rawseti(state, -2, static_cast<lua_Integer>(t) + 1);
     }
     return 1;
@@ -129,6 +150,12 @@ int anyFree(lua_State* state) {
     const PlacingRound* round = contextOf(state).round;
     lua_pushboolean(state, round == nullptr || round->idle().any());
     return 1;
+}
+// Cores that placements may still take beside other workloads; math.huge without a limit.
+int allowance(lua_State* state) {
+    const PlacingRound* round = contextOf(state).round;
+    const std::uint32_t cores = round != nullptr ? round->idle().allowance() : viewOf(state).allowance;
+    return cores == View::kUnlimited ? pushNumber(state, std::numeric_limits<double>::infinity()) : pushCount(state, cores);
 }
 // math.huge where memory is unlimited.
 int freeMemory(lua_State* state) {
@@ -192,10 +219,11 @@ void addWorldFunctions(lua_State* state) {
                                   {"cores", taskCores},   {"parents", parents},     {"children", children}, {"inputs", inputs},
                                   {"outputs", outputs},   {"topological", topological}, {"by", byKeys},     {"ranks", ranks},
                                   {"release", taskRelease}, {"priority", taskPriority}, {"parts", taskParts}, {"on", taskOn},
-                                  {"apart", taskApart},   {"together", taskTogether}, {nullptr, nullptr}};
+                                  {"apart", taskApart},   {"together", taskTogether}, {"near", taskNear},
+                                  {"whole_nodes", taskWholeNodes}, {"save_every", taskSaveEvery}, {nullptr, nullptr}};
     constexpr luaL_Reg nodes[] = {{"name", nodeName}, {"speed", nodeSpeed},          {"cores", nodeCores},
                                   {"up", nodeUp},     {"free_cores", freeCores}, {"free_memory", freeMemory},
-                                  {"any_free", anyFree},
+                                  {"any_free", anyFree}, {"allowance", allowance},
                                   {nullptr, nullptr}};
     constexpr luaL_Reg estimate[] = {{"compute", compute}, {"mean_compute", meanCompute}, {"transfer", transfer},
                                      {"mean_transfer", meanTransfer}, {nullptr, nullptr}};

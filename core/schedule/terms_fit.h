@@ -1,0 +1,76 @@
+// Whether tasks with terms (TaskTerms) fit the idle nodes now: with all their parts, near their data, and with their whole gang.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "core/schedule/group_rule.h"
+#include "core/schedule/nodes_left.h"
+#include "core/schedule/task_shapes.h"
+
+namespace loom {
+
+// Whether the task's first part would be near enough to its data (TaskTerms::near) on the node.
+bool isNearData(const View& view, TaskId task, NodeId node);
+// The nodes that are up would have room for all parts of the task if they were idle.
+bool couldHoldAll(const View& view, TaskId task);
+
+// The part of IdleNodes that graphs without terms do not have. It remembers by shape what did not fit in this instant.
+class TermsFit {
+public:
+    // Refers to `nodes`, which has looked at a view of the run.
+    explicit TermsFit(NodesLeft& nodes);
+
+    void look();  // after `nodes` has
+
+    // No task fits whose width is greater than mostWidth().
+    [[nodiscard]] const std::vector<std::uint32_t>& widths() const { return shapes_.widths; }
+    [[nodiscard]] std::uint32_t mostWidth() const { return still_ ? View::kUnlimited : freeCores_; }
+    [[nodiscard]] std::uint32_t freeCores() const { return freeCores_; }  // of all nodes
+
+    [[nodiscard]] bool mayFit(TaskId task);  // false: it fits no node
+    [[nodiscard]] bool fits(TaskId task, NodeId node);
+    // The node that is set aside for a member of a gang that was placed in this instant; else none().
+    [[nodiscard]] NodeId booked(TaskId task) const;
+    [[nodiscard]] bool couldRun(TaskId task);  // on the nodes that are up, if they were idle
+    // Of any task, which must fit. The first member of a gang takes room for all. Returns the task's node: another one only
+    // where the gang has no room with this member on `node`.
+    NodeId take(TaskId task, NodeId node);
+    // Members of the gangs placed in this instant that take() was not called for, ascending.
+    [[nodiscard]] std::vector<Placement> unnamed() const;
+
+private:
+    // What is known of a shape, or of a gang that lacks members: by the value of `clock_`.
+    struct Verdict {
+        std::uint64_t fits = 0;    // holds until something is taken
+        std::uint64_t misfit = 0;  // holds for the rest of the instant
+    };
+    struct Gang {
+        std::uint64_t seen = 0;     // the instant of `ready`
+        std::vector<TaskId> ready;  // members that have committed do not begin again
+        Verdict verdict;
+    };
+    struct Booking {
+        NodeId node;
+        bool movable = false;  // in a gang without tasks of several parts, which would spread otherwise after a move
+    };
+    [[nodiscard]] const View& view() const { return nodes_->view(); }
+    const std::vector<TaskId>& readyOf(std::uint32_t gang);
+    std::vector<GroupMember> membersOf(std::uint32_t gang);
+    [[nodiscard]] bool hasRoomForParts(TaskId task) const;
+    std::vector<GroupMember> packed(TaskId task, NodeId wanted);
+    void takeGang(TaskId task, NodeId node);
+
+    NodesLeft* nodes_;
+    TaskShapes shapes_;
+    std::vector<Verdict> verdicts_;  // by shape
+    std::vector<Gang> gangs_;
+    std::uint64_t clock_ = 0, instant_ = 0;  // counts looks and takes; its value at the last look
+    std::size_t readyRead_ = 0;              // of View::ready, into `gangs_`
+    std::uint32_t freeCores_ = 0;
+    bool still_ = false;  // all nodes are idle: then every gang is tried, as its width counts members that may have committed
+    std::map<TaskId, Booking> booked_;
+};
+
+}  // namespace loom

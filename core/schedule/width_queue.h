@@ -1,0 +1,95 @@
+// Waiting tasks in an order, kept by the cores they take, so that few free cores do not pass by all the tasks that take more.
+#pragma once
+
+#include <algorithm>
+#include <compare>
+#include <cstdint>
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "core/base/id.h"
+
+namespace loom {
+
+// Cores that a task needs at least, or that are free.
+struct CoreWidth {
+    std::uint32_t total = 1;   // on all nodes together
+    std::uint32_t onNode = 1;  // on one
+    friend auto operator<=>(const CoreWidth&, const CoreWidth&) = default;
+};
+
+// `Before` orders the entries, whatever their width.
+template <class Entry, class Before = std::less<Entry>>
+class WidthQueue {
+public:
+    explicit WidthQueue(Before before = {}) : before_(before) {}
+
+    void insert(CoreWidth width, const Entry& entry) { byWidth_.try_emplace(width, before_).first->second.insert(entry); }
+    void erase(CoreWidth width, const Entry& entry) {
+        const auto at = byWidth_.find(width);
+        at->second.erase(entry);
+        if (at->second.empty()) byWidth_.erase(at);
+    }
+    // O(widths), for who does not know with which it was inserted.
+    void erase(const Entry& entry) {
+        for (auto& [width, entries] : byWidth_)
+            if (entries.contains(entry)) return erase(width, entry);
+    }
+    [[nodiscard]] bool empty() const { return byWidth_.empty(); }
+
+    // The first entry that is no wider than `free` and that fits(entry); null when there is none.
+    template <class Fits>
+    [[nodiscard]] const Entry* first(CoreWidth free, Fits fits) const {
+        const Entry* best = nullptr;
+        for (auto some = byWidth_.begin(); some != byWidth_.end() && some->first.total <= free.total; ++some) {
+            if (some->first.onNode > free.onNode) continue;
+            for (const Entry& entry : some->second) {
+                if (best != nullptr && before_(*best, entry)) break;
+                if (!fits(entry)) continue;
+                best = &entry;
+                break;
+            }
+        }
+        return best;
+    }
+
+    // Offers in order the entries whose total width is at most free(), which may only fall, and erases those that take(entry)
+    // takes.
+    template <class Free, class Take>
+    void serve(Free free, Take take) {
+        const auto later = [this](const Cursor& a, const Cursor& b) { return before_(*b.second, *a.second); };
+        cursors_.clear();
+        const std::uint32_t most = free();
+        for (auto some = byWidth_.begin(); some != byWidth_.end() && some->first.total <= most; ++some)
+            cursors_.emplace_back(some, some->second.begin());
+        std::make_heap(cursors_.begin(), cursors_.end(), later);
+        while (!cursors_.empty()) {
+            std::pop_heap(cursors_.begin(), cursors_.end(), later);
+            auto& [some, at] = cursors_.back();
+            Entries& entries = some->second;
+            if (some->first.total > free())
+                at = entries.end();
+            else
+                at = take(*at) ? entries.erase(at) : std::next(at);
+            if (at != entries.end()) {
+                std::push_heap(cursors_.begin(), cursors_.end(), later);
+                continue;
+            }
+            if (entries.empty()) byWidth_.erase(some);
+            cursors_.pop_back();
+        }
+    }
+
+private:
+    using Entries = std::set<Entry, Before>;
+    using Widths = std::map<CoreWidth, Entries>;
+    using Cursor = std::pair<typename Widths::iterator, typename Entries::iterator>;
+
+    Before before_;
+    Widths byWidth_;
+    std::vector<Cursor> cursors_;  // of serve()
+};
+
+}  // namespace loom
