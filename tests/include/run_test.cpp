@@ -25,6 +25,20 @@ Scenario join() {
     return Scenario().setWorkload(workload).setPlatform(platform);
 }
 
+TEST(PublicRun, TellsWhatEachWorkloadGot) {
+    Scenario scenario;
+    scenario.set("workloads", R"([{"name": "day", "workload": "chain[tasks=3,bytes=0]"},
+                                  {"name": "night", "workload": "chain[tasks=1]", "submit": 5, "scheduler": "dask"}])");
+    const auto run = simulate(scenario.setScheduler("fifo").set("sharing", R"("order")"));
+    ASSERT_TRUE(run) << run.error().text();
+    const clusterloom::WorkloadRun night = run->workloads().at(1);
+    EXPECT_EQ(night.scheduler, "fifo");
+    EXPECT_EQ(night.firstTask.index, 3u);
+    EXPECT_EQ(night.end, 6);
+    EXPECT_EQ(night.share, 0.25);
+    EXPECT_TRUE(simulate(scenario.setWorkload("chain"))->workloads().empty());
+}
+
 TEST(PublicRun, TellsWhereAndWhenTasksRan) {
     const auto run = simulate(join());
     ASSERT_TRUE(run) << run.error().text();

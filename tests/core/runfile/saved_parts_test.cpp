@@ -1,4 +1,4 @@
-// Saved runs whose tasks ran on several nodes, several times at once or from a saved state: the only ones of format 6.
+// Saved runs whose tasks ran on several nodes, several times at once or from a saved state: format 6.
 #include <filesystem>
 #include <string>
 
@@ -8,6 +8,7 @@
 #include "core/runfile/run_file.h"
 #include "tests/core/runfile/run_file_support.h"
 #include "tests/support/run_command.h"
+#include "tests/support/shared_data.h"
 #include "tests/support/trace_text.h"
 
 namespace loom::test {
@@ -18,8 +19,8 @@ const char* const kWorld = "node P1 cores=4 ; node P2 cores=4 ; task wide 4 core
 class SavedParts : public ::testing::Test {
 protected:
     // The format of the saved run.
-    double save(const std::string& trace) {
-        run_ = runFromText(kWorld, trace);
+    double save(const std::string& trace, const char* world = kWorld) {
+        run_ = runFromText(world, trace);
         const Status status = saveRun(run_, path_.string());
         EXPECT_TRUE(status.ok()) << status.error().text();
         return askSql(path_, "PRAGMA user_version");
@@ -30,15 +31,42 @@ protected:
 };
 
 TEST_F(SavedParts, AreOfAFormatOfTheirOwn) {
-    EXPECT_EQ(save("0 begin t1 P1:0 ; 4 end t1 P1:0 ; 4 over stuck"), 4);
-    EXPECT_EQ(save("0 begin t1 P1:0 ; 1 begin t1 P2:0 #1 ; 4 end t1 P1:0 ; 4 stop t1 P2:0 #1 ; 4 over stuck"), 6);
+    const char* const plain = "node P1 ; node P2 ; task t1 4";
+    EXPECT_EQ(save("0 begin t1 P1:0 ; 4 end t1 P1:0 ; 4 over stuck", plain), 4);
+    EXPECT_EQ(save("0 begin t1 P1:0 ; 4 end t1 P1:0 ; 4 over stuck"), 6);  // for the keys of its tasks alone
+    EXPECT_EQ(save("0 begin t1 P1:0 ; 1 begin t1 P2:0 #1 ; 4 end t1 P1:0 ; 4 stop t1 P2:0 #1 ; 4 over stuck", plain), 6);
     EXPECT_EQ(save("0 begin t2 P1:0 ; 1 save t2 P1 0.25 ; 4 end t2 P1:0 ; 4 over stuck"), 6);
     EXPECT_EQ(save("0 add t1 1 ; 0 begin t1 P1:0 ; 4 end t1 P1:0 ; 4 over stuck"), 6);
 }
 
+// With the star they are written inline. No inline form describes the cluster: there they come from what was kept beside the
+// file.
+TEST_F(SavedParts, WorkloadsOpenAsTheyWereAfterTheirFileChanged) {
+    folder_.write("p.xml", readFile(sourceFolder() / "tests/cli/saved/cluster.xml"));
+    for (const std::string platform : {"star", "p.xml"}) {
+        folder_.write("w.dot", "digraph g { a [size=2e9]; }");
+        ScenarioFile file = *parseScenario(R"({"clusterloom": 1, "workloads": [{"name": "w", "workload": "w.dot",
+            "additions": [{"at": 1, "workload": "w.dot"}]}], "platform": ")" +
+                                               platform + "\"}",
+                                           "");
+        file.baseFolder = folder_.path().string();
+        run_ = runFromText(kWorld, "0 over stuck");
+        run_.scenario = *resolveScenario(file);
+        folder_.write("w.dot", "digraph g { b [size=1]; c [size=1]; }");
+        ASSERT_TRUE(saveRun(run_, path_.string()));
+        const Result<RunPtr> loaded = loadRun(path_.string());
+        ASSERT_TRUE(loaded) << loaded.error().text();
+        EXPECT_EQ(restoredWarning(**loaded).empty(), platform == "star");
+        EXPECT_EQ((*loaded)->scenario->graph->name(TaskId(1)), "w/add1/a");
+        EXPECT_EQ((*loaded)->scenario->members.at(0).graph->additions().size(), 1u);
+    }
+}
+
 TEST_F(SavedParts, ComeBackAndAreInTheTables) {
-    save("0 hold wide P1:0 #1 ; 0 hold wide P1:2 #1 ; 0 hold wide P2:0 #4 ; 0 begin wide P1:0 ; 0 begin t1 P1:1 ; 4 end wide P1:0 ;"
-         "4 begin t1 P2:0 #1 ; 8 end t1 P1:1 ; 8 stop t1 P2:0 #1 ; 8 over stuck");
+    save(
+        "0 hold wide P1:0 #1 ; 0 hold wide P1:2 #1 ; 0 hold wide P2:0 #4 ; 0 begin wide P1:0 ; 0 begin t1 P1:1 ; 4 end wide P1:0 "
+        ";"
+        "4 begin t1 P2:0 #1 ; 8 end t1 P1:1 ; 8 stop t1 P2:0 #1 ; 8 over stuck");
     const Result<RunPtr> loaded = loadRun(path_.string());
     ASSERT_TRUE(loaded.ok()) << loaded.error().text();
     expectSameRun(run_, **loaded);
