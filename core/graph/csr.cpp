@@ -32,11 +32,8 @@ struct Csr::Graph {
 };
 
 Csr::Csr() : Csr({0}, {}) {}
-Csr::~Csr() = default;
-Csr::Csr(Csr&&) noexcept = default;
-Csr& Csr::operator=(Csr&&) noexcept = default;
 
-Csr::Csr(std::vector<std::uint32_t> rowStarts, std::vector<std::uint32_t> targets) : graph_(std::make_unique<Graph>()) {
+Csr::Csr(std::vector<std::uint32_t> rowStarts, std::vector<std::uint32_t> targets) : graph_(std::make_shared<Graph>()) {
     // The rows are swapped in rather than copied by a constructor of the graph: that would hold the edges twice.
     auto& rows = graph_->rows;
     rows.m_forward.m_rowstart.swap(rowStarts);

@@ -8,15 +8,12 @@
 
 namespace loom {
 
-// Immutable. Edges are numbered row by row; a row's targets ascend.
+// Immutable; copies share the rows. Edges are numbered row by row; a row's targets ascend.
 class Csr {
 public:
     Csr();
     // Takes n + 1 row starts and the rows' targets, ascending and distinct within a row.
     Csr(std::vector<std::uint32_t> rowStarts, std::vector<std::uint32_t> targets);
-    ~Csr();
-    Csr(Csr&&) noexcept;
-    Csr& operator=(Csr&&) noexcept;
 
     [[nodiscard]] std::size_t vertexCount() const { return outStart_.size() - 1; }
     [[nodiscard]] std::size_t edgeCount() const { return targets_.size(); }
@@ -33,7 +30,7 @@ public:
 
 private:
     struct Graph;
-    std::unique_ptr<Graph> graph_;
+    std::shared_ptr<Graph> graph_;
     std::span<const std::uint32_t> outStart_, targets_, inStart_, sources_, inEdges_;
 };
 

@@ -38,6 +38,7 @@ void fillDataColumns(GraphColumns& columns, std::vector<double> edgeBytes, std::
     const auto carries = [](double bytes) { return bytes > 0; };
     if (columns.dataBytes.empty() && std::all_of(edgeBytes.begin(), edgeBytes.end(), carries)) {
         columns.dataPerEdge = !edgeBytes.empty();
+        columns.dataEdges = columns.structure;
         columns.dataBytes = std::move(edgeBytes);
         return;
     }

@@ -46,9 +46,11 @@ struct GraphColumns {
     std::vector<std::uint32_t> termsOf;       // subscript in `terms`; empty: all 0
     std::vector<Addition> additions;
 
-    // Either each edge carries exactly one object of its own (`dataPerEdge`: object e belongs to edge e and only
+    // Either each object has an edge of its own (`dataPerEdge`: object e belongs to edge e of `dataEdges`, and only
     // dataBytes is filled), or the general columns hold everything.
     bool dataPerEdge = false;
+    Csr dataEdges;                          // `structure` without `crossEdges`
+    std::vector<std::uint32_t> crossEdges;  // ascending: edges to later pieces, which carry nothing
     std::vector<double> dataBytes;
     StringPool dataNames;                  // may be shorter than dataBytes: the rest is unnamed
     std::vector<std::uint32_t> producers;  // per object; kNone = workflow input

@@ -55,7 +55,7 @@ struct GraphJoiner::Draft {
     GraphColumns columns;
     std::vector<std::uint32_t> rowStarts{0}, targets;                 // the edges inside pieces
     std::vector<std::pair<std::uint32_t, std::uint32_t>> crossEdges;  // from one piece to a later one
-    std::vector<TaskDataPair> reads;                                  // ascending
+    std::vector<TaskDataPair> reads;                                  // ascending; empty while `dataPerEdge`
     bool dataPerEdge = true;
     NameIndex kindIndex, acceleratorIndex, dataIndex;
     std::uint32_t indexedData = 0;  // files are indexed when one is looked for
@@ -67,6 +67,7 @@ struct GraphJoiner::Draft {
     void addWords(const GraphColumns& piece, const std::string& prefix, TaskRange range);
     void addEdges(const Csr& piece, const Joint& joint, TaskRange range);
     void addReadsAndWrites(const TaskGraph& piece, const Joint& joint, TaskRange range);
+    void listReadsAndWrites();
     void mergeCrossEdges();
 };
 
@@ -148,6 +149,17 @@ void GraphJoiner::Draft::addEdges(const Csr& piece, const Joint& joint, TaskRang
         if (piece.inStart()[t] == piece.inStart()[t + 1]) crossEdges.emplace_back(joint.after.value, range.first + t);
 }
 
+// Changes the pieces so far to the general form.
+void GraphJoiner::Draft::listReadsAndWrites() {
+    dataPerEdge = false;
+    const Csr edges(rowStarts, targets);
+    for (std::uint32_t task = 0; task < edges.vertexCount(); ++task) {
+        columns.producers.resize(rowStarts[task + 1], task);
+        for (std::uint32_t slot = edges.inStart()[task]; slot < edges.inStart()[task + 1]; ++slot)
+            reads.emplace_back(task, edges.inEdges()[slot]);
+    }
+}
+
 // `joint.reads` ascend.
 void GraphJoiner::Draft::addReadsAndWrites(const TaskGraph& piece, const Joint& joint, TaskRange range) {
     const auto firstData = static_cast<std::uint32_t>(columns.producers.size());
@@ -170,7 +182,10 @@ void GraphJoiner::Draft::mergeCrossEdges() {
     auto cross = crossEdges.begin();
     for (std::uint32_t task = 0, edge = 0; task + 1 < rowStarts.size(); ++task) {
         for (; edge < rowStarts[task + 1]; ++edge) merged.push_back(targets[edge]);
-        for (; cross != crossEdges.end() && cross->first == task; ++cross) merged.push_back(cross->second);
+        for (; cross != crossEdges.end() && cross->first == task; ++cross) {
+            if (columns.dataPerEdge) columns.crossEdges.push_back(static_cast<std::uint32_t>(merged.size()));
+            merged.push_back(cross->second);
+        }
         rowStarts[task + 1] = static_cast<std::uint32_t>(merged.size());
     }
     targets = std::move(merged);
@@ -191,9 +206,10 @@ Status GraphJoiner::append(const TaskGraph& piece, Joint joint) {
     draft_->addAdditions(from, joint, range);
     draft_->addNumbers(from, joint.at, range);
     draft_->addWords(from, joint.prefix, range);
+    const bool perEdge = from.dataPerEdge ? from.crossEdges.empty() : piece.edgeCount() + piece.dataCount() == 0;
+    if (draft_->dataPerEdge && !(perEdge && joint.reads.empty())) draft_->listReadsAndWrites();
     draft_->addEdges(from.structure, joint, range);
-    draft_->addReadsAndWrites(piece, joint, range);
-    if (!from.dataPerEdge && piece.edgeCount() + piece.dataCount() > 0) draft_->dataPerEdge = false;
+    if (!draft_->dataPerEdge) draft_->addReadsAndWrites(piece, joint, range);
     return Done{};
 }
 
@@ -209,14 +225,15 @@ DataId GraphJoiner::findData(std::string_view name) {
 TaskGraph GraphJoiner::build() {
     const std::unique_ptr<Draft> draft = std::exchange(draft_, std::make_unique<Draft>());
     GraphColumns& columns = draft->columns;
-    if (!draft->crossEdges.empty()) draft->mergeCrossEdges();
+    columns.dataPerEdge = draft->dataPerEdge && !columns.dataBytes.empty();
+    if (!draft->crossEdges.empty()) {
+        if (columns.dataPerEdge) columns.dataEdges = Csr(draft->rowStarts, draft->targets);
+        draft->mergeCrossEdges();
+    }
     columns.structure = Csr(std::move(draft->rowStarts), std::move(draft->targets));
     columns.order = sortTopologically(columns.structure).order;
-    columns.dataPerEdge = draft->dataPerEdge && draft->crossEdges.empty() && !columns.dataBytes.empty();
-    if (columns.dataPerEdge)
-        columns.producers = std::vector<std::uint32_t>();
-    else
-        fillDataColumns(columns, {}, std::move(draft->reads));
+    if (draft->crossEdges.empty()) columns.dataEdges = columns.structure;
+    if (!columns.dataPerEdge) fillDataColumns(columns, {}, std::move(draft->reads));
     TaskGraph graph;
     static_cast<GraphColumns&>(*graph.columns_) = std::move(columns);
     return graph;

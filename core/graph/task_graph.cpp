@@ -115,24 +115,28 @@ std::string_view TaskGraph::dataName(DataId data) const {
 }
 double TaskGraph::dataBytes(DataId data) const { return columns_->dataBytes[data.index()]; }
 TaskId TaskGraph::producer(DataId data) const {
-    return columns_->dataPerEdge ? source(EdgeId(data.value)) : TaskId(columns_->producers[data.index()]);
+    return TaskId(columns_->dataPerEdge ? columns_->dataEdges.sourceOf(data.value) : columns_->producers[data.index()]);
 }
 TaskSpan TaskGraph::consumers(DataId data) const {
-    if (columns_->dataPerEdge) return TaskSpan(columns_->structure.targets().data() + data.index(), 1);
+    if (columns_->dataPerEdge) return TaskSpan(columns_->dataEdges.targets().data() + data.index(), 1);
     return rowOf<TaskSpan>(columns_->consumers, data.index());
 }
 DataSpan TaskGraph::inputs(TaskId task) const {
     if (!columns_->dataPerEdge) return rowOf<DataSpan>(columns_->inputs, task.index());
-    return slice<DataSpan>(columns_->structure.inStart(), columns_->structure.inEdges(), task.index());
+    return slice<DataSpan>(columns_->dataEdges.inStart(), columns_->dataEdges.inEdges(), task.index());
 }
 DataSpan TaskGraph::outputs(TaskId task) const {
     if (!columns_->dataPerEdge) return rowOf<DataSpan>(columns_->outputs, task.index());
-    const EdgeSpan edges = outEdges(task);
-    return edges.empty() ? DataSpan() : DataSpan::consecutive(edges[0].value, edges.size());
+    const auto starts = columns_->dataEdges.outStart();
+    return DataSpan::consecutive(starts[task.index()], starts[task.index() + 1] - starts[task.index()]);
 }
 DataSpan TaskGraph::edgeData(EdgeId edge) const {
-    if (columns_->dataPerEdge) return DataSpan::consecutive(edge.value, 1);
-    return rowOf<DataSpan>(columns_->edgeData, edge.index());
+    if (!columns_->dataPerEdge) return rowOf<DataSpan>(columns_->edgeData, edge.index());
+    const std::vector<std::uint32_t>& cross = columns_->crossEdges;
+    if (cross.empty()) return DataSpan::consecutive(edge.value, 1);
+    const auto next = std::lower_bound(cross.begin(), cross.end(), edge.value);
+    if (next != cross.end() && *next == edge.value) return DataSpan();
+    return DataSpan::consecutive(edge.value - static_cast<std::uint32_t>(next - cross.begin()), 1);
 }
 double TaskGraph::edgeBytes(EdgeId edge) const {
     double sum = 0;

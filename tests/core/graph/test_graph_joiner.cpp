@@ -87,5 +87,20 @@ TEST(GraphJoiner, EdgesToLaterPiecesLeaveTheIdsOfDataAlone) {
     EXPECT_EQ(all.additions()[0], (Addition{"more", TaskId(3), 3, DataId(2), 2, 5, TaskId(0)}));
 }
 
+TEST(GraphJoiner, AnEdgeToALaterPieceCarriesNothingAmongEdgesThatDo) {
+    GraphJoiner joiner;
+    ASSERT_TRUE(joiner.append(plainPiece(), {.countsOn = true}));
+    ASSERT_TRUE(joiner.append(plainPiece(), {.countsOn = true, .addition = "more", .after = TaskId(0)}));
+    const TaskGraph all = joiner.build();
+    std::vector<std::vector<std::uint32_t>> carried;
+    for (std::size_t e = 0; e < all.edgeCount(); ++e) carried.push_back(rawIds(all.edgeData(EdgeId(e))));
+    EXPECT_EQ(carried, (std::vector<std::vector<std::uint32_t>>{{0}, {}, {1}, {2}, {3}}));
+    EXPECT_THAT(rawIds(all.outputs(TaskId(0))), ElementsAre(0));
+    EXPECT_THAT(rawIds(all.inputs(TaskId(3))), ElementsAre());
+    EXPECT_THAT(rawIds(all.consumers(DataId(2))), ElementsAre(4));
+    EXPECT_EQ(all.producer(DataId(2)), TaskId(3));
+    EXPECT_TRUE(all.releases().empty());
+}
+
 }  // namespace
 }  // namespace loom

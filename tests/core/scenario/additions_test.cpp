@@ -34,8 +34,8 @@ std::string addingB(const std::string& rest) {
 }
 
 ScenarioPtr dayAndNight() {
-    return *resolveKeys(R"("workloads": [{"name": "day", "workload": "layered[tasks=4,width=2]"},
-        {"name": "night", "workload": "layered[tasks=4,width=2]", "submit": 3, "scheduler": {"use": "fifo", "tell": 1}, "additions": [
+    return *resolveKeys(R"("workloads": [{"name": "day", "workload": "layered[tasks=4,width=2,deps=2]"},
+        {"name": "night", "workload": "layered[tasks=4,width=2,deps=2]", "submit": 3, "scheduler": {"use": "fifo", "tell": 1}, "additions": [
             {"after": "t1", "workload": "chain[tasks=2]"}, {"name": "late", "at": 8, "workload": "chain[tasks=2]"}]}])");
 }
 
@@ -48,7 +48,7 @@ TEST(Additions, StandBehindTheirWorkloadInTheUnitedGraph) {
     EXPECT_EQ(std::vector(all.additions().begin(), all.additions().end()), expected);
     EXPECT_EQ(all.name(TaskId(8)), "night/t4");
     EXPECT_EQ(all.name(TaskId(10)), "night/late/t0");
-    const ScenarioPtr alone = *resolveKeys(R"("workload": "layered[tasks=4,width=2]")");
+    const ScenarioPtr alone = *resolveKeys(R"("workload": "layered[tasks=4,width=2,deps=2]")");
     for (std::uint32_t t = 0; t < 8; ++t) EXPECT_EQ(all.work(TaskId(t)), alone->graph->work(TaskId(t % 4)));
     EXPECT_EQ(schedulerOf(*scenario, TaskId(3)).name, "heft");
     EXPECT_EQ(schedulerOf(*scenario, TaskId(4)).name, "fifo");
