@@ -1,28 +1,41 @@
 #include "sim/divergence.h"
 
 #include <algorithm>
+#include <span>
+#include <tuple>
 #include <vector>
 
 namespace loom {
 
 namespace {
 
-// Who went where, decision by decision.
+// Who went where, decision by decision, for each workload by itself: plans are all made before the first online decision, so the
+// order between workloads says nothing.
 class Sequence final : public DecisionLog {
 public:
-    [[nodiscard]] bool wants(TaskId) const override { return true; }
-    void record(Decision decision) override { decided_.push_back({decision.task, decision.chosen}); }
-
     struct Placed {
         TaskId task;
         NodeId node;
-        friend bool operator==(const Placed&, const Placed&) = default;
+        std::size_t before;  // decisions of all workloads
+        friend bool operator==(const Placed& a, const Placed& b) { return a.task == b.task && a.node == b.node; }
     };
-    [[nodiscard]] const std::vector<Placed>& decided() const { return decided_; }
+
+    explicit Sequence(const Scenario& scenario) : members_(scenario.members), decided_(std::max<std::size_t>(1, members_.size())) {}
+    [[nodiscard]] bool wants(TaskId) const override { return true; }
+    void record(Decision decision) override {
+        const auto behind = std::ranges::upper_bound(members_, decision.task.value, {}, &GraphMember::firstTask);
+        const std::size_t workload = members_.empty() ? 0 : static_cast<std::size_t>(behind - members_.begin()) - 1;
+        decided_[workload].push_back({decision.task, decision.chosen, count_++});
+    }
+    [[nodiscard]] const std::vector<std::vector<Placed>>& decided() const { return decided_; }
 
 private:
-    std::vector<Placed> decided_;
+    std::span<const GraphMember> members_;
+    std::vector<std::vector<Placed>> decided_;  // by workload
+    std::size_t count_ = 0;
 };
+
+constexpr std::size_t kNoDecision = ~std::size_t{0};
 
 // The decision that comes after `before` others.
 class Nth final : public DecisionLog {
@@ -45,23 +58,33 @@ private:
 Result<std::optional<Decision>> decisionAt(const ScenarioPtr& scenario, std::size_t step) {
     RunControl control;
     Nth log(step, control);
-    if (const Status watched = watchDecisions(scenario, control, log); !watched) return watched.error();
+    // A run that was cut short while it planned may call itself failed.
+    if (const Status watched = watchDecisions(scenario, control, log); !watched && !control.progress.cancelled()) return watched.error();
     return std::move(log).found();
 }
 
 }  // namespace
 
 Result<std::optional<Divergence>> firstDivergence(const ScenarioPtr& a, const ScenarioPtr& b, RunControl& control) {
-    Sequence first, second;
+    Sequence first(*a), second(*a);
     if (const Status watched = watchDecisions(a, control, first); !watched) return watched.error();
     if (const Status watched = watchDecisions(b, control, second); !watched) return watched.error();
     if (control.progress.cancelled()) return failure("cancelled");
-    const auto [endA, endB] = std::mismatch(first.decided().begin(), first.decided().end(), second.decided().begin(), second.decided().end());
-    if (endA == first.decided().end() && endB == second.decided().end()) return std::optional<Divergence>();
     Divergence divergence;
-    divergence.step = static_cast<std::size_t>(endA - first.decided().begin());
-    for (const auto& [scenario, into] : {std::pair(&a, &divergence.a), std::pair(&b, &divergence.b)}) {
-        Result<std::optional<Decision>> decision = decisionAt(*scenario, divergence.step);
+    std::size_t inA = kNoDecision, inB = kNoDecision;
+    for (std::size_t workload = 0; workload < first.decided().size(); ++workload) {
+        const auto &ofA = first.decided()[workload], &ofB = second.decided()[workload];
+        const auto [endA, endB] = std::ranges::mismatch(ofA, ofB);
+        const std::size_t atA = endA != ofA.end() ? endA->before : kNoDecision, atB = endB != ofB.end() ? endB->before : kNoDecision;
+        if (std::min(atA, atB) >= std::min(inA, inB)) continue;
+        inA = atA;
+        inB = atB;
+        divergence.step = static_cast<std::size_t>(endA - ofA.begin());
+    }
+    if (inA == kNoDecision && inB == kNoDecision) return std::optional<Divergence>();
+    for (const auto& [scenario, at, into] : {std::tuple(&a, inA, &divergence.a), std::tuple(&b, inB, &divergence.b)}) {
+        if (at == kNoDecision) continue;
+        Result<std::optional<Decision>> decision = decisionAt(*scenario, at);
         if (!decision) return decision.error();
         *into = std::move(*decision);
     }

@@ -9,7 +9,8 @@
 
 namespace loom {
 
-// The first decision in which two sequences differ. A side that had no further decision is empty.
+// The first decision in which two sequences differ. A side that had no further decision is empty. Several workloads are
+// compared one by one: it is of the workload that differs first, and `step` counts the decisions of that workload.
 struct Divergence {
     std::size_t step = 0;  // decisions before it, the same in both: same tasks, same nodes, same order
     std::optional<Decision> a, b;

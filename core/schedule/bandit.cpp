@@ -52,7 +52,7 @@ TaskGraph resampled(const Estimator& estimate, double sigma, RandomStream& rando
         builder.addTask(std::move(task));
     }
     for (std::size_t d = 0; d < graph.dataCount(); ++d) {
-        const DataId data = builder.addData({}, graph.dataBytes(DataId(d)), graph.producer(DataId(d)));
+        const DataId data = builder.addData(std::string(graph.dataName(DataId(d))), graph.dataBytes(DataId(d)), graph.producer(DataId(d)));
         for (const TaskId reader : graph.consumers(DataId(d))) builder.addInput(reader, data);
     }
     for (std::size_t t = 0; t < graph.taskCount(); ++t)

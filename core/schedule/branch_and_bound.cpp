@@ -15,6 +15,7 @@
 
 #include "core/base/rng.h"
 #include "core/schedule/exact_state.h"
+#include "core/schedule/gang_index.h"
 #include "core/schedule/rehearsal.h"
 #include "core/schedule/schedulers.h"
 #include "core/schedule/search_report.h"
@@ -173,6 +174,8 @@ public:
             }
         }
         const std::string rule = sentence();
+        // An order and first nodes do not give a plan with gangs back.
+        if (heuristic_ && hasGangs(view.estimate.graph())) return planAs(*heuristic_, view, placements, rule + ": ", log);
         PartialSchedule schedule(view, Fill::append, {rule.c_str(), "EST"}, log);
         for (const auto& [task, node] : order) {
             std::span<Candidate> options;
@@ -191,11 +194,13 @@ private:
     // The shortest of some heuristics' plans, in order of start.
     std::vector<std::pair<TaskId, NodeId>> startFromHeuristics(const View& view) {
         std::vector<Placement> best;
-        for (const SchedulerPtr& heuristic : heuristics(isSearchable(view.estimate))) {
+        heuristic_.reset();
+        for (SchedulerPtr& heuristic : heuristics(isSearchable(view.estimate))) {
             Rehearsal rehearsal = rehearse(*heuristic, view);
             if (rehearsal.placements.empty() || rehearsal.makespan >= report_.makespan()) continue;
             report_.offer(rehearsal.makespan);
             best = std::move(rehearsal.placements);
+            heuristic_ = std::move(heuristic);
         }
         std::stable_sort(best.begin(), best.end(), [](const Placement& a, const Placement& b) { return a.start < b.start; });
         std::vector<std::pair<TaskId, NodeId>> order;
@@ -223,6 +228,7 @@ private:
     }
 
     SearchBudget budget_;
+    SchedulerPtr heuristic_;  // the one whose plan was shortest
     SearchReport report_;
 };
 

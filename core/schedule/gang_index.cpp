@@ -8,8 +8,12 @@
 
 namespace loom {
 
+bool hasGangs(const TaskGraph& graph) {
+    return std::ranges::any_of(graph.distinctTerms(), [](const TaskTerms& terms) { return !terms.together.empty(); });
+}
+
 GangIndex::GangIndex(const TaskGraph& graph) {
-    if (std::ranges::all_of(graph.distinctTerms(), [](const TaskTerms& terms) { return terms.together.empty(); })) return;
+    if (!hasGangs(graph)) return;
     gangOf_.assign(graph.taskCount(), kNone);
     for (const GraphPiece& piece : graphPieces(graph)) {
         std::unordered_map<std::string_view, std::uint32_t> numbers;

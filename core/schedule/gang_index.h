@@ -11,6 +11,8 @@ namespace loom {
 
 inline bool isInGang(const TaskGraph& graph, TaskId task) { return !graph.terms(task).together.empty(); }
 
+bool hasGangs(const TaskGraph& graph);
+
 // Gangs are numbered by their lowest task, and each lies within one piece of the graph.
 class GangIndex {
 public:

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/schedule/gang_index.h"
 #include "core/schedule/rehearsal.h"
 #include "core/schedule/schedulers.h"
 
@@ -25,7 +26,10 @@ Time PlanDecoder::makespan(const PlanCode& code) const {
         placeOnOrElse(schedule, task, code.node[task.index()], 0);
         makespan = std::max(makespan, schedule.finish(task));
     }
-    return makespan;
+    if (!hasGangs(graph_)) return makespan;
+    std::vector<Placement> gathered;
+    schedule.emit(gathered);
+    return plannedMakespan(gathered);
 }
 
 void PlanDecoder::emit(const PlanCode& code, Rationale reason, const std::vector<double>& priorities, DecisionLog* log,

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "core/schedule/gang_index.h"
 #include "core/schedule/plan_bounds.h"
 #include "core/schedule/priority_order.h"
 
@@ -13,7 +14,11 @@ namespace {
 constexpr std::uint64_t kPlans = 2000;              // where the user leaves it open, if they
 constexpr std::uint64_t kMostPlacements = 20'000'000;  // place no more tasks than this in all
 
-std::uint64_t plansFor(const TaskGraph& graph) { return std::clamp<std::uint64_t>(kMostPlacements / (graph.taskCount() + 1), 1, kPlans); }
+constexpr std::uint64_t kGangCost = 100;  // of a task in a plan with gangs, which looks at every node, in placements
+
+std::uint64_t plansFor(const TaskGraph& graph) {
+    return std::clamp<std::uint64_t>(kMostPlacements / (hasGangs(graph) ? kGangCost : 1) / (graph.taskCount() + 1), 1, kPlans);
+}
 
 }  // namespace
 

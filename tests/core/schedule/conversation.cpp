@@ -61,6 +61,12 @@ Conversation& Conversation::done(const std::string& tasks, double took) {
     return *this;
 }
 
+Conversation& Conversation::moved(const std::string& name, const std::string& to) {
+    placed_[task(name)] = node(to);
+    std::erase(ready_, task(name));
+    return *this;
+}
+
 Conversation& Conversation::failed(const std::string& name) {
     leave(task(name), TaskNews::What::failed);
     return *this;

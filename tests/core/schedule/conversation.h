@@ -24,6 +24,7 @@ public:
     Conversation& ready(const std::string& tasks);
     Conversation& has(const std::string& node, const std::string& data);
     Conversation& done(const std::string& tasks, double took = 1);  // on the nodes they were placed on
+    Conversation& moved(const std::string& task, const std::string& to);  // without the scheduler hearing of it
     Conversation& failed(const std::string& task);
     Conversation& refused(const std::string& task);  // its last placement had no effect
     Conversation& down(const std::string& node);     // takes off what is on it

@@ -6,6 +6,7 @@
 #include <map>
 
 #include "core/graph/graph_builder.h"
+#include "core/schedule/assignment_book.h"
 #include "core/schedule/dask_groups.h"
 #include "tests/core/schedule/conversation.h"
 #include "tests/support/shared_data.h"
@@ -32,6 +33,23 @@ std::map<std::string, int> countByNode(const std::string& decisions) {
     for (std::size_t at = decisions.find('>'); at != std::string::npos; at = decisions.find('>', at + 1))
         ++count[decisions.substr(at + 1, decisions.find(' ', at) - at - 1)];
     return count;
+}
+
+TEST(Dask, ATaskThatEndsElsewhereFreesTheSlotItWasGiven) {
+    Conversation talk("dask[saturation=1]", "node A cores=1; node B cores=1; " + tasks("r", 5));
+    EXPECT_EQ(talk.ready(names("r", 5)).decide(), "r0>A r1>B");
+    EXPECT_EQ(talk.at(1).moved("r0", "B").done("r0").decide(), "r2>A");
+    EXPECT_EQ(talk.at(2).moved("r3", "A").done("r3 r1").decide(), "r4>B");  // it never placed r3
+}
+
+TEST(AssignmentBook, TwoMovesThatAreRefusedLateLeaveTheTaskWhereItWas) {
+    const auto problem = related({1}, {1, 1, 1}, {});
+    AssignmentBook book;
+    book.look(problem->estimate);
+    for (const std::uint32_t node : {0u, 1u, 2u}) book.assign(TaskId(0), NodeId(node));
+    for (const std::uint32_t node : {1u, 2u}) book.hear({TaskNews::What::refused, TaskId(0), NodeId(node)});
+    EXPECT_EQ(book.of(TaskId(0)), NodeId(0));
+    EXPECT_EQ(book.tasks(NodeId(1)) + book.tasks(NodeId(2)), 0u);
 }
 
 // Every task of kind `one` takes a second. a1 to a4 have their input on A, c1 on C.

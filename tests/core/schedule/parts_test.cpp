@@ -5,7 +5,9 @@
 #include "core/graph/graph_builder.h"
 #include "core/schedule/idle_nodes.h"
 #include "core/schedule/partial_schedule.h"
+#include "core/schedule/search_report.h"
 #include "tests/core/schedule/plan_checker.h"
+#include "tests/core/schedule/random_problem.h"
 
 namespace loom::test {
 
@@ -134,6 +136,150 @@ TEST(Together, AreLeftOutWithWhatFollowsWhereTheyNeverFit) {
     for (const std::string& form : staticForms()) EXPECT_EQ(planOf(form, *problem), "3@0 0-1") << form;
 }
 
+std::vector<Task> gangOf(const std::vector<std::uint32_t>& cores) {
+    std::vector<Task> tasks;
+    for (const std::uint32_t each : cores) tasks.push_back({1, each, inGroup("all")});
+    return tasks;
+}
+
+std::vector<NodeView> idleOf(const Instance& problem) {
+    return asIdle(problem.platform, std::vector<NodeView>(problem.platform.nodeCount()));
+}
+
+// The first nodes of all tasks as one group, a digit each; the wishes are written alike, '-' for none.
+std::string packed(const Instance& problem, const std::vector<NodeView>& nodes, const std::string& wishes = "") {
+    std::vector<GroupMember> members;
+    for (std::size_t t = 0; t < problem.graph.taskCount(); ++t)
+        members.push_back(
+            {TaskId(t), t < wishes.size() && wishes[t] != '-' ? NodeId(static_cast<std::size_t>(wishes[t] - '0')) : NodeId()});
+    if (!packGroup(problem.estimate, nodes, members)) return "no room";
+    std::string text;
+    for (const GroupMember& member : members) text += std::to_string(member.nodes.front().node.value);
+    return text;
+}
+
+TEST(PackGroup, StepsBackWhereFirstFitFails) {
+    // Nodes of seven cores hold 3 + 2 + 2 each; first fit puts 3 + 3 on one.
+    const auto problem = problemOf(gangOf({3, 3, 2, 2, 2, 2}), {7, 7});
+    EXPECT_EQ(packed(*problem, idleOf(*problem)), "010011");
+    EXPECT_EQ(packed(*problem, idleOf(*problem), "1-1"), "101001");
+    EXPECT_EQ(packed(*problem, idleOf(*problem), "11"), "010011");
+    for (const std::string& form : staticForms()) EXPECT_EQ(planWith(form, problem->estimate).makespan, 1) << form;
+}
+
+TEST(PackGroup, HeedsPlacesGroupsAndNodesThatAreDown) {
+    std::vector<Task> tasks = gangOf({1, 1});
+    tasks[0].terms.apart = tasks[1].terms.apart = "copies";
+    tasks[1].terms.on = {"n0"};
+    const auto problem = problemOf(tasks, {2, 2, 2});
+    std::vector<NodeView> nodes = idleOf(*problem);
+    EXPECT_EQ(packed(*problem, nodes), "10");
+    const std::string_view there[] = {"copies"};
+    nodes[1].apart = there;
+    EXPECT_EQ(packed(*problem, nodes), "20");
+    nodes[2].up = false;
+    EXPECT_EQ(packed(*problem, nodes), "no room");
+}
+
+TEST(PackGroup, FurtherPartsLeaveWishedNodesAlone) {
+    std::vector<Task> tasks = gangOf({1, 1});
+    tasks[0].terms.parts = 2;
+    const auto problem = problemOf(tasks, {1, 1, 1});
+    EXPECT_EQ(packed(*problem, idleOf(*problem), "20"), "20");
+}
+
+TEST(PackGroup, WaitsForNodesNearTheDataUnlessTheyAreTooFew) {
+    const auto problem = problemOf(gangOf({1, 1}), {1, 1, 1});
+    std::vector<NodeView> nodes = idleOf(*problem);
+    std::vector<GroupMember> members = {{.task = TaskId(0), .origin = NodeId(2)}};
+    ASSERT_TRUE(packGroup(problem->estimate, nodes, members));
+    EXPECT_EQ(members[0].nodes.front().node, NodeId(2));
+    nodes[2].freeCores = 0;
+    EXPECT_FALSE(packGroup(problem->estimate, nodes, members));
+    members.push_back({.task = TaskId(1), .origin = NodeId(2)});
+    EXPECT_TRUE(packGroup(problem->estimate, nodes, members));
+}
+
+TEST(PackGroup, GivesItsAnswerAgainWhenItIsWishedFor) {
+    int fitted = 0;
+    for (std::uint64_t seed = 1; seed <= 300; ++seed) {
+        const auto problem = randomProblem(seed, {.wide = true, .particular = seed % 2 == 0, .parted = true});
+        std::vector<GroupMember> members;
+        for (std::size_t t = 0; t < std::min<std::size_t>(3, problem->graph.taskCount()); ++t) members.push_back({TaskId(t)});
+        if (!packGroup(problem->estimate, idleOf(*problem), members)) continue;
+        ++fitted;
+        std::vector<GroupMember> again;
+        for (const GroupMember& member : members) again.push_back({member.task, member.nodes.front().node});
+        ASSERT_TRUE(packGroup(problem->estimate, idleOf(*problem), again));
+        for (std::size_t i = 0; i < members.size(); ++i) EXPECT_EQ(again[i].nodes, members[i].nodes) << seed;
+    }
+    EXPECT_GT(fitted, 20);
+}
+
+TEST(PackGroup, GivesUpOnALargeGroupThatAlmostFits) {
+    // A node of ten cores holds one task of six or two of five: 100 + 101 nodes would be needed.
+    std::vector<std::uint32_t> cores(100, 6);
+    cores.resize(301, 5);
+    const auto problem = problemOf(gangOf(cores), std::vector<std::uint32_t>(200, 10));
+    EXPECT_EQ(packed(*problem, idleOf(*problem)), "no room");
+}
+
+TEST(Together, ManyGangsFillTheNodes) {
+    std::vector<Task> tasks;
+    for (int t = 0; t < 2000; ++t) tasks.push_back({1, 1, inGroup(std::to_string(t % 500).c_str())});
+    EXPECT_EQ(planWith("heft", problemOf(tasks, {2, 2, 2, 2})->estimate).makespan, 250);
+}
+
+TEST(Together, SearchesReportThePlanThatTheyGive) {
+    const auto problem = problemOf({{4, 1, inGroup("two")}, {4, 1, inGroup("two")}}, {1, 1}, {4, 1});
+    for (const std::string& form : staticForms()) {
+        const auto scheduler = std::move(*makeScheduler(*parseSpec(form)));
+        std::vector<Placement> plan;
+        scheduler->plan(View{problem->estimate, Time::zero(), {}, {}}, plan, nullptr);
+        if (const SearchReport* report = searchReport(*scheduler)) {
+            EXPECT_EQ(report->makespan(), Time::fromSeconds(4)) << form;
+        }
+    }
+}
+
+// "task@node" of an online scheduler's first answer, when all tasks are ready and all nodes idle.
+std::string answerOf(const std::string& scheduler, const Instance& problem, std::uint32_t allowance = View::kUnlimited) {
+    const std::vector<NodeView> nodes = idleOf(problem);
+    const NodeSet open = openNodes(nodes);
+    std::vector<TaskId> ready;
+    for (std::size_t t = 0; t < problem.graph.taskCount(); ++t) ready.emplace_back(t);
+    View view{problem.estimate, Time::zero(), ready, nodes, nullptr, 1, &open};
+    view.allowance = allowance;
+    std::vector<Placement> placements;
+    (*makeScheduler(*parseSpec(scheduler)))->react(view, placements, nullptr);
+    std::string text;
+    for (const Placement& p : placements) text += std::to_string(p.task.value) + "@" + std::to_string(p.node.value) + " ";
+    return text;
+}
+
+TEST(Together, OnlineAGangWithoutRoomTakesNothing) {
+    const auto problem = problemOf({{1, 2}, {1, 1, inGroup("two")}, {1, 2, inGroup("two")}, {1}}, {2, 2});
+    for (const std::string scheduler : {"fifo", "list"}) {
+        EXPECT_EQ(answerOf(scheduler, *problem), "0@0 3@1 ");
+        EXPECT_EQ(answerOf(scheduler + "[blocking=true]", *problem), "0@0 ");
+    }
+}
+
+TEST(Together, OnlineTheFirstMemberTakesRoomForAll) {
+    // Task 0 gives way on the first node, the only one that holds task 2.
+    const auto problem = problemOf({{1, 1, inGroup("two")}, {1}, {1, 2, inGroup("two")}}, {2, 1});
+    EXPECT_EQ(answerOf("fifo", *problem), "0@1 2@0 ");
+}
+
+TEST(Allowance, EndsPlacementsOnceItIsUsedUp) {
+    const auto problem = problemOf({{1}, {1, 2}, {1}, {1}}, {8});
+    for (const char* scheduler : {"fifo", "list", "priority-queue", "power-of-d", "delay-scheduling", "spark", "hadoop"}) {
+        EXPECT_EQ(answerOf(scheduler, *problem, 0), "") << scheduler;
+        EXPECT_EQ(answerOf(scheduler, *problem, 2), "0@0 1@0 ") << scheduler;
+        EXPECT_EQ(answerOf(scheduler, *problem, 4), "0@0 1@0 2@0 ") << scheduler;
+    }
+}
+
 TEST(Near, RunsWhereItsDataIs) {
     GraphBuilder builder;
     for (const double work : {9.0, 8.0, 1.0}) {
@@ -163,7 +309,7 @@ TEST(Near, RunsWhereItsDataIs) {
     }
 }
 
-TEST(Near, IdleNodesAreThoseOfTheGroupThatHoldsTheData) {
+TEST(Near, IdleNodesAreThoseOfTheGroupThatMadeTheData) {
     GraphBuilder builder;
     builder.addTask({});
     TaskAttributes reader;
@@ -179,7 +325,8 @@ TEST(Near, IdleNodesAreThoseOfTheGroupThatHoldsTheData) {
         fullPlatform(std::move(nodes), std::vector<double>(16, 1e9), std::vector<double>(16, 0), NodeId::none());
     const Instance problem(std::move(*builder.build()), std::move(*platform));
     class OnTheLast final : public DataLocations {
-        [[nodiscard]] bool has(DataId, NodeId node) const override { return node == NodeId(3); }
+        [[nodiscard]] bool has(DataId, NodeId) const override { return true; }  // copies do not count
+        [[nodiscard]] NodeId origin(DataId) const override { return NodeId(3); }
         [[nodiscard]] NodeId source(DataId, NodeId) const override { return NodeId(3); }
     } data;
     const std::vector<NodeView> views(4, idleNode(problem.platform, NodeId(0)));

@@ -52,6 +52,25 @@ TEST(Divergence, OnlineAndStaticCanBeCompared) {
     EXPECT_EQ(found->a->task, TaskId(0));
 }
 
+// The first workload keeps its scheduler. Of the second, fifo takes the short task first and heft the long one.
+TEST(Divergence, SeveralWorkloadsAreComparedOneByOne) {
+    const auto under = [](const char* scheduler) {
+        ScenarioFile file = parseScenario(R"({"clusterloom": 1, "platform": "star[nodes=3]", "workloads": [
+            {"name": "same", "scheduler": "fifo", "workload": {"tasks": [{"id": "x", "work": 9e9}]}},
+            {"name": "other", "workload": {"tasks": [{"id": "short", "work": 1e9}, {"id": "long", "work": 2e9}]}}]})", "s").value();
+        file.scheduler = *parseSpec(scheduler);
+        return resolveScenario(std::move(file)).value();
+    };
+    RunControl control;
+    const auto found = firstDivergence(under("fifo"), under("heft"), control).value();
+    ASSERT_TRUE(found && found->a && found->b);
+    EXPECT_EQ(found->step, 0u);
+    EXPECT_EQ(found->a->task, TaskId(1));
+    EXPECT_EQ(found->b->task, TaskId(2));
+    EXPECT_EQ(found->b->chosen, NodeId(0));  // its plan knows nothing of the other workload
+    EXPECT_FALSE(firstDivergence(under("heft"), under("heft"), control).value());
+}
+
 TEST(Divergence, SaysWhenOneCannotBegin) {
     RunControl control;
     ScenarioFile file = canonical("heft")->file;

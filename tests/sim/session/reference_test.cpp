@@ -153,6 +153,23 @@ TEST(Reference, PlansForTasksOfSeveralPartsEqualTheirSimulation) {
     }
 }
 
+TEST(Reference, PlansForTasksOfOneToFourCoresEqualTheirSimulation) {
+    for (const char* scheduler : {"heft", "etf", "cpop", "min-min"}) {
+        int equal = 0;
+        for (std::uint64_t seed = 1; seed <= 300; ++seed) {
+            ScenarioFile file = partedScenario(seed);
+            for (InlineTask& task : std::get<InlineWorkload>(file.workload).tasks) {
+                task.terms = {};
+                task.accelerator.clear();
+            }
+            file.scheduler = Spec{scheduler, {}};
+            const RunPtr run = simulated(file);
+            equal += run->totals.lastCommit == plannedMakespan(run->plan) ? 1 : 0;
+        }
+        EXPECT_EQ(equal, 300) << scheduler;
+    }
+}
+
 // 0.3 GiB is no whole number of bytes: a task that asks for all of it still fits, alone.
 TEST(Reference, PlansForAllOfANodesMemoryEqualTheirSimulation) {
     const Result<ScenarioFile> file = parseScenario(
