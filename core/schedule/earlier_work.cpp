@@ -1,9 +1,11 @@
 #include "core/schedule/earlier_work.h"
 
 #include <algorithm>
-#include <numeric>
+#include <tuple>
+#include <unordered_map>
 #include <utility>
 
+#include "core/schedule/part_room.h"
 #include "core/schedule/partial_schedule.h"
 
 namespace loom {
@@ -23,14 +25,15 @@ void closeGaps(std::map<Time, std::int64_t>& freed) {
 
 }  // namespace
 
-EarlierWork::EarlierWork(const Estimator& estimate) : estimate_(&estimate), nodes_(estimate.platform().nodeCount()) {
+EarlierWork::EarlierWork(const Estimator& estimate)
+    : estimate_(&estimate), gangs_(estimate.graph()), nodes_(estimate.platform().nodeCount()) {
     for (const NodeId node : estimate.workers()) nodes_[node.index()].lanes.assign(estimate.platform().lanes(node), Time::zero());
 }
 
 void EarlierWork::add(std::span<const Placement> plan) {
+    takeLanes(plan);
     for (const Placement& placement : plan) {
         const Needs needs = needsOfPart(*estimate_, placement.task, placement.node);
-        takeLanes(placement, needs.cores);
         const auto use = [&](std::uint32_t what, std::uint64_t amount) {
             Usage& usage = nodes_[placement.node.index()].usages[what];
             usage.freed[placement.start] -= static_cast<std::int64_t>(amount);
@@ -50,19 +53,27 @@ void EarlierWork::add(std::span<const Placement> plan) {
         for (auto& [what, usage] : node.usages) closeGaps(usage.freed);
 }
 
-// As a run does: the lowest lanes that are free at the start, else those free soonest.
-void EarlierWork::takeLanes(const Placement& placement, std::uint32_t count) {
-    std::vector<Time>& lanes = nodes_[placement.node.index()].lanes;
-    std::vector<std::size_t> order(lanes.size());
-    std::iota(order.begin(), order.end(), std::size_t{0});
-    const auto last = order.begin() + static_cast<std::ptrdiff_t>(std::min<std::size_t>(count, lanes.size()));
-    std::ranges::partial_sort(order, last, {},
-                              [&](std::size_t lane) { return std::pair(std::max(lanes[lane], placement.start), lane); });
-    // Parts, and tasks that begin together, need lanes of their own even for no duration.
-    const TaskTerms& terms = estimate_->graph().terms(placement.task);
-    const Time moment = Time::fromNanoseconds(terms.parts > 1 || !terms.together.empty() ? 1 : 0);
-    for (auto lane = order.begin(); lane != last; ++lane)
-        lanes[*lane] = std::max({lanes[*lane], placement.finish, placement.start + moment});
+// As a run does: the lowest lanes that are free at the start, else those free soonest. A gang has its turn with its last member,
+// and what begins at once has lanes of its own even if it takes no time.
+void EarlierWork::takeLanes(std::span<const Placement> plan) {
+    std::unordered_map<std::uint32_t, std::size_t> turns;  // by leader
+    for (std::size_t i = 0; i < plan.size(); ++i) turns[gangs_.leader(plan[i].task).value] = i;
+    std::vector<std::tuple<std::size_t, TaskId, std::size_t>> order;
+    for (std::size_t i = 0; i < plan.size(); ++i) order.emplace_back(turns[gangs_.leader(plan[i].task).value], plan[i].task, i);
+    if (!std::ranges::is_sorted(order)) std::ranges::sort(order);
+    std::vector<std::pair<Time*, Time>> taken;
+    for (std::size_t i = 0; i < order.size(); ++i) {
+        const Placement& part = plan[std::get<2>(order[i])];
+        std::vector<Time>& lanes = nodes_[part.node.index()].lanes;
+        for (std::uint32_t left = coresOfPart(*estimate_, part.task, part.node); left > 0; --left) {
+            Time& lane = *std::ranges::min_element(lanes, {}, [&](Time free) { return std::max(free, part.start); });
+            lane = Time::never();
+            taken.emplace_back(&lane, part.finish);
+        }
+        if (i + 1 < order.size() && std::get<0>(order[i + 1]) == std::get<0>(order[i])) continue;
+        for (const auto& [lane, finish] : taken) *lane = finish;
+        taken.clear();
+    }
 }
 
 std::vector<EarlierWork::Hold> EarlierWork::holds(NodeId node) const {

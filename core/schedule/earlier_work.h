@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/schedule/gang_index.h"
 #include "core/schedule/scheduler.h"
 #include "core/schedule/slot_timeline.h"
 
@@ -44,9 +45,10 @@ private:
         std::vector<Time> lanes;                // when each is free
         std::map<std::uint32_t, Usage> usages;  // by Needs::device; kNone: the memory
     };
-    void takeLanes(const Placement& placement, std::uint32_t count);
+    void takeLanes(std::span<const Placement> plan);
 
     const Estimator* estimate_;
+    GangIndex gangs_;
     std::vector<Node> nodes_;
     std::map<std::string_view, std::map<NodeId, Time>> apart_;
     double mostMemory_ = 0;

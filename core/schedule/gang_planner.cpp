@@ -23,8 +23,7 @@ GangPlanner::GangPlanner(PartialSchedule& schedule, std::span<const NodeId> plan
 
 bool GangPlanner::place(std::span<const TaskId> tasks) {
     Members members;
-    for (const TaskId task : tasks)
-        members.push_back({.task = task, .wanted = planned_[task.index()], .origin = schedule_.origin(task)});
+    for (const TaskId task : tasks) members.push_back({task, planned_[task.index()]});
     // What is large chooses first.
     std::ranges::stable_sort(members, std::greater(), [this](const GroupMember& member) {
         return std::uint64_t{schedule_.graph().cores(member.task)} * schedule_.parts(member.task);
@@ -33,6 +32,7 @@ bool GangPlanner::place(std::span<const TaskId> tasks) {
     Time start = commonStart(members);
     trySooner(members, start);
     if (start.isNever()) return false;
+    std::ranges::sort(members, {}, &GroupMember::task);
     for (const GroupMember& member : members) schedule_.placeMember(member.task, member.nodes, start, lasts(member));
     recent_.pop_front();
     recent_.push_back(start);
@@ -55,8 +55,8 @@ Time GangPlanner::commonStart(const Members& members) const {
     std::vector<Claim> claims;
     Time start = Time::zero();
     for (const GroupMember& member : members) {
-        start = std::max(start, schedule_.inputsReady(member.task, member.nodes.front().node));
-        const Time held = heldByMember(lasts(member));
+        start = std::max(start, schedule_.dataReady(member.task, member.nodes.front().node));
+        const Time held = lasts(member);
         for (const NodeParts& each : member.nodes)
             claims.push_back({each.node, held, schedule_.needs(member.task, each.node).times(each.parts)});
     }
@@ -79,15 +79,15 @@ Time GangPlanner::commonStart(const Members& members) const {
 
 void GangPlanner::trySooner(Members& best, Time& start) {
     Time moment = std::ranges::min(recent_), shortest = Time::never();
-    if (moment >= start) return;
+    if (moment > start) return;
     std::uint64_t cores = 0;
     ready_.assign(best.size(), {});
     for (std::size_t i = 0; i < best.size(); ++i) {
         const TaskId task = best[i].task;
         for (const NodeId node : schedule_.workers()) {
             const Time duration = estimate_.computeTime(task, node);
-            shortest = std::min(shortest, heldByMember(duration));
-            ready_[i].push_back(duration.isNever() ? duration : schedule_.inputsReady(task, node));
+            shortest = std::min(shortest, duration);
+            ready_[i].push_back(duration.isNever() ? duration : schedule_.dataReady(task, node));
         }
         moment = std::max(moment, std::ranges::min(ready_[i]));
         cores += std::uint64_t{schedule_.graph().cores(task)} * schedule_.parts(task);
@@ -95,9 +95,9 @@ void GangPlanner::trySooner(Members& best, Time& start) {
     Members trial = best;
     for (int tried = 0; tried < kMomentsPerGang && !schedule_.cancelled(); ++tried, moment = changeAfter(moment)) {
         moment = schedule_.allSlots().earliest(moment, shortest, cores);
-        if (moment >= start) return;
+        if (moment > start || moment.isNever()) return;
         if (!packAt(moment, trial)) continue;
-        if (const Time sooner = commonStart(trial); sooner < start) {
+        if (const Time sooner = commonStart(trial); sooner <= start) {
             start = sooner;
             best = trial;
         }
@@ -119,16 +119,16 @@ bool GangPlanner::packAt(Time start, Members& members) const {
         for (std::size_t w = 0; w < schedule_.workers().size(); ++w) {
             const NodeId node = schedule_.workers()[w];
             const SlotTimeline& timeline = schedule_.timeline(node);
-            if (ready_[i][w].isNever() || timeline.partsDuring(start, heldByMember(Time::zero()), Needs(1)) == 0) continue;
+            if (ready_[i][w].isNever() || timeline.partsDuring(start, Time::zero(), Needs(1)) == 0) continue;
             const Time duration = estimate_.computeTime(member.task, node);
             const Needs needs = schedule_.needs(member.task, node);
-            const std::uint32_t cores = timeline.partsDuring(start, heldByMember(duration), needs) * needs.cores;
+            const std::uint32_t cores = timeline.partsDuring(start, duration, needs) * needs.cores;
             nodes[node.index()].freeCores = std::max(nodes[node.index()].freeCores, cores);
             if (cores == 0 || ready_[i][w] > start) continue;
             anywhere = true;
             const std::pair cost(node != planned_[member.task.index()], duration);
             if (cost >= least || cores < wished[node.index()] + needs.cores) continue;
-            if (apart.contains({node, needs.apart}) || !schedule_.isNearItsData(member.task, node)) continue;
+            if (apart.contains({node, needs.apart})) continue;
             least = cost;
             member.wanted = node;
         }

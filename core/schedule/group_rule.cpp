@@ -35,15 +35,9 @@ bool isEnoughInTotal(const TaskGraph& graph, std::span<const NodeView> nodes, st
 
 class GroupPacker {
 public:
-    GroupPacker(const Estimator& estimate, std::span<const NodeView> nodes, std::span<GroupMember> members, bool near)
-        : estimate_(estimate), graph_(estimate.graph()), nodes_(nodes), members_(members), held_(nodes.size()), near_(near) {}
+    GroupPacker(const Estimator& estimate, std::span<const NodeView> nodes, std::span<GroupMember> members)
+        : estimate_(estimate), graph_(estimate.graph()), nodes_(nodes), members_(members), held_(nodes.size()) {}
 
-    bool run() {
-        const bool wishes = std::ranges::any_of(members_, [](const GroupMember& member) { return member.wanted.valid(); });
-        return rank() && ((wishes && pack(true)) || pack(false));
-    }
-
-private:
     // Orders the members, whatever they wish for. False when those of one kind alone have too little room.
     bool rank() {
         using Key = std::tuple<std::uint32_t, double, std::string_view, std::uint32_t, std::size_t>;
@@ -53,7 +47,7 @@ private:
             const Key key{graph_.cores(t), graph_.memory(t), graph_.accelerator(t), graph_.termsNumber(t),
                           graph_.runtimes(t).size()};
             kindOf_.push_back(numbers.try_emplace(key, kinds_.size()).first->second);
-            if (kindOf_.back() == kinds_.size()) kinds_.push_back({t, near_ ? member.origin : NodeId::none()});
+            if (kindOf_.back() == kinds_.size()) kinds_.push_back({t});
             Kind& kind = kinds_[kindOf_.back()];
             kind.task = std::min(kind.task, t);
             kind.parts += graph_.terms(t).parts;
@@ -75,7 +69,7 @@ private:
         for (const std::size_t each : order_) {
             const GroupMember& member = members_[each];
             if (!isPinned(member)) continue;
-            if (member.wanted.index() >= nodes_.size() || !mayBegin(member, member.wanted)) return false;
+            if (member.wanted.index() >= nodes_.size() || room(member.task, member.wanted) == 0) return false;
             take(member.task, {member.wanted, 1});
         }
         std::vector<Step> steps(order_.size());
@@ -94,10 +88,10 @@ private:
         return true;
     }
 
+private:
     // Members that ask for the same.
     struct Kind {
-        TaskId task;  // the lowest
-        NodeId origin;
+        TaskId task;               // the lowest
         std::uint64_t parts = 0;   // of all
         std::uint64_t places = 0;  // parts that would fit without other members
     };
@@ -122,17 +116,12 @@ private:
 
     [[nodiscard]] bool isPinned(const GroupMember& member) const { return asWished_ && member.wanted.valid(); }
 
-    bool mayBegin(const GroupMember& member, NodeId node) {
-        return room(member.task, node) > 0 && (!near_ || estimate_.isNearEnough(member.task, node, member.origin));
-    }
-
     bool countPlaces(Kind& kind) {
         const TaskTerms& terms = graph_.terms(kind.task);
         for (std::size_t n = 0; n < nodes_.size(); ++n) {
             const std::uint32_t parts = room(kind.task, NodeId(n));
-            const bool near = parts > 0 && estimate_.isNearEnough(kind.task, NodeId(n), kind.origin);
-            if (near || terms.parts > 1) kind.places += terms.apart.empty() ? parts : std::min(parts, terms.parts);
-            held_[n].signature = mix64(held_[n].signature + 2 * std::uint64_t{parts} + (near ? 2 : 1));
+            kind.places += terms.apart.empty() ? parts : std::min(parts, terms.parts);
+            held_[n].signature = mix64(held_[n].signature + parts + 1);
         }
         return kind.places >= kind.parts;
     }
@@ -151,7 +140,7 @@ private:
         while (step.next < nodes_.size()) {
             const NodeId node(step.next++);
             // Whether all parts fit does not depend on which node is the first.
-            if (mayBegin(member, node) && !isTwinTried(node, step)) return spread(member, node, 0);
+            if (room(member.task, node) > 0 && !isTwinTried(node, step)) return spread(member, node, 0);
         }
         return false;
     }
@@ -232,7 +221,6 @@ private:
     std::vector<NodeId> twins_;        // by node: the last one before it that is alike; empty until the first step back
     std::vector<Booking> trail_;
     std::uint64_t probes_ = 0;
-    bool near_;
     bool asWished_ = false;
 };
 
@@ -241,12 +229,10 @@ private:
 bool packGroup(const Estimator& estimate, std::span<const NodeView> nodes, std::span<GroupMember> members) {
     if (members.empty()) return true;
     if (!isEnoughInTotal(estimate.graph(), nodes, members)) return false;
-    if (GroupPacker(estimate, nodes, members, true).run()) return true;
-    if (std::ranges::none_of(members, [](const GroupMember& member) { return member.origin.valid(); })) return false;
-    std::vector<GroupMember> unwished(members.begin(), members.end());
-    for (GroupMember& member : unwished) member.wanted = NodeId::none();
-    if (GroupPacker(estimate, asIdle(estimate.platform(), nodes), unwished, true).run()) return false;
-    return GroupPacker(estimate, nodes, members, false).run();
+    GroupPacker packer(estimate, nodes, members);
+    if (!packer.rank()) return false;
+    const bool wishes = std::ranges::any_of(members, [](const GroupMember& member) { return member.wanted.valid(); });
+    return (wishes && packer.pack(true)) || packer.pack(false);
 }
 
 std::vector<NodeView> asIdle(const Platform& platform, std::span<const NodeView> nodes) {

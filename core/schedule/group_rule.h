@@ -14,12 +14,10 @@ struct GroupMember {
     TaskId task;
     NodeId wanted = {};                 // for its first part; none(): any
     std::vector<NodeParts> nodes = {};  // the answer, the first node first
-    NodeId origin = {};                 // of the data it asks to be near (Estimator::isNearEnough)
 };
 
 // Finds room for all members at once in what `nodes` have free. Members get the nodes they want if all of them fit there. False
 // when no way is found; wishes never cause that. Asked again with the first nodes of an answer as wishes, it gives that answer.
-// Members stay near their data, unless the group would not fit so even if the nodes that are up were idle.
 bool packGroup(const Estimator& estimate, std::span<const NodeView> nodes, std::span<GroupMember> members);
 
 // The same nodes, up or down, with nothing on them.

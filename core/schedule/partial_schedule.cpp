@@ -127,7 +127,8 @@ bool PartialSchedule::canPlaceSomewhere(TaskId task) const {
                        [&](NodeId node) { return !candidate(task, node, dataReady(task, node)).finish.isNever(); });
 }
 
-Time PartialSchedule::inputsReady(TaskId task, NodeId node) const {
+Time PartialSchedule::dataReady(TaskId task, NodeId node) const {
+    if (!isNearItsData(task, node)) return Time::never();
     Time ready = estimate_->earliestStart(task, node);
     const TaskSpan parents = graph().predecessors(task);
     const EdgeSpan edges = graph().inEdges(task);
@@ -207,15 +208,15 @@ void PartialSchedule::place(TaskId task, const Candidate& chosen, double priorit
 // Where they go is found anew: a candidate names the first node alone.
 Time PartialSchedule::placeParts(TaskId task, const Candidate& chosen) {
     const PartPlanner::Found found = planner_->find(*this, task, chosen.node, chosen.start);
-    takeParts(task, found.nodes, found.start, found.finish - found.start, found.finish - found.start);
+    takeParts(task, found.nodes, found.start, found.finish - found.start);
     return found.finish;
 }
 
-void PartialSchedule::takeParts(TaskId task, std::span<const NodeParts> nodes, Time start, Time duration, Time held) {
+void PartialSchedule::takeParts(TaskId task, std::span<const NodeParts> nodes, Time start, Time duration) {
     for (const NodeParts& each : nodes) {
         const Needs taken = needs(task, each.node).times(each.parts);
-        timelines_[each.node.index()].occupy(start, held, taken);
-        planner_->taken(start, start + held, taken.cores);
+        timelines_[each.node.index()].occupy(start, duration, taken);
+        planner_->taken(start, start + duration, taken.cores);
         placements_.insert(placements_.end(), each.parts, Placement{task, each.node, start, start + duration});
     }
     if (isSpread(task)) spreadStart_[task] = start;
@@ -224,15 +225,15 @@ void PartialSchedule::takeParts(TaskId task, std::span<const NodeParts> nodes, T
 void PartialSchedule::placeMember(TaskId task, std::span<const NodeParts> nodes, Time start, Time duration) {
     const NodeId first = nodes.front().node;
     if (wants(task)) {
-        const Candidate chosen{first, inputsReady(task, first), start, start + duration, (start + duration).seconds()};
+        const Candidate chosen{first, dataReady(task, first), start, start + duration, (start + duration).seconds()};
         const std::span<Candidate> options = candidates(task);
         *std::ranges::find(options, first, &Candidate::node) = chosen;
         record(task, chosen, 0, options);
     }
     ++step_;
     node_[task.index()] = first;
-    finish_[task.index()] = start + heldByMember(duration);
-    takeParts(task, nodes, start, duration, heldByMember(duration));
+    finish_[task.index()] = start + duration;
+    takeParts(task, nodes, start, duration);
 }
 
 void PartialSchedule::place(TaskId task, const Candidate& chosen, double priority) {

@@ -34,10 +34,7 @@ public:
     // When the inputs would be on `node`: the latest of finish(parent) + transfer, the staging of workflow
     // inputs, and the release of the task.
     // never() while a parent is not placed, and where the task is not near the data it has to be near.
-    [[nodiscard]] Time dataReady(TaskId task, NodeId node) const {
-        return isNearItsData(task, node) ? inputsReady(task, node) : Time::never();
-    }
-    [[nodiscard]] Time inputsReady(TaskId task, NodeId node) const;  // the same, near or not
+    [[nodiscard]] Time dataReady(TaskId task, NodeId node) const;
     // dataReady() for every worker, in their order. Replaces `row`.
     void dataReady(TaskId task, std::vector<Time>& row) const;
     // Earliest start and finish on a node, given when the inputs are there; start, finish never() and an infinite score
@@ -97,7 +94,6 @@ public:
     [[nodiscard]] bool isNearItsData(TaskId task, NodeId node) const {
         return !near_ || estimate_->isNearEnough(task, node, origin(task));
     }
-    [[nodiscard]] NodeId origin(TaskId task) const;  // where the plan makes what the task has to be near, or none()
     // Whoever waits has given up: what is placed by now is thrown away, so loops that place tasks end.
     [[nodiscard]] bool cancelled() const { return Progress::cancelled(progress_); }
     [[nodiscard]] bool wants(TaskId task) const { return log_ != nullptr && log_->wants(task); }
@@ -111,11 +107,12 @@ public:
 
 private:
     void readTerms();
+    [[nodiscard]] NodeId origin(TaskId task) const;  // where the plan makes what the task has to be near, or none()
     void takeEarlier(const EarlierWork& earlier);
     [[nodiscard]] bool canPlaceSomewhere(TaskId task) const;
     [[nodiscard]] Needs allNeeds(TaskId task, NodeId node) const;
     Time placeParts(TaskId task, const Candidate& chosen);
-    void takeParts(TaskId task, std::span<const NodeParts> nodes, Time start, Time duration, Time held);
+    void takeParts(TaskId task, std::span<const NodeParts> nodes, Time start, Time duration);
     void record(TaskId task, const Candidate& chosen, double priority, std::span<const Candidate> options);
 
     const View* view_;
@@ -140,10 +137,6 @@ private:
     std::vector<Time> readyRow_;
     std::vector<Candidate> row_;
 };
-
-// A member of a gang holds its slots for a nanosecond at least. Else two gangs of one instant could each stand before the other
-// in some lane, and wait for ever.
-inline Time heldByMember(Time duration) { return std::max(duration, Time::fromNanoseconds(1)); }
 
 // Cores, memory and device of one part of the task on the node.
 Needs needsOfPart(const Estimator& estimate, TaskId task, NodeId node);

@@ -7,18 +7,9 @@
 
 namespace loom {
 
-namespace {
-
-NodeId originFor(const View& view, TaskId task) {
-    const DataId data = view.estimate.nearData(task);
-    return data.valid() && view.data != nullptr ? view.data->origin(data) : NodeId::none();
-}
-
-}  // namespace
-
 bool isNearData(const View& view, TaskId task, NodeId node) {
-    const NodeId origin = originFor(view, task);
-    return !origin.valid() || view.estimate.isNearEnough(task, node, origin);
+    const DataId data = view.estimate.nearData(task);
+    return !data.valid() || view.data == nullptr || view.estimate.isNearEnough(task, node, view.data->origin(data));
 }
 
 bool couldHoldAll(const View& view, TaskId task) {
@@ -62,7 +53,7 @@ const std::vector<TaskId>& TermsFit::readyOf(std::uint32_t gang) {
 
 std::vector<GroupMember> TermsFit::membersOf(std::uint32_t gang) {
     std::vector<GroupMember> members;
-    for (const TaskId task : readyOf(gang)) members.push_back({.task = task, .origin = originFor(view(), task)});
+    for (const TaskId task : readyOf(gang)) members.push_back({task});
     return members;
 }
 
@@ -101,11 +92,8 @@ bool TermsFit::mayFit(TaskId task) {
 
 bool TermsFit::fits(TaskId task, NodeId node) {
     if (const auto booking = booked_.find(task); booking != booked_.end())
-        return booking->second.node == node ||
-               (booking->second.movable && nodes_->room(task, node) > 0 && isNearData(view(), task, node));
-    if (!mayFit(task) || nodes_->room(task, node) == 0) return false;
-    // The node of a gang's member is a wish; packGroup() keeps it near its data.
-    return shapes_.gangs.of(task) != GangIndex::kNone || isNearData(view(), task, node);
+        return booking->second.node == node || (booking->second.movable && nodes_->room(task, node) > 0);
+    return mayFit(task) && nodes_->room(task, node) > 0 && isNearData(view(), task, node);
 }
 
 NodeId TermsFit::booked(TaskId task) const {

@@ -188,18 +188,6 @@ TEST(PackGroup, FurtherPartsLeaveWishedNodesAlone) {
     EXPECT_EQ(packed(*problem, idleOf(*problem), "20"), "20");
 }
 
-TEST(PackGroup, WaitsForNodesNearTheDataUnlessTheyAreTooFew) {
-    const auto problem = problemOf(gangOf({1, 1}), {1, 1, 1});
-    std::vector<NodeView> nodes = idleOf(*problem);
-    std::vector<GroupMember> members = {{.task = TaskId(0), .origin = NodeId(2)}};
-    ASSERT_TRUE(packGroup(problem->estimate, nodes, members));
-    EXPECT_EQ(members[0].nodes.front().node, NodeId(2));
-    nodes[2].freeCores = 0;
-    EXPECT_FALSE(packGroup(problem->estimate, nodes, members));
-    members.push_back({.task = TaskId(1), .origin = NodeId(2)});
-    EXPECT_TRUE(packGroup(problem->estimate, nodes, members));
-}
-
 TEST(PackGroup, GivesItsAnswerAgainWhenItIsWishedFor) {
     int fitted = 0;
     for (std::uint64_t seed = 1; seed <= 300; ++seed) {
