@@ -31,8 +31,8 @@ public:
     }
     Growing& add(TaskAttributes task, Joint joint = {}) {
         GraphBuilder builder;
+        task.name = "t" + std::to_string(++added_);
         builder.addTask(std::move(task));
-        joint.countsOn = true;
         joint.addition = "more";
         EXPECT_TRUE(joiner_.append(*builder.build(), std::move(joint)));
         return *this;
@@ -54,6 +54,7 @@ public:
 
 private:
     GraphJoiner joiner_;
+    int added_ = 0;
 };
 
 std::vector<Placement> planInPieces(const std::string& form, const Estimator& estimate, DecisionLog* log = nullptr) {
