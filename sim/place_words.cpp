@@ -1,29 +1,36 @@
 #include "sim/place_words.h"
 
 #include <algorithm>
+#include <string>
 
+#include "core/base/units.h"
 #include "core/cost/places.h"
 
 namespace loom {
 
 namespace {
 
-constexpr std::size_t kMostNamed = 8;
-
-std::string listed(const std::vector<std::string>& names) {
-    std::string out;
-    for (std::size_t i = 0; i < std::min(names.size(), kMostNamed); ++i) out += (i == 0 ? "" : ", ") + names[i];
-    return names.size() > kMostNamed ? out + ", ..." : out;
-}
-
 Sentence sentenceOn(const Platform& platform, const std::vector<std::string>& words, const std::vector<NodeId>& nodes) {
     std::vector<std::string> names;
     for (const NodeId node : nodes) names.push_back(platform.node(node).name);
-    const bool areNodes = std::all_of(words.begin(), words.end(), [&](const std::string& word) { return platform.find(word).valid(); });
-    if (areNodes) return {"It runs only on %1.", {listed(names)}};
-    if (words.size() > 1) return {"It runs only on nodes that answer to one of %1: %2.", {listed(words), listed(names)}};
-    const bool isGroup = std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) { return platform.node(node).group == words[0]; });
-    return {isGroup ? "It runs only in %1: %2." : "It runs only on nodes with the label %1: %2.", {words[0], listed(names)}};
+    const bool areNodes =
+        std::all_of(words.begin(), words.end(), [&](const std::string& word) { return platform.find(word).valid(); });
+    if (areNodes) return {"It runs only on %1.", {listedNames(names)}};
+    if (words.size() > 1)
+        return {"It runs only on nodes that answer to one of %1: %2.", {listedNames(words), listedNames(names)}};
+    const bool isGroup =
+        std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) { return platform.node(node).group == words[0]; });
+    return {isGroup ? "It runs only in %1: %2." : "It runs only on nodes with the label %1: %2.", {words[0], listedNames(names)}};
+}
+
+// The first few of the other tasks that name the same group.
+std::vector<std::string> othersOf(const TaskGraph& graph, TaskId task, std::string TaskTerms::*group) {
+    constexpr std::size_t kEnough = 16;
+    const std::string& own = graph.terms(task).*group;
+    std::vector<std::string> names;
+    for (std::size_t t = 0; !own.empty() && t < graph.taskCount() && names.size() < kEnough; ++t)
+        if (TaskId(t) != task && graph.terms(TaskId(t)).*group == own) names.emplace_back(graph.name(TaskId(t)));
+    return names;
 }
 
 }  // namespace
@@ -46,9 +53,21 @@ std::vector<Sentence> placeSentences(const Scenario& scenario, TaskId task) {
     std::vector<Sentence> said;
     if (const std::vector<NodeId> nodes = onlyNodes(scenario, task); !nodes.empty())
         said.push_back(sentenceOn(*scenario.platform, terms.on, nodes));
-    if (terms.near.empty()) return said;
-    const DataId data = nearData(graph)[graph.termsNumber(task)];
-    said.push_back({"It runs only near %1, which %2 makes.", {terms.near, std::string(graph.name(graph.producer(data)))}});
+    if (!terms.near.empty()) {
+        const DataId data = nearData(graph)[graph.termsNumber(task)];
+        said.push_back({"It runs only near %1, which %2 makes.", {terms.near, std::string(graph.name(graph.producer(data)))}});
+    }
+    if (terms.parts > 1)
+        said.push_back({terms.wholeNodes ? "It needs %1 whole nodes at once." : "It needs room for %1 parts at once.",
+                        {std::to_string(terms.parts)}});
+    else if (terms.wholeNodes)
+        said.push_back({"It needs a node to itself.", {}});
+    if (const auto others = othersOf(graph, task, &TaskTerms::apart); !others.empty())
+        said.push_back({"It never shares a node with %1.", {listedNames(others)}});
+    if (const auto others = othersOf(graph, task, &TaskTerms::together); !others.empty())
+        said.push_back({"It begins only together with %1.", {listedNames(others)}});
+    if (terms.save.every > 0)
+        said.push_back({"It saves its state every %1.", {formatQuantity(terms.save.every, Dimension::time)}});
     return said;
 }
 

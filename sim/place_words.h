@@ -11,7 +11,7 @@ namespace loom {
 // The nodes that compute and that the task names; empty where it names none, or all.
 std::vector<NodeId> onlyNodes(const Scenario& scenario, TaskId task);
 
-// Why others were out of the question, a sentence each; none where the task may run anywhere.
+// Where, with whom and how the task asks to run (TaskTerms), a sentence each; none for a plain task.
 std::vector<Sentence> placeSentences(const Scenario& scenario, TaskId task);
 
 }  // namespace loom

@@ -9,6 +9,8 @@ CheckpointStore::CheckpointStore(const ReplayState& initial, std::size_t budget,
     : touched_((initial.tasks.size() + kBlock - 1) / kBlock), budget_(budget), interval_(interval) {
     Saved start;
     start.blocks.resize(touched_.size());
+    if (initial.counts[static_cast<std::size_t>(TaskState::notAdded)] > 0)
+        for (std::size_t i = 0; i < touched_.size(); ++i) start.blocks[i] = copyBlock(initial, i);
     start.nodes = initial.nodes;
     start.counts = initial.counts;
     saved_.push_back(std::move(start));
@@ -25,23 +27,26 @@ void CheckpointStore::reached(const ReplayState& state) {
     if (bytes_ > budget_) thin();
 }
 
+std::shared_ptr<const CheckpointStore::Block> CheckpointStore::copyBlock(const ReplayState& state, std::size_t block) {
+    auto copy = std::make_shared<Block>();
+    const std::size_t first = block * kBlock;
+    std::copy_n(state.tasks.begin() + static_cast<std::ptrdiff_t>(first), std::min(kBlock, state.tasks.size() - first), copy->begin());
+    return copy;
+}
+
 void CheckpointStore::save(const ReplayState& state) {
     Saved next;
     next.position = nextStop();
     next.blocks = saved_.back().blocks;
     for (std::size_t i = 0; i < touched_.size(); ++i) {
-        if (touched_[i] == 0) continue;
-        auto block = std::make_shared<Block>();
-        const std::size_t first = i * kBlock;
-        const std::size_t length = std::min(kBlock, state.tasks.size() - first);
-        std::copy_n(state.tasks.begin() + static_cast<std::ptrdiff_t>(first), length, block->begin());
-        next.blocks[i] = std::move(block);
+        if (touched_[i] != 0) next.blocks[i] = copyBlock(state, i);
     }
     next.nodes = state.nodes;
     next.transfers = state.transfers;
     next.links = state.links;
     next.held = state.held;
     next.work = state.work;
+    next.schedulers = state.schedulers;
     next.counts = state.counts;
     saved_.push_back(std::move(next));
     bytes_ += bytesOf(saved_.size() - 1);
@@ -96,6 +101,7 @@ std::size_t CheckpointStore::restore(std::size_t count, ReplayState& state) {
     state.links = to.links;
     state.held = to.held;
     state.work = to.work;
+    state.schedulers = to.schedulers;
     state.counts = to.counts;
     base_ = index;
     std::fill(touched_.begin(), touched_.end(), std::uint8_t{0});

@@ -4,6 +4,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -20,7 +21,7 @@ public:
     static constexpr std::size_t kBudget = std::size_t{64} << 20;   // bytes
     static constexpr std::size_t kInterval = std::size_t{1} << 15;  // records, at first
 
-    // `initial` is the state before the first record; its tasks are all default.
+    // `initial` is the state before the first record; its tasks are default, or not added.
     explicit CheckpointStore(const ReplayState& initial, std::size_t budget = kBudget, std::size_t interval = kInterval);
 
     // The task's status differs, or may, from the base's.
@@ -42,15 +43,17 @@ private:
     using Block = std::array<TaskStatus, kBlock>;
     struct Saved {
         std::size_t position = 0;
-        std::vector<std::shared_ptr<const Block>> blocks;  // null: all tasks as at the start
+        std::vector<std::shared_ptr<const Block>> blocks;  // null: all tasks are default
         std::vector<NodeStatus> nodes;
         std::vector<ActiveTransfer> transfers;
         std::vector<LinkStatus> links;
         HeldParts held;
         RunningWork work;
+        std::map<std::uint32_t, NodeId> schedulers;
         std::array<std::size_t, kTaskStates> counts{};
     };
     [[nodiscard]] std::size_t indexBefore(std::size_t count) const;
+    [[nodiscard]] static std::shared_ptr<const Block> copyBlock(const ReplayState& state, std::size_t block);
     void save(const ReplayState& state);
     void thin();
     [[nodiscard]] std::size_t bytesOf(std::size_t index) const;

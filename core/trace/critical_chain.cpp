@@ -1,6 +1,7 @@
 #include "core/trace/critical_chain.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <tuple>
 
@@ -27,6 +28,7 @@ public:
             for (std::uint32_t lane = 0; lane < std::min(bar.lanes, kMostLanes); ++lane)
                 lanes_.push_back({bar.node, bar.lane + lane, bar.end, first});
         }
+        for (const Record& record : timeline_.additions()) added_[graph_.additionOf(record.task())] = record.time;
         std::sort(arrivals_.begin(), arrivals_.end());
         std::sort(lanes_.begin(), lanes_.end());
     }
@@ -37,9 +39,9 @@ public:
         while (bar) {
             const Bar& own = bars()[*bar];
             chain.push_back({own.task, own.node, own.begin, own.end, ChainCause::start, own.begin});
-            const auto [cause, before] = precedingOf(own, *bar);
-            if (!before) break;
+            const auto [cause, before] = withAddition(own, *bar, precedingOf(own, *bar));
             chain.back().cause = cause;
+            if (!before) break;
             chain.back().gap = own.begin - bars()[*before].end;
             bar = before;
         }
@@ -135,10 +137,23 @@ private:
         return late ? Before{ChainCause::core, core} : Before{ChainCause::input, input->producer};
     }
 
+    // What was over before the task was added did not hold it up.
+    [[nodiscard]] Before withAddition(const Bar& own, std::uint32_t self, const Before& found) const {
+        if (added_.empty()) return found;
+        const auto piece = added_.find(graph_.additionOf(own.task));
+        if (piece == added_.end()) return found;
+        const Time added = piece->second;
+        if (found.second && bars()[*found.second].end >= added) return found;
+        const auto after = piece->first->after.valid() ? commitBefore(piece->first->after, added) : std::nullopt;
+        const bool decided = after && *after < self && added > Time::fromSeconds(piece->first->at);
+        return {ChainCause::added, decided ? after : std::nullopt};
+    }
+
     const TaskGraph& graph_;
     Timeline timeline_;
     std::vector<std::vector<std::uint32_t>> commits_;  // by task: bars, in order
     std::vector<Arrival> arrivals_;                    // sorted
+    std::map<const Addition*, Time> added_;
     std::vector<Held> lanes_;                          // sorted
 };
 

@@ -13,6 +13,7 @@ enum class ChainCause : std::uint8_t {
     start,  // nothing: the chain begins here
     input,  // an input, or the end of the task before it
     core,   // the lane it ran on
+    added,  // its addition, which came when the step before had ended or, in the first step, at its time
 };
 
 struct ChainStep {

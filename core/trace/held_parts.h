@@ -123,7 +123,9 @@ private:
 class AttemptBegins {
 public:
     explicit AttemptBegins(std::size_t tasks) : first_(tasks) {}
-    void begin(const Record& record) { (record.extra == 0 ? first_[record.subject] : later_[{record.task(), record.extra}]) = record.time; }
+    void begin(const Record& record) {
+        (record.extra == 0 ? first_[record.subject] : later_[{record.task(), record.extra}]) = record.time;
+    }
     // Of the attempt that the record ends; zero if it never began.
     [[nodiscard]] Time of(const Record& end) const {
         if (end.extra == 0) return first_[end.subject];
@@ -132,7 +134,7 @@ public:
     }
 
 private:
-    std::vector<Time> first_;                                     // by task
+    std::vector<Time> first_;                                 // by task
     std::map<std::pair<TaskId, std::uint16_t>, Time> later_;  // by task and number
 };
 

@@ -27,6 +27,11 @@ Replay::Replay(const TaskGraph& graph, const Platform& platform, const Trace& tr
     state_.tasks.resize(graph.taskCount());
     state_.nodes.resize(platform.nodeCount());
     state_.counts[static_cast<std::size_t>(TaskState::waiting)] = graph.taskCount();
+    for (const Addition& piece : graph.additions()) {
+        for (TaskStatus& task : std::span(state_.tasks).subspan(piece.firstTask.index(), piece.tasks)) task.state = TaskState::notAdded;
+        state_.counts[static_cast<std::size_t>(TaskState::waiting)] -= piece.tasks;
+        state_.counts[static_cast<std::size_t>(TaskState::notAdded)] += piece.tasks;
+    }
     checkpoints_ = std::make_unique<CheckpointStore>(state_);
 }
 
@@ -92,6 +97,12 @@ void Replay::fold(const Record& record) {
         case RecordKind::workBegin:
         case RecordKind::workEnd:
             return foldWork(record);
+        case RecordKind::workAdded:
+            return foldAddition(record);
+        case RecordKind::schedulerUp:
+        case RecordKind::schedulerDown:
+            state_.schedulers[record.subject] = record.kind == RecordKind::schedulerUp ? record.node() : NodeId::none();
+            return;
         case RecordKind::transferBegin:
         case RecordKind::transferEnd:
         case RecordKind::transferLost:
@@ -199,6 +210,7 @@ void Replay::endAttempt(const Record& record) {
         if (!state_.held.empty())
             state_.held.committed(record.task(), record.time, [this](std::span<const HeldLanes> lanes) { use(lanes, false); });
         task.node = where;
+        task.lane = record.b == Record::kNone ? 0 : record.b;
         ++state_.nodes[where.index()].done;
         return moveTask(task, TaskState::done, record.time);
     }
@@ -213,6 +225,14 @@ void Replay::foldWork(const Record& record) {
     const HeldLanes lanes{record.node(), record.b, record.extra};
     const bool begins = record.kind == RecordKind::workBegin;
     if (begins ? state_.work.begin(record) : state_.work.end(record).has_value()) use({&lanes, 1}, begins);
+}
+
+// The size of the piece is the graph's: the record's may be anything in a loaded trace.
+void Replay::foldAddition(const Record& record) {
+    if (state_.tasks[record.subject].state != TaskState::notAdded) return;
+    const Addition& piece = *graph_->additionOf(record.task());
+    for (TaskStatus& task : std::span(state_.tasks).subspan(piece.firstTask.index(), piece.tasks))
+        if (task.state == TaskState::notAdded) moveTask(task, TaskState::waiting, record.time);
 }
 
 void Replay::foldTransfer(const Record& record) {

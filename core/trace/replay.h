@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <span>
 #include <vector>
@@ -18,6 +19,7 @@
 namespace loom {
 
 // How a task's state follows from the records:
+//   notAdded  of an addition whose workAdded has not come yet
 //   waiting   no taskReady yet (it may be placed already: a static plan; then `node` is set)
 //   ready     taskReady, not placed
 //   transfer  ready and placed, not begun: its inputs are on their way, or it waits for its slot
@@ -26,8 +28,8 @@ namespace loom {
 //   failed    computeFailed; usually a taskRetry follows at the same instant
 //   retry     taskRetry: it must run (again); becomes ready with its next taskReady
 // Where several attempts of a task run at once, it runs until the last of them is over or one commits; `node` is then the winner's.
-enum class TaskState : std::uint8_t { waiting, ready, transfer, running, done, failed, retry };
-inline constexpr std::size_t kTaskStates = 7;
+enum class TaskState : std::uint8_t { waiting, ready, transfer, running, done, failed, retry, notAdded };
+inline constexpr std::size_t kTaskStates = 8;
 
 struct TaskStatus {
     TaskState state = TaskState::waiting;
@@ -63,6 +65,7 @@ struct ReplayState {
     std::vector<LinkStatus> links;          // ascending; only those that changed
     HeldParts held;                         // running attempts that a TaskStatus has no room for
     RunningWork work;
+    std::map<std::uint32_t, NodeId> schedulers;  // that live on a node, by workload; none() while one is down
     std::array<std::size_t, kTaskStates> counts{};
 };
 
@@ -92,6 +95,8 @@ public:
     [[nodiscard]] const std::vector<LinkStatus>& links() const { return state_.links; }  // ascending; all others: nominal
     // Running attempts of several parts, and those that run beside another of their task.
     [[nodiscard]] const HeldParts& held() const { return state_.held; }
+    // The nodes that schedulers live on, by workload; none() while one is down.
+    [[nodiscard]] const std::map<std::uint32_t, NodeId>& schedulers() const { return state_.schedulers; }
     [[nodiscard]] std::size_t countOf(TaskState state) const { return state_.counts[static_cast<std::size_t>(state)]; }
 
 private:
@@ -100,6 +105,7 @@ private:
     void foldNode(const Record& record);
     void foldTransfer(const Record& record);
     void foldWork(const Record& record);
+    void foldAddition(const Record& record);
     void use(std::span<const HeldLanes> lanes, bool taken);
     void place(const Record& record);
     void begin(const Record& record);

@@ -1,11 +1,13 @@
 #include "core/trace/task_account.h"
 
 #include <algorithm>
+#include <map>
+#include <optional>
 #include <span>
 #include <utility>
 
-#include "core/base/units.h"
 #include "core/trace/held_parts.h"
+#include "core/trace/task_workload.h"
 
 namespace loom {
 
@@ -15,16 +17,20 @@ namespace {
 class Account {
 public:
     Account(const Run& run, TaskId task)
-        : graph_(*run.scenario->graph),
+        : scenario_(*run.scenario),
+          graph_(*run.scenario->graph),
           platform_(*run.scenario->platform),
           task_(task),
-          planned_(!run.plan.empty()),
+          workload_(workloadOf(scenario_, task)),
+          planned_(std::ranges::any_of(run.plan, [this](const Placement& each) { return isOfItsWorkload(each.task); })),
           loads_(platform_.nodeCount()) {
         for (const TaskId child : graph_.successors(task)) followers_.push_back({child, false});
         std::sort(followers_.begin(), followers_.end(), [](const Follower& a, const Follower& b) { return a.task < b.task; });
         const Trace& trace = *run.trace;
         const std::size_t size = trace.size();
         for (std::size_t i = 0; i < size; ++i) hear(trace[i]);
+        if (graph_.additionOf(task) != nullptr && added_.isNever())
+            add(Time::never(), TaskEvent::notAdded, NodeId::none()).other = task;
     }
     std::vector<TaskStep> take() { return std::move(steps_); }
 
@@ -35,6 +41,8 @@ private:
         Time at = Time::never();                   // the instant of the last change
         TaskId left;                               // who ended at that instant
         Time up = Time::never();                   // when it came back
+        Time down = Time::never();                 // when it went down
+        Time rested = Time::never();               // when a process ended its work
     };
     struct Follower {
         TaskId task;
@@ -49,8 +57,15 @@ private:
         return step;
     }
 
-    Load& loadAt(NodeId node, Time at) {
-        Load& load = loads_[node.index()];
+    [[nodiscard]] bool isOfItsWorkload(TaskId task) const { return workloadOf(scenario_, task) == workload_; }
+    // Whether another task names the same group as this one.
+    [[nodiscard]] bool shares(std::string TaskTerms::*group, TaskId other) const {
+        const std::string& own = graph_.terms(task_).*group;
+        return !own.empty() && other.index() < graph_.taskCount() && other != task_ && graph_.terms(other).*group == own;
+    }
+
+    Load& loadAt(NodeId node, Time at) { return advance(loads_[node.index()], at); }
+    static Load& advance(Load& load, Time at) {
         if (load.at == at) return load;
         load.coresBefore = load.cores;
         load.memoryBefore = load.memory;
@@ -77,8 +92,7 @@ private:
                 if (record.task() == task_ && record.node().index() < loads_.size()) place(record);
                 return;
             case RecordKind::placementRefused:
-                if (record.task() == task_)
-                    add(record.time, TaskEvent::refused, record.node()).reason = static_cast<Reason>(record.b);
+                if (record.task() == task_) refuse(record);
                 return;
             case RecordKind::transferEnd:
                 if (record.to() == node_ && needs(task_, record.data())) arrived_ = record.time;
@@ -96,10 +110,76 @@ private:
             case RecordKind::nodeDown:
                 // A planned task whose time had not come only moves: no other record says why.
                 if (record.node() == node_ && running_.empty() && !done_) lostPlace_ = record.time;
+                if (record.node().index() < loads_.size()) loads_[record.node().index()].down = record.time;
+                lastDown_ = record;
+                return;
+            case RecordKind::workAdded:
+                if (task_.value - record.subject >= record.a) return;
+                added_ = record.time;
+                add(record.time, TaskEvent::added, NodeId::none()).other = task_;
+                return;
+            case RecordKind::workEnd:
+                if (record.node().index() < loads_.size()) loads_[record.node().index()].rested = record.time;
+                return;
+            case RecordKind::stateSaved:
+            case RecordKind::stateRestored:
+                if (record.task() == task_) saveOrRestore(record);
+                return;
+            case RecordKind::schedulerUp:
+            case RecordKind::orderLost:
+                if (record.subject == workload_) hearOfScheduler(record);
                 return;
             default:
                 return;
         }
+    }
+
+    // A workload at its limit or a group that cannot begin is refused at every change; the first time is told.
+    void refuse(const Record& record) {
+        const auto reason = static_cast<Reason>(record.b);
+        const bool lasts = reason == Reason::overLimit || reason == Reason::notTogether;
+        if (!lasts || steps_.empty() || steps_.back().reason != reason)
+            add(record.time, TaskEvent::refused, record.node()).reason = reason;
+    }
+
+    void saveOrRestore(const Record& record) {
+        if (record.kind == RecordKind::stateSaved) {
+            savedAt_[record.b] = record.time;
+            return;
+        }
+        TaskStep& step = add(record.time, TaskEvent::restored, record.node());
+        step.since = savedAt_[record.b];
+        step.done = record.b;
+    }
+
+    void hearOfScheduler(const Record& record) {
+        if (record.kind == RecordKind::schedulerUp) {
+            if (schedulerNode_.valid()) schedulerBack_ = record.time;
+            schedulerNode_ = record.node();
+        } else if (record.node() == node_ && running_.empty() && !done_ && !steps_.empty() &&
+                   steps_.back().event == TaskEvent::placed) {
+            add(record.time, TaskEvent::orderLost, node_);
+        }
+    }
+
+    // The node whose loss in this instant took the task's place: of a task on several nodes not always the first.
+    [[nodiscard]] NodeId lostNode(Time now) const {
+        if (graph_.terms(task_).parts == 1 || lastDown_.time != now) return node_;
+        const auto down = std::ranges::find_if(nodes_, [&](NodeId node) { return loads_[node.index()].down == now; });
+        return down != nodes_.end() ? *down : lastDown_.node();
+    }
+
+    // What kept the task from `since` until now, where that was more than a busy node.
+    [[nodiscard]] std::optional<Lack> otherLack(Time since, Time now, const Load& load) {
+        const TaskTerms& terms = graph_.terms(task_);
+        const std::uint32_t most = scenario_.members.empty() ? 0 : scenario_.file.workloads[workload_].most;
+        if (schedulerBack_ > since) return Lack::scheduler;
+        if (most > 0 && advance(ofWorkload_, now).coresBefore + std::uint64_t{graph_.cores(task_)} * terms.parts > most)
+            return Lack::limit;
+        if (!terms.together.empty()) return Lack::group;
+        if (load.at == now && shares(&TaskTerms::apart, load.left)) return Lack::apart;
+        if (load.rested == now) return Lack::process;
+        return terms.parts > 1 && lastEnd_ == now ? std::optional(Lack::parts) : std::nullopt;
     }
 
     [[nodiscard]] bool fits(const Record& record) const {
@@ -115,6 +195,9 @@ private:
                                                [](const Follower& f, TaskId id) { return f.task < id; });
         if (follower != followers_.end() && follower->task == task) follower->settled = record.kind != RecordKind::computeFailed;
         if (!begins && task == task_) endAttempt(record);
+        if (!begins) lastEnd_ = record.time;
+        if (record.kind == RecordKind::computeFailed && groupFailure_.first != record.time && shares(&TaskTerms::together, task))
+            groupFailure_ = {record.time, task};
     }
 
     void takeOrGive(const Record& record, bool begins) {
@@ -127,14 +210,20 @@ private:
             load.cores = begins ? load.cores + held.lanes : load.cores - std::min(load.cores, held.lanes);
             load.memory += begins ? memory : -memory;
             if (!begins) load.left = task;
+            if (isOfItsWorkload(task)) advance(ofWorkload_, record.time).cores += begins ? held.lanes : 0 - held.lanes;
+            if (begins && task == task_ && (nodes_.empty() || nodes_.back() != held.node)) nodes_.push_back(held.node);
         }
+        if (begins && task == task_ && nodes_.size() > 1) add(record.time, TaskEvent::spread, record.node()).nodes = nodes_;
         if (!begins && other != nullptr) held_.end(record);
     }
 
     void beginAttempt(const Record& record) {
-        if (running_.empty()) begin(record);
-        else add(record.time, TaskEvent::joined, record.node()).from = running_.front().node();
+        if (running_.empty())
+            begin(record);
+        else
+            add(record.time, TaskEvent::joined, record.node()).from = running_.front().node();
         running_.push_back(record);
+        nodes_.clear();
     }
 
     void endAttempt(const Record& record) {
@@ -143,9 +232,15 @@ private:
             add(record.time, TaskEvent::stopped, record.node()).from = node_;
             return;
         }
-        if (record.kind == RecordKind::computeEnd) node_ = record.node();
-        else if (!running_.empty()) node_ = running_.front().node();
-        if (record.kind == RecordKind::computeFailed && !running_.empty()) return;  // it goes on there
+        if (record.kind == RecordKind::computeEnd)
+            node_ = record.node();
+        else if (!running_.empty())
+            node_ = running_.front().node();
+        if (record.kind == RecordKind::computeFailed && !running_.empty()) {
+            add(record.time, TaskEvent::survived, record.node()).from = node_;
+            return;
+        }
+        if (!steps_.empty() && steps_.back().event == TaskEvent::survived && steps_.back().at == record.time) steps_.pop_back();
         done_ = record.kind == RecordKind::computeEnd;
         failedAt_ = done_ ? Time::never() : record.time;
     }
@@ -153,10 +248,11 @@ private:
     void ready(Time at) {
         ready_ = at;
         const Time release = Time::fromSeconds(graph_.release(task_));
-        if (release > Time::zero() && release == at) add(at, TaskEvent::held, NodeId::none());
+        if (release > Time::zero() && release == at && at != added_) add(at, TaskEvent::held, NodeId::none());
     }
 
     void place(const Record& record) {
+        if (!running_.empty()) return;  // a second attempt is told when it begins
         const NodeId node = record.node();
         const Load& load = loads_[node.index()];
         if (node_.valid() && lostPlace_ == record.time) add(record.time, TaskEvent::takenOff, node_);
@@ -165,6 +261,7 @@ private:
             TaskStep& waited = add(record.time, TaskEvent::sat, node);
             waited.since = ready_;
             if (load.at == record.time) waited.other = load.left;
+            waited.lack = otherLack(ready_, record.time, load).value_or(Lack::core);
         }
         TaskStep& step = add(record.time, TaskEvent::placed, node);
         step.from = node_;
@@ -188,6 +285,10 @@ private:
         waited.other = load.left;
         if (load.up == record.time)
             waited.lack = Lack::node;
+        else if (const std::optional<Lack> other = otherLack(could, record.time, load))
+            waited.lack = *other;
+        else if (could == placed_ && !load.left.valid() && hostOf(scenario_.file, workload_) != SchedulerHost())
+            waited.lack = Lack::order;
         else if (load.coresBefore + graph_.cores(task_) > platform_.lanes(record.node()))
             waited.lack = Lack::core;
         else if (host.memory > 0 && load.memoryBefore + graph_.memory(task_) > host.memory)
@@ -212,9 +313,14 @@ private:
         if (reason == Reason::attemptsUsedUp) {
             add(record.time, TaskEvent::attemptFailed, node_).since = begun_;
             add(record.time, TaskEvent::givenUp, node_);
+        } else if (reason == Reason::schedulerLost) {
+            add(record.time, TaskEvent::schedulerLost, schedulerNode_);
+        } else if (reason == Reason::notTogether) {
+            TaskStep& step = add(record.time, TaskEvent::groupFailed, node_);
+            if (groupFailure_.first == record.time) step.other = groupFailure_.second;
         } else if (failedAt_ == record.time) {
-            add(record.time, reason == Reason::taskError ? TaskEvent::attemptFailed : TaskEvent::attemptLost, node_).since =
-                begun_;
+            const TaskEvent event = reason == Reason::taskError ? TaskEvent::attemptFailed : TaskEvent::attemptLost;
+            add(record.time, event, lostNode(record.time)).since = begun_;
         } else if (done_) {
             TaskStep& step = add(record.time, TaskEvent::outputLost, lost_.node());
             step.data = lost_.data();
@@ -228,7 +334,7 @@ private:
             step.data = lostInput_.data();
             if (remade_.first == record.time) step.other = remade_.second;
         } else {
-            add(record.time, TaskEvent::takenOff, node_);
+            add(record.time, TaskEvent::takenOff, lostNode(record.time));
         }
         done_ = false;
         node_ = NodeId::none();
@@ -241,130 +347,34 @@ private:
         return std::find(inputs.begin(), inputs.end(), data) != inputs.end();
     }
 
+    const Scenario& scenario_;
     const TaskGraph& graph_;
     const Platform& platform_;
     TaskId task_;
+    std::size_t workload_;
     bool planned_;
     std::vector<Load> loads_;          // by node
     std::vector<Follower> followers_;  // ascending
     std::vector<TaskStep> steps_;
 
-    NodeId node_;  // where it stands
+    NodeId node_;                  // where it stands
     std::vector<Record> running_;  // begins of its attempts
     HeldParts held_;
     bool done_ = false, everPlaced_ = false;
     Time ready_ = Time::never(), placed_ = Time::zero(), arrived_ = Time::zero(), begun_ = Time::zero();
     Time failedAt_ = Time::never(), lostPlace_ = Time::never();
-    Record lost_, lostInput_;
+    Record lost_, lostInput_, lastDown_;
     std::pair<Time, TaskId> remade_{Time::never(), TaskId::none()};
+    std::pair<Time, TaskId> groupFailure_{Time::never(), TaskId::none()};  // the first of its instant
+    std::vector<NodeId> nodes_;                                            // of its last attempt
+    std::map<std::uint32_t, Time> savedAt_;                                // by how far it had come
+    Load ofWorkload_;                                                      // all running tasks of its workload
+    NodeId schedulerNode_;
+    Time added_ = Time::never(), schedulerBack_ = Time::zero(), lastEnd_ = Time::never();
 };
 
 }  // namespace
 
 std::vector<TaskStep> taskAccount(const Run& run, TaskId task) { return Account(run, task).take(); }
-
-std::string Sentence::filled() const {
-    std::string out;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const auto part = text[i] == '%' && i + 1 < text.size() ? static_cast<std::size_t>(text[i + 1] - '1') : parts.size();
-        if (part < parts.size())
-            out += parts[part], ++i;
-        else
-            out += text[i];
-    }
-    return out;
-}
-
-namespace {
-
-const char* refusal(Reason reason) {
-    switch (reason) {
-        case Reason::nodeBusy:
-            return "At %1 %2 was proposed and refused: it had no room.";
-        case Reason::nodeIsDown:
-            return "At %1 %2 was proposed and refused: it was down.";
-        case Reason::cannotRun:
-            return "At %1 %2 was proposed and refused: it can never run this task.";
-        case Reason::noSuchNode:
-            return "At %1 a node was proposed and refused that does not compute.";
-        default:
-            return "At %1 %2 was proposed and refused: the task was not waiting for a node.";
-    }
-}
-
-// With the task that left, and without.
-std::pair<const char*, const char*> waitingFor(Lack lack) {
-    switch (lack) {
-        case Lack::core:
-            return {"Its inputs were there at %1; it waited until %2 for a core of %3, which %4 left then.",
-                    "Its inputs were there at %1; it waited until %2 for a core of %3."};
-        case Lack::memory:
-            return {"Its inputs were there at %1; it waited until %2 for memory of %3, which %4 left then.",
-                    "Its inputs were there at %1; it waited until %2 for memory of %3."};
-        case Lack::device:
-            return {"Its inputs were there at %1; it waited until %2 for an accelerator of %3, which %4 left then.",
-                    "Its inputs were there at %1; it waited until %2 for an accelerator of %3."};
-        case Lack::node:
-            return {"It waited from %1 until %3 was back at %2.", "It waited from %1 until %3 was back at %2."};
-        default:
-            return {"Its inputs were there at %1; it waited until %2 for its turn on %3: %4 went first.",
-                    "Its inputs were there at %1; it waited until %2 for its turn on %3."};
-    }
-}
-
-}  // namespace
-
-Sentence sentenceOf(const TaskStep& step, const Scenario& scenario) {
-    const auto time = [](Time at) { return formatQuantity(at.seconds(), Dimension::time); };
-    const auto node = [&](NodeId id) {
-        return id.valid() && id.index() < scenario.platform->nodeCount() ? scenario.platform->node(id).name : std::string("?");
-    };
-    const auto task = [&](TaskId id) { return std::string(scenario.graph->name(id)); };
-    const std::string at = time(step.at);
-    switch (step.event) {
-        case TaskEvent::held:
-            return {"It is released at %1; nobody may start it before.", {at}};
-        case TaskEvent::placed:
-            if (!step.again) return {};
-            if (!step.from.valid() || step.from == step.node) return {"At %1 it was given to %2.", {at, node(step.node)}};
-            return {"At %1 it moved from %2 to %3 before it had begun.", {at, node(step.from), node(step.node)}};
-        case TaskEvent::refused:
-            return {refusal(step.reason), {at, node(step.node)}};
-        case TaskEvent::sat:
-            if (!step.other.valid())
-                return {"It was ready at %1 and was given to %3 at %2.", {time(step.since), at, node(step.node)}};
-            return {"It was ready at %1 and was given to %3 at %2, when %4 left it.",
-                    {time(step.since), at, node(step.node), task(step.other)}};
-        case TaskEvent::waited: {
-            const auto [left, alone] = waitingFor(step.lack);
-            if (!step.other.valid()) return {alone, {time(step.since), at, node(step.node)}};
-            return {left, {time(step.since), at, node(step.node), task(step.other)}};
-        }
-        case TaskEvent::attemptLost:
-            return {"At %1 %2 went down and took the attempt with it that had begun at %3.",
-                    {at, node(step.node), time(step.since)}};
-        case TaskEvent::attemptFailed:
-            return {"At %1 the attempt on %2 failed that had begun at %3.", {at, node(step.node), time(step.since)}};
-        case TaskEvent::takenOff:
-            return {"At %1 %2 went down; the task stood there and had not begun.", {at, node(step.node)}};
-        case TaskEvent::outputLost:
-            if (!step.other.valid())
-                return {"At %1 its output was lost with %2 and is still needed: it runs again.", {at, node(step.node)}};
-            return {"At %1 its output was lost with %2, and %3 still needs it: it runs again.",
-                    {at, node(step.node), task(step.other)}};
-        case TaskEvent::inputLost:
-            if (!step.other.valid())
-                return {"At %1 an input was lost with %2: it waits until that is made again.", {at, node(step.node)}};
-            return {"At %1 an input was lost with %2: it waits until %3 has made it again.",
-                    {at, node(step.node), task(step.other)}};
-        case TaskEvent::joined:
-            return {"At %1 another attempt began on %2, while the one on %3 still ran.", {at, node(step.node), node(step.from)}};
-        case TaskEvent::stopped:
-            return {"At %1 the attempt on %2 was stopped: the one on %3 was first.", {at, node(step.node), node(step.from)}};
-        case TaskEvent::givenUp:
-            return {"At %1 all its attempts were used up.", {at}};
-    }
-    return {};
-}
 
 }  // namespace loom

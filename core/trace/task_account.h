@@ -11,12 +11,15 @@ namespace loom {
 
 // The comment says what the other members of the step hold.
 enum class TaskEvent : std::uint8_t {
-    held,     // `at`: until then its release time held it back
-    placed,   // `node`; `from` = where it stood until then, none() if nowhere; `again` where no other step says so
-    refused,  // `node`, `reason`: a placement that had no effect
-    sat,      // `since` it was ready, until it was placed at `at` on `node`; `other` ended there then, or none()
-    waited,   // `since` its inputs were there, until it began at `at` on `node`; `lack` says for what, `other` gave it free or
-              // none()
+    notAdded,  // `other` is the task itself: its addition is not in the trace; `at` is never()
+    added,     // `other` is the task itself: its addition came at `at`
+    held,      // `at`: until then its release time held it back
+    placed,    // `node`; `from` = where it stood until then, none() if nowhere; `again` where no other step says so
+    refused,   // `node`, `reason`: a placement that had no effect
+    sat,       // `since` it was ready, until it was placed at `at` on `node`; `other` ended there then, or none();
+               // `lack` is `core` unless something else kept it
+    waited,    // `since` its inputs were there, until it began at `at` on `node`; `lack` says for what, `other` gave it free or
+               // none()
     attemptLost,    // `node` went down with the attempt that had begun at `since`
     attemptFailed,  // `node`: the attempt that had begun at `since` ended without a result
     takenOff,       // `node` went down while the task stood there and had not begun
@@ -24,10 +27,29 @@ enum class TaskEvent : std::uint8_t {
     inputLost,      // its input `data` is gone, and `other` makes it again
     joined,         // another attempt began on `node` while the one on `from` ran
     stopped,        // the attempt on `node`, as the one on `from` was first
+    spread,         // an attempt began on all of `nodes`
+    survived,       // the attempt on `node` was lost, and the one on `from` goes on
+    groupFailed,    // it left `node` because a task of its group failed: `other`, or none()
+    schedulerLost,  // its scheduler went down with `node`, and all starts again
+    orderLost,      // an order to `node` was lost while the task waited there; said once a placement
+    restored,       // the attempt on `node` went on from the state saved at `since`, with `done`
     givenUp,        // `at`: all attempts are used up
 };
 
-enum class Lack : std::uint8_t { core, turn, memory, device, node };  // `turn`: another task of its slot goes first by the plan
+enum class Lack : std::uint8_t {
+    core,
+    turn,  // another task of its slot goes first by the plan
+    memory,
+    device,
+    parts,      // room for all its parts at once
+    group,      // the others that it begins together with
+    apart,      // a task was there that it must not run beside
+    limit,      // its workload had all the cores it may have
+    order,      // the scheduler's decision was on its way
+    scheduler,  // its scheduler was down
+    process,    // a process computed on the cores
+    node,       // it was down
+};
 
 struct TaskStep {
     Time at;
@@ -39,6 +61,8 @@ struct TaskStep {
     Reason reason = Reason::none;
     Lack lack = Lack::core;
     bool again = false;
+    std::uint32_t done = 0;  // of the task's work, in millionths
+    std::vector<NodeId> nodes;
 };
 
 // In the order of time. One pass over the trace, which may be of a simulated or a real run and may still grow.
@@ -50,6 +74,8 @@ struct Sentence {
     std::vector<std::string> parts;
     [[nodiscard]] std::string filled() const;
 };
+// Names with commas between them; of a long list the first few.
+std::string listedNames(const std::vector<std::string>& names);
 // Empty text for a step that says nothing a decision does not say: a first placement.
 Sentence sentenceOf(const TaskStep& step, const Scenario& scenario);
 

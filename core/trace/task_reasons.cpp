@@ -8,7 +8,8 @@ namespace {
 
 bool losesPlace(TaskEvent event) {
     return event == TaskEvent::attemptLost || event == TaskEvent::attemptFailed || event == TaskEvent::takenOff ||
-           event == TaskEvent::outputLost || event == TaskEvent::inputLost || event == TaskEvent::givenUp;
+           event == TaskEvent::outputLost || event == TaskEvent::inputLost || event == TaskEvent::givenUp ||
+           event == TaskEvent::groupFailed || event == TaskEvent::schedulerLost;
 }
 
 }  // namespace
@@ -17,7 +18,7 @@ const MadeDecision* TaskReasons::inForce(Time now) const {
     const TaskStep* placed = nullptr;
     bool anywhere = false;
     for (const TaskStep& step : steps) {
-        if (step.at > now && anywhere) break;
+        if (step.at > now && (anywhere || step.event == TaskEvent::added)) break;
         if (step.event == TaskEvent::placed) {
             placed = &step;
             anywhere = true;

@@ -19,7 +19,7 @@ struct TaskReasons {
     std::vector<TaskStep> steps;          // in the order of time
 
     // The decision by which the task is where it is at `now`, or will be where it has been nowhere yet; null while it has lost
-    // its place and nobody has given it another, and where nobody was asked.
+    // its place and nobody has given it another, before it is added, and where nobody was asked.
     [[nodiscard]] const MadeDecision* inForce(Time now) const;
 };
 

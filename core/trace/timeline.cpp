@@ -43,7 +43,17 @@ void Timeline::fold(const Record& record) {
         case RecordKind::computeStopped:
         case RecordKind::taskRetry:
         case RecordKind::stateSaved:
+        case RecordKind::stateRestored:
             return foldTask(record);
+        case RecordKind::workAdded:
+            if (graph_->additionOf(record.task()) != nullptr) additions_.push_back(record);
+            return;
+        case RecordKind::schedulerUp:
+        case RecordKind::schedulerDown:
+            return foldScheduler(record);
+        case RecordKind::orderLost:
+        case RecordKind::reportLost:
+            return schedulers_[record.subject].lostMessages.push_back(record);
         case RecordKind::partHeld:
             return collector_.hold(record);
         case RecordKind::workBegin:
@@ -104,19 +114,48 @@ void Timeline::foldTask(const Record& record) {
             if (running) close(slot, record.time, BarKind::compute);
             return;
         case RecordKind::computeFailed:
-            if (running) close(slot, record.time, BarKind::lost);
+            if (running) cutShort(slot, record.time, BarKind::lost);
             return;
         case RecordKind::computeStopped:
-            if (running) close(slot, record.time, BarKind::stopped);
+            if (running) cutShort(slot, record.time, BarKind::stopped);
             return;
         case RecordKind::stateSaved:
             if (!running) return;
             saves_.push_back({record.time, open_[slot], record.b});
             return changed(open_[slot]);
+        case RecordKind::stateRestored:
+            if (!running) return;
+            restores_[open_[slot]] = {record.time, open_[slot], record.b};
+            return changed(open_[slot]);
         default:  // taskRetry: whatever was open ends here
-            if (slot != kNone) close(slot, record.time, running ? BarKind::lost : BarKind::held);
-            return;
+            if (running) cutShort(slot, record.time, BarKind::lost);
+            else if (slot != kNone) close(slot, record.time, BarKind::held);
+            return explainLoss(record);
     }
+}
+
+void Timeline::cutShort(std::uint32_t slot, Time end, BarKind kind) {
+    if (!cutShort_.empty() && bars_[cutShort_.begin()->second].end != end) cutShort_.clear();
+    cutShort_.emplace(bars_[open_[slot]].task, open_[slot]);
+    close(slot, end, kind);
+}
+
+void Timeline::explainLoss(const Record& retry) {
+    const auto reason = static_cast<Reason>(retry.a);
+    if (reason != Reason::notTogether && reason != Reason::schedulerLost) return;
+    const auto [first, last] = cutShort_.equal_range(retry.task());
+    for (auto each = first; each != last && bars_[each->second].end == retry.time; ++each) {
+        for (std::uint32_t bar = each->second, after = afterParts(bar); bar < after; ++bar)
+            bars_[bar].loss = reason == Reason::notTogether ? LossCause::group : LossCause::scheduler;
+        changed(each->second);
+    }
+    cutShort_.erase(first, last);
+}
+
+void Timeline::foldScheduler(const Record& record) {
+    std::vector<SchedulerSpan>& spans = schedulers_[record.subject].spans;
+    if (!spans.empty()) spans.back().end = record.time;
+    spans.push_back({record.time, Time::never(), record.node(), record.kind == RecordKind::schedulerUp});
 }
 
 void Timeline::begin(const Record& record) {

@@ -26,6 +26,13 @@ enum class BarKind : std::uint8_t {
     work,      // what a process computed, without a task
 };
 
+// Why a lost attempt ended.
+enum class LossCause : std::uint8_t {
+    own,        // it failed, or one of its nodes went down
+    group,      // another task of its group failed
+    scheduler,  // its scheduler was lost
+};
+
 inline constexpr std::uint32_t kMostDrawnLanes = 256;  // of one attempt, in files for other viewers
 
 // An attempt is one bar; where its lanes are no neighbours, more bars follow it directly, one for each further run of lanes.
@@ -34,6 +41,7 @@ struct Bar {
     BarKind kind = BarKind::compute;
     bool isPart : 1 = false;  // further lanes of the attempt before it
     bool isCopy : 1 = false;  // began while another attempt of its task ran
+    LossCause loss : 2 = LossCause::own;
     std::uint16_t attempt = 0;
     NodeId node;                         // for transfers: the receiver
     std::uint32_t lane = Record::kNone;  // first lane; none for transfers and down
@@ -58,11 +66,24 @@ struct Bar {
     return kind == BarKind::compute ? "committed" : kind == BarKind::lost ? "lost" : kind == BarKind::stopped ? "stopped" : "running";
 }
 
-// An attempt saved its state.
+// An attempt saved its state, or went on from a saved one.
 struct SavePoint {
     Time at;
     std::uint32_t bar = 0;   // the attempt's first
     std::uint32_t done = 0;  // how far it had come, in millionths
+};
+
+// A stretch of time in which a scheduler lived on a node, or was down after it had lived there.
+struct SchedulerSpan {
+    Time begin, end;  // never(): it lasts
+    NodeId node;
+    bool up = true;
+};
+
+// What happened to a scheduler that lives on a node; both in order of time.
+struct SchedulerHistory {
+    std::vector<SchedulerSpan> spans;
+    std::vector<Record> lostMessages;  // orderLost, reportLost
 };
 
 // Most bars of a run that moves data are transfers; who draws none of them need not keep them.
@@ -79,6 +100,10 @@ public:
     [[nodiscard]] std::size_t position() const { return position_; }  // records read
     [[nodiscard]] const std::vector<Bar>& bars() const { return bars_; }
     [[nodiscard]] const std::vector<SavePoint>& saves() const { return saves_; }  // in order of time
+    // The saved states that attempts went on from, by their first bar.
+    [[nodiscard]] const std::map<std::uint32_t, SavePoint>& restores() const { return restores_; }
+    [[nodiscard]] const std::vector<Record>& additions() const { return additions_; }  // workAdded, each of an Addition
+    [[nodiscard]] const std::map<std::uint32_t, SchedulerHistory>& schedulers() const { return schedulers_; }  // by workload
 
 private:
     void fold(const Record& record);
@@ -86,6 +111,9 @@ private:
     void begin(const Record& record);
     void nodeDown(const Record& record);
     void foldWork(const Record& record);
+    void foldScheduler(const Record& record);
+    void cutShort(std::uint32_t slot, Time end, BarKind kind);
+    void explainLoss(const Record& retry);
     [[nodiscard]] std::uint32_t slotOf(const Record& record) const;
     // The bar after the last one of the attempt whose first is `bar`.
     [[nodiscard]] std::uint32_t afterParts(std::uint32_t bar) const {
@@ -109,6 +137,10 @@ private:
     RecordBounds bounds_;
     std::vector<Bar> bars_;
     std::vector<SavePoint> saves_;
+    std::map<std::uint32_t, SavePoint> restores_;
+    std::vector<Record> additions_;
+    std::map<std::uint32_t, SchedulerHistory> schedulers_;
+    std::multimap<TaskId, std::uint32_t> cutShort_;  // bars that ended without a result in one instant; a taskRetry may say why
     PartCollector collector_;
     bool hasParts_ = false;                // any bar is a part
     std::vector<std::uint32_t> open_;      // indices of bars still open; of an attempt the first

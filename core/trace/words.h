@@ -38,6 +38,8 @@ inline const char* stateWord(TaskState state) {
             return "failed";
         case TaskState::retry:
             return "retry";
+        case TaskState::notAdded:
+            return "not added yet";
     }
     return "unknown";
 }

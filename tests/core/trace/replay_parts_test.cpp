@@ -13,7 +13,8 @@ namespace {
 class ReplayOfParts : public testing::Test {
 protected:
     void open(const std::string& trace) {
-        run = test::runFromText("node P1 cores=4 ; node P2 cores=4 ; task wide 4 cores=2 parts=3 ; task t2 4 ; process p P2", trace);
+        run = test::runFromText("node P1 cores=4 ; node P2 cores=4 ; task wide 4 cores=2 parts=3 ; task t2 4 ; process p P2",
+                                trace);
         replay = std::make_unique<Replay>(*run.scenario->graph, *run.scenario->platform, *run.trace);
     }
     void at(double seconds) { replay->seekTime(Time::fromSeconds(seconds)); }
