@@ -10,7 +10,9 @@
 #include "core/text/text_escape.h"
 #include "core/trace/link_use.h"
 #include "core/trace/metrics.h"
+#include "core/trace/task_workload.h"
 #include "core/trace/timeline.h"
+#include "core/trace/words.h"
 
 namespace loom {
 
@@ -46,6 +48,8 @@ public:
                ",\"fingerprint\":\"" + fingerprint(*run_.trace) + "\"},\n\"traceEvents\":[";
         for (std::size_t i = 0; i < timeline_.bars().size(); ++i) bar(i);
         for (std::size_t i = 0; i < graph_.edgeCount(); ++i) flow(EdgeId(i));
+        marks();
+        for (const auto& [workload, history] : timeline_.schedulers()) scheduler(workload, history);
         counter("busy cores", "cores", busyCoresSeries(run_));
         counter("ready tasks", "tasks", readySeries(run_));
         counter("transfers", "transfers", transferSeries(run_));
@@ -112,8 +116,12 @@ private:
 
     void attempt(const Bar& bar) {
         const std::string name = jsonText(graph_.name(bar.task));
-        const std::string arguments = "\"kind\":" + jsonText(graph_.kindName(graph_.kind(bar.task))) +
-                                      ",\"attempt\":" + std::to_string(bar.attempt) + ",\"outcome\":\"" + outcomeOf(bar.kind) + "\"";
+        std::string arguments = "\"kind\":" + jsonText(graph_.kindName(graph_.kind(bar.task))) +
+                                ",\"attempt\":" + std::to_string(bar.attempt) + ",\"outcome\":\"" + outcomeOf(bar.kind) + "\"";
+        const Scenario& scenario = *run_.scenario;
+        if (!scenario.members.empty()) arguments += ",\"workload\":" + jsonText(workloadName(scenario, workloadOf(scenario, bar.task)));
+        if (bar.isCopy) arguments += ",\"copy\":true";
+        if (bar.loss != LossCause::own) arguments += bar.loss == LossCause::group ? ",\"why\":\"group failed\"" : ",\"why\":\"scheduler lost\"";
         const char* category = bar.kind == BarKind::lost ? "lost" : bar.kind == BarKind::stopped ? "stopped" : "compute";
         onLanes(bar, name, category, bar.isPart ? std::string() : arguments);
     }
@@ -122,6 +130,39 @@ private:
         const Population* population = run_.scenario->population.get();
         const bool known = population != nullptr && bar.process.index() < population->processes.size();
         onLanes(bar, jsonText(known ? population->processes[bar.process.index()].name : "process"), "work", "");
+    }
+
+    void instant(std::uint64_t pid, std::uint64_t tid, Time time, const std::string& name, const std::string& arguments) {
+        begin('i', pid, tid, jsonText(name));
+        out_ += ",\"cat\":\"mark\",\"s\":\"t\",\"ts\":" + microseconds(time) + ",\"args\":{" + arguments + "}}";
+    }
+
+    // Additions on a row of the cluster, saved states on the first lane of their attempts.
+    void marks() {
+        if (!timeline_.additions().empty()) describe("thread_name", clusterPid(), 1, "\"name\":\"additions\"");
+        for (const Record& added : timeline_.additions())
+            instant(clusterPid(), 1, added.time, graph_.additionOf(added.task())->name, "\"tasks\":" + std::to_string(added.a));
+        const auto state = [this](const SavePoint& point, const std::string& name) {
+            const Bar& bar = timeline_.bars()[point.bar];
+            instant(pidOf(bar.node), tidOf(bar), point.at, name, "\"done\":" + finiteNumber(point.done / 1e6));
+        };
+        for (const SavePoint& save : timeline_.saves()) state(save, "state saved");
+        for (const auto& [bar, restore] : timeline_.restores()) state(restore, "state restored");
+    }
+
+    // A row of the cluster for each.
+    void scheduler(std::uint32_t workload, const SchedulerHistory& history) {
+        const std::uint64_t tid = std::uint64_t{workload} + 2;
+        const std::string of = workloadName(*run_.scenario, workload);
+        describe("thread_name", clusterPid(), tid, "\"name\":" + jsonText(of.empty() ? "scheduler" : "scheduler of " + of));
+        for (const SchedulerSpan& span : history.spans) {
+            begin('X', clusterPid(), tid, jsonText(span.up ? "on " + platform_.node(span.node).name : "down"));
+            out_ += ",\"cat\":\"scheduler\",\"ts\":" + microseconds(span.begin) +
+                    ",\"dur\":" + microseconds(std::min(span.end, run_.trace->end()) - span.begin) + "}";
+        }
+        for (const Record& lost : history.lostMessages)
+            instant(clusterPid(), tid, lost.time, lost.kind == RecordKind::orderLost ? "order lost" : "report lost",
+                    "\"node\":" + jsonText(platform_.node(lost.node()).name) + ",\"why\":" + jsonText(reasonWord(static_cast<Reason>(lost.b))));
     }
 
     // What there is to say stands at the first.

@@ -64,6 +64,8 @@ constexpr Row kRows[] = {
     {WorkloadFeature::terms, "parts and places", "task says in how many parts, where or with whom it runs",
      "tasks say in how many parts, where or with whom they run",
      [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return !g.terms(t).isPlain(); }); }},
+    {WorkloadFeature::additions, "additions", "task is added during the run", "tasks are added during the run",
+     [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return g.additionOf(t) != nullptr; }); }},
 };
 
 struct PlatformRow {

@@ -27,6 +27,7 @@ enum class WorkloadFeature : std::uint32_t {
     releases = 1u << 12,    // tasks that may not start at once
     priorities = 1u << 13,  // the user's
     terms = 1u << 14,       // parts, and where and with whom a task runs
+    additions = 1u << 15,   // tasks that join while the run goes on
 };
 using WorkloadFeatures = std::uint32_t;
 constexpr WorkloadFeatures operator|(WorkloadFeature a, WorkloadFeature b) {

@@ -48,6 +48,7 @@ std::string writeReport(const Run& run, const ReportOptions& options) {
                       xmlText(name) + "</h1>\n<p class=\"sub\">" + xmlText(subtitle(view)) + "</p>\n";
     out += overviewSection(view);
     out += heading(view.say(Phrase::timeline)) + ganttSvg(view);
+    out += workloadsSection(view) + additionsSection(view) + hostsSection(view);
     out += heading(view.say(Phrase::course)) + courseSvg(view);
     out += nodesSection(view);
     out += answersSection(view);

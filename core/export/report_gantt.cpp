@@ -5,6 +5,7 @@
 
 #include "core/export/report_parts.h"
 #include "core/text/text_escape.h"
+#include "core/trace/task_workload.h"
 
 namespace loom {
 
@@ -26,6 +27,8 @@ constexpr const char* kWorkFill = "#b9b4c7";
 
 using LaneKey = std::pair<NodeId, std::uint32_t>;
 
+bool isByWorkload(const ReportView& view) { return view.run.scenario->members.size() > 1; }
+
 double xOf(const ReportView& view, Time time) {
     return view.end() > 0 ? kPlotLeft + kPlotWidth * time.seconds() / view.end() : kPlotLeft;
 }
@@ -33,6 +36,20 @@ double xOf(const ReportView& view, Time time) {
 std::string box(double x, double y, double width, double height, const std::string& fill, const std::string& title) {
     return "<rect x=\"" + svgNumber(x) + "\" y=\"" + svgNumber(y) + "\" width=\"" + svgNumber(std::max(width, 0.4)) + "\" height=\"" +
            svgNumber(height) + "\" fill=\"" + fill + "\" stroke=\"#ffffff\" stroke-width=\"0.6\"><title>" + xmlText(title) + "</title></rect>\n";
+}
+
+// A dashed line for each, of those that would cover each other the first.
+std::string additionLines(const ReportView& view, double height) {
+    std::string out;
+    double last = 0;
+    for (const Record& added : view.timeline.additions()) {
+        const double x = xOf(view, added.time);
+        if (x - last < 8) continue;
+        last = x;
+        out += "<path d=\"M" + svgNumber(x) + " 0v" + svgNumber(kTop + height) + "\" stroke=\"#1b1f24\" stroke-dasharray=\"3 3\"><title>" +
+               xmlText(view.say(Phrase::labelled, view.say(Phrase::tasksAdded), view.graph.additionOf(added.task())->name)) + "</title></path>\n";
+    }
+    return out;
 }
 
 // As much of the text as has room.
@@ -64,8 +81,11 @@ public:
         const double height = static_cast<double>(rows_.size()) * kRow;
         std::string out = svgOpen(kTop + height + 20, view_.say(Phrase::timeline)) + kHatch + timeAxis(view_.end(), kTop, height);
         for (const auto& [lane, number] : rows_) out += label(lane, y(number));
-        for (const Bar& bar : view_.bars) out += isComputing(bar) ? computing(bar) : down(bar);
-        return out + svgClose();
+        for (std::size_t i = 0; i < view_.bars.size(); ++i) {
+            if (view_.bars[i].kind == BarKind::down) out += down(view_.bars[i]);
+            if (isComputing(view_.bars[i]) && !view_.bars[i].isPart) out += computing(i);
+        }
+        return out + saves() + additionLines(view_, height) + svgClose();
     }
 
 private:
@@ -89,21 +109,43 @@ private:
             case BarKind::lost: return "url(#lost)";
             case BarKind::stopped: return "url(#stopped)";
             case BarKind::work: return kWorkFill;
-            default: return colorOfKind(view_.graph.kind(bar.task).value);
+            default: return colorOfKind(isByWorkload(view_) ? workloadOf(*view_.run.scenario, bar.task) : view_.graph.kind(bar.task).value);
         }
     }
 
-    std::string computing(const Bar& bar) {
+    // One box for each run of neighbouring rows of the attempt.
+    std::string computing(std::size_t first) const {
+        const Bar& bar = view_.bars[first];
+        std::set<std::size_t> rows;
+        for (std::size_t i = first; i == first || (i < view_.bars.size() && view_.bars[i].isPart); ++i)
+            for (std::uint32_t lane = 0; lane < std::min(view_.bars[i].lanes, kMostBarLanes); ++lane)
+                rows.insert(rows_.at({view_.bars[i].node, view_.bars[i].lane + lane}));
         const std::string name = nameOf(bar);
-        const std::string title = view_.say(Phrase::labelled, name, secondsText(bar.begin) + " – " + secondsText(bar.end));
-        const std::string fill = fillOf(bar);
+        std::string title = view_.say(Phrase::labelled, name, secondsText(bar.begin) + " – " + secondsText(bar.end));
+        if (bar.task.valid() && (bar.attempt > 0 || bar.kind != BarKind::compute)) title += " · " + endText(view_, first);
         const double left = xOf(view_, bar.begin), width = xOf(view_, bar.end) - left;
+        const auto room = static_cast<std::size_t>(std::max(0.0, width / 7));
+        const std::string written = isByWorkload(view_) ? name.substr(name.find('/') + 1) : name;
         std::string out;
-        for (std::uint32_t lane = 0; lane < std::min(bar.lanes, kMostBarLanes); ++lane) {
-            const double top = y(rows_.at({bar.node, bar.lane + lane}));
-            out += box(left, top + 1, width, kRow - 2, fill, title);
-            const auto room = static_cast<std::size_t>(std::max(0.0, width / 7));
-            if (lane == 0 && !bar.isPart && room >= 2) out += svgText(left + 2, top + 11, shortened(name, room - 1), "font-size=\"9\"");
+        for (auto row = rows.begin(); row != rows.end();) {
+            const std::size_t top = *row;
+            std::size_t end = top;
+            for (; row != rows.end() && *row == end; ++row) ++end;
+            out += box(left, y(top) + 1, width, y(end) - y(top) - 2, fillOf(bar), title);
+            if (room >= 2) out += svgText(left + 2, y(top) + 11, shortened(written, room - 1), "font-size=\"9\"");
+        }
+        return out;
+    }
+
+    std::string saves() const {
+        if (view_.timeline.saves().size() > kMostBars) return {};
+        std::string out;
+        for (const SavePoint& save : view_.timeline.saves()) {
+            const Bar& bar = view_.bars[save.bar];
+            const auto row = rows_.find({bar.node, bar.lane + bar.lanes - 1});
+            if (row == rows_.end()) continue;
+            out += "<path d=\"M" + svgNumber(xOf(view_, save.at)) + " " + svgNumber(y(row->second) + kRow - 5) + "l3 4h-6z\"><title>" +
+                   xmlText(view_.say(Phrase::labelled, view_.say(Phrase::stateSaved), view_.percent(save.done / 1e6))) + "</title></path>\n";
         }
         return out;
     }
@@ -154,7 +196,7 @@ public:
                        svgNumber(share) + "\"/>\n";
             }
         }
-        return out + svgClose();
+        return out + additionLines(view_, height) + svgClose();
     }
 
 private:
@@ -183,15 +225,21 @@ private:
 };
 
 std::string legend(const ReportView& view) {
-    std::string out = "<p class=\"legend\">" + xmlText(view.say(Phrase::labelled, view.say(Phrase::kinds), {}));
+    std::string out = "<p class=\"legend\">" + xmlText(view.say(Phrase::labelled, view.say(isByWorkload(view) ? Phrase::workload : Phrase::kinds), {}));
     const auto swatch = [&](const std::string& color, const std::string& text) {
         out += "<span><i style=\"background:" + color + "\"></i>" + xmlText(text) + "</span> ";
     };
-    std::vector<std::size_t> kinds(view.graph.kindCount(), 0);
-    for (std::size_t t = 0; t < view.graph.taskCount(); ++t) ++kinds[view.graph.kind(TaskId(t)).value];
-    for (std::size_t k = 0; k < std::min(kinds.size(), kMostKinds); ++k)
-        swatch(colorOfKind(k), view.say(Phrase::counted, std::string(view.graph.kindName(KindId(k))), std::to_string(kinds[k])));
-    if (kinds.size() > kMostKinds) out += xmlText(view.say(Phrase::otherKinds, std::to_string(kinds.size() - kMostKinds))) + " ";
+    if (isByWorkload(view)) {
+        const std::vector<GraphMember>& members = view.run.scenario->members;
+        for (std::size_t w = 0; w < std::min(members.size(), kMostKinds); ++w) swatch(colorOfKind(w), members[w].name);
+        if (members.size() > kMostKinds) out += "… ";
+    } else {
+        std::vector<std::size_t> kinds(view.graph.kindCount(), 0);
+        for (std::size_t t = 0; t < view.graph.taskCount(); ++t) ++kinds[view.graph.kind(TaskId(t)).value];
+        for (std::size_t k = 0; k < std::min(kinds.size(), kMostKinds); ++k)
+            swatch(colorOfKind(k), view.say(Phrase::counted, std::string(view.graph.kindName(KindId(k))), std::to_string(kinds[k])));
+        if (kinds.size() > kMostKinds) out += xmlText(view.say(Phrase::otherKinds, std::to_string(kinds.size() - kMostKinds))) + " ";
+    }
     const auto drawn = [&](BarKind kind) {
         return std::any_of(view.bars.begin(), view.bars.end(), [kind](const Bar& bar) { return bar.kind == kind; });
     };
@@ -199,6 +247,8 @@ std::string legend(const ReportView& view) {
     if (drawn(BarKind::stopped)) swatch("#9a9a9a", view.say(Phrase::stopped));
     if (drawn(BarKind::work)) swatch(kWorkFill, view.say(Phrase::computedWork));
     if (drawn(BarKind::down)) swatch("#555555", view.say(Phrase::nodeDown));
+    if (!view.timeline.saves().empty()) out += "<span>▴ " + xmlText(view.say(Phrase::stateSaved)) + "</span> ";
+    if (!view.timeline.additions().empty()) out += "<span>┆ " + xmlText(view.say(Phrase::tasksAdded)) + "</span> ";
     return out + "</p>\n";
 }
 
@@ -207,7 +257,7 @@ std::string legend(const ReportView& view) {
 std::string ganttSvg(const ReportView& view) {
     if (std::none_of(view.bars.begin(), view.bars.end(), isComputing)) return paragraph(view.say(Phrase::nothingRan));
     Bars bars(view);
-    if (bars.fit()) return paragraph(view.say(Phrase::timelineNote)) + legend(view) + bars.draw();
+    if (bars.fit()) return paragraph(view.say(isByWorkload(view) ? Phrase::timelineByWorkload : Phrase::timelineNote)) + legend(view) + bars.draw();
     return paragraph(view.say(Phrase::timelineBinned)) + BusyMap(view).draw();
 }
 

@@ -10,15 +10,6 @@ namespace loom {
 
 namespace {
 
-std::vector<Bar> drawnBars(const Run& run) {
-    Timeline timeline(*run.scenario->graph, *run.scenario->platform, *run.trace, TransferBars::no);
-    timeline.update();
-    std::vector<Bar> bars;
-    for (const Bar& bar : timeline.bars())
-        if (isComputing(bar) || bar.kind == BarKind::down) bars.push_back(bar);
-    return bars;
-}
-
 // 1, 2 or 5 times a power of ten, so that about ten of them make `length`.
 double stepOf(double length) {
     const double raw = length / 10, power = std::pow(10.0, std::floor(std::log10(raw)));
@@ -60,7 +51,10 @@ ReportView::ReportView(const Run& ofRun, ReportLanguage inLanguage)
       platform(*ofRun.scenario->platform),
       language(inLanguage),
       metrics(computeMetrics(ofRun)),
-      bars(drawnBars(ofRun)) {}
+      timeline(graph, platform, *ofRun.trace, TransferBars::no),
+      bars(timeline.bars()) {
+    timeline.update();
+}
 
 std::string ReportView::say(Phrase what, const std::string& first, const std::string& second) const {
     const std::string text = say(what);

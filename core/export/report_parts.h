@@ -19,7 +19,8 @@ struct ReportView {
     const Platform& platform;
     ReportLanguage language;
     Metrics metrics;
-    std::vector<Bar> bars;  // of attempts, what processes computed, and down times
+    Timeline timeline;             // of the whole run, without transfers
+    const std::vector<Bar>& bars;  // its bars
     [[nodiscard]] std::string say(Phrase what) const { return phrase(what, language); }
     // With %1 and %2 filled in.
     [[nodiscard]] std::string say(Phrase what, const std::string& first, const std::string& second = {}) const;
@@ -61,6 +62,10 @@ std::string courseSvg(const ReportView& view);
 // report_overview.cpp: the figures to remember, what they say in a sentence or two, and the nodes one by one.
 std::string overviewSection(const ReportView& view);
 std::string nodesSection(const ReportView& view);
+// report_workloads.cpp: each is empty where the scenario has no such thing.
+std::string workloadsSection(const ReportView& view);
+std::string additionsSection(const ReportView& view);
+std::string hostsSection(const ReportView& view);
 // report_sections.cpp
 std::string summarySection(const ReportView& view);
 std::string answersSection(const ReportView& view);
@@ -69,6 +74,7 @@ std::string metricsSection(const ReportView& view);
 // report_search.cpp: how the plan was found; empty where nothing was searched.
 std::string searchSection(const ReportView& view);
 // report_tables.cpp
+std::string endText(const ReportView& view, std::size_t bar);  // how the attempt ended, and how it began if that is special
 std::string chainSection(const ReportView& view);
 std::string linksSection(const ReportView& view);
 std::string attemptsSection(const ReportView& view);

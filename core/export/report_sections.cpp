@@ -4,6 +4,7 @@
 #include "core/laws/law_words.h"
 #include "core/laws/scenario_laws.h"
 #include "core/scenario/models_in_use.h"
+#include "core/scenario/scheduler_choice.h"
 
 namespace loom {
 
@@ -18,6 +19,7 @@ std::string joined(const std::vector<std::string>& parts, const char* between) {
 std::string workloadText(const ReportView& view) {
     const WorkloadSource& source = view.run.scenario->file.workload;
     const std::string counts = view.say(Phrase::tasksAndEdges, std::to_string(view.graph.taskCount()), std::to_string(view.graph.edgeCount()));
+    if (!view.graph.additions().empty()) return counts;  // the source names only the first piece
     if (const Spec* spec = std::get_if<Spec>(&source)) return spec->text() + " · " + counts;
     if (const FileReference* file = std::get_if<FileReference>(&source)) return file->path + " · " + counts;
     return counts;
@@ -55,7 +57,7 @@ std::string summarySection(const ReportView& view) {
     row(Phrase::workload, workloadText(view));
     row(Phrase::platform, view.platform.description() + " · " + view.say(Phrase::nodesAndCores, std::to_string(view.platform.nodeCount()),
                                                                          std::to_string(view.platform.totalCores())));
-    row(Phrase::scheduler, file.scheduler.text());
+    row(Phrase::scheduler, schedulersText(file));
     row(Phrase::network, file.network.text());
     row(Phrase::models, joined(modelsInUse(*view.run.scenario), "; "));
     row(Phrase::world, view.say(view.run.world == WorldKind::real ? Phrase::real : Phrase::simulated));
@@ -108,6 +110,8 @@ std::string metricsSection(const ReportView& view) {
     row(Phrase::busy, secondsText(m.busySeconds));
     row(Phrase::wasted, secondsText(m.wastedSeconds));
     if (m.stoppedAttempts > 0) row(Phrase::stoppedTime, secondsText(m.stoppedSeconds));
+    if (m.savePoints > 0) row(Phrase::savePoints, std::to_string(m.savePoints));
+    if (m.restores > 0) row(Phrase::restoredTime, secondsText(m.restoredSeconds));
     row(Phrase::down, secondsText(m.downSeconds));
     row(Phrase::meanReady, number(m.meanReady));
     row(Phrase::peakReady, std::to_string(m.peakReady));

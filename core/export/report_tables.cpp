@@ -20,12 +20,14 @@ Phrase causePhrase(ChainCause cause) {
         case ChainCause::start: return Phrase::causeStart;
         case ChainCause::input: return Phrase::causeInput;
         case ChainCause::core: return Phrase::causeCore;
+        case ChainCause::added: return Phrase::causeAdded;
     }
     return Phrase::causeStart;
 }
 
-Phrase endPhrase(BarKind kind) {
-    switch (kind) {
+Phrase endPhrase(const Bar& bar) {
+    if (bar.loss != LossCause::own) return bar.loss == LossCause::group ? Phrase::endGroup : Phrase::endScheduler;
+    switch (bar.kind) {
         case BarKind::compute: return Phrase::endCommitted;
         case BarKind::lost: return Phrase::endLost;
         case BarKind::stopped: return Phrase::endStopped;
@@ -46,6 +48,14 @@ std::string nodesOf(const ReportView& view, std::size_t first) {
 }
 
 }  // namespace
+
+std::string endText(const ReportView& view, std::size_t bar) {
+    std::string text = view.say(endPhrase(view.bars[bar]));
+    if (view.bars[bar].isCopy) text = view.say(Phrase::counted, text, view.say(Phrase::backupCopy));
+    const auto saved = view.timeline.restores().find(static_cast<std::uint32_t>(bar));
+    if (saved == view.timeline.restores().end()) return text;
+    return view.say(Phrase::counted, text, view.say(Phrase::goesOn, view.percent(saved->second.done / 1e6)));
+}
 
 std::string chainSection(const ReportView& view) {
     const std::vector<ChainStep> chain = criticalChain(view.run);
@@ -90,7 +100,7 @@ std::string attemptsSection(const ReportView& view) {
         if (!isAttempt(bar) || ++attempts > kMostAttempts) continue;
         table.add({std::string(view.graph.name(bar.task)), std::to_string(bar.attempt), nodesOf(view, i),
                    std::to_string(bar.lane), secondsText(bar.begin), secondsText(bar.end), secondsText(bar.end - bar.begin),
-                   view.say(endPhrase(bar.kind))});
+                   endText(view, i)});
     }
     return heading(view.say(Phrase::attemptTable)) +
            folded(view.say(Phrase::show), table.html() + leftOut(view, std::min(attempts, kMostAttempts), attempts));

@@ -20,6 +20,9 @@ enum class Phrase : std::uint8_t {
     search, searchNote, evaluations, incumbent, aboveBound, lowerBound, provedOptimal,
     fact, show, laws, speedupOn, aboveLeast, lostWork, boundSentence, chainSentence, idleSentence, nodes, tasksDone, received, sent,
     crashes, computedShare, labelled, counted, percentage, answersNote,
+    causeAdded, workloads, workloadsNote, priority, mostCores, submitted, response, coreTime, additions, addition, tasks,
+    addedAt, notAdded, tasksAdded, hosts, schedulerDown, lostOrders, lostReports, timelineByWorkload, stateSaved, goesOn,
+    backupCopy, endGroup, endScheduler, savePoints, restoredTime,
     count  // how many there are
 };
 

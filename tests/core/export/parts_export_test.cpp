@@ -7,6 +7,7 @@
 #include "core/export/chrome_trace.h"
 #include "core/export/report.h"
 #include "core/export/writers.h"
+#include "sim/session.h"
 #include "tests/support/trace_text.h"
 
 namespace loom {
@@ -15,7 +16,8 @@ namespace {
 const char* const kPartsWorld =
     "node P1 cores=2 ; node P2 cores=2 ; node P3 ; task wide 4 parts=3 ; task t1 4 ; edge wide -> t1 ; process helper P3";
 const char* const kPartsTrace =
-    "0 hold wide P1:0 #2 ; 0 hold wide P2:1 #1 ; 0 begin wide P1:0 ; 1 work helper P3:0 #1 ; 2 rest helper P3:0 #1 ; 4 end wide P1:0 ; "
+    "0 hold wide P1:0 #2 ; 0 hold wide P2:1 #1 ; 0 begin wide P1:0 ; 1 work helper P3:0 #1 ; 2 rest helper P3:0 #1 ; 4 end wide "
+    "P1:0 ; "
     "4 begin t1 P1:0 ; 5 begin t1 P2:0 #1 ; 8 end t1 P1:0 ; 8 stop t1 P2:0 #1 ; 8 over finished";
 
 std::size_t timesIn(const std::string& text, const std::string& part) {
@@ -62,6 +64,28 @@ TEST(ExportedParts, AreOneRowOfTheReport) {
     EXPECT_EQ(timesIn(html, "of them stopped, another one was first"), 1u);
     EXPECT_EQ(timesIn(html, "fill=\"url(#stopped)\""), 1u);
     EXPECT_EQ(timesIn(html, "<title>helper: "), 1u);
+}
+
+// a runs from 0 s to 4 s; b is submitted at 6 s and runs until 7 s.
+TEST(ExportedWorkloads, HaveTheirFiguresAdditionsAndSchedulers) {
+    const Result<ScenarioFile> file = parseScenario(R"({"clusterloom": 1, "scheduler": "fifo",
+        "platform": {"nodes": [{"id": "n0", "speed": 1}], "links": {"full": {"bandwidth": 1}}}, "workloads": [
+        {"name": "night", "scheduler": {"use": "fifo", "on": "n0"}, "workload": {"tasks": [{"id": "a", "work": 4}]}},
+        {"name": "<day>", "submit": 6, "workload": {"tasks": [{"id": "b", "work": 1}]}}]})",
+                                                    "");
+    RunControl control;
+    const RunPtr run = simulate(resolveScenario(file.value()).value(), control).value();
+    const std::string html = writeReport(*run, {ReportLanguage::english, "9.9", ""});
+    EXPECT_EQ(timesIn(html, "<day>"), 0u);
+    EXPECT_EQ(timesIn(html, ">4 s (80 %)<"), 1u);
+    EXPECT_EQ(timesIn(html, "<title>tasks added: &lt;day&gt;</title>"), 1u);
+    EXPECT_EQ(timesIn(html, "<td>night: fifo</td><td>n0</td>"), 1u);
+    EXPECT_EQ(timesIn(html, "<td>its addition</td><td class=\"n\">6 s</td>"), 1u) << "b did not wait for a's core";
+    const std::string chrome = chromeTrace(*run);
+    EXPECT_TRUE(nlohmann::json::accept(chrome));
+    EXPECT_EQ(timesIn(chrome, R"("workload":"night")"), 1u);
+    EXPECT_EQ(timesIn(chrome, R"("cat":"mark","s":"t","ts":6000000.000,"args":{"tasks":1})"), 1u);
+    EXPECT_EQ(timesIn(chrome, R"("name":"on n0","cat":"scheduler")"), 1u);
 }
 
 }  // namespace
