@@ -16,6 +16,7 @@
 #include "app/language.h"
 #include "app/session/text.h"
 #include "app/theme.h"
+#include "app/views/canvas/task_groups.h"
 #include "app/views/charts/charts_panel.h"
 #include "app/views/cluster/cluster_view.h"
 #include "app/views/compare/compare_view.h"
@@ -79,6 +80,7 @@ void MainWindow::buildCanvas() {
     messageText_ = new QLabel;
     messageText_->setObjectName(QStringLiteral("messageText"));
     messageText_->setWordWrap(true);
+    messageText_->setTextFormat(Qt::PlainText);  // it holds names from files
     messageText_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* close = new QToolButton;
     close->setText(QStringLiteral("✕"));
@@ -140,6 +142,18 @@ void MainWindow::rebuild() {
     showTitle();
     showStatus();
     showRecovery();
+    followWorkloads();
+}
+
+// Several workloads are coloured as such at first sight, unless kinds or nodes were chosen; another run of them changes nothing.
+void MainWindow::followWorkloads() {
+    const RunPtr& run = studio_.view().run();
+    const bool several = run && run->scenario->members.size() > 1;
+    auto* byWorkload = words_->findChild<QAction*>(QStringLiteral("colorByWorkload"));
+    byWorkload->setEnabled(several);
+    if (several && !severalWorkloads_ && colorBy() == ColorBy::state) byWorkload->trigger();
+    if (!several && colorBy() == ColorBy::workload) words_->findChild<QAction*>(QStringLiteral("colorByState"))->trigger();
+    severalWorkloads_ = several;
 }
 
 void MainWindow::connectStudio() {
@@ -165,6 +179,7 @@ void MainWindow::connectStudio() {
     });
     connect(dag_, &DagView::statusChanged, this, &MainWindow::showNotices);
     connect(&studio_.view(), &ViewState::runChanged, this, &MainWindow::showNotices);
+    connect(&studio_.view(), &ViewState::runChanged, this, &MainWindow::followWorkloads);
     statusTimer_.setInterval(100);
     connect(&statusTimer_, &QTimer::timeout, this, [this] {
         showStatus();

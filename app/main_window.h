@@ -126,6 +126,7 @@ private:
     void buildEditMenu();
     void buildViewMenu();
     void buildColorMenu(QMenu* menu);
+    void followWorkloads();
     void buildSizeMenu(QMenu* menu);
     void buildSimulateMenu();
     void buildPlayMenu();
@@ -230,6 +231,7 @@ private:
     QToolButton* cancelButton_ = nullptr;
     QTimer statusTimer_;
     QByteArray firstLayout_;
+    bool severalWorkloads_ = false;  // of the run on show
 };
 
 }  // namespace loom

@@ -20,6 +20,7 @@
 #include "app/views/form/scheduler_form.h"
 #include "app/views/script/lesson_dialog.h"
 #include "app/views/script/script_panel.h"
+#include "core/scenario/scheduler_choice.h"
 
 namespace loom {
 
@@ -97,7 +98,7 @@ void MainWindow::showLesson() {
         Comparison& comparison = studio_.comparison();
         if (comparison.sides().empty()) return;
         QString error;
-        const QString own = toQString(studio_.document().model().file->scheduler.text());
+        const QString own = toQString(schedulersInUse(*studio_.document().model().file).front().text());
         if (!comparison.setScheduler(0, own, &error) || !comparison.setScheduler(1, QStringLiteral("heft"), &error))
             showMessage(error);
     });

@@ -215,6 +215,7 @@ void MainWindow::buildColorMenu(QMenu* menu) {
     add(QStringLiteral("colorByState"), tr("&State"), Qt::Key_1, ColorBy::state);
     add(QStringLiteral("colorByKind"), tr("&Kind of task"), Qt::Key_2, ColorBy::kind);
     add(QStringLiteral("colorByNode"), tr("&Node it runs on"), Qt::Key_3, ColorBy::node);
+    add(QStringLiteral("colorByWorkload"), tr("&Workload"), Qt::Key_4, ColorBy::workload);
 }
 
 // For projectors and for eyes. Qt takes the size of everything when it starts, so the program starts anew.

@@ -16,6 +16,7 @@
 #include "app/session/text.h"
 #include "app/views/canvas/keep_keys.h"
 #include "app/views/form/scheduler_names.h"
+#include "core/scenario/scheduler_choice.h"
 
 namespace loom {
 
@@ -148,7 +149,7 @@ void MainWindow::crashSelected() {
 
 void MainWindow::schedulerChosen() {
     const QString text = scheduler_->currentText().trimmed();
-    if (studio_.document().empty() || text == QString::fromStdString(studio_.document().model().file->scheduler.text())) return;
+    if (studio_.document().empty() || text == QString::fromStdString(schedulersText(*studio_.document().model().file))) return;
     QString error;
     if (studio_.setScheduler(text, &error)) return messageBar_->hide();
     showMessage(error);
@@ -178,10 +179,12 @@ void MainWindow::networkChosen() {
 void MainWindow::showChoices() {
     if (studio_.document().empty()) return;
     const ScenarioFile& file = *studio_.document().model().file;
-    const QString scheduler = QString::fromStdString(file.scheduler.text());
+    const QString scheduler = QString::fromStdString(schedulersText(file));
     const QSignalBlocker blockScheduler(scheduler_), blockNetwork(network_), blockAnswer(answer_);
     scheduler_->setCurrentIndex(scheduler_->findText(scheduler));
     scheduler_->setEditText(scheduler);
+    scheduler_->setToolTip(file.workloads.empty() ? QString()
+                                                  : tr("For all workloads. Right-click one in the Scenario panel to change it alone."));
     const QString network = QString::fromStdString(file.network.text());
     if (network_->findText(network) < 0) network_->addItem(network);
     network_->setCurrentIndex(network_->findText(network));

@@ -26,10 +26,13 @@ void setStates(ThemeColors& colors, const char* const (&fills)[kTaskStates], con
                                                 QStringLiteral("\u25b6"),
                                                 QStringLiteral("\u2713"),
                                                 QStringLiteral("\u2715"),
-                                                QStringLiteral("\u21bb")};
+                                                QStringLiteral("\u21bb"),
+                                                QStringLiteral("+")};
     for (std::size_t i = 0; i < kTaskStates; ++i) colors.state[i] = makeStyle(fills[i], outlines[i], glyphs[i]);
     colors.state[static_cast<std::size_t>(TaskState::waiting)].outlineOnly = true;
     colors.state[static_cast<std::size_t>(TaskState::failed)].hatched = true;
+    colors.state[static_cast<std::size_t>(TaskState::notAdded)].outlineOnly = true;
+    colors.state[static_cast<std::size_t>(TaskState::notAdded)].ghosted = true;
     colors.down = colors.state[static_cast<std::size_t>(TaskState::failed)];
 }
 
@@ -45,8 +48,8 @@ ThemeColors makeLight() {
     c.selection = QColor(0x1b, 0x4f, 0xd8);
     c.ghost = QColor(0x8a, 0x8f, 0x9b);
     c.warning = QColor(0x98, 0x4a, 0x00);
-    setStates(c, {"#a9adb8", "#d9a400", "#3c9cf6", "#0e1fb2", "#02795c", "#ad0908", "#f63b7e"},
-              {"#7f8594", "#8f6c00", "#1f74c4", "#0a1682", "#015943", "#7d0606", "#b81f57"});
+    setStates(c, {"#a9adb8", "#d9a400", "#3c9cf6", "#0e1fb2", "#02795c", "#ad0908", "#f63b7e", "#fafafa"},
+              {"#7f8594", "#8f6c00", "#1f74c4", "#0a1682", "#015943", "#7d0606", "#b81f57", "#7f8594"});
     return c;
 }
 
@@ -62,8 +65,8 @@ ThemeColors makeDark() {
     c.selection = QColor(0x7a, 0xa2, 0xff);
     c.ghost = QColor(0x8c, 0x93, 0xa0);
     c.warning = QColor(0xff, 0xb4, 0x54);
-    setStates(c, {"#726f77", "#f7fa35", "#dfffff", "#3770d8", "#2ac48f", "#e0421f", "#cfa1ff"},
-              {"#8f8c95", "#f7fa35", "#dfffff", "#7aa2ff", "#2ac48f", "#ff6a48", "#cfa1ff"});
+    setStates(c, {"#726f77", "#f7fa35", "#dfffff", "#3770d8", "#2ac48f", "#e0421f", "#cfa1ff", "#1b1e23"},
+              {"#8f8c95", "#f7fa35", "#dfffff", "#7aa2ff", "#2ac48f", "#ff6a48", "#cfa1ff", "#8f8c95"});
     return c;
 }
 

@@ -16,6 +16,7 @@ struct StateStyle {
     QString glyph;    // state is never colour alone
     bool outlineOnly = false;
     bool hatched = false;
+    bool ghosted = false;  // dashed and faint
 };
 
 struct ThemeColors {

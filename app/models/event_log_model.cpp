@@ -4,6 +4,7 @@
 
 #include "app/models/record_text.h"
 #include "app/models/table_text.h"
+#include "app/session/marks.h"
 #include "app/session/text.h"
 
 namespace loom {
@@ -112,8 +113,12 @@ bool EventLogModel::matches(const Record& record) {
         case RecordKind::taskRetry:
             return taskMatches(record.task());
         default:
-            return taskMatches(record.task()) || nodeMatches(record.node());
+            break;
     }
+    const KindRow& row = rowOf(record.kind);
+    if (row.subject == Noun::task && record.kind != RecordKind::workAdded) return taskMatches(record.task()) || nodeMatches(record.node());
+    return RecordText::subject(record, *run_->scenario).contains(filter_, Qt::CaseInsensitive) ||
+           (row.a == Noun::node && nodeMatches(record.node()));
 }
 
 bool EventLogModel::continueFilter(std::size_t records) {
@@ -154,7 +159,8 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     if (role == Qt::TextAlignmentRole && index.column() == timeColumn) return QVariant(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     const Record& r = record(index.row());
-    return index.column() == timeColumn ? momentText(r.time) : cell(r, *run_->scenario, index.column());
+    const QString text = index.column() == timeColumn ? momentText(r.time) : cell(r, *run_->scenario, index.column()).toString();
+    return role == Qt::ToolTipRole ? plainTip(text) : text;
 }
 
 QVariant EventLogModel::cell(const Record& record, const Scenario& scenario, int column) {

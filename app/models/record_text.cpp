@@ -2,6 +2,7 @@
 
 #include "app/session/marks.h"
 #include "app/session/text.h"
+#include "core/trace/task_workload.h"
 
 namespace loom {
 
@@ -81,6 +82,16 @@ QString RecordText::kind(RecordKind kind) {
             return tr("computes");
         case RecordKind::workEnd:
             return tr("has computed");
+        case RecordKind::schedulerUp:
+            return tr("scheduler up");
+        case RecordKind::schedulerDown:
+            return tr("scheduler down");
+        case RecordKind::orderLost:
+            return tr("order lost");
+        case RecordKind::reportLost:
+            return tr("report lost");
+        case RecordKind::stateRestored:
+            return tr("state restored");
     }
     return tr("unknown");
 }
@@ -129,6 +140,10 @@ QString RecordText::reason(Reason reason) {
             return tr("the node of its scheduler went down");
         case Reason::anotherWon:
             return tr("another attempt was first");
+        case Reason::overLimit:
+            return tr("its workload has all the cores it may have now");
+        case Reason::farFromData:
+            return tr("the node is not near its data");
     }
     return {};
 }
@@ -165,6 +180,8 @@ QString RecordText::state(TaskState state) {
             return tr("Failed");
         case TaskState::retry:
             return tr("To run again");
+        case TaskState::notAdded:
+            return tr("Not added yet");
     }
     return {};
 }
@@ -191,6 +208,11 @@ QString RecordText::data(DataId data, const TaskGraph& graph) {
     return producer.valid() ? tr("output of %1").arg(task(producer, graph)) : tr("input %1").arg(data.value);
 }
 
+QString RecordText::scheduler(std::size_t workload, const Scenario& scenario) {
+    const QString name = toQString(schedulerOf(scenario.file, workload).name), of = toQString(workloadName(scenario, workload));
+    return of.isEmpty() ? name : tr("%1 of %2", "the scheduler of a workload").arg(name, of);
+}
+
 QString RecordText::subject(const Record& record, const Scenario& scenario) {
     switch (record.kind) {
         case RecordKind::transferBegin:
@@ -212,14 +234,21 @@ QString RecordText::subject(const Record& record, const Scenario& scenario) {
             return node(NodeId(record.a), *scenario.platform);
         case RecordKind::runEnd:
             return outcome(static_cast<Outcome>(record.subject));
-        case RecordKind::workBegin:
-        case RecordKind::workEnd: {
-            const bool known = scenario.population && record.subject < scenario.population->processes.size();
-            return known ? toQString(scenario.population->processes[record.subject].name) : QStringLiteral("#%1").arg(record.subject);
-        }
+        case RecordKind::workAdded:
+            if (const Addition* piece = scenario.graph->additionOf(record.task())) return toQString(piece->name);
+            break;
+        case RecordKind::schedulerUp:
+        case RecordKind::schedulerDown:
+        case RecordKind::orderLost:
+        case RecordKind::reportLost:
+            return scheduler(record.subject, scenario);
         default:
-            return task(record.task(), *scenario.graph);
+            break;
     }
+    const Noun noun = rowOf(record.kind).subject;
+    if (noun == Noun::task) return task(record.task(), *scenario.graph);
+    const bool named = noun == Noun::process && scenario.population && record.subject < scenario.population->processes.size();
+    return named ? toQString(scenario.population->processes[record.subject].name) : QStringLiteral("#%1").arg(record.subject);
 }
 
 QString RecordText::detail(const Record& record, const Scenario& scenario) {
@@ -237,6 +266,8 @@ QString RecordText::detail(const Record& record, const Scenario& scenario) {
         case RecordKind::taskPlaced:
         case RecordKind::dataLost:
         case RecordKind::dataInitial:
+        case RecordKind::schedulerUp:
+        case RecordKind::schedulerDown:
             return tr("on %1").arg(node(record.node(), platform));
         case RecordKind::computeBegin:
         case RecordKind::computeEnd:
@@ -253,7 +284,15 @@ QString RecordText::detail(const Record& record, const Scenario& scenario) {
             return listed({tr("on %1").arg(node(record.node(), platform)), tr("%1 % done").arg(record.b / 1e4, 0, 'f', 1)});
         case RecordKind::workAdded:
             return tr("%n task(s)", nullptr, static_cast<int>(record.a));
+        case RecordKind::stateRestored:
+            return listed({tr("on %1").arg(node(record.node(), platform)), tr("goes on from %1").arg(percentText(record.b / 1e4))});
+        case RecordKind::orderLost:
+            return labelled(tr("to %1").arg(node(record.node(), platform)), reason(static_cast<Reason>(record.b)));
+        case RecordKind::reportLost:
+            return labelled(tr("from %1").arg(node(record.node(), platform)), reason(static_cast<Reason>(record.b)));
         case RecordKind::taskRetry:
+            if (static_cast<Reason>(record.a) == Reason::notTogether) return tr("another task of its group failed");
+            [[fallthrough]];
         case RecordKind::nodeDown:
         case RecordKind::linkDown:
             return reason(static_cast<Reason>(record.a));

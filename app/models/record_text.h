@@ -28,6 +28,7 @@ public:
     static QString task(TaskId task, const TaskGraph& graph);
     static QString node(NodeId node, const Platform& platform);
     static QString link(LinkId link, const Platform& platform);
+    static QString scheduler(std::size_t workload, const Scenario& scenario);  // "dask", "dask of night"
     static QString data(DataId data, const TaskGraph& graph);
 };
 

@@ -6,6 +6,7 @@
 
 #include "app/models/record_text.h"
 #include "app/models/table_text.h"
+#include "app/session/marks.h"
 #include "app/session/text.h"
 
 namespace loom {
@@ -133,11 +134,11 @@ QString RunTableModel::text(std::size_t place, std::size_t column) const {
     if (std::isnan(value)) return QStringLiteral("–");
     const Scenario& scenario = *table_->run->scenario;
     if (def.type == CellType::real) {
-        if (name == "utilisation") return tr("%1 %").arg(value * 100, 0, 'f', 1);
+        if (name == "utilisation" || name == "share") return tr("%1 %").arg(value * 100, 0, 'f', 1);
         return quantityText(value, dimensionOf(def.unit));
     }
     const auto id = static_cast<std::uint32_t>(value);
-    if (name == "task") return RecordText::task(TaskId(id), *scenario.graph);
+    if (name == "task" || name.ends_with("_task")) return RecordText::task(TaskId(id), *scenario.graph);
     if (name == "node" || name == "from_node" || name == "to_node") return RecordText::node(NodeId(id), *scenario.platform);
     return countText(static_cast<qulonglong>(value));
 }
@@ -149,7 +150,8 @@ QVariant RunTableModel::data(const QModelIndex& index, int role) const {
     const bool words = table_->def->columns[column].type == CellType::text;
     if (role == Qt::TextAlignmentRole) return QVariant((words ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter);
     if (role == kBareRole && !words) return table_->columns[column].numbers[place];
-    if (role == Qt::DisplayRole || role == Qt::ToolTipRole || role == kBareRole) return text(place, column);
+    if (role == Qt::ToolTipRole) return plainTip(text(place, column));
+    if (role == Qt::DisplayRole || role == kBareRole) return text(place, column);
     return {};
 }
 

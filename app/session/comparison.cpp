@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/session/text.h"
+#include "core/scenario/scheduler_choice.h"
 
 namespace loom {
 
@@ -12,6 +13,8 @@ bool sameShape(const Run& a, const Run& b) {
     return a.scenario->graph->taskCount() == b.scenario->graph->taskCount() &&
            a.scenario->platform->nodeCount() == b.scenario->platform->nodeCount();
 }
+
+bool ranUnder(const Run& run, const Spec& scheduler) { return schedulersInUse(run.scenario->file) == std::vector{scheduler}; }
 
 }  // namespace
 
@@ -93,7 +96,7 @@ void Comparison::clear() {
 
 void Comparison::choose() {
     if (document_->empty()) return;
-    const Spec& now = document_->model().file->scheduler;
+    const Spec now = schedulersInUse(*document_->model().file).front();
     for (const char* name : {"", now.name == "heft" ? "fifo" : "heft"}) {
         sides_.push_back(std::make_unique<CompareSide>());
         sides_.back()->scheduler = *name == '\0' ? now : Spec{name, {}};
@@ -110,16 +113,16 @@ void Comparison::refresh() {
     raceRequest_ = 0;
     for (std::size_t i = 0; i < sides_.size(); ++i) {
         CompareSide& side = *sides_[i];
-        if (side.serial >= 0 || (side.run && side.of == file && side.run->scenario->file.scheduler == side.scheduler)) continue;
+        if (side.serial >= 0 || (side.run && side.of == file && ranUnder(*side.run, side.scheduler))) continue;
         side.of = file;
         const RunEntry* known = runs_->byModel(document_->model());
-        if (known != nullptr && known->run->scenario->file.scheduler == side.scheduler) {
+        if (known != nullptr && ranUnder(*known->run, side.scheduler)) {
             take(side, known->run, known->digest, {});
             continue;
         }
         take(side, nullptr, nullptr, {});
         auto own = std::make_shared<ScenarioFile>(*file);
-        own->scheduler = side.scheduler;
+        useScheduler(*own, side.scheduler);
         missing.push_back(std::move(own));
         racing_.push_back(i);
     }

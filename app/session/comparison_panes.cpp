@@ -6,6 +6,7 @@
 #include "app/session/comparison.h"
 #include "app/session/scheduler_text.h"
 #include "app/session/text.h"
+#include "core/scenario/scheduler_choice.h"
 
 namespace loom {
 
@@ -89,7 +90,7 @@ void Comparison::setRun(std::size_t side, int serial) {
     std::vector<Pane> before = panes();
     CompareSide& changed = *sides_[side];
     changed.serial = serial;
-    changed.scheduler = entry->run->scenario->file.scheduler;
+    changed.scheduler = schedulersInUse(entry->run->scenario->file).front();
     take(changed, entry->run, entry->digest, {});
     remember(std::move(before), tr("pane %1: %2").arg(letterOf(side), nameOf(changed)));
     linkViews();

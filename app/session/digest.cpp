@@ -12,6 +12,7 @@ std::size_t binsFor(std::size_t tasks) { return std::clamp<std::size_t>(tasks / 
 DigestPtr makeDigest(const Run& run, WithFormulas withFormulas) {
     auto digest = std::make_shared<Digest>();
     digest->metrics = computeMetrics(run);
+    digest->workloads = workloadFigures(run);
     const std::size_t bins = binsFor(run.scenario->graph->taskCount());
     digest->throughput = throughputSeries(run, bins);
     digest->utilisation = utilisationSeries(run, 240);

@@ -7,6 +7,7 @@
 #include "core/laws/scenario_laws.h"
 #include "core/trace/metrics.h"
 #include "core/trace/run.h"
+#include "core/trace/workload_figures.h"
 
 namespace loom {
 
@@ -18,6 +19,7 @@ struct Formulas {
 
 struct Digest {
     Metrics metrics;
+    std::vector<WorkloadFigures> workloads;    // empty where there is one
     Series throughput;                         // tasks/s
     Series utilisation;                        // 0..1 of the whole cluster
     Series ready;                              // ready, unplaced tasks

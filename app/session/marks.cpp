@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QLocale>
+#include <QTextDocument>
 
 namespace loom {
 
@@ -14,5 +15,7 @@ QString labelled(const QString& label, const QString& text) {
 }
 
 QString listed(const QStringList& parts) { return parts.join(QCoreApplication::translate("Text", ", ")); }
+
+QString plainTip(const QString& text) { return Qt::mightBeRichText(text) ? Qt::convertFromPlainText(text) : text; }
 
 }  // namespace loom

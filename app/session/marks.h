@@ -12,5 +12,7 @@ QString percentText(double percent, int decimals = 1);
 QString labelled(const QString& label, const QString& text);
 // "A, B".
 QString listed(const QStringList& parts);
+// For a tooltip, which would take names that look like markup for markup.
+QString plainTip(const QString& text);
 
 }  // namespace loom

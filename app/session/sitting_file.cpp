@@ -139,7 +139,7 @@ Result<int> SittingWriter::numberOf(const FilePtr& file) {
     if (known != parts_.end()) return known->number;
     Part part{file, last_ + 1, last_ + 1};
     ScenarioFile text = *file;
-    const bool inside = std::holds_alternative<InlineWorkload>(file->workload);
+    const bool inside = std::holds_alternative<InlineWorkload>(file->workload) && !hasNoTasks(file->workload);
     const auto same = std::find_if(parts_.begin(), parts_.end(),
                                    [&](const Part& other) { return inside && other.file->workload == file->workload; });
     if (same != parts_.end()) {

@@ -1,11 +1,16 @@
 #include "app/session/studio.h"
 
+#include <algorithm>
+
 #include <QDir>
 #include <QFileInfo>
 
+#include "app/session/marks.h"
 #include "app/session/scheduler_text.h"
 #include "app/session/text.h"
+#include "core/scenario/scheduler_choice.h"
 #include "core/schedule/scheduler.h"
+#include "core/trace/task_workload.h"
 
 namespace loom {
 
@@ -99,7 +104,7 @@ void Studio::adoptRun(const FilePtr& file, const RunPtr& run, const DigestPtr& d
     cameOfARun_ = true;
     fresh_ = false;
     RunEntry entry;
-    entry.title = run->world == WorldKind::real ? tr("real run") : QString::fromStdString(file->scheduler.text());
+    entry.title = run->world == WorldKind::real ? tr("real run") : QString::fromStdString(schedulersText(*file));
     entry.model = {file, {}};
     entry.run = run;
     entry.digest = digest;
@@ -125,8 +130,22 @@ bool Studio::setScheduler(const QString& text, QString* error) {
         *error = QString::fromStdString(spec.error().text());
         return false;
     }
-    document_.editFile(tr("scheduler %1").arg(text), [&](ScenarioFile& file) { file.scheduler = *spec; });
+    document_.editFile(tr("scheduler %1").arg(text), [&](ScenarioFile& file) { useScheduler(file, *spec); });
     return true;
+}
+
+void Studio::setSchedulerOf(std::size_t workload, const QString& text) {
+    const Result<Spec> spec = readScheduler(text);
+    if (!spec) {
+        emit failed(toQString(spec.error().text()));
+        return;
+    }
+    const ScenarioFile& now = *document_.model().file;
+    if (workload >= now.workloads.size() || *spec == schedulerOf(now, workload)) return;
+    document_.editFile(labelled(toQString(now.workloads[workload].name), text), [&](ScenarioFile& file) {
+        file.workloads[workload].host = hostOf(file, workload);
+        file.workloads[workload].scheduler = *spec;
+    });
 }
 
 bool Studio::runScript(const QString& path, QString* error) {
@@ -134,7 +153,8 @@ bool Studio::runScript(const QString& path, QString* error) {
     const QString folder = toQString(document_.model().file->baseFolder);
     const QString below = QDir(folder).relativeFilePath(path);
     const QString text = folder.isEmpty() || below.startsWith(QLatin1String("..")) ? path : below;
-    if (text != toQString(document_.model().file->scheduler.text())) return setScheduler(text, error);
+    const auto isIt = [&](const Spec& each) { return toQString(each.text()) == text; };
+    if (std::ranges::none_of(schedulersInUse(*document_.model().file), isIt)) return setScheduler(text, error);
     document_.editFile(tr("changes in %1").arg(QFileInfo(path).fileName()), [](ScenarioFile&) {});
     return true;
 }
@@ -143,8 +163,10 @@ bool Studio::runScript(const QString& path, QString* error) {
 void Studio::followScript() {
     if (document_.empty() || script_.modified() || script_.mistake()) return;
     const ScenarioFile& file = *document_.model().file;
-    if (!namesScript(file.scheduler)) return;
-    const QString path = QFileInfo(QDir(toQString(file.baseFolder)), toQString(file.scheduler.name)).absoluteFilePath();
+    const std::vector<Spec> schedulers = schedulersInUse(file);
+    const auto script = std::ranges::find_if(schedulers, [](const Spec& each) { return namesScript(each); });
+    if (script == schedulers.end()) return;
+    const QString path = QFileInfo(QDir(toQString(file.baseFolder)), toQString(script->name)).absoluteFilePath();
     QString error;
     // What cannot be read the engine reports.
     if (path != script_.path()) script_.open(path, &error);

@@ -69,6 +69,8 @@ public:
 
     // Text forms; false and one sentence when it names nothing known.
     bool setScheduler(const QString& text, QString* error);
+    // Of one of several workloads; it lives where the one before it did. What is wrong comes as `failed`.
+    void setSchedulerOf(std::size_t workload, const QString& text);
     // Runs a script as the document's scheduler: named from the scenario's folder where it is below that. The same script
     // runs again, for its text may have changed.
     bool runScript(const QString& path, QString* error);

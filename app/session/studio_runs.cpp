@@ -1,6 +1,7 @@
 // How a change of the document becomes a run on show.
 #include "app/session/studio.h"
 #include "app/session/text.h"
+#include "core/scenario/scheduler_choice.h"
 
 namespace loom {
 
@@ -20,7 +21,7 @@ void Studio::modelChanged() {
 }
 
 QString Studio::plainTitle() const {
-    QString title = QString::fromStdString(document_.model().file->scheduler.text());
+    QString title = QString::fromStdString(schedulersText(*document_.model().file));
     const QString& edit = document_.lastEdit();
     return edit.isEmpty() || edit.contains(title) ? title : title + QStringLiteral(" · ") + edit;
 }

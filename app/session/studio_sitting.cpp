@@ -6,21 +6,32 @@
 #include "app/session/examples.h"
 #include "app/session/studio.h"
 #include "core/scenario/named_files.h"
+#include "core/scenario/workload_sources.h"
 
 namespace loom {
 
 namespace {
 
-template <class Source>
-bool nameTheSame(const Source& a, const Source& b) {
+bool nameTheSame(const PlatformSource& a, const PlatformSource& b) {
     const auto *first = std::get_if<FileReference>(&a), *second = std::get_if<FileReference>(&b);
     return first == nullptr || second == nullptr ? first == second : first->path == second->path;
 }
 
+// The files of all workloads and additions, and all schedulers, which may be scripts.
+std::vector<std::string> tasksAndSchedulers(const ScenarioFile& file) {
+    std::vector<std::string> names;
+    forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string&) {
+        if (const auto* reference = std::get_if<FileReference>(&source)) names.push_back(reference->path);
+    });
+    forEachScheduler(file,
+                     [&](const Spec& scheduler, const SchedulerHost&, const std::string&) { names.push_back(scheduler.name); });
+    return names;
+}
+
 // Reading a platform for its profiles takes a while: it is done once for all that name the same files.
 bool nameTheSame(const ScenarioFile& a, const ScenarioFile& b) {
-    return a.baseFolder == b.baseFolder && nameTheSame(a.workload, b.workload) && nameTheSame(a.platform, b.platform) &&
-           a.scheduler == b.scheduler && a.real == b.real;
+    return a.baseFolder == b.baseFolder && nameTheSame(a.platform, b.platform) &&
+           tasksAndSchedulers(a) == tasksAndSchedulers(b) && a.real == b.real;
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/units.h"
+#include "core/scenario/workload_sources.h"
 
 namespace loom {
 
@@ -71,6 +72,15 @@ void keepNodes(InlinePlatform& platform, std::size_t count) {
     platform.nodes = std::move(nodes);
 }
 
+bool allTasksInline(const ScenarioFile& file) { return !hasWorkloadSource<Spec>(file) && !hasWorkloadSource<FileReference>(file); }
+
+template <class Visit>
+void forInlineTasks(ScenarioFile& file, Visit visit) {
+    forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string&) {
+        if (auto* workload = std::get_if<InlineWorkload>(&source)) std::ranges::for_each(workload->tasks, visit);
+    });
+}
+
 void applyNodes(ScenarioFile& file, std::uint32_t count) {
     std::set<std::string> names;
     if (auto* spec = std::get_if<Spec>(&file.platform)) {
@@ -88,11 +98,7 @@ void applyNodes(ScenarioFile& file, std::uint32_t count) {
     std::erase_if(file.failures.crashes, [&](const NodeCrash& crash) { return gone(crash.node); });
     std::erase_if(file.failures.slowdowns, [&](const Slowdown& slow) { return gone(slow.node); });
     std::erase_if(file.failures.random, [&](const RandomFailures& random) { return gone(random.nodes); });
-    if (auto* workload = std::get_if<InlineWorkload>(&file.workload)) {
-        for (InlineTask& task : workload->tasks) {
-            std::erase_if(task.runtimes, [&](const auto& runtime) { return gone(runtime.first); });
-        }
-    }
+    forInlineTasks(file, [&](InlineTask& task) { std::erase_if(task.runtimes, [&](const auto& runtime) { return gone(runtime.first); }); });
 }
 
 void applyBandwidth(ScenarioFile& file, double factor) {
@@ -108,12 +114,13 @@ void applyBandwidth(ScenarioFile& file, double factor) {
 }
 
 void applyCost(ScenarioFile& file, double factor) {
-    if (auto* workload = std::get_if<InlineWorkload>(&file.workload)) {
-        for (InlineTask& task : workload->tasks) {
-            task.work *= factor;
-            for (auto& runtime : task.runtimes) runtime.second *= factor;
-        }
-    } else if (auto* spec = std::get_if<Spec>(&file.platform)) {
+    const bool byWork = allTasksInline(file);
+    forInlineTasks(file, [&](InlineTask& task) {
+        if (byWork) task.work *= factor;
+        for (auto& runtime : task.runtimes) runtime.second *= factor;  // speeds do not reach these
+    });
+    if (byWork) return;
+    if (auto* spec = std::get_if<Spec>(&file.platform)) {
         if (const ParamDef* speed = findParam(platformEntry(*spec), "speed")) scaleParam(*spec, *speed, 1 / factor);
     } else if (auto* platform = std::get_if<InlinePlatform>(&file.platform)) {
         for (InlineNode& node : platform->nodes) {
@@ -139,14 +146,14 @@ WhatIfLimits whatIfLimits(const ScenarioFile& file) {
                                    return p.dimension == Dimension::bandwidth && p.type == ParamType::quantity;
                                });
         if (!bandwidth) limits.bandwidthWhy = Why::noBandwidth;
-        if (findParam(entry, "speed") == nullptr && !std::holds_alternative<InlineWorkload>(file.workload)) {
+        if (findParam(entry, "speed") == nullptr && !allTasksInline(file)) {
             limits.costWhy = Why::platformFile;
         }
     } else if (const auto* platform = std::get_if<InlinePlatform>(&file.platform)) {
         limits.nodes = limits.maxNodes = static_cast<std::uint32_t>(std::max<std::size_t>(1, computingNodes(*platform)));
     } else {
         limits.nodesWhy = limits.bandwidthWhy = Why::platformFile;
-        if (!std::holds_alternative<InlineWorkload>(file.workload)) limits.costWhy = Why::platformFile;
+        if (!allTasksInline(file)) limits.costWhy = Why::platformFile;
     }
     return limits;
 }

@@ -32,7 +32,7 @@ struct WhatIfLimits {
 WhatIfLimits whatIfLimits(const ScenarioFile& file);
 
 // The scenario with the factors applied. Nodes: a registry platform's node count; of an inline platform the first n.
-// Crashes of nodes that are no longer there are dropped. Task cost scales inline tasks, else divides the speeds.
+// Crashes of nodes that are no longer there are dropped. Task cost scales tasks if all are inline, else divides the speeds.
 // A failing node is repaired after a tenth of the mean time to failure.
 ScenarioFile applyWhatIf(const ScenarioFile& file, const WhatIf& whatIf);
 

@@ -211,6 +211,13 @@
                 <numerusform>%n cores</numerusform>
             </translation>
         </message>
+        <message numerus="yes">
+            <source>at most %n core(s)</source>
+            <translation>
+                <numerusform>at most %n core</numerusform>
+                <numerusform>at most %n cores</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>loom::ScrubberView</name>
@@ -249,6 +256,13 @@
             <translation>
                 <numerusform>%n other kind</numerusform>
                 <numerusform>%n other kinds</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n other workload(s)</source>
+            <translation>
+                <numerusform>%n other workload</numerusform>
+                <numerusform>%n other workloads</numerusform>
             </translation>
         </message>
     </context>

@@ -774,6 +774,75 @@
             <source>time is up</source>
             <translation>时间已到</translation>
         </message>
+        <message>
+            <source>scheduler up</source>
+            <translation>调度器启动</translation>
+        </message>
+        <message>
+            <source>scheduler down</source>
+            <translation>调度器宕机</translation>
+        </message>
+        <message>
+            <source>order lost</source>
+            <translation>指令丢失</translation>
+        </message>
+        <message>
+            <source>report lost</source>
+            <translation>汇报丢失</translation>
+        </message>
+        <message>
+            <source>state restored</source>
+            <translation>状态已恢复</translation>
+        </message>
+        <message>
+            <source>its workload has all the cores it may have now</source>
+            <translation>它的工作负载已用满目前允许的核心数</translation>
+        </message>
+        <message>
+            <source>the node is not near its data</source>
+            <translation>节点不在数据附近</translation>
+        </message>
+        <message>
+            <source>Not added yet</source>
+            <translation>尚未加入</translation>
+        </message>
+        <message>
+            <source>%1 of %2</source>
+            <comment>the scheduler of a workload</comment>
+            <translation>%2 的 %1</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n core(s)</source>
+            <translation>
+                <numerusform>%n 个核心</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>%1 % done</source>
+            <translation>已完成 %1%</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n task(s)</source>
+            <translation>
+                <numerusform>%n 个任务</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>goes on from %1</source>
+            <translation>从 %1 处继续</translation>
+        </message>
+        <message>
+            <source>to %1</source>
+            <translation>发往 %1</translation>
+        </message>
+        <message>
+            <source>from %1</source>
+            <translation>来自 %1</translation>
+        </message>
+        <message>
+            <source>another task of its group failed</source>
+            <translation>同组的另一个任务失败</translation>
+        </message>
 </context>
     <context>
         <name>TaskState</name>
@@ -805,21 +874,9 @@
             <source>to be retried</source>
             <translation>待重试</translation>
         </message>
-        <message numerus="yes">
-            <source>%n core(s)</source>
-            <translation>
-                <numerusform>%n 个核心</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n task(s)</source>
-            <translation>
-                <numerusform>%n 个任务</numerusform>
-            </translation>
-        </message>
         <message>
-            <source>%1 % done</source>
-            <translation>已完成 %1%</translation>
+            <source>not added yet</source>
+            <translation>尚未加入</translation>
         </message>
     </context>
     <context>
@@ -1367,6 +1424,10 @@ Open a scenario to compare them on (Ctrl+O).</source>
             <translation>同一场景下的两到四个调度器在这里上下排列，共用一条时间轴：它们的时间线、在哪里分歧、为什么，以及各自离最好的结果有多远。
 打开一个场景来比较（Ctrl+O）。</translation>
         </message>
+        <message>
+            <source>The scheduler of a pane places all workloads. Choose a run to see each under its own.</source>
+            <translation>窗格的调度器负责全部工作负载。选择一次运行，可以看到它们各用自己调度器的结果。</translation>
+        </message>
     </context>
     <context>
         <name>loom::Comparison</name>
@@ -1737,6 +1798,38 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
             <source>saved its state at %1, %2 % done</source>
             <translation>%1 时保存了状态，已完成 %2%</translation>
         </message>
+        <message>
+            <source>its group failed</source>
+            <translation>同组任务失败</translation>
+        </message>
+        <message>
+            <source>scheduler lost</source>
+            <translation>调度器宕机</translation>
+        </message>
+        <message>
+            <source>stopped</source>
+            <translation>已停止</translation>
+        </message>
+        <message>
+            <source>goes on from %1</source>
+            <translation>从 %1 处继续</translation>
+        </message>
+        <message>
+            <source>backup copy</source>
+            <translation>备份任务</translation>
+        </message>
+        <message>
+            <source>stopped: another task of its group failed</source>
+            <translation>已停止：同组的另一个任务失败</translation>
+        </message>
+        <message>
+            <source>stopped: its scheduler was lost</source>
+            <translation>已停止：调度器宕机</translation>
+        </message>
+        <message>
+            <source>lost with all its parts</source>
+            <translation>各份一起丢失</translation>
+        </message>
     </context>
     <context>
         <name>loom::ImportDialog</name>
@@ -1775,6 +1868,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <message>
             <source>Reading the file …</source>
             <translation>正在读取文件…</translation>
+        </message>
+        <message>
+            <source>The tasks of this scenario come from several sources. Warnings about their files stand in the Scenario panel; open a file by itself for its report.</source>
+            <translation>这个场景的任务有多个来源。各文件的警告列在“场景”面板中；单独打开一个文件，可以查看它的导入报告。</translation>
         </message>
     </context>
     <context>
@@ -1964,6 +2061,42 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <message>
             <source>%1, %2 of core time</source>
             <translation>%1 次，核心时间 %2</translation>
+        </message>
+        <message>
+            <source>First wait</source>
+            <translation>开始前等待</translation>
+        </message>
+        <message>
+            <source>Response time</source>
+            <translation>周转时间</translation>
+        </message>
+        <message>
+            <source>Core time</source>
+            <translation>核心时间</translation>
+        </message>
+        <message>
+            <source>showing %1 of %2 workloads</source>
+            <translation>共 %2 个工作负载，显示 %1 个</translation>
+        </message>
+        <message>
+            <source>Scheduler</source>
+            <translation>调度器</translation>
+        </message>
+        <message>
+            <source>Scheduler down</source>
+            <translation>调度器宕机</translation>
+        </message>
+        <message>
+            <source>Saved states</source>
+            <translation>保存状态</translation>
+        </message>
+        <message>
+            <source>Restored</source>
+            <translation>恢复状态</translation>
+        </message>
+        <message>
+            <source>Lost messages</source>
+            <translation>丢失的消息</translation>
         </message>
     </context>
     <context>
@@ -2703,6 +2836,14 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
             <source>This scenario has no programs: nothing but tasks lives in its cluster.</source>
             <translation>此场景没有程序：集群中只有任务。</translation>
         </message>
+        <message>
+            <source>&amp;Workload</source>
+            <translation>工作负载(&amp;W)</translation>
+        </message>
+        <message>
+            <source>For all workloads. Right-click one in the Scenario panel to change it alone.</source>
+            <translation>用于全部工作负载。要单独更换，在“场景”面板中右键单击那个工作负载。</translation>
+        </message>
     </context>
     <context>
         <name>loom::NetworkSection</name>
@@ -3294,6 +3435,92 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
             <source>A run with a name stays in the list. Without one it is called “%1”.</source>
             <translation>有名称的运行会留在列表中。没有名称时，它叫作“%1”。</translation>
         </message>
+        <message>
+            <source>at %1</source>
+            <translation>%1 时</translation>
+        </message>
+        <message>
+            <source>after %1</source>
+            <translation>%1 完成后</translation>
+        </message>
+        <message>
+            <source>lives on %1</source>
+            <translation>位于 %1</translation>
+        </message>
+        <message>
+            <source>if lost, all starts again</source>
+            <translation>宕机后全部重来</translation>
+        </message>
+        <message>
+            <source>takeover after %1</source>
+            <translation>%1 后故障切换</translation>
+        </message>
+        <message>
+            <source>%1 a decision</source>
+            <translation>每次决策 %1</translation>
+        </message>
+        <message>
+            <source>%1 an order</source>
+            <translation>每条指令 %1</translation>
+        </message>
+        <message>
+            <source>%1 a report</source>
+            <translation>每次汇报 %1</translation>
+        </message>
+        <message>
+            <source>%1 before a task</source>
+            <translation>任务启动 %1</translation>
+        </message>
+        <message>
+            <source>%1 before a transfer</source>
+            <translation>传输启动 %1</translation>
+        </message>
+        <message>
+            <source>second attempts at ×%1</source>
+            <translation>用时达 %1 倍时启动备份任务</translation>
+        </message>
+        <message>
+            <source>A task that has run %1 times as long as expected gets a backup copy; the first to finish wins.</source>
+            <translation>任务用时达到预计的 %1 倍时启动备份任务，以先完成的为准。</translation>
+        </message>
+        <message>
+            <source>Right-click to change the scheduler of %1.</source>
+            <translation>右键单击可更换 %1 的调度器。</translation>
+        </message>
+        <message>
+            <source>submitted at %1</source>
+            <translation>%1 时提交</translation>
+        </message>
+        <message>
+            <source>priority %1</source>
+            <translation>优先级 %1</translation>
+        </message>
+        <message numerus="yes">
+            <source>at most %n core(s)</source>
+            <translation>
+                <numerusform>最多 %n 个核心</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>fair shares</source>
+            <translation>公平共享</translation>
+        </message>
+        <message>
+            <source>cores in list order</source>
+            <translation>按列表顺序分配核心</translation>
+        </message>
+        <message>
+            <source>How workloads of equal priority share free cores. A greater priority always goes first.</source>
+            <translation>优先级相同的工作负载如何分配空闲核心。优先级高的总是先得。</translation>
+        </message>
+        <message>
+            <source>%1 of messages lost</source>
+            <translation>%1 的消息丢失</translation>
+        </message>
+        <message>
+            <source>messages disturbed</source>
+            <translation>消息受到干扰</translation>
+        </message>
     </context>
     <context>
         <name>loom::SchedulerForm</name>
@@ -3874,6 +4101,12 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
                 <numerusform>另有 %n 类</numerusform>
             </translation>
         </message>
+        <message numerus="yes">
+            <source>%n other workload(s)</source>
+            <translation>
+                <numerusform>另外 %n 个工作负载</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>loom::LawsPanel</name>
@@ -3975,6 +4208,18 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
             <translation>
                 <numerusform>%n 行</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>grey: %1 not added yet at the cursor</source>
+            <translation>灰色：光标处尚未加入的 %1 个任务</translation>
+        </message>
+        <message>
+            <source>Workloads</source>
+            <translation>工作负载</translation>
+        </message>
+        <message>
+            <source>Additions</source>
+            <translation>加入的任务</translation>
         </message>
     </context>
     <context>
@@ -4101,6 +4346,37 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
         <message>
             <source>, </source>
             <translation>，</translation>
+        </message>
+    </context>
+    <context>
+        <name>GanttNotes</name>
+        <message>
+            <source>%1 on %2</source>
+            <translation>%1 在 %2 上</translation>
+        </message>
+        <message>
+            <source>down</source>
+            <translation>宕机</translation>
+        </message>
+        <message>
+            <source>added</source>
+            <translation>加入</translation>
+        </message>
+        <message>
+            <source>scheduler</source>
+            <translation>调度器</translation>
+        </message>
+        <message>
+            <source>workloads</source>
+            <translation>工作负载</translation>
+        </message>
+        <message>
+            <source>The scheduler went down with %1.</source>
+            <translation>调度器随 %1 一起宕机。</translation>
+        </message>
+        <message>
+            <source>%1 to %2</source>
+            <translation>%1 至 %2</translation>
         </message>
     </context>
 </TS>

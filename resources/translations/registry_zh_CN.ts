@@ -871,6 +871,18 @@
             <source>%1 nodes and links change over time by their profiles</source>
             <translation>%1 个节点或链路按配置文件随时间变化</translation>
         </message>
+        <message>
+            <source>%1 task is added during the run</source>
+            <translation>%1 个任务在运行中加入</translation>
+        </message>
+        <message>
+            <source>%1 tasks are added during the run</source>
+            <translation>%1 个任务在运行中加入</translation>
+        </message>
+        <message>
+            <source>no earlier file is called %1, so it is a new input of %2</source>
+            <translation>此前没有名为 %1 的文件，所以把它当作大小为 %2 的新输入</translation>
+        </message>
     </context>
     <context>
         <name>QAbstractFileIconProvider</name>
@@ -2462,8 +2474,8 @@
             <translation>决策、链路、第 256 条之后的槽位</translation>
         </message>
         <message>
-            <source>CSV, one table a file (tasks, attempts, transfers, nodes, links, metrics, decisions, parts, incumbents, records)</source>
-            <translation>CSV，每个文件一张表（tasks、attempts、transfers、nodes、links、metrics、decisions、parts、incumbents、records）</translation>
+            <source>CSV, one table a file (tasks, attempts, transfers, nodes, links, metrics, decisions, parts, workloads, additions, incumbents, records)</source>
+            <translation>CSV，每个文件一张表（tasks、attempts、transfers、nodes、links、metrics、decisions、parts、workloads、additions、incumbents、records）</translation>
         </message>
         <message>
             <source>the other tables, the scenario</source>
@@ -2498,20 +2510,20 @@
             <translation>SimGrid 平台 XML</translation>
         </message>
         <message>
-            <source>scaling, accelerators, items, runtimes by node, fractions of bytes, release times, priorities, parts and places</source>
-            <translation>扩展性、加速器、条目、各节点的运行时间、不足一字节的部分、释放时间、优先级、份数与位置</translation>
+            <source>scaling, accelerators, items, runtimes by node, fractions of bytes, release times, priorities, parts and places, additions</source>
+            <translation>扩展性、加速器、条目、各节点的运行时间、不足一字节的部分、释放时间、优先级、份数与位置、运行中加入的任务</translation>
         </message>
         <message>
-            <source>kinds, cores, scaling, memory, accelerators, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places</source>
-            <translation>类别、核心数、扩展性、内存、加速器、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置</translation>
+            <source>kinds, cores, scaling, memory, accelerators, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, additions</source>
+            <translation>类别、核心数、扩展性、内存、加速器、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运行中加入的任务</translation>
         </message>
         <message>
-            <source>scaling, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places</source>
-            <translation>扩展性、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置</translation>
+            <source>scaling, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, additions</source>
+            <translation>扩展性、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运行中加入的任务</translation>
         </message>
         <message>
-            <source>names, kinds, cores, scaling, memory, accelerators, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places</source>
-            <translation>名称、类别、核心数、扩展性、内存、加速器、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置</translation>
+            <source>names, kinds, cores, scaling, memory, accelerators, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, additions</source>
+            <translation>名称、类别、核心数、扩展性、内存、加速器、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运行中加入的任务</translation>
         </message>
         <message>
             <source>memory, accelerators, storage, groups, labels, profiles</source>
@@ -3080,6 +3092,410 @@
         <message>
             <source>member table back</source>
             <translation>返回成员表</translation>
+        </message>
+        <message>
+            <source>not added yet</source>
+            <translation>尚未加入</translation>
+        </message>
+        <message>
+            <source>stopped</source>
+            <translation>已停止</translation>
+        </message>
+        <message>
+            <source>At %1 %2 was proposed and refused: a task was there that it must not run beside.</source>
+            <translation>%1 时曾提议放到 %2，遭到拒绝：那里有不能与它同处的任务。</translation>
+        </message>
+        <message>
+            <source>At %1 %2 was proposed and refused: the others of its group could not begin.</source>
+            <translation>%1 时曾提议放到 %2，遭到拒绝：同组的其他任务还不能开始。</translation>
+        </message>
+        <message>
+            <source>At %1 %2 was proposed and refused: its workload had all the cores it could have then.</source>
+            <translation>%1 时曾提议放到 %2，遭到拒绝：它的工作负载已用满当时允许的核心数。</translation>
+        </message>
+        <message>
+            <source>At %1 %2 was proposed and refused: it is not near the data.</source>
+            <translation>%1 时曾提议放到 %2，遭到拒绝：这个节点不在数据附近。</translation>
+        </message>
+        <message>
+            <source>It waited from %1 until there was room for all its parts at %2.</source>
+            <translation>它从 %1 等到 %2，这时每一份才都有了空位。</translation>
+        </message>
+        <message>
+            <source>It waited from %1 until its whole group could begin at %2.</source>
+            <translation>它从 %1 等到 %2，这时全组才能一起开始。</translation>
+        </message>
+        <message>
+            <source>It waited from %1 until %2, when a task left %3 that it must not run beside.</source>
+            <translation>它从 %1 等到 %2，这时不能与它同处的任务离开了 %3。</translation>
+        </message>
+        <message>
+            <source>It waited from %1 until %2: its workload was at its limit of cores.</source>
+            <translation>它从 %1 等到 %2：它的工作负载已达核心数上限。</translation>
+        </message>
+        <message>
+            <source>The scheduler decided at %1; %3 had the order at %2.</source>
+            <translation>调度器在 %1 时做出决定，%3 在 %2 时收到指令。</translation>
+        </message>
+        <message>
+            <source>It waited from %1 until %2; its scheduler was down meanwhile.</source>
+            <translation>它从 %1 等到 %2，这期间调度器曾宕机。</translation>
+        </message>
+        <message>
+            <source>It waited from %1 until %2, when a process had finished computing on %3.</source>
+            <translation>它从 %1 等到 %2，这时 %3 上的一个进程结束了计算。</translation>
+        </message>
+        <message>
+            <source>At %1 its workload %2 was submitted.</source>
+            <translation>它的工作负载 %2 在 %1 时提交。</translation>
+        </message>
+        <message>
+            <source>It is not added yet: its workload %2 is submitted at %1.</source>
+            <translation>尚未加入：它的工作负载 %2 将在 %1 时提交。</translation>
+        </message>
+        <message>
+            <source>At %1 it was added to the graph with %2.</source>
+            <translation>%1 时它随 %2 加入任务图。</translation>
+        </message>
+        <message>
+            <source>It is not added yet: it comes with %2, at %1 at the earliest.</source>
+            <translation>尚未加入：它将随 %2 加入，不早于 %1。</translation>
+        </message>
+        <message>
+            <source>At %1 it was added to the graph with %2, after %3 had finished.</source>
+            <translation>%3 完成后，它在 %1 时随 %2 加入任务图。</translation>
+        </message>
+        <message>
+            <source>It is not added yet: it comes with %2, after %3 has finished and at %1 at the earliest.</source>
+            <translation>尚未加入：它将在 %3 完成后随 %2 加入，不早于 %1。</translation>
+        </message>
+        <message>
+            <source>It is not added yet: it comes with %1, after %2 has finished.</source>
+            <translation>尚未加入：它将在 %2 完成后随 %1 加入。</translation>
+        </message>
+        <message>
+            <source>At %1 it began on %2 nodes at once: %3.</source>
+            <translation>%1 时它在 %2 个节点上同时开始：%3。</translation>
+        </message>
+        <message>
+            <source>At %1 the attempt on %2 was lost; the one on %3 went on.</source>
+            <translation>%1 时 %2 上的尝试丢失，%3 上的尝试继续。</translation>
+        </message>
+        <message>
+            <source>At %1 it had to leave %2: its group could not go on.</source>
+            <translation>%1 时它只好离开 %2：同组的任务无法继续。</translation>
+        </message>
+        <message>
+            <source>At %1 it was stopped on %2, because %3 of its group failed.</source>
+            <translation>%1 时同组的 %3 失败，它也在 %2 上停止。</translation>
+        </message>
+        <message>
+            <source>At %1 its scheduler was lost with %2: the whole graph starts again.</source>
+            <translation>%1 时调度器随 %2 一起宕机：整个任务图从头再来。</translation>
+        </message>
+        <message>
+            <source>At %1 an order of its scheduler to %2 was lost and had to be sent again.</source>
+            <translation>%1 时调度器发往 %2 的一条指令丢失，只好重发。</translation>
+        </message>
+        <message>
+            <source>At %1 it went on from %4 % on %2, with the state saved at %3.</source>
+            <translation>%1 时它在 %2 上读回 %3 时保存的状态，从 %4% 处继续。</translation>
+        </message>
+        <message>
+            <source>It needs %1 whole nodes at once.</source>
+            <translation>它需要同时独占 %1 个节点。</translation>
+        </message>
+        <message>
+            <source>It needs room for %1 parts at once.</source>
+            <translation>它分成 %1 份，需要同时都有空位。</translation>
+        </message>
+        <message>
+            <source>It needs a node to itself.</source>
+            <translation>它需要独占一个节点。</translation>
+        </message>
+        <message>
+            <source>It never shares a node with %1.</source>
+            <translation>它不能与 %1 同时在一个节点上运行。</translation>
+        </message>
+        <message>
+            <source>It begins only together with %1.</source>
+            <translation>它只能与 %1 同时开始。</translation>
+        </message>
+        <message>
+            <source>It saves its state every %1.</source>
+            <translation>它每隔 %1 保存一次状态。</translation>
+        </message>
+        <message>
+            <source>scheduler</source>
+            <translation>调度器</translation>
+        </message>
+        <message>
+            <source>first task</source>
+            <translation>首个任务</translation>
+        </message>
+        <message>
+            <source>submit</source>
+            <translation>提交时间</translation>
+        </message>
+        <message>
+            <source>first start</source>
+            <translation>开始时间</translation>
+        </message>
+        <message>
+            <source>response</source>
+            <translation>周转时间</translation>
+        </message>
+        <message>
+            <source>core time</source>
+            <translation>核心时间</translation>
+        </message>
+        <message>
+            <source>share</source>
+            <translation>占比</translation>
+        </message>
+        <message>
+            <source>at</source>
+            <translation>最早时刻</translation>
+        </message>
+        <message>
+            <source>after task</source>
+            <translation>等待的任务</translation>
+        </message>
+        <message>
+            <source>added</source>
+            <translation>加入时刻</translation>
+        </message>
+        <message>
+            <source>an earlier task is called %1, too</source>
+            <translation>已有任务名为 %1</translation>
+        </message>
+        <message>
+            <source>more than %1 tasks in all</source>
+            <translation>任务总数超过 %1 个</translation>
+        </message>
+        <message>
+            <source>more than %1 dependencies in all</source>
+            <translation>依赖总数超过 %1 条</translation>
+        </message>
+        <message>
+            <source>the tasks of %1 can never begin together</source>
+            <translation>%1 组的任务永远无法同时开始</translation>
+        </message>
+        <message>
+            <source>one of them waits for another</source>
+            <translation>其中一个要等待另一个</translation>
+        </message>
+        <message>
+            <source>this one is added later than %1</source>
+            <translation>这个任务比 %1 加入得晚</translation>
+        </message>
+        <message>
+            <source>no room was found for all %1 on the idle nodes</source>
+            <translation>即使节点全部空闲，也没能同时放下这 %1 个任务</translation>
+        </message>
+        <message>
+            <source>no node, label or group is called %1</source>
+            <translation>没有名为 %1 的节点、标签或组</translation>
+        </message>
+        <message>
+            <source>no node is called %1</source>
+            <translation>没有名为 %1 的节点</translation>
+        </message>
+        <message>
+            <source>no file is called %1</source>
+            <translation>没有名为 %1 的文件</translation>
+        </message>
+        <message>
+            <source>no task makes %1, so no node holds it more than another</source>
+            <translation>%1 不由任务产生，所以不属于哪个节点</translation>
+        </message>
+        <message>
+            <source>name the nodes with %1</source>
+            <translation>请用 %1 指定节点</translation>
+        </message>
+        <message>
+            <source>the task does not wait for task %1, which makes %2</source>
+            <translation>这个任务不等待产生 %2 的任务 %1</translation>
+        </message>
+        <message>
+            <source>has %1 parts, but the nodes have room for %2 at once</source>
+            <translation>分成 %1 份，但节点同时只放得下 %2 份</translation>
+        </message>
+        <message>
+            <source>must be at least %1</source>
+            <translation>至少应为 %1</translation>
+        </message>
+        <message>
+            <source>gives more than a million save points in the task's %1</source>
+            <translation>在任务的 %1 内要保存一百万次以上</translation>
+        </message>
+        <message>
+            <source>cannot be used with %1</source>
+            <translation>不能与 %1 同时使用</translation>
+        </message>
+        <message>
+            <source>the group might never fit near the data</source>
+            <translation>数据附近可能永远放不下整个组</translation>
+        </message>
+        <message>
+            <source>cannot be used with the compute model %1</source>
+            <translation>不能用于计算模型 %1</translation>
+        </message>
+        <message>
+            <source>use %1</source>
+            <translation>请改用 %1</translation>
+        </message>
+        <message>
+            <source>no route leads from %1 to %2</source>
+            <translation>没有从 %1 到 %2 的路由</translation>
+        </message>
+        <message>
+            <source>needs %1</source>
+            <translation>需要 %1</translation>
+        </message>
+        <message>
+            <source>only a scheduler that lives on a node can die</source>
+            <translation>只有位于节点上的调度器才会宕机</translation>
+        </message>
+        <message>
+            <source>is %1, but task %2 needs %3 cores at once</source>
+            <translation>为 %1，但任务 %2 同时需要 %3 个核心</translation>
+        </message>
+        <message>
+            <source>is %1, but task %2 takes whole nodes with up to %3 cores at once</source>
+            <translation>为 %1，但任务 %2 独占节点，同时最多占用 %3 个核心</translation>
+        </message>
+        <message>
+            <source>is %1, but the tasks of %2 need %3 cores at once</source>
+            <translation>为 %1，但 %2 组的任务同时需要 %3 个核心</translation>
+        </message>
+        <message>
+            <source>%1 cannot be used with tasks that start together</source>
+            <translation>%1 不能用于同时开始的任务</translation>
+        </message>
+        <message>
+            <source>holds an empty text</source>
+            <translation>含有空文本</translation>
+        </message>
+        <message>
+            <source>stands instead of %1, not beside it</source>
+            <translation>用来代替 %1，两者不能同时出现</translation>
+        </message>
+        <message>
+            <source>must be positive</source>
+            <translation>必须为正数</translation>
+        </message>
+        <message>
+            <source>must not be empty</source>
+            <translation>不能为空</translation>
+        </message>
+        <message>
+            <source>must have %1 to %2</source>
+            <translation>长度应为 %1 至 %2</translation>
+        </message>
+        <message>
+            <source>may hold no %1, %2 or control character</source>
+            <translation>不能含有 %1、%2 或控制字符</translation>
+        </message>
+        <message>
+            <source>two workloads are called %1</source>
+            <translation>有两个工作负载都名为 %1</translation>
+        </message>
+        <message>
+            <source>two additions are called %1</source>
+            <translation>有两批加入的任务都名为 %1</translation>
+        </message>
+        <message>
+            <source>with %1, additions stand in the workload that they join</source>
+            <translation>使用 %1 时，additions 应写在它要加入的工作负载中</translation>
+        </message>
+        <message>
+            <source>more than %1 workloads</source>
+            <translation>工作负载超过 %1 个</translation>
+        </message>
+        <message>
+            <source>names no task</source>
+            <translation>没有任何任务</translation>
+        </message>
+        <message>
+            <source>is before the workload's %1 (%2)</source>
+            <translation>早于工作负载的 %1（%2）</translation>
+        </message>
+        <message>
+            <source>is before the addition before it (%1)</source>
+            <translation>早于上一批加入的任务（%1）</translation>
+        </message>
+        <message>
+            <source>no earlier task is called %1</source>
+            <translation>此前没有名为 %1 的任务</translation>
+        </message>
+        <message>
+            <source>%1 is an earlier task, and an addition cannot change what it waits for, reads or writes</source>
+            <translation>%1 是已有的任务，后加入的任务不能改变它等待、读取或写入的内容</translation>
+        </message>
+        <message>
+            <source>the earlier task %1 cannot write more than it did</source>
+            <translation>已有的任务 %1 不能再多写数据</translation>
+        </message>
+        <message>
+            <source>give it a file under %1, and list that id here with its new consumers</source>
+            <translation>请在 %1 中给它一个文件，再在这里列出这个 id 和新的读取者</translation>
+        </message>
+        <message>
+            <source>an earlier file is called %1</source>
+            <translation>已有文件名为 %1</translation>
+        </message>
+        <message>
+            <source>to read it, give only %1 and %2</source>
+            <translation>要读取它，只需给出 %1 和 %2</translation>
+        </message>
+        <message>
+            <source>it begins together with a task that was placed; the node set aside for it</source>
+            <translation>它与一个已分配的任务同时开始，放到为它预留的节点</translation>
+        </message>
+        <message>
+            <source>for this piece of the graph alone</source>
+            <translation>仅就任务图的这一批任务而言</translation>
+        </message>
+        <message>
+            <source>the node planned, as soon as there is room; those that begin together when all have room</source>
+            <translation>方案中的节点一有空位就开始；同时开始的任务要等到都有空位</translation>
+        </message>
+        <message>
+            <source>a real run cannot have several workloads</source>
+            <translation>实际运行不支持多个工作负载</translation>
+        </message>
+        <message>
+            <source>a real run cannot have a scheduler that lives on a node or takes time</source>
+            <translation>实际运行不支持位于节点上或有耗时的调度器</translation>
+        </message>
+        <message>
+            <source>a real run cannot have save points</source>
+            <translation>实际运行不支持保存状态</translation>
+        </message>
+        <message>
+            <source>a real run cannot have second attempts</source>
+            <translation>实际运行不支持备份任务</translation>
+        </message>
+        <message>
+            <source>a real run cannot have tasks of several parts</source>
+            <translation>实际运行不支持分成多份的任务</translation>
+        </message>
+        <message>
+            <source>a real run cannot have programs that take cores</source>
+            <translation>实际运行不支持占用核心的程序</translation>
+        </message>
+        <message>
+            <source>this scenario can only be simulated</source>
+            <translation>这个场景只能仿真</translation>
+        </message>
+        <message>
+            <source>give it more workers than %1</source>
+            <translation>工作线程应多于 %1 个</translation>
+        </message>
+        <message>
+            <source>second_attempt() must return one of the nodes it was given, or nil</source>
+            <translation>second_attempt() 必须返回给定的节点之一或 nil</translation>
         </message>
     </context>
 </TS>

@@ -67,6 +67,12 @@ QPainterPath unitGlyph(TaskState state) {
             path.lineTo(0.777, 0.66);
             path.lineTo(0.815, 0.877);
             return stroked(path, 0.12);
+        case TaskState::notAdded:
+            path.moveTo(0.5, 0.25);
+            path.lineTo(0.5, 0.75);
+            path.moveTo(0.25, 0.5);
+            path.lineTo(0.75, 0.5);
+            return stroked(path, 0.08);
     }
     return path;
 }
@@ -87,7 +93,8 @@ void paintState(QPainter& painter, const QRectF& box, const StateStyle& style, T
     const double radius = std::min(box.width(), box.height()) * 0.22;
     const double pen = box.width() >= 12 ? std::clamp(box.height() / 16, 1.0, 2.0) : 1.0;
     const QRectF inner = box.adjusted(pen / 2, pen / 2, -pen / 2, -pen / 2);
-    painter.setPen(QPen(style.outline, pen));
+    if (style.ghosted) painter.setOpacity(0.55);
+    painter.setPen(QPen(style.outline, pen, style.ghosted ? Qt::DotLine : Qt::SolidLine));
     painter.setBrush(style.outlineOnly ? panel : style.fill);
     painter.drawRoundedRect(inner, radius, radius);
     if (style.hatched && box.width() >= 10) {
@@ -100,7 +107,7 @@ void paintState(QPainter& painter, const QRectF& box, const StateStyle& style, T
     if (withGlyph) {
         const double side = std::min(box.width(), box.height()) * 0.7;
         painter.setPen(Qt::NoPen);
-        painter.setBrush(inkOn(style.outlineOnly ? panel : style.fill));
+        painter.setBrush(inkOf(style, panel));
         painter.drawPath(stateGlyph(state, QRectF(box.center().x() - side / 2, box.center().y() - side / 2, side, side)));
     }
     painter.restore();
@@ -123,8 +130,14 @@ QString stateName(TaskState state) {
             return translated(QT_TRANSLATE_NOOP("TaskState", "failed"));
         case TaskState::retry:
             return translated(QT_TRANSLATE_NOOP("TaskState", "to be retried"));
+        case TaskState::notAdded:
+            return translated(QT_TRANSLATE_NOOP("TaskState", "not added yet"));
     }
     return {};
+}
+
+QColor inkOf(const StateStyle& style, const QColor& panel) {
+    return style.ghosted ? style.outline : inkOn(style.outlineOnly ? panel : style.fill);
 }
 
 QColor inkOn(const QColor& background) {

@@ -20,6 +20,9 @@ void paintState(QPainter& painter, const QRectF& box, const StateStyle& style, T
 // The name of a state for tooltips and legends, translated.
 QString stateName(TaskState state);
 
+// Of the glyph and the name in a box of this style.
+QColor inkOf(const StateStyle& style, const QColor& panel);
+
 // Black or white, whichever reads better on `background`.
 QColor inkOn(const QColor& background);
 

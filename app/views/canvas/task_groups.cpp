@@ -33,10 +33,26 @@ QColor groupColor(std::uint8_t group) {
     return group < kGroupColors ? QColor(theme.isDark() ? kDark[group] : kLight[group]) : theme.colors().ghost;
 }
 
-TaskGroups::TaskGroups(std::shared_ptr<const TaskGraph> graph, std::shared_ptr<const Platform> platform, ColorBy by)
-    : graph_(std::move(graph)), platform_(std::move(platform)), by_(by) {
+QColor workloadColor(std::size_t workload) { return groupColor(static_cast<std::uint8_t>(std::min<std::size_t>(workload, kOtherGroup))); }
+
+TaskGroups::TaskGroups(const Scenario& scenario, ColorBy by) : graph_(scenario.graph), platform_(scenario.platform), by_(by) {
     if (by_ == ColorBy::kind) groupKinds();
     if (by_ == ColorBy::node) groupNodes();
+    if (by_ == ColorBy::workload) groupWorkloads(scenario);
+}
+
+void TaskGroups::groupWorkloads(const Scenario& scenario) {
+    for (std::uint8_t group = 0; group < scenario.members.size() && group <= kOtherGroup; ++group) {
+        firstTasks_.push_back(scenario.members[group].firstTask);
+        const auto rest = static_cast<int>(scenario.members.size() - group);
+        legend_.push_back({group, group < kOtherGroup ? toQString(scenario.members[group].name)
+                                                      : QCoreApplication::translate("TaskGroups", "%n other workload(s)", nullptr, rest)});
+    }
+}
+
+std::uint8_t TaskGroups::workloadGroup(TaskId task) const {
+    if (firstTasks_.empty()) return kNoGroup;
+    return static_cast<std::uint8_t>(std::ranges::upper_bound(firstTasks_, task.value) - firstTasks_.begin() - 1);
 }
 
 void TaskGroups::groupKinds() {
@@ -86,7 +102,7 @@ void TaskGroups::groupNodes() {
 
 const TaskGroups* GroupsOnShow::of(const Scenario& scenario, ColorBy by) {
     if (by == ColorBy::state) return nullptr;
-    if (!groups_ || !groups_->isOf(scenario, by)) groups_ = std::make_unique<TaskGroups>(scenario.graph, scenario.platform, by);
+    if (!groups_ || !groups_->isOf(scenario, by)) groups_ = std::make_unique<TaskGroups>(scenario, by);
     return groups_.get();
 }
 

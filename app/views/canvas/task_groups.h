@@ -13,7 +13,7 @@
 namespace loom {
 
 // What tasks are coloured by, in every view.
-enum class ColorBy : std::uint8_t { state, kind, node };
+enum class ColorBy : std::uint8_t { state, kind, node, workload };
 [[nodiscard]] ColorBy colorBy();
 // GUI thread; the views repaint as for another theme.
 void setColorBy(ColorBy by);
@@ -24,11 +24,15 @@ inline constexpr std::uint8_t kNoGroup = 255;
 // Of the present theme; told apart by every kind of colour vision, and from what failed.
 [[nodiscard]] QColor groupColor(std::uint8_t group);
 
+// Of a workload, by its place in the scenario.
+[[nodiscard]] QColor workloadColor(std::size_t workload);
+
 // Which tasks of a scenario share a group's colour. What has none of its own shares the last, kOtherGroup.
 class TaskGroups {
 public:
-    // The kinds of task with the most tasks; or the nodes: each, or rack by rack, or in blocks, so that the colours suffice.
-    TaskGroups(std::shared_ptr<const TaskGraph> graph, std::shared_ptr<const Platform> platform, ColorBy by);
+    // The kinds of task with the most tasks; or the nodes: each, or rack by rack, or in blocks, so that the colours suffice;
+    // or the first workloads.
+    TaskGroups(const Scenario& scenario, ColorBy by);
 
     [[nodiscard]] bool isOf(const Scenario& scenario, ColorBy by) const {
         return by == by_ && scenario.graph == graph_ && scenario.platform == platform_;
@@ -36,6 +40,7 @@ public:
     // kNoGroup: its state says more. `node` is where the task is placed, if it is.
     [[nodiscard]] std::uint8_t of(TaskId task, NodeId node) const {
         if (by_ == ColorBy::kind) return group_[graph_->kind(task).index()];
+        if (by_ == ColorBy::workload) return workloadGroup(task);
         return by_ == ColorBy::node && node.index() < group_.size() ? group_[node.index()] : kNoGroup;
     }
     struct Entry {
@@ -47,10 +52,13 @@ public:
 private:
     void groupKinds();
     void groupNodes();
+    void groupWorkloads(const Scenario& scenario);
+    [[nodiscard]] std::uint8_t workloadGroup(TaskId task) const;
     std::shared_ptr<const TaskGraph> graph_;
     std::shared_ptr<const Platform> platform_;
     ColorBy by_;
     std::vector<std::uint8_t> group_;  // by kind or by node
+    std::vector<std::uint32_t> firstTasks_;  // by group of workloads
     std::vector<Entry> legend_;
 };
 

@@ -15,6 +15,8 @@
 #include "app/session/studio.h"
 #include "app/session/text.h"
 #include "app/views/charts/capacity_chart.h"
+#include "core/scenario/scheduler_choice.h"
+#include "core/scenario/workload_sources.h"
 
 namespace loom {
 
@@ -37,7 +39,7 @@ CapacityDialog::CapacityDialog(Studio* studio, QWidget* parent)
     resize(760, 560);
     varied_->setObjectName(QStringLiteral("capacityVaried"));
     varied_->addItems({tr("Nodes"), tr("Bandwidth")});
-    const QString now = toQString(studio_->document().model().file->scheduler.text());
+    const QString now = toQString(schedulersInUse(*studio_->document().model().file).front().text());
     schedulers_->setObjectName(QStringLiteral("capacitySchedulers"));
     schedulers_->setText(now + (now == QLatin1String("fifo") ? QStringLiteral(", heft") : QStringLiteral(", fifo")));
     schedulers_->setToolTip(tr("One or several, with commas between them"));
@@ -154,10 +156,16 @@ void CapacityDialog::open(int line, double size) {
     const auto point = std::find_if(points_.begin(), points_.end(), [&](const CapacityPoint& each) {
         return each.scheduler == static_cast<std::size_t>(line) && each.size == size;
     });
-    if (point == points_.end() || studio_->document().model().file->workload != order_.base.file->workload) return;
+    if (point == points_.end()) return;
+    const auto tasksOf = [](const ScenarioFile& file) {
+        std::vector<WorkloadSource> sources;
+        forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string&) { sources.push_back(source); });
+        return sources;
+    };
+    if (tasksOf(*studio_->document().model().file) != tasksOf(*order_.base.file)) return;  // another scenario is open by now
     // What was measured, whatever was edited since, as one step back.
     auto file = std::make_shared<ScenarioFile>(*order_.base.file);
-    file->scheduler = order_.schedulers[point->scheduler];
+    useScheduler(*file, order_.schedulers[point->scheduler]);
     const QString title = toQString(file->scheduler.text()) + QStringLiteral(" · ") + sizeText(size);
     studio_->document().edit({std::move(file), point->whatIf}, title);
 }

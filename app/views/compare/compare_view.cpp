@@ -38,7 +38,14 @@ CompareView::CompareView(Studio* studio, QWidget* parent)
     link_->setToolTip(tr("One cursor, zoom and selection for all panes (L)"));
     add_->setObjectName(QStringLiteral("compareAdd"));
     add_->setToolTip(tr("Another scheduler beside these, four at most"));
-    auto* words = new QLabel(tr("The same workload, cluster, seed and failures under each."));
+    auto* words = new QLabel;
+    const auto showWords = [this, words] {
+        const bool several = !studio_->document().empty() && studio_->document().model().file->workloads.size() > 1;
+        words->setText(several ? tr("The scheduler of a pane places all workloads. Choose a run to see each under its own.")
+                               : tr("The same workload, cluster, seed and failures under each."));
+    };
+    connect(&studio_->document(), &Document::modelChanged, this, showWords);
+    showWords();
     words->setWordWrap(true);
     auto* head = new QHBoxLayout;
     head->setContentsMargins(8, 4, 8, 2);

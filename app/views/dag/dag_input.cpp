@@ -35,7 +35,7 @@ QString DagView::describe(TaskId task) const {
     const TaskStatus& now = status[task.index()];
     const auto text = [](std::string_view view) { return QString::fromUtf8(view.data(), static_cast<qsizetype>(view.size())); };
     QStringList lines{text(graph.name(task))};
-    QString state = tr("%1 since %2").arg(stateName(now.state), timeText(now.since));
+    QString state = !isAdded(task) ? stateName(now.state) : tr("%1 since %2").arg(stateName(now.state), timeText(now.since));
     if (now.node.valid()) {
         state += tr(" on %1").arg(QString::fromStdString(state_->run()->scenario->platform->node(now.node).name));
     }
@@ -51,7 +51,7 @@ bool DagView::event(QEvent* event) {
         const auto* help = static_cast<QHelpEvent*>(event);
         const TaskId task = taskUnder(help->pos());
         if (task.valid())
-            QToolTip::showText(help->globalPos(), describe(task), this);
+            QToolTip::showText(help->globalPos(), plainTip(describe(task)), this);
         else
             QToolTip::hideText();
         return true;

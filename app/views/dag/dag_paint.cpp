@@ -8,6 +8,8 @@
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/canvas/time_axis.h"
 #include "app/views/dag/dag_view.h"
+#include "core/scenario/scheduler_choice.h"
+#include "core/trace/task_workload.h"
 
 namespace loom {
 
@@ -59,6 +61,7 @@ void DagView::paintEvent(QPaintEvent*) {
     paintFrame(painter, rect(), frame_, colors.panel);
     if (!labels.empty()) paintLabels(painter, labels);
     painter.setRenderHint(QPainter::Antialiasing);
+    paintBlocks(painter, logicalCamera(), rect());
     paintHighlights(painter, logicalCamera());
     paintTitle(painter, rect());
     paintLegend(painter, rect());
@@ -85,20 +88,48 @@ void DagView::paintLabels(QPainter& painter, const std::vector<LabelledNode>& la
     for (const LabelledNode& node : labels) {
         QStaticText& text = labelCache_[node.task.value];
         if (text.text().isEmpty()) {
-            const std::string_view name = scene_->graph->name(node.task);
+            std::string_view name = scene_->graph->name(node.task);
+            if (!scene_->blocks.empty()) name.remove_prefix(name.rfind('/') + 1);  // its frame says the rest
             const QString full = QString::fromUtf8(name.data(), static_cast<qsizetype>(std::min<std::size_t>(name.size(), 80)));
             text.setTextFormat(Qt::PlainText);
             text.setText(metrics.elidedText(full, Qt::ElideMiddle, static_cast<int>(width) - 6));
             text.prepare(QTransform(), font);
         }
         const StateStyle style = groupStyle(colors, node.state, node.group);
-        painter.setPen(inkOn(style.outlineOnly ? colors.panel : style.fill));
+        painter.setPen(inkOf(style, colors.panel));
         const QPointF corner = node.box.topLeft() / ratio;
         const QSizeF size = text.size();
         painter.drawStaticText(QPointF(corner.x() + (width - size.width()) / 2,
                                        corner.y() + height * (node.state == TaskState::waiting ? 0.5 : 0.74) - size.height() / 2),
                                text);
     }
+}
+
+// A frame around each piece and workload that is large enough on the screen, with its name.
+void DagView::paintBlocks(QPainter& painter, const Camera& camera, const QRect& area) {
+    if (!state_->run() || state_->run()->scenario->graph != scene_->graph) return;  // the layout is on its way
+    const Scenario& scenario = *state_->run()->scenario;
+    const ThemeColors& colors = Theme::instance().colors();
+    QFont small = font();
+    small.setPixelSize(std::max(10, QFontMetrics(font()).height() - 5));
+    const QFontMetrics metrics(small);
+    painter.setFont(small);
+    painter.setBrush(Qt::NoBrush);
+    for (std::size_t b = 0; b < scene_->blocks.size(); ++b) {
+        const QRectF world = scene_->frames[b].adjusted(-8, -6, 8, 6);
+        const QRectF frame(camera.toScreen(world.topLeft()), camera.toScreen(world.bottomRight()));
+        if (frame.width() < 16 || !frame.intersects(area)) continue;
+        const TaskId first(scene_->blocks[b].first);
+        const Addition* piece = scenario.graph->additionOf(first);
+        const std::string name = piece != nullptr ? piece->name : workloadName(scenario, workloadOf(scenario, first));
+        if (name.empty()) continue;
+        painter.setPen(QPen(colors.grid, 1));
+        painter.drawRoundedRect(frame, 4, 4);
+        painter.setPen(isAdded(first) ? colors.text : colors.ghost);
+        const int room = static_cast<int>(std::min<double>(area.width(), frame.width() + 24 * camera.scale));
+        painter.drawText(frame.topLeft() + QPointF(1, -3), metrics.elidedText(QString::fromStdString(name), Qt::ElideLeft, room));
+    }
+    painter.setFont(font());
 }
 
 void DagView::paintEdgesOf(QPainter& painter, const Camera& camera, TaskId task, const QPen& pen) {
@@ -111,7 +142,7 @@ void DagView::paintEdgesOf(QPainter& painter, const Camera& camera, TaskId task,
     }
     for (const TaskId near : scene_->graph->successors(task)) {
         if (++drawn > kMostHighlightedEdges) return;
-        painter.drawPath(edgePath(camera, scene_->layout, task.value, near.value));
+        if (isAdded(near) || !isAdded(task)) painter.drawPath(edgePath(camera, scene_->layout, task.value, near.value));
     }
 }
 
@@ -156,7 +187,7 @@ void DagView::paintTitle(QPainter& painter, const QRect& area) {
     QFont bold = font();
     bold.setBold(true);
     const QFontMetrics boldMetrics(bold), metrics(font());
-    const QString title = boldMetrics.elidedText(QString::fromStdString(state_->run()->scenario->file.scheduler.text()),
+    const QString title = boldMetrics.elidedText(QString::fromStdString(schedulersText(state_->run()->scenario->file)),
                                                  Qt::ElideRight, area.width() / 2);
     paintPlate(painter,
                QRectF(area.left() + 8, area.top() + 6, boldMetrics.horizontalAdvance(title) + 12, boldMetrics.height() + 6));
@@ -194,12 +225,11 @@ void DagView::paintLegend(QPainter& painter, const QRect& area) {
         for (const TaskGroups::Entry& entry : groups->legend())
             add(metrics.elidedText(entry.name, Qt::ElideMiddle, 160), groupStyle(colors, TaskState::done, entry.group),
                 TaskState::done, false);
-    } else {
-        for (std::size_t i = 0; i < kTaskStates; ++i) {
-            const auto state = static_cast<TaskState>(i);
-            if (replay->countOf(state) > 0)
-                add(QStringLiteral("%1 %L2").arg(stateName(state)).arg(replay->countOf(state)), colors.state[i], state, true);
-        }
+    }
+    for (std::size_t i = 0; i < kTaskStates; ++i) {
+        const auto state = static_cast<TaskState>(i);
+        if (replay->countOf(state) > 0 && (groups() == nullptr || state == TaskState::notAdded))
+            add(QStringLiteral("%1 %L2").arg(stateName(state)).arg(replay->countOf(state)), colors.state[i], state, true);
     }
     if (const QString note = notice(); !note.isEmpty()) {
         const double width = metrics.horizontalAdvance(note);
@@ -242,6 +272,7 @@ void DagView::paintVector(QPainter& painter, const QRect& target) {
     painter.setBrush(Qt::NoBrush);
     std::size_t drawn = 0;
     for (std::size_t e = 0; e < scene_->edgeSource.size() && drawn < kMostVectorEdges; ++e) {
+        if (!isAdded(TaskId(scene_->edgeTarget[e]))) continue;
         const QPainterPath path = edgePath(camera, scene_->layout, scene_->edgeSource[e], scene_->edgeTarget[e]);
         if (!path.controlPointRect().intersects(QRectF(0, 0, target.width(), target.height()))) continue;
         painter.drawPath(path);
@@ -258,6 +289,7 @@ void DagView::paintVector(QPainter& painter, const QRect& target) {
     });
     paintHighlights(painter, camera);
     const QRect area(QPoint(0, 0), target.size());
+    paintBlocks(painter, camera, area);
     paintTitle(painter, area);
     paintLegend(painter, area);
     painter.restore();

@@ -56,9 +56,10 @@ bool DagScene::sameShape(const TaskGraph& other) const {
     return true;
 }
 
-DagScenePtr buildScene(std::shared_ptr<const TaskGraph> graph, const Progress* progress) {
+DagScenePtr buildScene(std::shared_ptr<const TaskGraph> graph, const Progress* progress, std::vector<TaskBlock> blocks) {
     auto scene = std::make_shared<DagScene>();
-    scene->layout = layOut(*graph, {}, progress);
+    scene->layout = blocks.empty() ? layOut(*graph, {}, progress) : layOutBlocks(*graph, blocks, scene->frames, progress);
+    scene->blocks = std::move(blocks);
     if (scene->layout.cancelled) return nullptr;
     scene->grid.build(scene->layout);
     scene->edgeSource.resize(graph->edgeCount());

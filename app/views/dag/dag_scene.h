@@ -6,6 +6,7 @@
 
 #include <QRectF>
 
+#include "app/views/dag/block_layout.h"
 #include "app/views/dag/layered_layout.h"
 
 namespace loom {
@@ -57,6 +58,8 @@ struct DagScene {
     std::shared_ptr<const TaskGraph> graph;
     LayeredLayout layout;
     NodeGrid grid;
+    std::vector<TaskBlock> blocks;  // empty: the graph is laid out as a whole
+    std::vector<QRectF> frames;     // by block
     std::vector<std::uint32_t> edgeSource, edgeTarget;  // task index per edge
     std::vector<TaskId> criticalPath;                   // by reference seconds, communication left out
 
@@ -69,6 +72,6 @@ struct DagScene {
 using DagScenePtr = std::shared_ptr<const DagScene>;
 
 // Any thread. Null when cancelled.
-DagScenePtr buildScene(std::shared_ptr<const TaskGraph> graph, const Progress* progress);
+DagScenePtr buildScene(std::shared_ptr<const TaskGraph> graph, const Progress* progress, std::vector<TaskBlock> blocks = {});
 
 }  // namespace loom

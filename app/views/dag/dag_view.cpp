@@ -52,7 +52,8 @@ void DagView::onRunChanged() {
         return;
     }
     const auto& graph = run->scenario->graph;
-    if (scene_ && scene_->sameShape(*graph) && !sceneJob_.busy()) {
+    const std::vector<TaskBlock> blocks = taskBlocks(*run->scenario);
+    if (scene_ && scene_->sameShape(*graph) && scene_->blocks == blocks && !sceneJob_.busy()) {
         if (scene_->graph != graph) {
             auto same = std::make_shared<DagScene>(*scene_);
             same->graph = graph;
@@ -62,7 +63,7 @@ void DagView::onRunChanged() {
         update();
         return;
     }
-    sceneJob_.request([graph](const Progress* progress) { return buildScene(graph, progress); }, true);
+    sceneJob_.request([graph, blocks](const Progress* progress) { return buildScene(graph, progress, blocks); }, true);
     update();
 }
 
@@ -87,9 +88,13 @@ void DagView::requestLayer() {
     if (!scene_) return;
     const QSize size(frame_.size());
     if (size.isEmpty()) return;
-    if (!staleLayer_ && layerCovers(layer_, camera_, size)) return;
+    std::vector<TaskBlock> notAdded;
+    for (const TaskBlock& block : scene_->blocks)
+        if (!isAdded(TaskId(block.first))) notAdded.push_back(block);
+    if (!staleLayer_ && layer_.notAdded == notAdded && layerCovers(layer_, camera_, size)) return;
     const ThemeColors& colors = Theme::instance().colors();
     EdgeRequest request{scene_, camera_, size, colors.panel.rgb(), colors.edge.rgb()};
+    request.notAdded = std::move(notAdded);
     const bool abandon = staleLayer_;
     if (staleLayer_) layer_ = {};
     staleLayer_ = false;
@@ -180,6 +185,8 @@ QPointF DagView::taskPosition(TaskId task) const {
     const QPointF world(scene_->layout.x[task.index()], scene_->layout.y[task.index()]);
     return camera_.toScreen(world) / devicePixelRatioF();
 }
+
+bool DagView::isAdded(TaskId task) const { return task.index() >= states().size() || states()[task.index()].state != TaskState::notAdded; }
 
 const TaskGroups* DagView::groups() {
     if (!state_->run() || !scene_) return nullptr;

@@ -79,6 +79,7 @@ private:
     [[nodiscard]] QString describe(TaskId task) const;
     [[nodiscard]] const std::vector<TaskStatus>& states() const;
     [[nodiscard]] const TaskGroups* groups();  // null: tasks have the colours of their states
+    [[nodiscard]] bool isAdded(TaskId task) const;  // at the cursor
     void select(TaskId task);
     void stepAlongEdge(bool forward);
     void stepInLayer(int direction);
@@ -86,6 +87,7 @@ private:
 
     // dag_paint.cpp
     void paintLabels(QPainter& painter, const std::vector<LabelledNode>& labels);
+    void paintBlocks(QPainter& painter, const Camera& camera, const QRect& area);
     void paintHighlights(QPainter& painter, const Camera& camera);
     void paintEdgesOf(QPainter& painter, const Camera& camera, TaskId task, const QPen& pen);
     void paintRing(QPainter& painter, const Camera& camera, TaskId task, const QPen& pen);

@@ -126,11 +126,16 @@ bool touches(const EdgeEnds& ends, const QRectF& world) {
            std::min(ends.from.y(), ends.to.y()) <= world.bottom() && std::max(ends.from.y(), ends.to.y()) >= world.top();
 }
 
-std::vector<std::uint32_t> visibleEdges(const DagScene& scene, const QRectF& world) {
+std::vector<std::uint32_t> visibleEdges(const DagScene& scene, const QRectF& world, const std::vector<TaskBlock>& notAdded) {
     std::vector<std::uint32_t> visible;
     for (std::uint32_t e = 0; e < scene.edgeSource.size(); ++e) {
         if (touches(edgeEnds(scene.layout, scene.edgeSource[e], scene.edgeTarget[e]), world)) visible.push_back(e);
     }
+    if (notAdded.empty()) return visible;
+    std::erase_if(visible, [&](std::uint32_t e) {
+        const auto block = std::ranges::upper_bound(notAdded, scene.edgeTarget[e], {}, &TaskBlock::end);
+        return block != notAdded.end() && block->first <= scene.edgeTarget[e];
+    });
     return visible;
 }
 
@@ -143,7 +148,8 @@ EdgeLayer renderEdges(const EdgeRequest& request, const Progress* progress) {
     layer.camera.pan(QPointF(request.overscan, request.overscan));
     const DagScene& scene = *request.scene;
     const QRectF world(layer.camera.toWorld({0, 0}), layer.camera.toWorld(QPointF(width, height)));
-    const std::vector<std::uint32_t> visible = visibleEdges(scene, world);
+    const std::vector<std::uint32_t> visible = visibleEdges(scene, world, request.notAdded);
+    layer.notAdded = request.notAdded;
     layer.visible = visible.size();
     layer.quality = visible.size() <= request.curveLimit  ? EdgeQuality::curves
                     : visible.size() <= request.lineLimit ? EdgeQuality::lines

@@ -20,6 +20,7 @@ struct EdgeRequest {
     int overscan = 256;  // pixels rendered around the view, so that panning needs no new layer
     std::size_t curveLimit = 6000;
     std::size_t lineLimit = 150000;
+    std::vector<TaskBlock> notAdded = {};  // ascending; edges to their tasks are left out
 };
 
 struct EdgeLayer {
@@ -28,6 +29,7 @@ struct EdgeLayer {
     EdgeQuality quality = EdgeQuality::curves;
     std::size_t visible = 0;  // edges that touch the image
     std::size_t drawn = 0;    // of them drawn; fewer only when `sampled`
+    std::vector<TaskBlock> notAdded;  // as requested
 };
 
 // Any thread; polls `progress` (may be null).

@@ -11,7 +11,7 @@ namespace loom {
 
 QRgb dotColor(const ThemeColors& colors, TaskState state, std::uint8_t group) {
     const StateStyle style = groupStyle(colors, state, group);
-    return style.outlineOnly ? mixRgb(colors.panel.rgb(), style.outline.rgb(), 120) : style.fill.rgb();
+    return style.outlineOnly ? mixRgb(colors.panel.rgb(), style.outline.rgb(), style.ghosted ? 36 : 120) : style.fill.rgb();
 }
 
 const QImage& NodePainter::sprite(TaskState state, std::uint8_t group, double pixelRatio, const ThemeColors& colors) {
@@ -27,7 +27,7 @@ const QImage& NodePainter::sprite(TaskState state, std::uint8_t group, double pi
     if (labelled) {  // the glyph moves up to leave the lower part to the name
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(Qt::NoPen);
-        painter.setBrush(inkOn(style.outlineOnly ? colors.panel : style.fill));
+        painter.setBrush(inkOf(style, colors.panel));
         painter.drawPath(stateGlyph(state, QRectF(0, height * 0.1, width, height * 0.42)));
     }
     return image;

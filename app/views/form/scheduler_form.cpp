@@ -11,6 +11,7 @@
 #include "app/views/form/scheduler_names.h"
 #include "app/views/form/scrolled.h"
 #include "app/views/form/spec_editor.h"
+#include "core/scenario/scheduler_choice.h"
 
 namespace loom {
 
@@ -52,13 +53,14 @@ SchedulerForm::SchedulerForm(Studio* studio, QWidget* parent)
 }
 
 void SchedulerForm::showDocument() {
-    const Spec& now = studio_->document().model().file->scheduler;
+    const Spec now = schedulersInUse(*studio_->document().model().file).front();
     if (!namesScript(now)) editor_->setSpec(now);
     changed();
 }
 
 void SchedulerForm::changed() {
-    const Spec& now = studio_->document().model().file->scheduler;
+    const std::vector<Spec> all = schedulersInUse(*studio_->document().model().file);
+    const Spec& now = all.front();
     const Spec spec = editor_->spec();
     QString text = tr("As text: %1").arg(toQString(spec.text()));
     if (namesScript(now)) text += QStringLiteral("\n") + tr("Now the scenario runs the script %1.").arg(toQString(now.text()));
@@ -66,12 +68,12 @@ void SchedulerForm::changed() {
     const QString wrong = editor_->wrong();
     wrong_->setText(wrong.isEmpty() ? QString() : QStringLiteral("⚠ ") + wrong);
     ok_->setEnabled(wrong.isEmpty());
-    apply_->setEnabled(wrong.isEmpty() && spec != now);
+    apply_->setEnabled(wrong.isEmpty() && all != std::vector{spec});
 }
 
 bool SchedulerForm::apply() {
     const Spec spec = editor_->spec();
-    if (spec == studio_->document().model().file->scheduler) return true;
+    if (schedulersInUse(*studio_->document().model().file) == std::vector{spec}) return true;
     QString error;
     if (studio_->setScheduler(toQString(spec.text()), &error)) return true;
     wrong_->setText(QStringLiteral("⚠ ") + error);

@@ -14,13 +14,14 @@
 #include "app/session/studio.h"
 #include "app/session/text.h"
 #include "app/views/import/assumptions_form.h"
+#include "core/scenario/workload_sources.h"
 
 namespace loom {
 
 namespace {
 
 const FileReference* referenceIn(const Document& document) {
-    return document.empty() ? nullptr : std::get_if<FileReference>(&document.model().file->workload);
+    return document.empty() || !hasOneSource(*document.model().file) ? nullptr : std::get_if<FileReference>(&document.model().file->workload);
 }
 
 }  // namespace
@@ -85,6 +86,9 @@ void ImportDialog::showDocument() {
     file_->setText(reference == nullptr ? tr("The workload of this scenario does not stand in a file of its own: nothing was imported.")
                                         : QStringLiteral("<b>%1</b><br>%2").arg(file.fileName().toHtmlEscaped(),
                                                                                 file.absolutePath().toHtmlEscaped()));
+    if (reference == nullptr && !studio_->document().empty() && hasWorkloadSource<FileReference>(*studio_->document().model().file))
+        file_->setText(tr("The tasks of this scenario come from several sources. Warnings about their files stand in the Scenario panel; "
+                          "open a file by itself for its report."));
     form_->setEnabled(reference != nullptr);
     // Edits of other things leave what is being typed alone.
     const Assumptions now = reference == nullptr ? Assumptions{} : reference->assume;

@@ -16,7 +16,9 @@
 #include "app/views/inspector/decision_table.h"
 #include "app/views/inspector/facts.h"
 #include "app/views/inspector/network_section.h"
+#include "core/scenario/scheduler_choice.h"
 #include "core/schedule/decision_words.h"
+#include "core/trace/task_workload.h"
 
 namespace loom {
 
@@ -140,10 +142,34 @@ QString placeText(const ViewState& view, TaskId task) {
     for (const auto& [attempt, held] : view.replay()->held().attempts()) {
         if (attempt.first != task || !held.runs()) continue;
         for (const HeldLanes& lanes : held.lanes)
-            if (const QString node = RecordText::node(lanes.node, platform); !nodes.contains(node)) nodes << node;
+            if (const QString node = RecordText::node(lanes.node, platform); nodes.size() <= kMostNodes && !nodes.contains(node))
+                nodes << node;
     }
     if (nodes.size() > kMostNodes) nodes = nodes.mid(0, kMostNodes) << QStringLiteral("…");
     return listed(nodes);
+}
+
+std::string priorityOf(const MadeDecision& made, const Scenario& scenario) {
+    return made.recovery ? "place in the plan" : priorityName(schedulerOf(scenario, made.decision.task));
+}
+
+// Of the whole run, like the makespan above them.
+QString workloadsHtml(const std::vector<WorkloadFigures>& workloads) {
+    constexpr std::size_t kMostShown = 12;
+    QString html;
+    for (std::size_t w = 0; w < std::min(workloads.size(), kMostShown); ++w) {
+        const WorkloadFigures& figures = workloads[w];
+        Facts facts;
+        if (figures.firstStart) facts.add(InspectorPanel::tr("First wait"), secondsText(*figures.firstStart - figures.submit));
+        if (figures.response) facts.add(InspectorPanel::tr("Response time"), secondsText(*figures.response));
+        else facts.add(RecordText::state(TaskState::done), QStringLiteral("%1 / %2").arg(countText(figures.committed), countText(figures.tasks)));
+        facts.add(InspectorPanel::tr("Core time"), listed({secondsText(figures.coreSeconds), percentText(figures.share * 100, 0)}));
+        html += QStringLiteral("<p style='margin:6px 0 0 0'><b>%1</b> · %2</p>")
+                    .arg(toQString(figures.name).toHtmlEscaped(), toQString(figures.scheduler).toHtmlEscaped()) + facts.html();
+    }
+    if (workloads.size() > kMostShown)
+        html += QStringLiteral("<p>%1</p>").arg(InspectorPanel::tr("showing %1 of %2 workloads").arg(kMostShown).arg(workloads.size()));
+    return html;
 }
 
 }  // namespace
@@ -156,9 +182,11 @@ void InspectorPanel::showTask() {
     title_->setText(
         QStringLiteral("<b>%1</b> · %2").arg(toQString(graph.name(task)).toHtmlEscaped(), RecordText::state(status.state)));
     Facts facts;
+    const Scenario& scenario = *view.run()->scenario;
+    if (!scenario.members.empty()) facts.add(tr("Scheduler"), RecordText::scheduler(workloadOf(scenario, task), scenario));
     facts.add(tr("Kind"), toQString(graph.kindName(graph.kind(task))));
     if (status.node.valid()) facts.add(tr("Node"), placeText(view, task));
-    if (status.state != TaskState::waiting) facts.add(tr("Since"), momentText(status.since));
+    if (status.state != TaskState::waiting && status.state != TaskState::notAdded) facts.add(tr("Since"), momentText(status.since));
     if (status.attempts > 1) facts.add(tr("Attempts"), countText(status.attempts));
     if (graph.runtimes(task).empty()) facts.add(tr("Work"), quantityText(graph.work(task), Dimension::work));
     if (graph.cores(task) > 1) facts.add(tr("Cores"), countText(graph.cores(task)));
@@ -193,6 +221,8 @@ void InspectorPanel::showNode() {
                                    .arg(platform.lanes(node)));
     else
         facts.add(tr("Cores"), tr("%1 of %2 busy").arg(status.busyCores).arg(info.cores));
+    for (const auto& [workload, host] : view.replay()->schedulers())
+        if (host == node) facts.add(tr("Scheduler"), RecordText::scheduler(workload, *view.run()->scenario));
     facts.add(tr("Waiting here"), countText(status.queued));
     facts.add(tr("Done here"), countText(status.done));
     if (info.memory > 0) facts.add(tr("Memory"), quantityText(info.memory, Dimension::bytes));
@@ -222,7 +252,11 @@ void InspectorPanel::showRun() {
         const auto state = static_cast<TaskState>(i);
         if (replay.countOf(state) > 0) facts.add(RecordText::state(state), countText(replay.countOf(state)));
     }
+    for (const auto& [workload, host] : replay.schedulers())
+        if (!host.valid()) facts.add(tr("Scheduler down"), RecordText::scheduler(workload, *view.run()->scenario));
+    QString workloads;
     if (const DigestPtr digest = studio_->digest()) {
+        workloads = workloadsHtml(digest->workloads);
         const Metrics& m = digest->metrics;
         facts.add(tr("Makespan"), secondsText(m.makespan));
         facts.add(tr("Lower bound"), secondsText(std::max(m.criticalPathSeconds, m.areaBound)));
@@ -231,8 +265,11 @@ void InspectorPanel::showRun() {
         if (m.failedAttempts > 0) facts.add(tr("Failed attempts"), countText(m.failedAttempts));
         if (m.stoppedAttempts > 0)
             facts.add(tr("Stopped attempts"), tr("%1, %2 of core time").arg(countText(m.stoppedAttempts), secondsText(m.stoppedSeconds)));
+        if (m.savePoints > 0) facts.add(tr("Saved states"), countText(m.savePoints));
+        if (m.restores > 0) facts.add(tr("Restored"), tr("%1, %2 of core time").arg(countText(m.restores), secondsText(m.restoredSeconds)));
+        if (m.lostSchedulerMessages > 0) facts.add(tr("Lost messages"), countText(m.lostSchedulerMessages));
     }
-    facts_->setText(facts.html() + QStringLiteral("<p>%1</p>").arg(tr("Click a task to see why it runs where it does.")));
+    facts_->setText(facts.html() + workloads + QStringLiteral("<p>%1</p>").arg(tr("Click a task to see why it runs where it does.")));
 }
 
 // What put the task where it is at the cursor's time, and what happened to it until then.
@@ -244,7 +281,7 @@ void InspectorPanel::showDecision() {
     if (made != shown_ || reasons != shownOf_) {
         shown_ = made;
         shownOf_ = reasons;
-        const std::string priority = made == nullptr ? "" : made->recovery ? "place in the plan" : priorityName(run->scenario->file.scheduler);
+        const std::string priority = made == nullptr ? "" : priorityOf(*made, *run->scenario);
         model_->setDecision(made == nullptr ? std::nullopt : std::optional(made->decision), run ? run->scenario->platform : nullptr,
                             registryText(priority));
         limitToRows(table_);

@@ -115,6 +115,12 @@ void LogPanel::rowChosen(const QModelIndex& index) {
         case RecordKind::nodeDown:
         case RecordKind::nodeUp:
         case RecordKind::nodeSpeed:
+        case RecordKind::schedulerUp:
+        case RecordKind::schedulerDown:
+        case RecordKind::orderLost:
+        case RecordKind::reportLost:
+        case RecordKind::workBegin:
+        case RecordKind::workEnd:
             state_->selectNode(record.node());
             break;
         case RecordKind::taskReady:
@@ -125,6 +131,7 @@ void LogPanel::rowChosen(const QModelIndex& index) {
         case RecordKind::computeStopped:
         case RecordKind::partHeld:
         case RecordKind::stateSaved:
+        case RecordKind::stateRestored:
         case RecordKind::workAdded:
         case RecordKind::taskRetry:
         case RecordKind::placementRefused:

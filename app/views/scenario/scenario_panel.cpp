@@ -1,5 +1,7 @@
 #include "app/views/scenario/scenario_panel.h"
 
+#include <algorithm>
+
 #include <QHeaderView>
 #include <QInputDialog>
 #include <QMenu>
@@ -7,27 +9,97 @@
 #include <QVBoxLayout>
 
 #include "app/session/import_text.h"
+#include "app/session/marks.h"
 #include "app/session/studio.h"
 #include "app/session/text.h"
+#include "app/views/canvas/task_groups.h"
+#include "core/scenario/scheduler_choice.h"
+#include "core/scenario/workload_sources.h"
+#include "core/schedule/families.h"
+#include "core/trace/task_workload.h"
 
 namespace loom {
 
 namespace {
 
 constexpr int kSerialRole = Qt::UserRole;
+constexpr int kWorkloadRole = Qt::UserRole + 1;
 constexpr int kPinColumn = 1;
 constexpr int kLongestName = 80;
 constexpr std::size_t kMostLines = 50;  // of one list; the rest is counted
 
 QTreeWidgetItem* addLine(QTreeWidgetItem* top, const QString& text, const QString& tip = {}) {
     auto* item = new QTreeWidgetItem(top, {text});
-    item->setToolTip(0, tip.isEmpty() ? text : tip);
+    item->setToolTip(0, plainTip(tip.isEmpty() ? text : tip));
     item->setFirstColumnSpanned(true);
     return item;
 }
 
 QString until(const Time& at, const Time& repair) {
     return repair.isNever() ? momentText(at) : QStringLiteral("%1 – %2").arg(momentText(at), momentText(at + repair));
+}
+
+QString sourceText(const WorkloadSource& source) {
+    if (const auto* spec = std::get_if<Spec>(&source)) return toQString(spec->text());
+    if (const auto* reference = std::get_if<FileReference>(&source)) return toQString(reference->path);
+    return ScenarioPanel::tr("%n task(s)", nullptr, static_cast<int>(std::get<InlineWorkload>(source).tasks.size()));
+}
+
+// Of several sources, a warning begins with the path of its file.
+QString warningText(std::string_view warning, const ScenarioFile& file) {
+    const std::size_t colon = hasOneSource(file) ? std::string_view::npos : warning.find(": ");
+    if (colon == std::string_view::npos) return importLine(warning);
+    return labelled(toQString(warning.substr(0, colon)), importLine(warning.substr(colon + 2)));
+}
+
+void addHowMany(QTreeWidgetItem* top, std::size_t all) {
+    if (all > kMostLines) addLine(top, ScenarioPanel::tr("showing %1 of %2").arg(kMostLines).arg(all));
+}
+
+void addAdditions(QTreeWidgetItem* top, const std::vector<AdditionSpec>& additions) {
+    for (std::size_t i = 0; i < std::min(additions.size(), kMostLines); ++i) {
+        const AdditionSpec& addition = additions[i];
+        QStringList facts;
+        if (addition.at > 0) facts << ScenarioPanel::tr("at %1").arg(secondsText(addition.at));
+        if (!addition.after.empty()) facts << ScenarioPanel::tr("after %1").arg(toQString(addition.after));
+        facts << sourceText(addition.workload);
+        addLine(top, QStringLiteral("+ ") + labelled(toQString(additionName(addition, i)), listed(facts)));
+    }
+    addHowMany(top, additions.size());
+}
+
+void addScheduler(QTreeWidgetItem* top, const Spec& scheduler, const SchedulerHost& host) {
+    QTreeWidgetItem* line = addLine(top, ScenarioPanel::tr("scheduler %1").arg(toQString(scheduler.text())));
+    if (!host.on.empty()) addLine(line, ScenarioPanel::tr("lives on %1").arg(toQString(host.on)));
+    if (!host.on.empty() && host.takeover == 0) addLine(line, ScenarioPanel::tr("if lost, all starts again"));
+    const std::pair<double, QString> times[] = {{host.takeover, ScenarioPanel::tr("takeover after %1")},
+                                                {host.perTask, ScenarioPanel::tr("%1 a decision")},
+                                                {host.tell, ScenarioPanel::tr("%1 an order")},
+                                                {host.hear, ScenarioPanel::tr("%1 a report")},
+                                                {host.start, ScenarioPanel::tr("%1 before a task")},
+                                                {host.transfer, ScenarioPanel::tr("%1 before a transfer")}};
+    for (const auto& [seconds, text] : times)
+        if (seconds > 0) addLine(line, text.arg(secondsText(seconds)));
+}
+
+void addSecondAttempts(QTreeWidgetItem* top, const SecondAttempts& second) {
+    if (second.after <= 0) return;
+    addLine(top, ScenarioPanel::tr("second attempts at ×%1").arg(second.after),
+            ScenarioPanel::tr("A task that has run %1 times as long as expected gets a backup copy; the first to finish wins.").arg(second.after));
+}
+
+void addWorkload(QTreeWidgetItem* top, const ScenarioFile& file, std::size_t index) {
+    const WorkloadSpec& spec = file.workloads[index];
+    QTreeWidgetItem* line = addLine(top, toQString(spec.name), ScenarioPanel::tr("Right-click to change the scheduler of %1.").arg(toQString(spec.name)));
+    line->setData(0, kWorkloadRole, static_cast<uint>(index));
+    line->setData(0, Qt::DecorationRole, workloadColor(index));
+    addLine(line, sourceText(spec.workload));
+    addScheduler(line, schedulerOf(file, index), spec.host);
+    if (spec.submit > 0) addLine(line, ScenarioPanel::tr("submitted at %1").arg(secondsText(spec.submit)));
+    if (spec.priority != 0) addLine(line, ScenarioPanel::tr("priority %1").arg(spec.priority));
+    if (spec.most > 0) addLine(line, ScenarioPanel::tr("at most %n core(s)", nullptr, static_cast<int>(spec.most)));
+    addSecondAttempts(line, spec.secondAttempts);
+    addAdditions(line, spec.additions);
 }
 
 }  // namespace
@@ -40,6 +112,7 @@ ScenarioPanel::ScenarioPanel(Studio* studio, QWidget* parent) : QWidget(parent),
     tree_->header()->setSectionResizeMode(kPinColumn, QHeaderView::ResizeToContents);
     tree_->setContextMenuPolicy(Qt::CustomContextMenu);
     tree_->setIndentation(14);
+    tree_->setIconSize({10, 10});
     tree_->setAccessibleName(tr("Scenario and runs"));
     tree_->setObjectName(QStringLiteral("scenarioTree"));
     tree_->setFrameShape(QFrame::NoFrame);
@@ -49,9 +122,14 @@ ScenarioPanel::ScenarioPanel(Studio* studio, QWidget* parent) : QWidget(parent),
     connect(&studio_->runs(), &RunList::changed, this, &ScenarioPanel::rebuild);
     connect(&studio_->document(), &Document::modelChanged, this, &ScenarioPanel::rebuild);
     connect(&studio_->view(), &ViewState::runChanged, this, &ScenarioPanel::rebuild);
+    connect(&Theme::instance(), &Theme::changed, this, &ScenarioPanel::rebuild);
     connect(tree_, &QTreeWidget::itemClicked, this, &ScenarioPanel::activate);
     connect(tree_, &QTreeWidget::itemActivated, this, &ScenarioPanel::activate);
-    connect(tree_, &QTreeWidget::customContextMenuRequested, this, &ScenarioPanel::showRunMenu);
+    connect(tree_, &QTreeWidget::customContextMenuRequested, this, [this](const QPoint& where) {
+        for (const QTreeWidgetItem* item = tree_->itemAt(where); item != nullptr; item = item->parent())
+            if (const QVariant workload = item->data(0, kWorkloadRole); workload.isValid()) return showWorkloadMenu(workload.toUInt(), where);
+        showRunMenu(where);
+    });
     rebuild();
 }
 
@@ -92,16 +170,17 @@ void ScenarioPanel::rebuild() {
 
 void ScenarioPanel::fillWorkload(QTreeWidgetItem* top) {
     const FilePtr file = studio_->document().effective();
-    if (const auto* spec = std::get_if<Spec>(&file->workload)) addLine(top, QString::fromStdString(spec->text()));
-    if (const auto* reference = std::get_if<FileReference>(&file->workload))
-        addLine(top, QString::fromStdString(reference->path));
+    if (!std::holds_alternative<InlineWorkload>(file->workload) || !file->additions.empty()) addLine(top, sourceText(file->workload));
+    addAdditions(top, file->additions);
+    for (std::size_t w = 0; w < std::min(file->workloads.size(), kMostLines); ++w) addWorkload(top, *file, w);
+    addHowMany(top, file->workloads.size());
     const RunPtr& run = studio_->view().run();
     if (!run) return;
     const TaskGraph& graph = *run->scenario->graph;
     addLine(top, tr("%n task(s)", nullptr, static_cast<int>(graph.taskCount())) + QStringLiteral(" · ") +
                      tr("%n edge(s)", nullptr, static_cast<int>(graph.edgeCount())));
     for (const std::string& warning : run->scenario->warnings)
-        addLine(top, QStringLiteral("⚠ ") + importLine(warning));
+        addLine(top, QStringLiteral("⚠ ") + warningText(warning, *file));
 }
 
 void ScenarioPanel::fillCluster(QTreeWidgetItem* top) {
@@ -118,7 +197,11 @@ void ScenarioPanel::fillCluster(QTreeWidgetItem* top) {
 
 void ScenarioPanel::fillPolicy(QTreeWidgetItem* top) {
     const FilePtr file = studio_->document().effective();
-    addLine(top, tr("scheduler %1").arg(QString::fromStdString(file->scheduler.text())));
+    if (usesOwnScheduler(*file)) addScheduler(top, file->scheduler, file->schedulerHost);
+    addSecondAttempts(top, file->secondAttempts);
+    if (file->workloads.size() > 1)
+        addLine(top, file->sharing == GraphSharing::fair ? tr("fair shares") : tr("cores in list order"),
+                tr("How workloads of equal priority share free cores. A greater priority always goes first."));
     addLine(top, tr("network %1").arg(QString::fromStdString(file->network.text())));
     if (file->compute.name != "slots") addLine(top, tr("compute model %1").arg(QString::fromStdString(file->compute.text())));
     addLine(top, tr("seed %1").arg(file->seed));
@@ -144,8 +227,12 @@ void ScenarioPanel::fillFailures(QTreeWidgetItem* top) {
         const QString which = random.nodes == "*" ? tr("every node") : QString::fromStdString(random.nodes);
         addLine(top, tr("%1 fails every %2 on average").arg(which, secondsText(random.meanTimeToFailure)));
     }
-    const std::size_t all = plan.crashes.size() + plan.slowdowns.size();
-    if (all > kMostLines) addLine(top, tr("showing %1 of %2").arg(kMostLines).arg(all));
+    for (const MessageFault& fault : plan.messages) {
+        if (++lines > kMostLines) break;
+        const QString what = fault.loss > 0 ? tr("%1 of messages lost").arg(percentText(fault.loss * 100, 0)) : tr("messages disturbed");
+        addLine(top, labelled(what, QStringLiteral("%1 → %2").arg(toQString(fault.from), toQString(fault.to))));
+    }
+    addHowMany(top, plan.crashes.size() + plan.slowdowns.size() + plan.messages.size());
 }
 
 void ScenarioPanel::fillRuns(QTreeWidgetItem* top) {
@@ -181,6 +268,16 @@ void ScenarioPanel::showRunMenu(const QPoint& where) {
     QAction* pin = menu.addAction(tr("&Pinned"), this, [this, serial](bool on) { studio_->runs().setPinned(serial.toInt(), on); });
     pin->setCheckable(true);
     pin->setChecked(entry->pinned);
+    menu.exec(tree_->viewport()->mapToGlobal(where));
+}
+
+void ScenarioPanel::showWorkloadMenu(std::size_t workload, const QPoint& where) {
+    QMenu menu(this);
+    for (const SchedulerFamily& family : schedulerFamilies()) {
+        QMenu* members = menu.addMenu(registryText(family.title));
+        for (const std::string& name : family.members)
+            members->addAction(toQString(name), this, [this, workload, name] { studio_->setSchedulerOf(workload, toQString(name)); });
+    }
     menu.exec(tree_->viewport()->mapToGlobal(where));
 }
 

@@ -25,6 +25,7 @@ private:
     void fillRuns(QTreeWidgetItem* top);
     void activate(QTreeWidgetItem* item, int column);
     void showRunMenu(const QPoint& where);
+    void showWorkloadMenu(std::size_t workload, const QPoint& where);
 
     Studio* studio_;
     QTreeWidget* tree_;

@@ -1,5 +1,7 @@
 #include "app/views/script/script_panel.h"
 
+#include <algorithm>
+
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QHBoxLayout>
@@ -17,6 +19,7 @@
 #include "app/views/save/save_dialog.h"
 #include "app/views/script/code_edit.h"
 #include "app/views/script/lua_highlighter.h"
+#include "core/scenario/scheduler_choice.h"
 
 namespace loom {
 
@@ -181,8 +184,8 @@ void ScriptPanel::refresh() {
     QString name =
         nowhere ? (script_->empty() ? tr("No script yet") : tr("New, not saved")) : QFileInfo(script_->path()).fileName();
     if (script_->modified()) name += QStringLiteral(" •");
-    const bool runs = !nowhere && !studio_->document().empty() && namesScript(studio_->document().model().file->scheduler) &&
-                      script_->path().endsWith(toQString(studio_->document().model().file->scheduler.name));
+    const auto isIt = [this](const Spec& each) { return namesScript(each) && script_->path().endsWith(toQString(each.name)); };
+    const bool runs = !nowhere && !studio_->document().empty() && std::ranges::any_of(schedulersInUse(*studio_->document().model().file), isIt);
     name_->setText(runs ? tr("%1 · the scenario's scheduler").arg(name) : name);
     name_->setToolTip(script_->path());
     save_->setEnabled(!script_->empty());

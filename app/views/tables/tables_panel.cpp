@@ -4,6 +4,7 @@
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
+#include <QStyledItemDelegate>
 #include <QTableView>
 #include <QVBoxLayout>
 
@@ -21,6 +22,26 @@ constexpr std::size_t kMostRows = 1'000'000;
 bool hasEnded(const RunPtr& run) {
     return run && !run->trace->empty() && (*run->trace)[run->trace->size() - 1].kind == RecordKind::runEnd;
 }
+
+// Tables are of the whole run; tasks that have not been added at the cursor are grey.
+class NotAddedDelegate final : public QStyledItemDelegate {
+public:
+    NotAddedDelegate(const ViewState* state, RunTableModel* model) : QStyledItemDelegate(model), state_(state), model_(model) {}
+
+protected:
+    void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override {
+        QStyledItemDelegate::initStyleOption(option, index);
+        const RunTable& table = *model_->table();
+        if (table.run != state_->run() || std::string_view(table.def->name) != "tasks") return;
+        const auto task = static_cast<std::size_t>(*model_->number(index.row(), "id"));
+        if (state_->replay()->tasks()[task].state != TaskState::notAdded) return;
+        option->palette.setColor(QPalette::Text, option->palette.color(QPalette::Disabled, QPalette::Text));
+    }
+
+private:
+    const ViewState* state_;
+    const RunTableModel* model_;
+};
 
 }  // namespace
 
@@ -45,7 +66,9 @@ TablesPanel::TablesPanel(ViewState* state, QWidget* parent)
                                                       {"attempts", tr("Attempts")},
                                                       {"nodes", tr("Nodes")},
                                                       {"transfers", tr("Transfers")},
-                                                      {"links", tr("Links")}};
+                                                      {"links", tr("Links")},
+                                                      {"workloads", tr("Workloads")},
+                                                      {"additions", tr("Additions")}};
     for (const auto& [name, title] : tables) choice_->addItem(title, QLatin1String(name));
     new KeepKeys(choice_);
     words_->setObjectName(QStringLiteral("runTableWords"));
@@ -55,6 +78,7 @@ TablesPanel::TablesPanel(ViewState* state, QWidget* parent)
     table_->horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
     table_->horizontalHeader()->setSortIndicatorClearable(true);
     table_->setSortingEnabled(true);
+    table_->setItemDelegate(new NotAddedDelegate(state_, model_));
     auto* top = new QHBoxLayout;
     top->setContentsMargins(4, 4, 4, 0);
     top->addWidget(choice_);
@@ -73,6 +97,11 @@ TablesPanel::TablesPanel(ViewState* state, QWidget* parent)
     connect(state_, &ViewState::runChanged, this, &TablesPanel::read);
     connect(state_, &ViewState::runGrew, this, &TablesPanel::read);
     connect(state_, &ViewState::selectionChanged, this, &TablesPanel::followSelection);
+    connect(state_, &ViewState::cursorChanged, this, [this] {
+        if (!shows("tasks") || model_->table()->run->scenario->graph->additions().empty()) return;
+        showWords();
+        table_->viewport()->update();
+    });
     showWords();
 }
 
@@ -104,6 +133,8 @@ void TablesPanel::showWords() {
         words_->setText(QStringLiteral("⚠ ") + tr("the first %1 rows").arg(countText(table->rows)));
     else
         words_->setText(tr("%n row(s)", nullptr, static_cast<int>(table->rows)));
+    const std::size_t notAdded = shows("tasks") && state_->run() ? state_->replay()->countOf(TaskState::notAdded) : 0;
+    if (notAdded > 0) words_->setText(words_->text() + QStringLiteral(" · ") + tr("grey: %1 not added yet at the cursor").arg(countText(notAdded)));
 }
 
 // What is selected elsewhere is brought into sight here.
@@ -127,6 +158,8 @@ void TablesPanel::rowChosen(const QModelIndex& index) {
     choosing_ = true;
     if (shows("links")) {
         state_->selectLink(LinkId(id("id")));
+    } else if (shows("workloads") || shows("additions")) {
+        state_->selectTask(TaskId(id("first_task")));
     } else if (shows("transfers")) {
         state_->setCursor(Time::fromSeconds(model_->number(index.row(), "begin").value_or(0)));
         state_->selectTransfer({DataId(id("data")), NodeId(id("from_node")), NodeId(id("to_node"))});

@@ -74,6 +74,13 @@ void GanttView::paintMarks(QPainter& painter, const TimeScale& scale, const QRec
     painter.drawLine(QPointF(x, area.top()), QPointF(x, area.bottom() + 5));
 }
 
+// Of the bar and the parts that join it below, in logical pixels.
+double GanttView::bottomOf(const Bar& bar, double ratio) const {
+    const Bar* last = &bar;
+    while (const Bar* below = model_->partBelow(*last)) last = below;
+    return (geometry_.laneTop(last->node, last->lane + last->lanes) - scroll_) / ratio;
+}
+
 void GanttView::paintBarTexts(QPainter& painter, const std::vector<PaintedBar>& wide, double ratio) {
     QFont small = font();
     small.setPixelSize(std::max(10, QFontMetrics(font()).height() - 5));
@@ -81,8 +88,10 @@ void GanttView::paintBarTexts(QPainter& painter, const std::vector<PaintedBar>& 
     painter.setFont(small);
     std::size_t written = 0;
     for (const PaintedBar& painted : wide) {
-        const QRectF box(QPointF(painted.box.topLeft()) / ratio, QSizeF(painted.box.size()) / ratio);
-        if (box.height() < metrics.height() - 2 || !painted.isNamed || ++written > kMostTexts) continue;
+        if (!painted.isNamed) continue;
+        QRectF box(QPointF(painted.box.topLeft()) / ratio, QSizeF(painted.box.size()) / ratio);
+        box.setBottom(std::min<double>(pageHeight(), bottomOf(*painted.bar, ratio) - 1));
+        if (box.height() < metrics.height() - 2 || ++written > kMostTexts) continue;
         const QColor ink = inkOn(QColor(painted.color));
         double left = box.left() + (painted.bar->isCopy ? 7.0 : std::min(4.0, box.width() / 8));
         const bool retried = painted.bar->attempt > 0 && !painted.bar->isCopy, lost = painted.bar->kind == BarKind::lost;
@@ -95,7 +104,10 @@ void GanttView::paintBarTexts(QPainter& painter, const std::vector<PaintedBar>& 
             left += side + 3;
         }
         const double room = box.right() - left - 2;
-        const QString name = nameOf(*painted.bar);
+        QString name = nameOf(*painted.bar);
+        if (colorBy() == ColorBy::workload) name = name.mid(name.indexOf(QLatin1Char('/')) + 1);  // the colour says the rest
+        if (const QString remark = remarkOn(*painted.bar); !remark.isEmpty() && metrics.horizontalAdvance(name + remark) + 16 < room)
+            name += QStringLiteral(" · ") + remark;
         if (room < 40 && metrics.horizontalAdvance(name) > room) continue;  // two letters and dots say nothing
         painter.setPen(ink);
         painter.drawText(QRectF(left, box.top(), room, box.height()), Qt::AlignVCenter | Qt::AlignLeft,
@@ -106,7 +118,7 @@ void GanttView::paintBarTexts(QPainter& painter, const std::vector<PaintedBar>& 
 
 // Where tasks saved their state: short ticks at the bottom of all their parts.
 void GanttView::paintSaves(QPainter& painter, const TimeScale& scale, double ratio) {
-    const std::vector<SavePoint>& saves = model_->saves();
+    const std::vector<SavePoint>& saves = model_->timeline().saves();
     const auto first = std::ranges::lower_bound(saves, scale.begin, {}, &SavePoint::at);
     const auto last = std::ranges::upper_bound(first, saves.end(), scale.end, {}, &SavePoint::at);
     const double height = geometry_.laneHeight / ratio;
@@ -115,8 +127,9 @@ void GanttView::paintSaves(QPainter& painter, const TimeScale& scale, double rat
     for (auto save = first; save != last; ++save) {
         const double x = std::round(scale.x(save->at));
         for (const Bar& part : model_->partsOf(model_->bars()[save->bar])) {
-            const double bottom = (geometry_.laneTop(part.node, part.lane) - scroll_) / ratio + height * static_cast<double>(part.lanes) - 1;
-            const double top = bottom - std::min(7.0, height * 0.5);
+            if (model_->partBelow(part) != nullptr) continue;
+            const double bottom = bottomOf(part, ratio) - 1;
+            const double top = bottom - std::clamp(height * 0.3, 4.0, 7.0);
             painter.fillRect(QRectF(x - 1.5, top, 3, bottom - top), colors.panel);
             painter.fillRect(QRectF(x - 0.5, top, 1, bottom - top), colors.text);
         }
@@ -130,10 +143,10 @@ void GanttView::paintRings(QPainter& painter, const TimeScale& scale, double rat
         painter.setPen(pen);
         painter.setBrush(Qt::NoBrush);
         model_->forBarsOf(task, [&](const Bar& bar) {
-            if (bar.lane == Record::kNone || bar.end < scale.begin || bar.begin > scale.end) return;
+            if (bar.lane == Record::kNone || bar.end < scale.begin || bar.begin > scale.end || model_->partAbove(bar) != nullptr) return;
             const double top = (geometry_.laneTop(bar.node, bar.lane) - scroll_) / ratio;
             const double x0 = std::max(scale.x(bar.begin), scale.left), x1 = std::min(scale.x(bar.end), scale.right);
-            const double height = geometry_.laneHeight * static_cast<double>(bar.lanes) / ratio;
+            const double height = bottomOf(bar, ratio) - top;
             painter.drawRect(QRectF(x0 - 1, top - 0.5, std::max(3.0, x1 - x0 + 1), height));
         });
     };
@@ -209,7 +222,8 @@ void GanttView::paintVector(QPainter& painter, const QRect& target) {
             } else {
                 box.setTop(rows.laneTop(bar.node, bar.lane));
                 box.setHeight(rows.laneHeight * static_cast<double>(bar.lanes) - 1);
-                if (runs && bar.kind != BarKind::held) brush = QColor(bars.ofRunning(group));
+                if (const Bar* below = model_->partBelow(bar)) box.setBottom(rows.laneTop(below->node, below->lane));
+                if (runs && isOfAttempt(bar)) brush = QColor(bars.ofRunning(group));
                 if (bar.kind == BarKind::held) box.adjust(0, box.height() / 3, 0, -box.height() / 3);
             }
             painter.fillRect(box, brush);
@@ -218,7 +232,8 @@ void GanttView::paintVector(QPainter& painter, const QRect& target) {
         painter.setRenderHint(QPainter::Antialiasing);
         paintGutter(painter, 0, rows, QRect(0, 0, width(), pageHeight()), 1);
         if (axisHeight_ > 0) paintTimeAxis(painter, times, axisArea());
-        paintMarks(painter, times, QRect(0, 0, width(), pageHeight()));
+        notes_->paint(painter, times, pageHeight(), font());
+        paintMarks(painter, times, QRect(0, 0, width(), pageHeight() + notes_->height()));
     }
     painter.restore();
 }

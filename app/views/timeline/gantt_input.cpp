@@ -52,6 +52,16 @@ QString GanttView::placeOf(const Bar& bar) const {
     return parts > 1 ? tr("%n part(s) on %1", nullptr, static_cast<int>(parts)).arg(listed(nodes)) : tr("on %1").arg(listed(nodes));
 }
 
+// What stands behind the name in a bar that has room for it.
+QString GanttView::remarkOn(const Bar& bar) const {
+    if (bar.end <= state_->cursor()) {
+        if (bar.loss != LossCause::own) return bar.loss == LossCause::group ? tr("its group failed") : tr("scheduler lost");
+        if (bar.kind == BarKind::stopped) return tr("stopped");
+    }
+    if (const SavePoint* saved = model_->restoreOf(bar)) return tr("goes on from %1").arg(percentText(saved->done / 1e4, 0));
+    return bar.isCopy ? tr("backup copy") : QString();
+}
+
 QString GanttView::describe(const Hit& hit) const {
     if (!hit.node.valid()) return {};
     const QString node = toQString(state_->run()->scenario->platform->node(hit.node).name);
@@ -63,8 +73,10 @@ QString GanttView::describe(const Hit& hit) const {
             lines << tr("holds a slot of %1 until its inputs are there").arg(node);
             break;
         case BarKind::lost:
-            lines << tr("lost on %1").arg(node);
-            if (model_->partsOf(bar).size() > 1) lines << placeOf(bar);
+            if (bar.loss == LossCause::group) lines << placeOf(bar) << tr("stopped: another task of its group failed");
+            else if (bar.loss == LossCause::scheduler) lines << placeOf(bar) << tr("stopped: its scheduler was lost");
+            else if (model_->partsOf(bar).size() > 1) lines << placeOf(bar) << tr("lost with all its parts");
+            else lines << tr("lost on %1").arg(node);
             break;
         case BarKind::stopped:
             lines << placeOf(bar) << tr("stopped: another attempt was first");
@@ -81,9 +93,10 @@ QString GanttView::describe(const Hit& hit) const {
         lines << tr("attempt %L1, begun while another one ran").arg(bar.attempt + 1);
     else if (bar.attempt > 0)
         lines << tr("attempt %L1").arg(bar.attempt + 1);
+    if (const SavePoint* saved = model_->restoreOf(bar)) lines << tr("goes on from %1").arg(percentText(saved->done / 1e4, 0));
     const auto first = static_cast<std::uint32_t>(model_->partsOf(bar).data() - model_->bars().data());
     const SavePoint* last = nullptr;
-    for (const SavePoint& save : model_->saves())
+    for (const SavePoint& save : model_->timeline().saves())
         if (save.bar == first) last = &save;
     if (last != nullptr) lines << tr("saved its state at %1, %2 % done").arg(timeText(last->at)).arg(last->done / 1e4, 0, 'f', 1);
     return lines.join(QLatin1Char('\n'));
@@ -92,11 +105,12 @@ QString GanttView::describe(const Hit& hit) const {
 bool GanttView::event(QEvent* event) {
     if (event->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(event);
-        const QString text = describe(hitAt(help->pos()));
+        const QPoint inNotes = help->pos() - QPoint(0, pageHeight());
+        const QString text = notes_ && inNotes.y() >= 0 ? notes_->describe(scale(1), inNotes) : describe(hitAt(help->pos()));
         if (text.isEmpty())
             QToolTip::hideText();
         else
-            QToolTip::showText(help->globalPos(), text, this);
+            QToolTip::showText(help->globalPos(), plainTip(text), this);
         return true;
     }
     return QWidget::event(event);
@@ -142,6 +156,11 @@ void GanttView::mouseReleaseEvent(QMouseEvent* event) {
         const Hit hit = hitAt(event->position());
         state_->selectTask(hit.bar != nullptr ? hit.bar->task : TaskId::none());
         state_->selectNode(hit.node);
+        if (const Record* mark = notes_ ? notes_->markAt(scale(1), event->position() - QPointF(0, pageHeight())) : nullptr) {
+            state_->setCursor(mark->time);
+            if (mark->kind == RecordKind::workAdded) state_->selectTask(mark->task());
+            else state_->selectNode(mark->node());
+        }
     }
     drag_ = Drag::none;
     setCursor(Qt::ArrowCursor);

@@ -71,8 +71,9 @@ SlotShares TimeShares::shares(std::int64_t begin, std::int64_t end) const {
 
 GanttModel::GanttModel(RunPtr run)
     : run_(std::move(run)),
-      kinds_(run_->scenario->graph, run_->scenario->platform, ColorBy::kind),
-      nodes_(run_->scenario->graph, run_->scenario->platform, ColorBy::node),
+      kinds_(*run_->scenario, ColorBy::kind),
+      nodes_(*run_->scenario, ColorBy::node),
+      workloads_(*run_->scenario, ColorBy::workload),
       timeline_(*run_->scenario->graph, *run_->scenario->platform, *run_->trace, TransferBars::no) {
     const Platform& platform = *run_->scenario->platform;
     for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
@@ -144,7 +145,8 @@ void GanttModel::settle(GanttRow& row) {
     row.spans.resize(row.bars.size());
     for (std::size_t i = row.settled; i < row.bars.size(); ++i) {
         const Bar& bar = timeline_.bars()[row.bars[i]];
-        row.spans[i] = {bar.begin.nanoseconds(), bar.end.nanoseconds(), useOf(bar), groupOf(bar, ColorBy::kind)};
+        row.spans[i] = {bar.begin.nanoseconds(), bar.end.nanoseconds(), useOf(bar), groupOf(bar, ColorBy::kind),
+                        groupOf(bar, ColorBy::workload)};
     }
     row.settled = row.bars.empty() ? 0 : row.bars.size() - 1;
 }
@@ -175,6 +177,7 @@ const Bar* GanttModel::barAt(std::size_t row, Time time) const {
 
 std::uint8_t GanttModel::groupOf(const Bar& bar, ColorBy by) const {
     if (by == ColorBy::state || !bar.task.valid()) return kNoGroup;
+    if (by == ColorBy::workload) return workloads_.of(bar.task, bar.node);
     return by == ColorBy::kind ? kinds_.of(bar.task, bar.node) : groupOf(bar.node);
 }
 
@@ -184,6 +187,18 @@ std::span<const Bar> GanttModel::partsOf(const Bar& bar) const {
     std::size_t last = first + 1;
     while (last < bars().size() && bars()[last].isPart) ++last;
     return std::span(bars()).subspan(first, last - first);
+}
+
+const SavePoint* GanttModel::restoreOf(const Bar& bar) const {
+    if (timeline_.restores().empty()) return nullptr;
+    const auto found = timeline_.restores().find(static_cast<std::uint32_t>(partsOf(bar).data() - bars().data()));
+    return found == timeline_.restores().end() ? nullptr : &found->second;
+}
+
+const Bar* GanttModel::partIn(std::size_t row, const Bar& bar) const {
+    const bool hasParts = bar.isPart || (&bar != &bars().back() && (&bar)[1].isPart);
+    const Bar* other = hasParts ? barAt(row, bar.begin) : nullptr;
+    return other != nullptr && other->task == bar.task && other->attempt == bar.attempt && isOfAttempt(*other) ? other : nullptr;
 }
 
 SlotUse GanttModel::useOf(const Bar& bar) {

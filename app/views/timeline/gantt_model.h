@@ -28,6 +28,7 @@ struct RowSpan {
     std::int64_t begin = 0, end = 0;
     SlotUse use = SlotUse::compute;
     std::uint8_t kind = kNoGroup;  // the colour group of the task's kind
+    std::uint8_t workload = kNoGroup;  // and of its workload
 };
 
 // Time spent in each use up to any moment, sampled in equal buckets: a view of a million bars reads one value a pixel
@@ -90,9 +91,14 @@ public:
     [[nodiscard]] std::size_t read() const { return timeline_.position(); }  // records
     [[nodiscard]] Time readEnd() const { return readEnd_; }                  // of the last record read
     [[nodiscard]] const std::vector<Bar>& bars() const { return timeline_.bars(); }
-    [[nodiscard]] const std::vector<SavePoint>& saves() const { return timeline_.saves(); }  // in order of time
+    [[nodiscard]] const Timeline& timeline() const { return timeline_; }
     // All bars of the attempt that `bar`, one of bars(), is of: the attempt itself first, then its further parts.
     [[nodiscard]] std::span<const Bar> partsOf(const Bar& bar) const;
+    // The saved state that the attempt of `bar` went on from; null if it began from nothing.
+    [[nodiscard]] const SavePoint* restoreOf(const Bar& bar) const;
+    // Parts of one attempt in neighbouring rows are drawn as one bar. The part directly above or below this one; null: none.
+    [[nodiscard]] const Bar* partAbove(const Bar& bar) const { return partIn(firstRow(bar.node) + bar.lane - 1, bar); }
+    [[nodiscard]] const Bar* partBelow(const Bar& bar) const { return partIn(firstRow(bar.node) + bar.lane + bar.lanes, bar); }
     [[nodiscard]] const std::vector<GanttRow>& rows() const { return rows_; }
     [[nodiscard]] std::size_t firstRow(NodeId node) const { return firstRow_[node.index()]; }
     [[nodiscard]] std::size_t rowCount(NodeId node) const { return firstRow_[node.index() + 1] - firstRow_[node.index()]; }
@@ -105,9 +111,10 @@ public:
     // The bar of a row at a time; nullptr if the slot is free.
     [[nodiscard]] const Bar* barAt(std::size_t row, Time time) const;
     [[nodiscard]] static SlotUse useOf(const Bar& bar);
-    // The colour group of what runs there, by kind of task or by node.
+    // The colour group of what runs there, by kind of task, workload or node.
     [[nodiscard]] std::uint8_t groupOf(const Bar& bar, ColorBy by) const;
     [[nodiscard]] std::uint8_t groupOf(NodeId node) const { return nodes_.of(TaskId::none(), node); }
+    [[nodiscard]] const TaskGroups& workloads() const { return workloads_; }
     // Calls visit(bar) for every attempt and hold of a task, the latest first.
     template <class Visit>
     void forBarsOf(TaskId task, Visit visit) const {
@@ -117,12 +124,13 @@ public:
 
 private:
     void readTransfers(std::size_t from, std::size_t to);
+    [[nodiscard]] const Bar* partIn(std::size_t row, const Bar& bar) const;
     void sortIn(std::size_t index);
     void settle(GanttRow& row);
     void summarise(GanttRow& row);
 
     RunPtr run_;
-    TaskGroups kinds_, nodes_;
+    TaskGroups kinds_, nodes_, workloads_;
     Timeline timeline_;
     Time readEnd_;
     std::size_t sorted_ = 0;  // bars that have found their row

@@ -56,6 +56,7 @@ void GanttPainter::paint(QImage& image, const GanttModel& model, const GanttGeom
     const auto toImage = [&](int content) { return content - frame.scroll + frame.top; };
     const int left = static_cast<int>(frame.scale.left);
     inset_ = geometry.laneHeight >= 4 ? 1 : 0;
+    betweenBands_ = geometry.gap + geometry.strip;
     for (std::size_t n = geometry.firstNodeBelow(platform, frame.scroll); n < platform.nodeCount(); ++n) {
         if (geometry.bandTop[n] < 0) continue;
         const NodeId node(n);
@@ -63,6 +64,10 @@ void GanttPainter::paint(QImage& image, const GanttModel& model, const GanttGeom
         if (top >= frame.bottom) break;
         const std::uint32_t lanes = platform.lanes(node);
         const int bottom = top + geometry.bandHeight(lanes);
+        if (geometry.gap > 0) {
+            const int y = bottom + geometry.gap / 2;
+            if (y < frame.bottom) surface.fill(left, y, surface.width(), y + 1, line);
+        }
         for (std::uint32_t lane = 0; lane < lanes; ++lane) {
             const int y = toImage(geometry.laneTop(node, lane));
             if (y >= frame.bottom || y + geometry.laneHeight <= frame.top) continue;
@@ -70,10 +75,6 @@ void GanttPainter::paint(QImage& image, const GanttModel& model, const GanttGeom
                      std::min(y + geometry.laneHeight - inset_, frame.bottom), frame, colors, wide);
         }
         paintBand(surface, model, node, std::max(top, frame.top), std::min(bottom, frame.bottom), geometry.strip, frame, colors);
-        if (geometry.gap > 0) {
-            const int y = bottom + geometry.gap / 2;
-            if (y < frame.bottom) surface.fill(left, y, surface.width(), y + 1, line);
-        }
     }
 }
 
@@ -88,8 +89,10 @@ void GanttPainter::paintRow(PixelSurface& surface, const GanttModel& model, cons
     const auto paintExactly = [&](std::size_t i) {
         const Bar& bar = bars[row.bars[i]];
         const bool isLast = row.lane + 1 == bar.lane + bar.lanes;  // of its lanes, which are not parted
-        const int bottom = isLast || bar.kind == BarKind::held ? y1 : std::min(y1 + inset_, frame.bottom);
-        paintBar(surface, bar, model.groupOf(bar, frame.colorBy), !bar.isPart && row.lane == bar.lane, y0, bottom, frame, colors, wide);
+        int bottom = isLast || bar.kind == BarKind::held ? y1 : y1 + inset_;
+        if (const Bar* below = isLast ? model.partBelow(bar) : nullptr) bottom += inset_ + (below->node == bar.node ? 0 : betweenBands_);
+        const bool isNamed = row.lane == bar.lane && model.partAbove(bar) == nullptr;
+        paintBar(surface, bar, model.groupOf(bar, frame.colorBy), isNamed, y0, std::min(bottom, frame.bottom), frame, colors, wide);
     };
     if (static_cast<double>(last - first) * 3 <= pixels) {
         for (std::size_t i = first; i < last; ++i) paintExactly(i);
@@ -133,7 +136,7 @@ void GanttPainter::sampleGroups(const GanttModel& model, const GanttRow& row, co
             frame.scale.begin.nanoseconds() + static_cast<std::int64_t>((static_cast<double>(x) + 0.5) * perPixel);
         at = firstEndingAt(at, row.spans.end(), [&](const RowSpan& span) { return span.end <= middle; });
         if (at == row.spans.end()) --at;
-        groups_[x] = at->kind;
+        groups_[x] = frame.colorBy == ColorBy::kind ? at->kind : at->workload;
     }
 }
 

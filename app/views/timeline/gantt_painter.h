@@ -17,7 +17,7 @@ struct PaintedBar {
     const Bar* bar = nullptr;
     QRect box;
     QRgb color = 0;
-    bool isNamed = true;  // the first row of its attempt
+    bool isNamed = true;  // the top row of neighbouring ones of its attempt
 };
 
 struct GanttFrame {
@@ -59,6 +59,7 @@ private:
     static void paintBand(PixelSurface& surface, const GanttModel& model, NodeId node, int top, int bottom, int strip,
                           const GanttFrame& frame, const GanttColors& colors);
     int inset_ = 0;  // pixels between two lanes
+    int betweenBands_ = 0;  // and between the lanes of two nodes, besides those
     Columns columns_;
     std::vector<std::uint8_t> groups_;  // by pixel; empty when states give the colours
 };

@@ -26,7 +26,10 @@ GanttView::GanttView(ViewState* state, QWidget* parent)
                               &ViewState::hoverChanged, &ViewState::ghostChanged}) {
         connect(state_, signal, this, qOverload<>(&QWidget::update));
     }
-    connect(&Theme::instance(), &Theme::changed, this, qOverload<>(&QWidget::update));
+    connect(&Theme::instance(), &Theme::changed, this, [this] {
+        layOutRows();  // the legend comes and goes with the colours
+        update();
+    });
     onRunChanged();
 }
 
@@ -35,6 +38,7 @@ GanttView::~GanttView() = default;
 void GanttView::onRunChanged() {
     reading_.stop();  // of the run before
     revealed_ = NodeId::none();
+    notes_.reset();
     model_ = state_->run() ? std::make_unique<GanttModel>(state_->run()) : nullptr;
     if (model_) reading_.start();
     knownEnd_ = state_->end();
@@ -69,7 +73,8 @@ TimeScale GanttView::scale(double ratio) const {
 void GanttView::layOutRows() {
     const double ratio = devicePixelRatioF();
     if (model_) {
-        const Platform& platform = *state_->run()->scenario->platform;
+        notes_.emplace(*model_, colorBy());
+        const Platform& platform = *model_->run()->scenario->platform;
         const int page = static_cast<int>(pageHeight() * ratio);
         geometry_ = laneHeight_ > 0
                         ? GanttGeometry::withLane(platform, laneHeight_)
@@ -82,7 +87,7 @@ void GanttView::layOutRows() {
     emit geometryChanged();
 }
 
-int GanttView::pageHeight() const { return std::max(1, height() - axisHeight_); }
+int GanttView::pageHeight() const { return std::max(1, height() - axisHeight_ - (notes_ ? notes_->height() : 0)); }
 int GanttView::scrollRange() const {
     return std::max(0, geometry_.contentHeight - static_cast<int>(pageHeight() * devicePixelRatioF()));
 }
@@ -108,7 +113,7 @@ void GanttView::reveal(NodeId node) {
 void GanttView::showRevealed() {
     if (!model_ || !revealed_.valid() || geometry_.bandTop[revealed_.index()] < 0) return;
     const int top = geometry_.bandTop[revealed_.index()];
-    const int bottom = top + geometry_.bandHeight(state_->run()->scenario->platform->lanes(revealed_));
+    const int bottom = top + geometry_.bandHeight(model_->run()->scenario->platform->lanes(revealed_));
     const int page = static_cast<int>(pageHeight() * devicePixelRatioF());
     if (bottom > scroll_ + page) scrollTo(bottom - page);
     if (top < scroll_) scrollTo(top);
@@ -169,7 +174,8 @@ void GanttView::paintEvent(QPaintEvent*) {
     paintGutter(painter, scroll_, geometry_, area, ratio);
     painter.setClipping(false);
     if (axisHeight_ > 0) paintTimeAxis(painter, scale(1), axisArea());
-    paintMarks(painter, scale(1), area);
+    notes_->paint(painter, scale(1), pageHeight(), font());
+    paintMarks(painter, scale(1), area.adjusted(0, 0, 0, notes_->height()));
     paintReading(painter, area);
     if (hasFocus()) {
         painter.setRenderHint(QPainter::Antialiasing, false);

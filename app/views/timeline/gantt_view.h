@@ -2,12 +2,14 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 
 #include <QWidget>
 
 #include "app/catch_up.h"
 #include "app/view_state.h"
 #include "app/views/export/vector_paintable.h"
+#include "app/views/timeline/gantt_notes.h"
 #include "app/views/timeline/gantt_painter.h"
 
 namespace loom {
@@ -84,6 +86,7 @@ private:
     [[nodiscard]] QString describe(const Hit& hit) const;
     [[nodiscard]] QString nameOf(const Bar& bar) const;  // of the task or the process
     [[nodiscard]] QString placeOf(const Bar& bar) const;
+    [[nodiscard]] QString remarkOn(const Bar& bar) const;
     [[nodiscard]] TimeScale scale(double pixelRatio) const;
     [[nodiscard]] QRect axisArea() const;
 
@@ -91,6 +94,7 @@ private:
     void paintGutter(QPainter& painter, int scroll, const GanttGeometry& geometry, const QRect& area, double ratio);
     void paintMarks(QPainter& painter, const TimeScale& scale, const QRect& area);
     void paintBarTexts(QPainter& painter, const std::vector<PaintedBar>& wide, double ratio);
+    [[nodiscard]] double bottomOf(const Bar& bar, double ratio) const;
     void paintSaves(QPainter& painter, const TimeScale& scale, double ratio);
     void paintRings(QPainter& painter, const TimeScale& scale, double ratio);
     void paintEmpty(QPainter& painter);
@@ -99,6 +103,7 @@ private:
 
     ViewState* state_;
     std::unique_ptr<GanttModel> model_;
+    std::optional<GanttNotes> notes_;  // of model_
     CatchUp reading_;
     GanttGeometry geometry_;
     GanttPainter bars_;

@@ -1,18 +1,34 @@
-// Colours by kind of task and by node: who shares one, and that the canvases use them.
+// Colours by kind of task, node and workload: who shares one, that the canvases use them, and a window of several workloads.
+#include <QComboBox>
+#include <QMenu>
+#include <QSlider>
 #include <QtTest>
 
+#include "app/session/sitting_file.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/timeline/gantt_view.h"
 #include "tests/app/support/sample_run.h"
+#include "tests/app/support/shaped_window.h"
 
 using namespace loom;
 using namespace loom::test;
 
+namespace {
+
+// night has one core: a and b run on n0 until 4 s and 8 s. day comes at 1 s, and c runs on n1 until 3 s.
+const char* const kShared = R"("scheduler": {"use": "fifo", "on": "n2"}, "workloads": [
+    {"name": "night", "most": 1, "workload": {"tasks": [{"id": "a", "work": 4}]},
+     "additions": [{"at": 2, "workload": {"tasks": [{"id": "b", "work": 4}]}}]},
+    {"name": "day", "submit": 1, "priority": 2, "scheduler": "fifo", "workload": {"tasks": [{"id": "c", "work": 2}]}}])";
+const char* const kAlone = R"("workload": {"tasks": [{"id": "a", "work": 4}]})";
+
+}  // namespace
+
 class TestTaskGroups : public QObject {
     Q_OBJECT
 
-    static TaskGroups groupsOf(const RunPtr& run, ColorBy by) { return {run->scenario->graph, run->scenario->platform, by}; }
+    static TaskGroups groupsOf(const RunPtr& run, ColorBy by) { return {*run->scenario, by}; }
     static QStringList names(const TaskGroups& groups) {
         QStringList all;
         for (const TaskGroups::Entry& entry : groups.legend()) all << entry.name;
@@ -99,6 +115,57 @@ private slots:
         QCOMPARE(at(0.99), groupColor(0));
         QCOMPARE(at(0.955), groupColor(1));
         QCOMPARE(at(0.2), Theme::instance().colors().ghost);
+    }
+
+    void severalWorkloadsAreColouredListedAndCounted() {
+        ShapedWindow window;
+        QVERIFY(window.open(kShared));
+        QCOMPARE(colorBy(), ColorBy::workload);
+        QCOMPARE(pixel(*window.gantt(), window.onBar(0, 2.8)), groupColor(0));
+        QCOMPARE(pixel(*window.gantt(), window.onBar(1, 2.8)), groupColor(1));
+        for (const char* text : {"night", "at most 1 core(s)", "submitted at 1 s", "priority 2", "lives on n2", "fair shares"})
+            QVERIFY2(window.line(text) != nullptr, text);
+        LOOM_TRY_CONTAINS(window.label("inspectorFacts"), "8 s, 80 %");
+        window.click(window.onBar(0, 6));
+        LOOM_TRY_CONTAINS(window.label("inspectorFacts"), "fifo of night");
+        LOOM_TRY_CONTAINS(window.label("whyRule"), "It waited from 2 s until 4 s: its workload was at its limit of cores.");
+        QVERIFY(window.open(kAlone));
+        QCOMPARE(colorBy(), ColorBy::state);
+    }
+
+    void editsReachAllWorkloadsAndOutliveTheWindow() {
+        ShapedWindow window;
+        QVERIFY(window.open(kShared));
+        Studio& studio = window.studio();
+        auto* box = window.findChild<QComboBox*>(QStringLiteral("schedulerCombo"));
+        box->setEditText(QStringLiteral("list"));
+        QTest::keyClick(box, Qt::Key_Return);
+        QVERIFY(window.settle());
+        for (const WorkloadFigures& each : studio.digest()->workloads) QCOMPARE(each.scheduler, std::string("list"));
+        QTimer::singleShot(0, [] {
+            for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Right, Qt::Key_Return})
+                QTest::keyClick(QApplication::activePopupWidget(), key);
+        });
+        QContextMenuEvent menu(QContextMenuEvent::Mouse, window.tree()->visualItemRect(window.line("night")).center(), {});
+        QApplication::sendEvent(window.tree()->viewport(), &menu);
+        QVERIFY(window.settle());
+        QVERIFY(studio.document().model().file->workloads[0].scheduler.has_value());
+        QCOMPARE(studio.document().model().file->workloads[0].host.on, std::string("n2"));
+        QVERIFY2(box->currentText().endsWith(QStringLiteral(" + list")), qPrintable(box->currentText()));
+        QTest::keyClick(window.findChild<QSlider*>(QStringLiteral("costSlider")), Qt::Key_End);  // eight times
+        QVERIFY(window.settle());
+        QCOMPARE(studio.digest()->workloads[0].coreSeconds, 64.0);
+        QCOMPARE(studio.digest()->workloads[1].coreSeconds, 16.0);
+        window.showCompare();
+        QTRY_VERIFY(studio.comparison().idle());
+        for (const auto& side : studio.comparison().sides())
+            for (const WorkloadFigures& each : side->digest->workloads) QCOMPARE(each.scheduler, side->scheduler.text());
+        const QTemporaryDir folder;
+        QVERIFY(SittingWriter(folder.path()).write(studio.sitting()).ok());
+        const Result<Sitting> recovered = readSitting(folder.path());
+        QVERIFY(recovered.ok());
+        QCOMPARE(recovered->runs.size(), std::size_t{4});
+        QCOMPARE(formatScenario(*recovered->document.model.file), formatScenario(*studio.document().model().file));
     }
 };
 

@@ -1,4 +1,5 @@
 // The task graph as a person meets it: real mouse and key events on an offscreen window.
+#include <QDockWidget>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -6,8 +7,18 @@
 #include "app/views/dag/dag_view.h"
 #include "app/views/export/export_widget.h"
 #include "tests/app/support/sample_run.h"
+#include "tests/app/support/shaped_window.h"
 
 namespace loom {
+
+namespace {
+
+// a runs until 4 s; b and c are added at 6 s and run one after the other.
+const char* const kGrowing = R"("scheduler": "fifo", "workload": {"tasks": [{"id": "a", "work": 4}]},
+    "additions": [{"name": "more", "at": 6, "workload": {"tasks": [{"id": "b", "work": 2}, {"id": "c", "work": 2}],
+                   "edges": [{"from": "a", "to": "b"}, {"from": "b", "to": "c"}]}}])";
+
+}  // namespace
 
 class TestDagView : public QObject {
     Q_OBJECT
@@ -182,6 +193,47 @@ private slots:
         QTest::keyClick(view_.get(), Qt::Key_Z);
         QTest::keyClick(view_.get(), Qt::Key_BracketRight);
         QTest::mouseClick(view_.get(), Qt::LeftButton);
+    }
+
+    void tasksAreNotThereUntilTheyAreAdded() {
+        test::ShapedWindow window;
+        QVERIFY(window.open(kGrowing));
+        QVERIFY(window.line("+ more: at 6 s, 2 task(s)") != nullptr);
+        auto* dag = window.findChild<DagView*>();
+        const auto hasEdge = [&] {
+            dag->finishRendering();
+            const QPoint between = ((dag->taskPosition(TaskId(1)) + dag->taskPosition(TaskId(2))) / 2).toPoint();
+            const QImage image = dag->grab().toImage();
+            return std::ranges::any_of(std::array{-1, 0, 1}, [&](int dy) {
+                return image.pixelColor(between + QPoint(0, dy)) != Theme::instance().colors().panel;
+            });
+        };
+        QVERIFY(hasEdge());
+        QTest::mouseDClick(window.gantt(), Qt::LeftButton, Qt::NoModifier, window.onBar(2, 2));  // back in time
+        QCOMPARE(window.studio().view().replay()->countOf(TaskState::notAdded), std::size_t{2});
+        QVERIFY(!hasEdge());
+        window.findChild<QDockWidget*>(QStringLiteral("tablesDock"))->raise();
+        LOOM_TRY_CONTAINS(window.label("runTableWords"), "2 not added yet");
+        QTest::mouseClick(dag, Qt::LeftButton, Qt::NoModifier, dag->taskPosition(TaskId(1)).toPoint());
+        LOOM_TRY_CONTAINS(window.label("inspectorTitle"), "Not added yet");
+        QTRY_COMPARE(window.label("whyRule"), QStringLiteral("It is not added yet: it comes with more, at 6 s at the earliest."));
+        window.click(window.onNote(6));
+        QCOMPARE(window.studio().view().cursor(), Time::fromSeconds(6));
+        QCOMPARE(window.studio().view().replay()->countOf(TaskState::notAdded), std::size_t{0});
+        LOOM_TRY_CONTAINS(window.label("whyRule"), "At 6 s it was added to the graph with more.");
+    }
+
+    void aThousandPiecesLeaveOldTasksWhereTheyWere() {
+        ScenarioFile file;
+        file.workload = parseSpec("cholesky[tiles=4]").value();
+        const LayeredLayout alone = layOut(*resolveScenario(file).value()->graph);
+        file.additions.assign(1000, {"", parseSpec("cholesky[tiles=2]").value(), 1, ""});
+        const ScenarioPtr grown = resolveScenario(file).value();
+        const DagScenePtr scene = buildScene(grown->graph, nullptr, taskBlocks(*grown));
+        QVERIFY(std::equal(alone.x.begin(), alone.x.end(), scene->layout.x.begin()));
+        QVERIFY(std::equal(alone.y.begin(), alone.y.end(), scene->layout.y.begin()));
+        QCOMPARE(scene->frames.size(), std::size_t{1001});
+        for (std::size_t b = 1; b < scene->frames.size(); ++b) QVERIFY(scene->frames[b].left() > scene->frames[b - 1].right());
     }
 };
 

@@ -8,8 +8,21 @@
 #include "app/views/inspector/inspector_panel.h"
 #include "core/runfile/load_scenario.h"
 #include "tests/app/support/network_studio.h"
+#include "tests/app/support/shaped_window.h"
 
 namespace loom {
+
+namespace {
+
+// It has saved at 3 s and 6 s when the node of its second part dies at 7 s.
+const char* const kWideAndSaved = R"("scheduler": "fifo", "failures": {"crashes": [{"node": "n1", "at": 7}]},
+    "workload": {"tasks": [{"id": "wide", "work": 10, "parts": 2, "save": {"every": 3}}]})";
+const char* const kGang = R"("scheduler": "fifo", "failures": {"crashes": [{"node": "n1", "at": 2}]},
+    "workload": {"tasks": [{"id": "<b>a", "work": 4, "together": "g"}, {"id": "b", "work": 4, "together": "g"}]})";
+const char* const kHosted = R"("scheduler": {"use": "fifo", "on": "n2"},
+    "failures": {"crashes": [{"node": "n2", "at": 2, "repair": 3}]}, "workload": {"tasks": [{"id": "a", "work": 4}]})";
+
+}  // namespace
 
 class TestTaskReasons : public QObject {
     Q_OBJECT
@@ -79,6 +92,36 @@ private slots:
         studio_->view().selectTask(task("t3"));
         QTRY_VERIFY2(text("whyRule").contains(QString::fromUtf8("30 s 时它的输出随 P3 丢失，而 t7 仍然需要：重新执行。")),
                      qPrintable(text("whyRule")));
+    }
+
+    void aWideJobIsOneBarAndGoesOnFromItsSavedState() {
+        test::ShapedWindow window;
+        QVERIFY(window.open(kWideAndSaved));
+        window.studio().view().setCursor(Time::fromSeconds(1));
+        const QImage image = window.gantt()->grab().toImage();
+        for (QPoint at = window.onBar(0, 5); at.y() < window.onBar(1, 5).y(); ++at.ry())
+            QCOMPARE(image.pixelColor(at), Theme::instance().style(TaskState::running).fill);
+        QVERIFY(window.settle());
+        LOOM_TRY_CONTAINS(window.tipAt(window.onBar(2, 9)), "goes on from 60 %");
+        window.click(window.onBar(2, 9));
+        LOOM_TRY_CONTAINS(window.label("whyRule"), "At 7 s n1 went down and took the attempt with it that had begun at 0 s.");
+        LOOM_TRY_CONTAINS(window.label("whyRule"), "At 7 s it began on 2 nodes at once: n0, n2.");
+        LOOM_TRY_CONTAINS(window.label("whyRule"), "At 7 s it went on from 60 % on n0, with the state saved at 6 s.");
+    }
+
+    void whatWasStoppedSaysWhy() {
+        test::ShapedWindow window;
+        QVERIFY(window.open(kGang));
+        LOOM_TRY_CONTAINS(window.tipAt(window.onBar(0, 1)), "&lt;b&gt;a");
+        LOOM_TRY_CONTAINS(window.tipAt(window.onBar(0, 1)).simplified(), "stopped: another task of its group failed");
+        window.click(window.onBar(0, 1));
+        LOOM_TRY_CONTAINS(window.label("whyRule"), "At 2 s it was stopped on n0, because b of its group failed.");
+        QVERIFY(window.open(kHosted));
+        LOOM_TRY_CONTAINS(window.tipAt(window.onBar(0, 1)), "stopped: its scheduler was lost");
+        LOOM_TRY_CONTAINS(window.tipAt(window.onNote(1)), "fifo on n2");
+        LOOM_TRY_CONTAINS(window.tipAt(window.onNote(3)), "The scheduler went down with n2.\n2.000 s to 5.000 s");
+        window.click(window.onBar(0, 7));
+        LOOM_TRY_CONTAINS(window.label("whyRule"), "At 2 s its scheduler was lost with n2: the whole graph starts again.");
     }
 };
 

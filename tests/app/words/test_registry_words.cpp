@@ -10,6 +10,7 @@
 #include "app/session/import_text.h"
 #include "app/session/open_files.h"
 #include "app/session/text.h"
+#include "core/archive/run_columns.h"
 #include "core/export/export_losses.h"
 #include "core/export/exporter.h"
 #include "core/graph/graph_builder.h"
@@ -262,17 +263,41 @@ private slots:
         QVERIFY2(missing_.isEmpty(), qPrintable(missing_.join('\n')));
     }
 
-    // Names, a label, a group, several of them, and data.
+    // Names, a label, a group, several of them, data, parts, company and save points.
     void everyWishForNodesIsKnown() {
         const Result<ScenarioFile> file = parseScenario(R"({"clusterloom": 1, "platform": {"nodes": [{"id": "a", "group": "g"},
             {"id": "b", "labels": ["l"]}], "links": {"full": {"bandwidth": 1}}}, "workload": {"tasks": [{"id": "t", "work": 1, "on": "a"},
             {"id": "u", "work": 1, "on": "l"}, {"id": "v", "work": 1, "on": "g"}, {"id": "w", "work": 1, "on": ["g", "a"]},
+            {"id": "p", "work": 1, "parts": 2}, {"id": "q", "work": 1, "parts": 2, "wholeNodes": true}, {"id": "r", "work": 1, "wholeNodes": true},
+            {"id": "a1", "work": 1, "apart": "k"}, {"id": "a2", "work": 1, "apart": "k"}, {"id": "s", "work": 1, "save": {"every": 1}},
+            {"id": "g1", "work": 1, "together": "j"}, {"id": "g2", "work": 1, "together": "j"},
             {"id": "x", "work": 1, "near": "f"}], "files": [{"id": "f", "producer": "t", "consumers": ["x"]}]}})", "");
         const ScenarioPtr scenario = resolveScenario(*file).value();
         for (std::size_t t = 0; t < scenario->graph->taskCount(); ++t) {
             const std::vector<Sentence> said = placeSentences(*scenario, TaskId(t));
             QCOMPARE(said.size(), std::size_t{1});
             need(said[0].text);
+        }
+        QVERIFY2(missing_.isEmpty(), qPrintable(missing_.join('\n')));
+    }
+
+    // At a time, after a task, both, and with its workload.
+    void everyWayToBeAddedIsKnown() {
+        ScenarioFile file;
+        file.workloads.resize(2);
+        file.workloads[0].name = "a";
+        file.workloads[0].additions = {{"x", Spec{"chain", {}}, 0, "t0"}, {"y", Spec{"chain", {}}, 1, ""}, {"z", Spec{"chain", {}}, 2, "t0"}};
+        file.workloads[1].name = "b";
+        file.workloads[1].submit = 1;
+        const ScenarioPtr scenario = resolveScenario(file).value();
+        QCOMPARE(scenario->graph->additions().size(), std::size_t{4});
+        for (const Addition& piece : scenario->graph->additions()) {
+            for (const TaskEvent event : {TaskEvent::added, TaskEvent::notAdded}) {
+                TaskStep step;
+                step.event = event;
+                step.other = piece.firstTask;
+                need(sentenceOf(step, *scenario).text);
+            }
         }
         QVERIFY2(missing_.isEmpty(), qPrintable(missing_.join('\n')));
     }
@@ -298,6 +323,14 @@ private slots:
             QVERIFY2(!said.contains('%'), qPrintable(said));
             if (!hasChinese(QString(said).remove(QRegularExpression(QStringLiteral("（.*"))))) missing_ << line;
         }
+        QVERIFY2(missing_.isEmpty(), qPrintable(missing_.join('\n')));
+    }
+
+    void columnsOfWorkloadsAndAdditionsAreKnown() {
+        for (const RunTableShape& table : kRunTableShapes)
+            for (const RunColumn& column : table.columns)
+                if (table.name == std::string("workloads") || table.name == std::string("additions"))
+                    need(toQString(column.name).replace('_', ' ').toStdString());
         QVERIFY2(missing_.isEmpty(), qPrintable(missing_.join('\n')));
     }
 

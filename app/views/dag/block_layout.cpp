@@ -1,0 +1,84 @@
+#include "app/views/dag/block_layout.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "core/graph/graph_builder.h"
+
+namespace loom {
+
+namespace {
+
+constexpr double kPieceGap = 44, kWorkloadGap = 40;  // world units
+
+// The tasks of the block and the edges between them.
+TaskGraph graphOfBlock(const TaskGraph& graph, const TaskBlock& block) {
+    GraphBuilder builder;
+    for (std::uint32_t task = block.first; task < block.end; ++task) builder.addTask({});
+    for (std::uint32_t task = block.first; task < block.end; ++task)
+        for (const TaskId parent : graph.predecessors(TaskId(task)))
+            if (parent.value >= block.first) builder.addEdge(TaskId(parent.value - block.first), TaskId(task - block.first));
+    return std::move(*builder.build());  // a part of a valid graph is valid
+}
+
+void moveBlock(LayeredLayout& layout, const TaskBlock& block, QRectF& frame, QPointF by) {
+    for (std::uint32_t task = block.first; task < block.end; ++task) {
+        layout.x[task] += static_cast<float>(by.x());
+        layout.y[task] += static_cast<float>(by.y());
+    }
+    frame.translate(by);
+}
+
+// Returns what all of them cover.
+QRectF stackWorkloads(LayeredLayout& layout, std::span<const TaskBlock> blocks, std::vector<QRectF>& frames) {
+    QRectF all;
+    for (std::size_t first = 0, end = 0; first < blocks.size(); first = end) {
+        QRectF workload = frames[first];
+        for (end = first + 1; end < blocks.size() && !blocks[end].beginsWorkload; ++end) workload |= frames[end];
+        const QPointF by(0, first == 0 ? 0 : all.bottom() + kWorkloadGap - workload.top());
+        for (std::size_t b = first; b < end; ++b) moveBlock(layout, blocks[b], frames[b], by);
+        all |= workload.translated(by);
+    }
+    return all;
+}
+
+}  // namespace
+
+std::vector<TaskBlock> taskBlocks(const Scenario& scenario) {
+    std::map<std::uint32_t, bool> firsts;
+    for (const GraphMember& member : scenario.members) firsts.emplace(member.firstTask, true);
+    for (const Addition& piece : scenario.graph->additions()) firsts.emplace(piece.firstTask.value, false);
+    if (firsts.empty()) return {};
+    firsts[0] = true;
+    std::vector<TaskBlock> blocks;
+    for (const auto& [first, beginsWorkload] : firsts) {
+        if (!blocks.empty()) blocks.back().end = first;
+        blocks.push_back({first, static_cast<std::uint32_t>(scenario.graph->taskCount()), beginsWorkload});
+    }
+    return blocks;
+}
+
+LayeredLayout layOutBlocks(const TaskGraph& graph, std::span<const TaskBlock> blocks, std::vector<QRectF>& frames,
+                           const Progress* progress) {
+    LayeredLayout out;
+    for (const TaskBlock& block : blocks) {
+        const LayeredLayout own = layOut(graphOfBlock(graph, block), {}, progress);
+        if (own.cancelled) return own;
+        out.x.insert(out.x.end(), own.x.begin(), own.x.end());
+        out.y.insert(out.y.end(), own.y.begin(), own.y.end());
+        for (const std::uint32_t layer : own.layer) out.layer.push_back(out.layers + layer);
+        out.layers += own.layers;
+        QRectF frame(QPointF(own.left, own.top), QPointF(own.right, own.bottom));
+        if (!block.beginsWorkload) moveBlock(out, block, frame, {frames.back().right() + kPieceGap - frame.left(), 0});
+        frames.push_back(frame);
+    }
+    const QRectF all = stackWorkloads(out, blocks, frames);
+    out.left = static_cast<float>(all.left());
+    out.top = static_cast<float>(all.top());
+    out.right = static_cast<float>(all.right());
+    out.bottom = static_cast<float>(all.bottom());
+    return out;
+}
+
+}  // namespace loom
