@@ -1,47 +1,67 @@
 #include "sim/conduct.h"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "sim/seam/run_loop.h"
 
 namespace loom {
 
-void setHost(const SchedulerHost& host, const Platform& platform, CoordinatorOptions& options) {
-    if (!host.on.empty()) options.host.node = platform.find(host.on);
-    options.host.tell = Time::fromSeconds(host.tell);
-    options.host.perTask = Time::fromSeconds(host.perTask);
-    options.host.start = Time::fromSeconds(host.start);
-    options.host.transfer = Time::fromSeconds(host.transfer);
-    if (host.takeover > 0) options.host.takeover = Time::fromSeconds(host.takeover);
-    options.viewDelay += Time::fromSeconds(host.hear);
+namespace {
+
+bool isShared(const Scenario& scenario) {
+    return !scenario.members.empty() || (scenario.population != nullptr && takesCores(*scenario.population));
 }
 
-CoordinatorOptions coordinatorOptions(const ScenarioFile& file, RunLog* log, const Progress* progress) {
-    return CoordinatorOptions{file.retry, Time::fromSeconds(file.viewDelay), file.fetchAhead, file.seed,
-                              log,        file.disks.inputsOnDisk,           progress,        {},        file.secondAttempts.after};
+HostOptions hostOptions(const SchedulerHost& host, const Platform& platform) {
+    HostOptions options;
+    if (!host.on.empty()) options.node = platform.find(host.on);
+    options.hear = Time::fromSeconds(host.hear);
+    options.tell = Time::fromSeconds(host.tell);
+    options.perTask = Time::fromSeconds(host.perTask);
+    options.start = Time::fromSeconds(host.start);
+    options.transfer = Time::fromSeconds(host.transfer);
+    if (host.takeover > 0) options.takeover = Time::fromSeconds(host.takeover);
+    return options;
 }
 
-Conduct::Conduct(Run& run, const Estimator& estimate, Scheduler& scheduler, const CoordinatorOptions& options)
-    : run_(run), bookings_(*run.scenario->platform) {
-    coordinators_.push_back(std::make_unique<Coordinator>(estimate, scheduler, run.plan, bookings_, options));
-    addPrograms();
+}  // namespace
+
+CoordinatorOptions coordinatorOptions(const Scenario& scenario, std::size_t workload) {
+    const ScenarioFile& file = scenario.file;
+    const WorkloadSpec* own = file.workloads.empty() ? nullptr : &file.workloads[workload];
+    CoordinatorOptions options{file.retry, Time::fromSeconds(file.viewDelay), file.fetchAhead, file.seed};
+    options.inputsOnDisk = file.disks.inputsOnDisk;
+    options.secondAttempts =
+        own != nullptr && own->secondAttempts.after > 0 ? own->secondAttempts.after : file.secondAttempts.after;
+    options.host = hostOptions(own != nullptr && own->scheduler ? own->host : file.schedulerHost, *scenario.platform);
+    options.host.workload = static_cast<std::uint32_t>(workload);
+    options.host.faults = file.failures.messages;
+    if (options.host.needsLink()) options.host.hear += std::exchange(options.viewDelay, Time::zero());
+    return options;
 }
 
-Conduct::Conduct(Run& run, const std::vector<ScheduledGraph>& graphs) : run_(run), bookings_(*run.scenario->platform) {
-    bookings_.share(run.scenario->file.sharing);
-    for (const ScheduledGraph& graph : graphs) {
-        coordinators_.push_back(std::make_unique<Coordinator>(graph.estimate, graph.scheduler, graph.plan, bookings_, graph.options));
-        bookings_.limit(coordinators_.back()->owner(), graph.mostLanes);
-        members_.emplace_back(*coordinators_.back(), graph.firstTask, graph.firstData);
+Conduct::Conduct(Run& run, const std::vector<ScheduledGraph>& graphs)
+    : run_(run), bookings_(*run.scenario->platform, isShared(*run.scenario)) {
+    const Scenario& scenario = *run.scenario;
+    if (isShared(scenario)) share_.emplace(bookings_, scenario.file.sharing);
+    for (std::size_t i = 0; i < graphs.size(); ++i) {
+        const ScheduledGraph& graph = graphs[i];
+        coordinators_.push_back(std::make_unique<Coordinator>(graph.estimate, graph.scheduler, graph.plan, bookings_,
+                                                              graph.options, share_ ? &*share_ : nullptr));
+        ShareTerms terms;
+        if (!scenario.members.empty()) {
+            const GraphMember& member = scenario.members[i];
+            members_.emplace_back(*coordinators_.back(), member.name, member.firstTask, member.firstData);
+            terms.priority = scenario.file.workloads[i].priority;
+            if (scenario.file.workloads[i].most > 0) terms.most = scenario.file.workloads[i].most;
+        }
+        if (share_) share_->add(terms);
     }
-    addPrograms();
-}
-
-void Conduct::addPrograms() {
-    if (run_.scenario->population == nullptr) return;
-    if (run_.detail == RecordDetail::full) run_.messages = std::make_shared<MessageLog>();
-    programs_ = std::make_unique<ProgramHost>(*run_.scenario, run_.messages.get());
+    if (scenario.population == nullptr) return;
+    if (run.detail == RecordDetail::full) run.messages = std::make_shared<MessageLog>();
+    programs_ = std::make_unique<ProgramHost>(scenario, bookings_, run.messages.get());
 }
 
 void Conduct::play(World& world, RunControl& control) {
@@ -51,11 +71,13 @@ void Conduct::play(World& world, RunControl& control) {
     if (members_.empty()) logics.push_back(coordinators_.front().get());
     if (programs_) logics.push_back(programs_.get());
     const LoopResult result =
-        runLoop(world, logics, *run_.trace, control, LoopOptions{file.seed, run_.detail, file.until, programs_ != nullptr});
+        runLoop(world, logics, *run_.trace, control,
+                LoopOptions{file.seed, run_.detail, file.until, programs_ != nullptr, share_ ? &*share_ : nullptr});
     run_.outcome = result.outcome;
     run_.failure = result.failure;
     const auto finished = [](const std::unique_ptr<Coordinator>& coordinator) { return coordinator->finished(); };
-    if (result.outcome == Outcome::timeUp && std::all_of(coordinators_.begin(), coordinators_.end(), finished)) run_.failure.clear();  // programs may well go on for ever
+    if (result.outcome == Outcome::timeUp && std::all_of(coordinators_.begin(), coordinators_.end(), finished))
+        run_.failure.clear();  // programs may well go on for ever
     run_.totals = result.totals;
     if (programs_) run_.figures = programs_->figures(run_.trace->end());
 }

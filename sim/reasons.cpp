@@ -52,7 +52,7 @@ Result<TaskReasons> explainTask(const Run& run, TaskId task, RunControl& control
     const auto placements = static_cast<std::size_t>(std::max<std::ptrdiff_t>(known, 1));
     TaskLog log(task, placements, &control);
     // A plan that was kept needs no run.
-    if (!run.plan.empty() && placements <= 1) {
+    if (!run.plan.empty() && placements <= 1 && run.scenario->members.empty() && run.scenario->graph->additions().empty()) {
         if (const Status watched = watchDecisions(run.scenario, control, log); !watched) return watched.error();
     } else if (const Result<RunPtr> again = simulateLogged(run.scenario, control, {}, RecordDetail::none, &log); !again) {
         return again.error();

@@ -1,11 +1,12 @@
 #include "sim/session.h"
 
+#include <chrono>
 #include <utility>
 
 #include "sim/logged_run.h"
-#include "sim/script/lua_scheduler.h"
-#include "sim/several_graphs.h"
-#include "sim/simulated_run.h"
+#include "sim/scheduled_graphs.h"
+#include "sim/thread_seconds.h"
+#include "sim/virtual/sim_world.h"
 
 namespace loom {
 
@@ -24,31 +25,54 @@ private:
     DecisionLog* log_;
 };
 
+DiskModel disksOf(const Scenario& scenario) {
+    DiskModel disks = scenario.file.disks;
+    for (const TaskTerms& terms : scenario.graph->distinctTerms()) disks.savedStates = disks.savedStates || terms.save.bytes > 0;
+    return disks;
+}
+
+// `own` may be null.
+Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunControl& control, const RunStarted& started,
+                            RecordDetail detail, RunLog* log) {
+    const auto begun = std::chrono::steady_clock::now();
+    const double cpuBegun = threadSeconds();
+    const ScenarioFile& file = scenario->file;
+    const Platform& platform = *scenario->platform;
+    Result<ScheduledGraphs> graphs = ScheduledGraphs::open(*scenario, own, log, &control.progress);
+    if (!graphs) return graphs.error();
+    const DiskModel disks = disksOf(*scenario);
+    Result<NetworkModel> network = makeNetworkModel(file.network, platform, SimWorld::capacitiesBeyondLinks(platform, disks, file.failures));
+    if (!network) return network.error();
+    Result<Plan> plan = graphs->plan();
+    if (!plan) return plan.error();
+
+    const auto run = std::make_shared<Run>();
+    run->scenario = scenario;
+    run->trace = std::make_shared<Trace>();
+    run->detail = detail;
+    run->plan = std::move(plan->placements);
+    run->search = std::move(plan->search);
+    control.progress.begin(scenario->graph->taskCount());
+    Conduct conduct(*run, graphs->graphs(run->plan));
+    if (started) started(run);
+    SimWorld world(platform, std::move(*network), file.failures, file.seed, Disks(platform, disks, file.network.name != "unshared"),
+                   platform.sharesCores() ? std::make_unique<SharedCores>(platform, *scenario->graph) : nullptr);
+    conduct.play(world, control);
+    if (const SharedCores* shared = world.sharedCores()) run->totals.busySeconds = shared->busySeconds();
+    run->cpuSeconds = threadSeconds() - cpuBegun;
+    run->wallSeconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begun).count();
+    return RunPtr(run);
+}
+
 }  // namespace
 
 Result<RunPtr> simulateLogged(const ScenarioPtr& scenario, RunControl& control, const RunStarted& started, RecordDetail detail, RunLog* log) {
-    if (!scenario->members.empty()) return simulateGraphs(scenario, control, started, detail, log);
-    Result<std::unique_ptr<Scheduler>> scheduler = openScheduler(scenario->file.scheduler, scenario->file.baseFolder);
-    if (!scheduler) return scheduler.error();
-    return simulateUnder(**scheduler, scenario, control, started, detail, log);
+    return simulateWith(nullptr, scenario, control, started, detail, log);
 }
 
 Result<RunPtr> simulateUnder(Scheduler& scheduler, const ScenarioPtr& scenario, RunControl& control, const RunStarted& started,
                              RecordDetail detail, RunLog* log) {
-    Result<SimulatedRun> simulated = SimulatedRun::prepare(scenario, detail);
-    if (!simulated) return simulated.error();
-    const Estimator estimate = scenario->estimator();
-    if (scheduler.isStatic() && scenario->graph->taskCount() > 0) {
-        Result<Plan> plan = planWith(scheduler, estimate, scenario->file.seed, log, &control.progress);
-        if (!plan) return plan.error();
-        simulated->run().plan = std::move(plan->placements);
-        simulated->run().search = std::move(plan->search);
-    }
-    simulated->begin(control, started);
-    CoordinatorOptions options = coordinatorOptions(scenario->file, log, &control.progress);
-    setHost(scenario->file.schedulerHost, *scenario->platform, options);
-    Conduct conduct(simulated->run(), estimate, scheduler, options);
-    return simulated->play(conduct, control);
+    return simulateWith(&scheduler, scenario, control, started, detail, log);
 }
 
 Result<RunPtr> simulate(ScenarioPtr scenario, RunControl& control, const RunStarted& started, RecordDetail detail) {
@@ -63,24 +87,21 @@ Result<double> makespanOf(const ScenarioPtr& scenario, RunControl& control) {
 }
 
 Result<Plan> planOnly(const Scenario& scenario, Progress* progress) {
-    Result<std::unique_ptr<Scheduler>> scheduler = openScheduler(scenario.file.scheduler, scenario.file.baseFolder);
-    if (!scheduler) return scheduler.error();
-    if (!(*scheduler)->isStatic())
-        return failure("scheduler '" + scenario.file.scheduler.text() + "' decides while the run goes on and has no plan; use 'run'");
-    const Estimator estimate = scenario.estimator();
-    return planWith(**scheduler, estimate, scenario.file.seed, nullptr, progress);
+    Result<ScheduledGraphs> graphs = ScheduledGraphs::open(scenario, nullptr, nullptr, progress);
+    if (!graphs) return graphs.error();
+    if (const Spec* online = graphs->online())
+        return failure("scheduler '" + online->text() + "' decides while the run goes on and has no plan; use 'run'");
+    return graphs->plan();
 }
 
 Status watchDecisions(ScenarioPtr scenario, RunControl& control, DecisionLog& log) {
-    Result<std::unique_ptr<Scheduler>> scheduler = openScheduler(scenario->file.scheduler, scenario->file.baseFolder);
-    if (!scheduler) return scheduler.error();
-    if ((*scheduler)->isStatic()) {
-        const Estimator estimate = scenario->estimator();
-        const Result<Plan> plan = planWith(**scheduler, estimate, scenario->file.seed, &log, &control.progress);
-        if (!plan) return plan.error();
+    PlainLog plain(log);
+    Result<ScheduledGraphs> graphs = ScheduledGraphs::open(*scenario, nullptr, &plain, &control.progress);
+    if (!graphs) return graphs.error();
+    if (graphs->online() == nullptr) {
+        if (const Result<Plan> plan = graphs->plan(); !plan) return plan.error();
         return Done{};
     }
-    PlainLog plain(log);
     const Result<RunPtr> run = simulateLogged(scenario, control, {}, RecordDetail::none, &plain);
     if (!run) return run.error();
     if ((*run)->outcome == Outcome::failed) return failure((*run)->failure);

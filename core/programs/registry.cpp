@@ -1,4 +1,5 @@
 #include "core/programs/gossip/gossip.h"
+#include "core/programs/load/load.h"
 #include "core/programs/membership/membership.h"
 #include "core/programs/program.h"
 #include "core/programs/raft/raft.h"
@@ -6,8 +7,8 @@
 namespace loom {
 
 const std::vector<Program>& programRegistry() {
-    static const std::vector<Program> programs{gossipProgram(), heartbeatProgram(), swimProgram(), raft::serverProgram(),
-                                               raft::clientProgram()};
+    static const std::vector<Program> programs{gossipProgram(),       heartbeatProgram(),    swimProgram(),
+                                               raft::serverProgram(), raft::clientProgram(), loadProgram()};
     return programs;
 }
 

@@ -51,7 +51,8 @@ enum class RecordKind : std::uint8_t {
     schedulerDown = 39,     // subject workload, a node
     orderLost = 40,         // subject workload, a node that its scheduler's message was for, b Reason: it is sent again
     reportLost = 41,        // subject workload, a node whose message to its scheduler it was, b Reason: it is sent again
-    stateRestored = 42,     // subject task, a node, b how far the state had come, in millionths, extra attempt: it goes on from there
+    stateRestored =
+        42,  // subject task, a node, b how far the state had come, in millionths, extra attempt: it goes on from there
 };
 
 inline constexpr RecordKind kLastRecordKind = RecordKind::stateRestored;
@@ -128,6 +129,8 @@ static_assert(sizeof(Record) == 24);
 }
 
 // What a valueSet record says.
-[[nodiscard]] inline std::uint64_t valueOf(const Record& record) { return (static_cast<std::uint64_t>(record.b) << 32) | record.a; }
+[[nodiscard]] inline std::uint64_t valueOf(const Record& record) {
+    return (static_cast<std::uint64_t>(record.b) << 32) | record.a;
+}
 
 }  // namespace loom

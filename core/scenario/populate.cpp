@@ -1,5 +1,6 @@
 #include "core/scenario/populate.h"
 
+#include <algorithm>
 #include <charconv>
 #include <unordered_map>
 #include <unordered_set>
@@ -7,6 +8,7 @@
 
 #include "core/base/nearest.h"
 #include "core/scenario/check_scenario.h"
+#include "core/scenario/workload_sources.h"
 
 namespace loom {
 
@@ -36,6 +38,11 @@ Result<std::vector<std::uint64_t>> wordsOf(const Program& program, const std::st
     return std::vector<std::uint64_t>{number};
 }
 
+bool hasSchedulerOnNode(const ScenarioFile& file) {
+    const auto isOnNode = [](const WorkloadSpec& workload) { return !workload.host.on.empty(); };
+    return !file.schedulerHost.on.empty() || std::any_of(file.workloads.begin(), file.workloads.end(), isOnNode);
+}
+
 class Builder {
 public:
     Builder(const ScenarioFile& file, const Platform& platform) : file_(file), platform_(platform) {}
@@ -53,6 +60,7 @@ public:
             byName_.emplace(population_->processes[i].name, ProcessId(i));
         if (Status inputs = addInputs(); !inputs) return inputs.error();
         if (Status messages = checkMessages(); !messages) return messages.error();
+        if (file_.programs.empty()) return std::shared_ptr<const Population>();
         if (Status ends = checkEnd(); !ends) return ends.error();
         return std::shared_ptr<const Population>(std::move(population_));
     }
@@ -79,6 +87,21 @@ private:
         if (population_->processes.size() > kMostProcesses)
             return failureAt(placeOf(index, "on"), "more than 10,000,000 processes");
         population_->programs.back().count = static_cast<std::uint32_t>(count);
+        return giveCores(index);
+    }
+    Status giveCores(std::size_t index) {
+        ProgramInstance& program = population_->programs.back();
+        program.cores = file_.programs[index].cores > 0 ? file_.programs[index].cores : program.program->cores;
+        if (program.cores == 0) return Done{};
+        if (platform_.sharesCores())
+            return failureAt(placeOf(index, "cores"), "processes take whole cores; use \"compute\": \"slots\"");
+        for (std::size_t member = 0; member < program.count; ++member) {
+            const NodeId node = population_->processes[program.process(member).index()].node;
+            if (platform_.lanes(node) < program.cores)
+                return failureAt(placeOf(index, "cores"), "a process takes " + std::to_string(program.cores) + ", but node '" +
+                                                              platform_.node(node).name + "' has " +
+                                                              std::to_string(platform_.lanes(node)));
+        }
         return Done{};
     }
     Status onAll() {
@@ -124,11 +147,16 @@ private:
             const MessageFault& fault = file_.failures.messages[i];
             const std::string where = "failures.messages[" + std::to_string(i) + "].";
             for (const auto& [key, name] : {std::pair{"from", &fault.from}, std::pair{"to", &fault.to}})
-                if (*name != "*" && !names_.contains(*name) && !byName_.contains(*name))
-                    return unknownProcess(where + key, *name);
+                if (Status known = checkEndName(*name, where + key); !known) return known;
         }
         population_->messageLoss = messageLoss();
         return Done{};
+    }
+    // A scheduler on a node speaks with nodes, processes with each other.
+    Status checkEndName(const std::string& name, const std::string& where) const {
+        if (name == "*" || names_.contains(name) || byName_.contains(name)) return Done{};
+        if (hasSchedulerOnNode(file_) && (name == "scheduler" || platform_.find(name).valid())) return Done{};
+        return file_.programs.empty() ? checkNodeName(name, platform_, where) : unknownProcess(where, name);
     }
     std::optional<double> messageLoss() const {
         double arrives = 1;
@@ -143,7 +171,7 @@ private:
     }
     // A run in which nobody has anything to finish would be over before it began.
     Status checkEnd() {
-        if (!file_.until.isNever() || !hasNoTasks(file_.workload)) return Done{};
+        if (!file_.until.isNever() || !hasNoTasks(file_)) return Done{};
         for (const ProgramInstance& program : population_->programs)
             if (program.program->ends) return Done{};
         return failureAt("until", "nobody here has anything to finish, so the run needs a time limit: \"until\": \"10 s\", say");
@@ -166,7 +194,7 @@ private:
 }  // namespace
 
 Result<std::shared_ptr<const Population>> populate(const ScenarioFile& file, const Platform& platform) {
-    if (!file.programs.empty()) return Builder(file, platform).build();
+    if (!file.programs.empty() || hasSchedulerOnNode(file)) return Builder(file, platform).build();
     if (!file.failures.messages.empty())
         return failureAt("failures.messages", "there are no programs whose messages could suffer");
     return std::shared_ptr<const Population>();

@@ -27,6 +27,8 @@ Judge::Judge(const Run& run)
       bounds_(graph_, platform_, processesOf(*run.scenario)),
       tasks_(graph_.taskCount()),
       nodes_(platform_.nodeCount()),
+      near_(nearData(graph_)),
+      workloads_(std::max<std::size_t>(1, run.scenario->members.size())),
       copies_(graph_, platform_.nodeCount()) {
     use_.reserve(nodes_.size());
     for (std::size_t i = 0; i < nodes_.size(); ++i) use_.emplace_back(platform_.node(NodeId(i)), platform_.lanes(NodeId(i)));
@@ -37,7 +39,7 @@ Judge::Judge(const Run& run)
                           run.messages != nullptr ? *run.messages : kNothing);
     if (graph_.distinctTerms().empty()) return;
     for (std::size_t t = 0; t < tasks_.size(); ++t)
-        if (const std::string& together = graph_.terms(TaskId(t)).together; !together.empty()) ++gangs_[together].members;
+        if (const std::string& together = graph_.terms(TaskId(t)).together; !together.empty()) gangs_[together].members.emplace_back(t);
 }
 
 void Judge::blame(const char* rule, const std::string& text) {
@@ -77,7 +79,7 @@ bool Judge::requireUp(NodeId node, const std::string& what) {
 }
 
 void Judge::read(std::size_t index, const Record& record) {
-    if ((!decided_.empty() || !started_.empty()) && record.time > now_) endInstant();
+    if ((!decided_.empty() || !touched_.empty()) && record.time > now_) endInstant();
     index_ = index;
     if (record.time < now_)
         blame("order", "a record of the earlier time " + formatNumber(record.time.seconds(), 12) + " s follows");
@@ -106,7 +108,11 @@ void Judge::dispatch(const Record& record) {
             return end(record);
         case RecordKind::partHeld:
             return held_.hold(record);
+        case RecordKind::schedulerUp:
+        case RecordKind::schedulerDown:
+            return schedulerChanged(record);
         case RecordKind::stateSaved:
+        case RecordKind::stateRestored:
             return saved(record);
         case RecordKind::workAdded:
             return added(record);
@@ -157,6 +163,7 @@ void Judge::dispatch(const Record& record) {
 }
 
 void Judge::requireReleased(TaskId task, const char* what) {
+    requireAdded(task, what);
     if (now_ < Time::fromSeconds(graph_.release(task)))
         blame("release", name(task) + what + " before its release at " + formatNumber(graph_.release(task), 12) + " s");
 }
@@ -205,6 +212,8 @@ void Judge::hold(LaneHolder who, const HeldLanes& lanes) {
 void Judge::place(const Record& record) {
     const TaskId task = record.task();
     if (runs(task)) return blame("attempt", name(task) + " is placed on " + name(record.node()) + " while it runs");
+    requireAdded(task, " is placed");
+    requireScheduler(task);
     leavePlace(task);
     if (!requireUp(record.node(), name(task) + " is placed")) return;
     tasks_[record.subject].place = {record.node(), record.b, nodes_[record.a].life};
@@ -240,8 +249,8 @@ void Judge::begin(const Record& record) {
     }
     beginOnNodes(record, other != nullptr ? std::span<const HeldLanes>(other->lanes) : std::span<const HeldLanes>(&alone, 1));
     checkInputs(record);
-    if (!gangs_.empty()) joinGang(record);
-    if (!saved_.empty() && saved_.contains(task)) ++resumed_;
+    touchGang(task, Gang::began);
+    if (!near_.empty() && !beside) checkNear(record);
     if (shares_) shares_->begin(record, other);
 }
 
@@ -249,6 +258,8 @@ void Judge::beginOnNodes(const Record& record, std::span<const HeldLanes> lanes)
     const TaskId task = record.task();
     if (record.b == Record::kNone) blame("slots", name(task) + " begins without a lane");
     if (!graph_.distinctTerms().empty() || lanes.size() > 1) checkParts(record, lanes);
+    checkPlaces(task, lanes);
+    countCores(record, lanes);
     for (std::size_t i = 0; i < lanes.size();) {
         const NodeId node = lanes[i].node;
         requireUp(node, name(task) + " begins");
@@ -287,6 +298,8 @@ void Judge::checkInputs(const Record& record) {
 void Judge::end(const Record& record) {
     const TaskId task = record.task();
     TaskFacts& facts = tasks_[record.subject];
+    countCores(record, {});
+    if (record.kind == RecordKind::computeFailed) touchGang(task, Gang::failed);
     if (const HeldAttempt* other = held_.find(record)) return endOther(record, *other);
     if (!facts.run.node.valid()) return blame("attempt", name(task) + " ends without having begun");
     if (facts.run.node != record.node() || facts.run.lane != record.b || facts.attempt != record.extra) {
@@ -307,7 +320,7 @@ void Judge::end(const Record& record) {
 }
 
 void Judge::retry(const Record& record) {
-    tasks_[record.subject].committed = false;
+    if (std::exchange(tasks_[record.subject].committed, false)) touchGang(record.task(), Gang::retried);
     leavePlace(record.task());
 }
 
@@ -316,6 +329,7 @@ void Judge::nodeDown(const Record& record) {
     NodeFacts& node = nodes_[record.subject];
     if (!node.up) return;
     node.up = false;
+    anyDown_ = true;
     node.downSince = record.time;
     ++node.life;
     use_[record.subject].clear();

@@ -19,8 +19,10 @@ struct Violation {
 // every input is on its node and every predecessor committed; no node above its lanes, memory or accelerators; lanes
 // are exclusive; nothing runs on or is sent by a node that is down; each attempt begins once and ends once; a transfer
 // starts where the data is; all parts of an attempt have their cores, memory and devices at once, whole nodes to themselves where they ask
-// for them; a second attempt runs elsewhere, and all others stop when one commits; groups begin together or stay apart; no task begins
-// before it is added; where tasks share cores, an attempt commits when its shares add up to its work; a finished run
+// for them; a second attempt runs elsewhere, and all others stop when one commits; groups begin and fail together or stay apart; tasks run
+// on the nodes and near the data they ask for; none is ready or placed before it is added, or placed while its scheduler is down; no
+// workload is above its limit; a state is saved before it is read;
+// where tasks share cores, an attempt commits when its shares add up to its work; a finished run
 // committed every task; makespan at least both lower bounds (simulated runs); nothing happens after the time limit; the rules of
 // programs hold (process_rules.h). Of a run recorded as `tasks` the rules about data and transfers are left out; one recorded as
 // `none` says nothing.

@@ -1,6 +1,7 @@
 // The checker's reading of one trace: the state of contract 7.4 and the rules, record by record.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -43,6 +44,7 @@ private:
         std::uint32_t begun = 0;    // attempts
         Seat place;                 // of an attempt that has not begun
         Seat run;                   // of one that has, unless held_ knows it
+        NodeId committedOn;
         Time committedAt = Time::never();
     };
     struct NodeFacts {
@@ -50,9 +52,17 @@ private:
         std::uint32_t life = 0;  // times it went down
         Time downSince;
     };
-    // Tasks that must begin in one instant.
+    // Tasks that begin together, and what became of them in this instant.
     struct Gang {
-        std::size_t members = 0, begun = 0;
+        enum Change : std::uint8_t { began, failed, retried };
+        std::vector<TaskId> members;
+        std::array<std::set<TaskId>, 3> changes;
+    };
+    struct WorkloadFacts {
+        Seat host;  // of its scheduler, where that lives on a node
+        bool schedulerUp = false;
+        std::uint64_t cores = 0;                                              // that it computes on, where it has a limit
+        std::map<std::pair<TaskId, std::uint16_t>, std::uint64_t> attempts;  // the same by task and number
     };
     struct Flight {
         std::uint32_t fromLife = 0, toLife = 0;
@@ -84,12 +94,22 @@ private:
     void endOther(const Record& record, const HeldAttempt& attempt);
     void commit(const Record& record, NodeId where);
     void saved(const Record& record);
-    void joinGang(const Record& record);
+    void touchGang(TaskId task, Gang::Change change);
+    void checkGang(std::string_view word);
     void endInstant();
-    void added(const Record& record);
     void work(const Record& record);
     [[nodiscard]] bool runs(TaskId task) const { return tasks_[task.index()].run.node.valid() || held_.running(task) != nullptr; }
     [[nodiscard]] bool runsOn(TaskId task, NodeId node) const;
+
+    // judge_workloads.cpp: places, additions, limits of workloads, schedulers on nodes
+    [[nodiscard]] std::size_t workloadOf(TaskId task) const;
+    void checkPlaces(TaskId task, std::span<const HeldLanes> lanes);
+    void checkNear(const Record& record);
+    void countCores(const Record& record, std::span<const HeldLanes> lanes);
+    void requireAdded(TaskId task, const char* what);
+    void added(const Record& record);
+    void schedulerChanged(const Record& record);
+    void requireScheduler(TaskId task);
 
     // judge_shares.cpp: tasks that share cores
     void changeSpeed(const Record& record);
@@ -114,12 +134,16 @@ private:
     std::vector<NodeUse> use_;
     HeldParts held_;
     // Judged when the instant is over, as its records may come in any order: tasks of which one attempt has committed and others
-    // were stopped or ran, and groups that have begun.
+    // were stopped or ran, and groups of which a member began or failed.
     std::vector<TaskId> decided_;
-    std::vector<std::string_view> started_;
+    std::set<std::string_view> touched_;
     std::map<std::string_view, Gang> gangs_;  // by TaskTerms::together
-    std::map<TaskId, std::uint32_t> saved_;   // how far the last saved state has come, in millionths
-    std::size_t resumed_ = 0;                 // attempts that began from one
+    std::set<std::pair<TaskId, std::uint32_t>> saved_;  // states, by how far they have come, in millionths
+    std::size_t resumed_ = 0;                           // attempts that began from one
+    std::vector<DataId> near_;                          // by number of terms
+    std::vector<WorkloadFacts> workloads_;
+    std::set<TaskId> added_;  // first tasks of pieces
+    bool anyDown_ = false;
     RunningWork work_;
     std::unique_ptr<CoreAccount> shares_;  // where tasks share cores
     double leastSpeed_ = 1;                // of a node so far, above zero

@@ -1,6 +1,7 @@
 // The checker's rules for attempts of several parts, for several attempts of one task at once, and for what processes compute.
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "core/trace/judge.h"
 
@@ -40,12 +41,13 @@ void Judge::checkParts(const Record& record, std::span<const HeldLanes> lanes) {
     for (const auto& [node, count] : byNode) {
         const std::uint32_t part = terms.wholeNodes ? platform_.lanes(node) : graph_.cores(task);
         if (part == 0 || count % part != 0)
-            return blame("parts", name(task) + " has " + std::to_string(count) + " lanes of " + name(node) + ", where each of its parts takes " +
-                                      std::to_string(part));
+            return blame("parts", name(task) + " has " + std::to_string(count) + " lanes of " + name(node) +
+                                      ", where each of its parts takes " + std::to_string(part));
         parts += count / part;
     }
     if (parts != terms.parts)
-        blame("parts", name(task) + " begins with " + std::to_string(parts) + " parts, which should be " + std::to_string(terms.parts));
+        blame("parts",
+              name(task) + " begins with " + std::to_string(parts) + " parts, which should be " + std::to_string(terms.parts));
 }
 
 // Gives back what an attempt had; of each node all runs of lanes stand together.
@@ -84,14 +86,30 @@ void Judge::commit(const Record& record, NodeId where) {
     if (runs(task)) decided_.push_back(task);
     facts.committed = facts.everCommitted = true;
     facts.committedAt = record.time;
+    facts.committedOn = where;
     lastCommit_ = std::max(lastCommit_, record.time);
     for (DataId data : graph_.outputs(task)) copies_.add(data, where);
 }
 
-void Judge::joinGang(const Record& record) {
-    const std::string& together = graph_.terms(record.task()).together;
-    if (together.empty() || record.extra > 0) return;
-    if (gangs_[together].begun++ == 0) started_.push_back(together);
+void Judge::touchGang(TaskId task, Gang::Change change) {
+    if (gangs_.empty() || graph_.terms(task).together.empty()) return;
+    const std::string& word = graph_.terms(task).together;
+    gangs_[word].changes[change].insert(task);
+    touched_.insert(word);
+}
+
+// No member is left waiting when one begins, and none runs on when one fails. Those that have committed take no part.
+void Judge::checkGang(std::string_view word) {
+    Gang& gang = gangs_.at(word);
+    const auto [began, failed, retried] = std::exchange(gang.changes, {});
+    for (const TaskId task : gang.members) {
+        if (began.contains(task)) continue;
+        if (!failed.empty() && runs(task))
+            return blame("together",
+                         name(task) + " runs on although " + name(*failed.begin()) + " of " + std::string(word) + " has failed");
+        if (!began.empty() && !runs(task) && !tasks_[task.index()].committed && !retried.contains(task))
+            return blame("together", name(*began.begin()) + " begins without " + name(task) + " of " + std::string(word));
+    }
 }
 
 void Judge::endInstant() {
@@ -102,13 +120,7 @@ void Judge::endInstant() {
             blame("attempt", name(task) + " has committed, and another attempt of it runs on");
     }
     decided_.clear();
-    for (const std::string_view together : started_) {
-        const Gang& gang = gangs_.find(together)->second;
-        if (gang.begun < gang.members)
-            blame("together", "only " + std::to_string(gang.begun) + " of the " + std::to_string(gang.members) + " tasks of " +
-                                  std::string(together) + " begin together");
-    }
-    started_.clear();
+    for (const std::string_view word : std::exchange(touched_, {})) checkGang(word);
 }
 
 void Judge::saved(const Record& record) {
@@ -117,17 +129,14 @@ void Judge::saved(const Record& record) {
     const TaskFacts& facts = tasks_[record.subject];
     const bool running = other != nullptr ? other->runs() && other->lanes.front().node == record.node()
                                           : facts.run.node == record.node() && facts.attempt == record.extra;
-    if (!running) return blame("saved", name(task) + " saves the state of an attempt that does not run there");
+    if (!running) return blame("saved", name(task) + " saves or reads the state of an attempt that does not run there");
     if (record.b > 1'000'000) return blame("saved", name(task) + " saves more than all of its work");
-    saved_[task] = record.b;
-}
-
-void Judge::added(const Record& record) {
-    if (record.a > tasks_.size() - record.subject) return blame("record", "more tasks are added than the graph has");
-    for (std::size_t t = record.subject; t < std::size_t{record.subject} + record.a; ++t) {
-        if (tasks_[t].begun == 0 && !tasks_[t].place.node.valid()) continue;
-        return blame("added", name(TaskId(t)) + " is placed or has begun before it is added");
+    if (record.kind == RecordKind::stateSaved) {
+        saved_.emplace(task, record.b);
+        return;
     }
+    ++resumed_;
+    if (!saved_.contains({task, record.b})) blame("saved", name(task) + " goes on from a state that it never saved");
 }
 
 void Judge::work(const Record& record) {

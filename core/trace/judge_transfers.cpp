@@ -44,8 +44,8 @@ void Judge::requireWay(const Record& record) {
     if (!platform_.route(record.from(), record.to(), way)) return;
     for (const LinkId link : way) {
         if (!cut_.contains(link)) continue;
-        blame("cut link", name(record.data()) + " arrives at " + name(record.to()) + " although link " + platform_.link(link).name +
-                              " is down");
+        blame("cut link", name(record.data()) + " arrives at " + name(record.to()) + " although link " +
+                              platform_.link(link).name + " is down");
     }
 }
 

@@ -1,4 +1,4 @@
-// What an online scheduler is shown of nodes and tasks, now or later, and what becomes of its answers.
+// What an online scheduler is shown, when it is asked, and what becomes of its answers.
 #include <algorithm>
 #include <utility>
 
@@ -6,124 +6,161 @@
 
 namespace loom {
 
-// What has reached the scheduler by now, in the order it happened.
-void Coordinator::hearLate(Time now) {
-    for (; !lagged_.empty() && lagged_.front().at <= now; lagged_.pop_front())
-        show(lagged_.front().node, lagged_.front().view, lagged_.front().devices, lagged_.front().apart);
-    for (; !lateWords_.empty() && lateWords_.front().at <= now; lateWords_.pop_front()) {
-        const LateWord& word = lateWords_.front();
-        if (!word.ready.valid()) {
-            news_.push_back(word.news);
-            continue;
-        }
-        heard_[word.ready.index()] = true;
-        ready_.add(word.ready);
-    }
-}
+namespace {
+
+// A scheduler that is woken this often without placing anything, while nothing is done, would keep a run going for ever.
+constexpr std::uint32_t kMaxIdleWakes = 1'000'000;
+// Where inputs are fetched ahead a lane takes the task that runs and one that fetches.
+constexpr std::size_t kTasksInLane = 2;
+
+}  // namespace
 
 void Coordinator::askScheduler(Context& context) {
-    hearLate(context.now());
+    if (view_->isLate()) view_->catchUp(context.now());
     changed_ = false;
-    if (committed_ == tasks_.size() || !hostUp_) return;
-    if (!queues_ && !tells_ && ready_.empty()) return;
-    if (!queues_ && bookings_.isShared() && bookings_.allowance(self_) == 0) return;  // it is asked when others leave something
-    // A placement refused for want of room may find it elsewhere once the scheduler sees what the others took.
-    while (askOnce(context) && !queues_ && !ready_.empty() && options_.viewDelay == Time::zero()) continue;
+    if (committed_ == taskCount_ || !hasScheduler()) return;
+    if (!queues_ && !tells_ && view_->ready().empty()) return;
+    while (askOnce(context) && !queues_ && !view_->ready().empty() && options_.viewDelay == Time::zero()) continue;
     planWake(context);
 }
 
-// True when some placements took effect and others were refused.
+View Coordinator::viewAt(Time now) {
+    View view{estimate_,         now,          view_->ready().tasks(), view_->nodes(), &data_, options_.seed, &view_->open(),
+              options_.progress, view_->news()};
+    view.knownTasks = static_cast<std::uint32_t>(knownTasks_);
+    if (share_ != nullptr && !lined_ && !queues_) view.allowance = share_->allowance(holdings_.owner());
+    return view;
+}
+
+// True when something was placed and the nodes are not as the scheduler expects: it may find more room once it sees them.
 bool Coordinator::askOnce(Context& context) {
     placements_.clear();
     if (options_.log != nullptr) options_.log->moment(context.now());
-    scheduler_.react(View{estimate_, context.now(), ready_.tasks(), views_, &data_, options_.seed, &open_, options_.progress, news_}, placements_,
-                     options_.log);
-    news_.clear();
+    scheduler_.react(viewAt(context.now()), placements_, options_.log);
+    view_->news().clear();
     if (Progress::cancelled(options_.progress)) return false;  // the run ends before anything is placed
     if (const Error* error = scheduler_.failure()) {
         fail(error->text());
         return false;
     }
-    std::size_t placed = 0;
-    for (const Placement& placement : placements_) {
-        const bool grouped = isGrouped(placement.task);
-        if (grouped && row(placement.task).stage == Stage::placed && !queues_) continue;  // it came with another of its group
-        Reason refused = check(placement);
-        if (refused == Reason::none && grouped && !queues_) refused = placeGroup(placement, context);
-        if (refused != Reason::none) {
-            note(context, RecordKind::placementRefused, placement.task.value, placement.node.value,
-                 static_cast<std::uint32_t>(refused));
-            if (tells_) news_.push_back({TaskNews::What::refused, placement.task, placement.node});  // an answer, not late
-            continue;
-        }
-        if (grouped && !queues_) {
-            ++placed;
-            continue;
-        }
-        if (row(placement.task).stage == Stage::placed) {
-            move(placement.task, placement.node, context);
-            continue;
-        }
-        ++placed;
-        if (queues_) enqueue(placement.task, placement.node, context);
-        else place(placement.task, seat_, context);
+    const std::size_t answers = placements_.size();  // gangs append all their members
+    if (!gangs_.empty()) {
+        answered_.clear();
+        wishes_.clear();
+        for (const Placement& placement : placements_)
+            if (check(placement) == Reason::none && gangs_.has(placement.task)) wishes_.emplace(placement.task, placement.node);
     }
-    const auto isReady = [this](TaskId task) { return row(task).stage == Stage::ready; };
-    if (grouped_) ready_.keepOnly(isReady);
-    else ready_.remove(placements_, placed, isReady);
-    return placed > 0 && placed < placements_.size();
+    placedNow_ = 0;
+    for (std::size_t i = 0; i < answers; ++i) {
+        const Placement placement = placements_[i];
+        const Reason refused = follow(placement, context);
+        if (refused == Reason::none) continue;
+        context.note(RecordKind::placementRefused, placement.task.value, placement.node.value,
+                     static_cast<std::uint32_t>(refused));
+        view_->refuse(placement);
+    }
+    view_->ready().remove(placements_, placedNow_, [this](TaskId task) { return row(task).stage == Stage::ready; });
+    return placedNow_ > 0 && placedNow_ < placements_.size();
 }
 
-// What nodes are used for reaches the scheduler by a timer where its view lags, else at once (useChanged).
-void Coordinator::publishViews(Context& context) {
-    for (const NodeId node : viewChanges_) {
-        nodes_[node.index()].viewChanged = false;
-        const std::span<const std::uint32_t> devices = holdings_.freeDevices(node);
-        const std::span<const std::string_view> apart = holdings_.groupsOn(node);
-        lagged_.push_back(LaggedView{context.now() + options_.viewDelay, node, viewOf(node), {devices.begin(), devices.end()}, {apart.begin(), apart.end()}});
+// Why a placement is refused whatever the nodes have free.
+Reason Coordinator::check(const Placement& placement) const {
+    const TaskId task = placement.task;
+    if (task.index() >= taskCount_) return Reason::notReady;
+    const TaskRow& asked = row(task);
+    if (asked.stage == Stage::ready) {
+        // What it takes for waiting elsewhere, or for running, has come back to be placed; it will hear of that first.
+        if (!view_->knowsReady(task)) return Reason::notReady;
+    } else {
+        if (!queues_ || asked.stage != Stage::placed || asked.node == placement.node) return Reason::notReady;
+        if (gangs_.has(task)) return Reason::notTogether;
     }
-    viewChanges_.clear();
-    context.request(Timer{kViewTimer, options_.viewDelay});
+    if (placement.node.index() >= view_->nodes().size() || bookings_.laneCount(placement.node) == 0) return Reason::noSuchNode;
+    if (!isUp(placement.node)) return Reason::nodeIsDown;
+    if (!estimate_.canRun(task, placement.node)) return Reason::cannotRun;
+    return plain_ || isNearEnough(task, placement.node) ? Reason::none : Reason::farFromData;
 }
 
-void Coordinator::show(NodeId node, const NodeView& view, std::span<const std::uint32_t> devices, std::span<const std::string_view> apart) {
-    views_[node.index()] = view;
-    if (!shownApart_.empty()) {
-        shownApart_[node.index()].assign(apart.begin(), apart.end());
-        views_[node.index()].apart = shownApart_[node.index()];
+bool Coordinator::isNearEnough(TaskId task, NodeId node) const {
+    const DataId near = estimate_.nearData(task);
+    return !near.valid() || estimate_.isNearEnough(task, node, data_.origin(near));
+}
+
+// Places or moves the task, or says why not.
+Reason Coordinator::follow(const Placement& placement, Context& context) {
+    const TaskId task = placement.task;
+    if (!wishes_.empty() && wishes_.contains(task)) {
+        const auto [answer, isNew] = answered_.try_emplace(gangs_.of(task));
+        if (isNew) answer->second = placeGang(answer->first, context);
+        return answer->second;
     }
-    if (!devices.empty()) {
-        std::vector<std::uint32_t>& shown = shownDevices_[node.index()];
-        shown.assign(devices.begin(), devices.end());
-        views_[node.index()].freeDevices = shown;
+    if (const Reason refused = check(placement); refused != Reason::none) return refused;
+    if (queues_) {
+        // What is on its way to the node that a task leaves arrives there all the same.
+        if (row(task).stage == Stage::placed)
+            leaveNode(task);
+        else
+            ++placedNow_;
+        enqueue(task, placement.node, context);
+        return Reason::none;
     }
-    open_.set(node, view.up && view.freeCores > 0);
+    const Seat seat = lined_ ? finder_.shortest(task, placement.node, kTasksInLane) : finder_.free(task, placement.node);
+    if (seat.empty()) return holdings_.isBesideAnother(task, placement.node) ? Reason::besideAnother : Reason::nodeBusy;
+    if (!lined_ && !mayTake(seat)) return Reason::overLimit;
+    ++placedNow_;
+    seats_.set(task, seat);
+    place(task, seat, context);
+    return Reason::none;
+}
+
+NodeView Coordinator::viewOf(NodeId node) const {
+    NodeView view = holdings_.viewOf(node);
+    if (queues_) view.queued = static_cast<std::uint32_t>(waiting_.waiting(node).size());
+    if (!lined_) return view;
+    view.freeCores = 0;
+    for (std::uint32_t lane = 0; lane < lanes_.laneCount(node); ++lane)
+        view.freeCores += static_cast<std::uint32_t>(kTasksInLane - std::min(kTasksInLane, lanes_.length(node, lane)));
+    return view;
 }
 
 // A static plan is never looked at again, so nobody sees the views.
 void Coordinator::useChanged(NodeId node) {
     if (static_) return;
-    if (options_.viewDelay == Time::zero()) {
-        if (holdings_.limited(node) || lined_) return show(node, viewOf(node), holdings_.freeDevices(node), holdings_.groupsOn(node));
-        NodeView& view = views_[node.index()];
-        view.up = nodes_[node.index()].up;
-        view.freeCores = bookings_.freeLanes(node);
-        view.queued = queues_ ? static_cast<std::uint32_t>(waiting_.waiting(node).size()) : 0;
-        return open_.set(node, view.up && view.freeCores > 0);
-    }
-    if (!std::exchange(nodes_[node.index()].viewChanged, true)) viewChanges_.push_back(node);
+    if (view_->isLate() || lined_ || holdings_.limited(node)) return view_->nodeChanged(node);
+    view_->coresChanged(node, isUp(node), bookings_.freeLanes(node),
+                        queues_ ? static_cast<std::uint32_t>(waiting_.waiting(node).size()) : 0);
 }
 
-NodeView Coordinator::viewOf(NodeId node) const {
-    NodeView view{nodes_[node.index()].up, bookings_.freeLanes(node), holdings_.freeMemory(node)};
-    if (queues_) view.queued = static_cast<std::uint32_t>(waiting_.waiting(node).size());
-    if (lined_) {
-        const std::size_t limit = queueLimit();
-        view.freeCores = 0;
-        for (std::uint32_t lane = 0; lane < lanes_.laneCount(node); ++lane)
-            view.freeCores += static_cast<std::uint32_t>(limit - std::min(limit, lanes_.length(node, lane)));
+// What has changed sets out for a scheduler that hears late.
+void Coordinator::publishViews(Context& context) {
+    if (link_) {
+        for (NodeReport& report : view_->takeReports())
+            if (!finished()) link_->send(std::move(report), context);
+    } else if (view_->hasChanges()) {
+        view_->publish(context.now());
+        context.request(Timer{kViewTimer, options_.viewDelay});
     }
-    return view;
+}
+
+void Coordinator::tell(Context& context, TaskNews::What what, TaskId task, Time took) {
+    if (!static_) view_->tell({what, task, row(task).node, took}, context.now());
+}
+
+// Timers cannot be taken back: one that is not the last the scheduler asked for is passed over.
+void Coordinator::woken(Time now) {
+    if (now < wakeAt_) return;
+    wakeAt_ = Time::never();
+    changed_ = true;
+    if (++idleWakes_ <= kMaxIdleWakes) return;
+    if (link_ && !link_->trouble().empty()) return fail(failure());
+    fail("the scheduler was woken " + std::to_string(kMaxIdleWakes) + " times in a row and placed nothing");
+}
+
+void Coordinator::planWake(Context& context) {
+    const Time wake = scheduler_.wakeAt();
+    if (wake == wakeAt_ && wake > context.now()) return;
+    wakeAt_ = wake > context.now() ? wake : Time::never();
+    if (!wakeAt_.isNever()) context.request(Timer{kWakeTimer, wakeAt_ - context.now()});
 }
 
 }  // namespace loom

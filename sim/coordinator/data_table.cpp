@@ -29,6 +29,8 @@ DataTable::DataTable(const TaskGraph& graph, const Platform& platform, bool inpu
       inputsOnDisk_(inputsOnDisk),
       isInput_(workflowInputs(graph)),
       rows_(graph.dataCount()) {
+    for (const DataId data : nearData(graph))
+        if (data.valid()) origins_[data] = NodeId::none();
     if (!storage_.valid() || inputsOnDisk) return;
     for (std::size_t d = 0; d < isInput_.size(); ++d)
         if (isInput_[d]) insert(DataId(d), Place(storage_, true));
@@ -74,6 +76,18 @@ NodeId DataTable::source(DataId data, NodeId destination) const {
         return false;
     });
     return best;
+}
+
+NodeId DataTable::origin(DataId data) const {
+    const auto found = origins_.find(data);
+    if (found == origins_.end() || !found->second.valid()) return NodeId::none();
+    return has(data, found->second) && (storageUp_ || found->second != storage_) ? found->second : NodeId::none();
+}
+
+void DataTable::setOrigins(TaskId task, NodeId node) {
+    if (origins_.empty()) return;
+    for (const DataId data : graph_->outputs(task))
+        if (const auto found = origins_.find(data); found != origins_.end()) found->second = node;
 }
 
 void DataTable::insertInChain(Row& row, Place place) {

@@ -1,6 +1,7 @@
 // Where every data object is and where it is going: run state, eight bytes an object that is in at most two places.
 #pragma once
 
+#include <map>
 #include <vector>
 
 #include "core/graph/task_graph.h"
@@ -26,6 +27,9 @@ public:
     [[nodiscard]] bool has(DataId data, NodeId node) const override { return presence(data, node) == Presence::here; }
     // The copy that is there first; none() when no node that is up has one.
     [[nodiscard]] NodeId source(DataId data, NodeId destination) const override;
+    [[nodiscard]] NodeId origin(DataId data) const override;
+    // The task has committed on the node.
+    void setOrigins(TaskId task, NodeId node);
     void setStorageUp(bool up) { storageUp_ = up; }
     [[nodiscard]] bool exists(DataId data) const;
 
@@ -109,6 +113,7 @@ private:
     std::vector<bool> isInput_;  // by data: a workflow input that is everywhere; empty when there is none
     std::vector<Row> rows_;      // by data
     std::vector<Link> links_;    // of chains
+    std::map<DataId, NodeId> origins_;  // of the objects that tasks ask to be near
     std::uint32_t free_ = kEnd;
     std::vector<std::vector<DataId>> onNode_;  // by node: every object with a place there, and some that have left; empty until a node is lost
 };

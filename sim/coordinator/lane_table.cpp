@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <numeric>
 #include <utility>
 
 namespace loom {
@@ -60,12 +61,23 @@ std::uint32_t LaneTable::countShorter(NodeId node, std::size_t limit) const {
     return count;
 }
 
+std::uint32_t LaneTable::shortest(NodeId node) const {
+    std::uint32_t best = 0;
+    for (std::uint32_t lane = 1; lane < laneCount(node); ++lane)
+        if (length(node, lane) < length(node, best)) best = lane;
+    return best;
+}
+
+std::vector<std::uint32_t> LaneTable::byLength(NodeId node) const {
+    std::vector<std::uint32_t> lanes(laneCount(node));
+    std::iota(lanes.begin(), lanes.end(), 0u);
+    std::stable_sort(lanes.begin(), lanes.end(), [&](std::uint32_t a, std::uint32_t b) { return length(node, a) < length(node, b); });
+    return lanes;
+}
+
 void LaneTable::findShortest(NodeId node, std::uint32_t lanes, std::vector<LaneRun>& out) const {
-    std::vector<std::pair<std::size_t, std::uint32_t>> byLength;
-    for (std::uint32_t lane = 0; lane < laneCount(node); ++lane) byLength.emplace_back(length(node, lane), lane);
-    std::partial_sort(byLength.begin(), byLength.begin() + lanes, byLength.end());
-    std::vector<std::uint32_t> chosen;
-    for (std::uint32_t i = 0; i < lanes; ++i) chosen.push_back(byLength[i].second);
+    std::vector<std::uint32_t> chosen = byLength(node);
+    chosen.resize(lanes);
     appendRuns(node, chosen, out);
 }
 

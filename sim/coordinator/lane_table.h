@@ -4,12 +4,11 @@
 
 #include <cstdint>
 #include <memory>
-#include <span>
 #include <vector>
 
 #include "core/graph/task_graph.h"
 #include "core/platform/platform.h"
-#include "sim/seam/lane_run.h"
+#include "sim/booking/lane_run.h"
 
 namespace loom {
 
@@ -17,12 +16,13 @@ namespace loom {
 // can never form a cycle.
 class LaneTable {
 public:
+    LaneTable() = default;  // of no nodes
     explicit LaneTable(const Platform& platform);
 
     [[nodiscard]] std::uint32_t laneCount(NodeId node) const { return offset_[node.index() + 1] - offset_[node.index()]; }
     // The task at the head of a lane; none() when it is empty.
     [[nodiscard]] TaskId head(NodeId node, std::uint32_t lane) const { return queue(node, lane).head(); }
-    [[nodiscard]] bool isHead(std::span<const LaneRun> runs, TaskId task) const {
+    [[nodiscard]] bool isHead(Seat runs, TaskId task) const {
         for (const LaneRun& run : runs)
             for (std::uint32_t l = run.lane; l < run.lane + run.lanes; ++l)
                 if (head(run.node, l) != task) return false;
@@ -31,7 +31,7 @@ public:
     [[nodiscard]] std::size_t length(NodeId node, std::uint32_t lane) const { return queue(node, lane).size(); }
 
     // Behind every queued task with a smaller or equal key, and behind the running one.
-    void insert(std::span<const LaneRun> runs, TaskId task, std::uint64_t key) {
+    void insert(Seat runs, TaskId task, std::uint64_t key) {
         for (const LaneRun& run : runs)
             for (std::uint32_t l = run.lane; l < run.lane + run.lanes; ++l) queue(run.node, l).insert(Waiting{key, task});
     }
@@ -46,13 +46,15 @@ public:
         for (std::uint32_t l = run.lane; l < run.lane + run.lanes; ++l) queue(run.node, l).removeOfAll(gone);
     }
     // The task at the head runs from now on: nothing gets before it until it is removed.
-    void pin(std::span<const LaneRun> runs) {
+    void pin(Seat runs) {
         for (const LaneRun& run : runs)
             for (std::uint32_t l = run.lane; l < run.lane + run.lanes; ++l) queue(run.node, l).pin();
     }
     // Lanes whose queue is shorter than `limit`.
     [[nodiscard]] std::uint32_t countShorter(NodeId node, std::size_t limit) const;
-    // Appends the lanes with the shortest queues of a node that has as many, lowest lane on ties.
+    // The lane with the shortest queue, the lowest on ties; all lanes in that order; and so many of the first, appended to `out`.
+    [[nodiscard]] std::uint32_t shortest(NodeId node) const;
+    [[nodiscard]] std::vector<std::uint32_t> byLength(NodeId node) const;
     void findShortest(NodeId node, std::uint32_t lanes, std::vector<LaneRun>& out) const;
     // Appends the tasks of every lane of the node, the running ones too, in any order; one of many cores once a lane.
     void append(NodeId node, std::vector<TaskId>& tasks) const {

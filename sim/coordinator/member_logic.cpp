@@ -21,6 +21,11 @@ void MemberLogic::settle(Context& context) {
     renumberAll(context);
 }
 
+void MemberLogic::takeTurn(Context& context) {
+    coordinator_->takeTurn(context);
+    renumberAll(context);
+}
+
 void MemberLogic::renumberAll(Context& context) const {
     for (Effect& effect : context.requested()) renumber(effect);
 }

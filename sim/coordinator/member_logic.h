@@ -1,7 +1,11 @@
-// One of several coordinators in a run. Each numbers tasks and data of its own graph from 0; records and worlds speak of all graphs.
+// One of several coordinators in a run. Each numbers tasks and data of its own graph from 0; records and worlds speak of all
+// graphs.
 #pragma once
 
-#include "core/graph/united_graph.h"
+#include <cstdint>
+#include <string>
+#include <utility>
+
 #include "sim/coordinator/coordinator.h"
 
 namespace loom {
@@ -9,16 +13,16 @@ namespace loom {
 // Refers to the coordinator, which must outlive it.
 class MemberLogic final : public Logic {
 public:
-    MemberLogic(Coordinator& coordinator, std::uint32_t firstTask, std::uint32_t firstData)
-        : coordinator_(&coordinator), firstTask_(firstTask), firstData_(firstData) {}
+    MemberLogic(Coordinator& coordinator, std::string name, std::uint32_t firstTask, std::uint32_t firstData)
+        : coordinator_(&coordinator), name_(std::move(name)), firstTask_(firstTask), firstData_(firstData) {}
 
     void start(Context& context) override;
     void handle(const Event& event, Context& context) override;
     void settle(Context& context) override;
-    [[nodiscard]] bool stirred() const override { return coordinator_->stirred(); }
+    void takeTurn(Context& context) override;
     [[nodiscard]] bool finished() const override { return coordinator_->finished(); }
     [[nodiscard]] Outcome outcome() const override { return coordinator_->outcome(); }
-    [[nodiscard]] std::string failure() const override { return coordinator_->failure(); }
+    [[nodiscard]] std::string failure() const override { return "workload '" + name_ + "': " + coordinator_->failure(); }
     [[nodiscard]] std::uint64_t done() const override { return coordinator_->done(); }
 
 private:
@@ -26,6 +30,7 @@ private:
     void renumberAll(Context& context) const;
 
     Coordinator* coordinator_;
+    std::string name_;
     std::uint32_t firstTask_;
     std::uint32_t firstData_;
 };

@@ -22,10 +22,10 @@ public:
         waiting.push_back(task);
     }
     // Its inputs are on the node. Saying so twice is once.
-    void mayBegin(TaskId task, NodeId node) { ready_ += rows_[node.index()].ready.insert(places_[task.index()]).second ? 1 : 0; }
+    void mayBegin(TaskId task, NodeId node) { rows_[node.index()].ready.insert(places_[task.index()]); }
     void leave(TaskId task, NodeId node) {
         Row& row = rows_[node.index()];
-        ready_ -= row.ready.erase(places_[task.index()]);
+        row.ready.erase(places_[task.index()]);
         const std::uint32_t at = places_[task.index()].at;
         row.waiting[at] = row.waiting.back();
         places_[row.waiting[at].index()].at = at;
@@ -33,8 +33,6 @@ public:
     }
     // With or without their inputs, in any order.
     [[nodiscard]] std::span<const TaskId> waiting(NodeId node) const { return rows_[node.index()].waiting; }
-    // Tasks that may begin, on all nodes.
-    [[nodiscard]] std::size_t readyCount() const { return ready_; }
     [[nodiscard]] bool hasReady(NodeId node) const { return !rows_[node.index()].ready.empty(); }
     // The first task that may begin and that fits(task); none() when there is none.
     template <class Fits>
@@ -58,7 +56,6 @@ private:
     std::vector<Place> places_;  // by task
     std::vector<Row> rows_;      // by node
     std::uint64_t next_ = 0;
-    std::size_t ready_ = 0;
 };
 
 }  // namespace loom

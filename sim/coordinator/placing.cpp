@@ -1,4 +1,4 @@
-// The coordinator's hands: placements, data movement, starts.
+// Tasks are placed and leave their nodes, and their inputs move.
 #include <algorithm>
 #include <utility>
 
@@ -6,40 +6,27 @@
 
 namespace loom {
 
-// Tasks of a lane run in the order of their planned start.
-void Coordinator::adoptPlan(std::span<const Placement> plan, Context& context) {
-    std::vector<std::uint32_t> byStart(plan.size());
-    for (std::uint32_t i = 0; i < plan.size(); ++i) byStart[i] = i;
-    std::stable_sort(byStart.begin(), byStart.end(),
-                     [&](std::uint32_t a, std::uint32_t b) { return plan[a].start < plan[b].start; });
-    order_.assign(tasks_.size(), ~std::uint64_t{0});
-    for (std::size_t i = 0; i < byStart.size(); ++i) order_[plan[byStart[i]].task.index()] = i;
-
-    const PlannedSeats seats = seatsOf(plan);
-    for (const std::uint32_t i : byStart)
-        if (!seats.of(i).empty()) place(plan[i].task, seats.of(i), context);
-    for (std::size_t t = 0; t < tasks_.size(); ++t) {
-        if (tasks_[t].stage != Stage::blocked) continue;
-        const auto fits = [&](NodeId node) { return estimate_.canRun(TaskId(t), node); };
-        const bool anywhere = std::any_of(estimate_.workers().begin(), estimate_.workers().end(), fits);
-        return fail("task " + std::string(graph_.name(TaskId(t))) +
-                    (anywhere ? " would not end within the 292 years that simulated time can count" : " can run on no node of this platform"));
+// `seat` is the task's in seats_.
+void Coordinator::place(TaskId task, Seat seat, Context& context) {
+    TaskRow& placed = row(task);
+    const NodeId node = seat[0].node;
+    placed.stage = Stage::placed;
+    placed.node = node;
+    idleWakes_ = 0;
+    if (lined_) lanes_.insert(seat, task, laneKey(task));
+    else holdings_.takeLanes(task, seat);
+    bool holdsSlot = false;
+    if (static_) {
+        if (backlog_.isKept())
+            holdings_.forEachNode(task, seat, [&](NodeId each, std::uint32_t) { backlog_.add(each, estimate_.computeTime(task, each)); });
+        turns_.enter(task, seat, laneKey(task));
+    } else {
+        holdsSlot = seat.size() == 1 && (!lined_ || (!contested_ && lanes_.isHead(seat, task)));
+        holdings_.reserve(task, seat);
+        useChanged(seat);
     }
-}
-
-Reason Coordinator::check(const Placement& placement) {
-    if (!placement.task.valid() || placement.task.index() >= tasks_.size()) return Reason::notReady;
-    const TaskRow& asked = row(placement.task);
-    const bool moves = queues_ && asked.stage == Stage::placed && asked.node != placement.node;
-    if (asked.stage != Stage::ready && !moves) return Reason::notReady;
-    // What it takes for waiting elsewhere, or for running, has come back to be placed; it will hear of that first.
-    if (!moves && !heard_.empty() && !heard_[placement.task.index()]) return Reason::notReady;
-    if (!placement.node.valid() || placement.node.index() >= nodes_.size() || !platform_.computes(placement.node))
-        return Reason::noSuchNode;
-    if (!nodes_[placement.node.index()].up) return Reason::nodeIsDown;
-    if (!estimate_.canRun(placement.task, placement.node)) return Reason::cannotRun;
-    if (queues_) return Reason::none;
-    return findSeat(placement.task, placement.node, queueLimit()) ? Reason::none : Reason::nodeBusy;
+    context.note(RecordKind::taskPlaced, task.value, node.value, holdsSlot ? seat[0].lane : Record::kNone);
+    order(task, node, context);
 }
 
 void Coordinator::enqueue(TaskId task, NodeId node, Context& context) {
@@ -48,48 +35,36 @@ void Coordinator::enqueue(TaskId task, NodeId node, Context& context) {
     idleWakes_ = 0;
     waiting_.enter(task, node, scheduler_.queueRank(task));
     useChanged(node);
-    note(context, RecordKind::taskPlaced, task.value, node.value, Record::kNone);
-    if (static_) hearOrder(task, context);
-    else order(task, context);
+    context.note(RecordKind::taskPlaced, task.value, node.value);
+    order(task, node, context);
 }
 
-void Coordinator::place(TaskId task, std::span<const LaneRun> seat, Context& context) {
-    TaskRow& placed = row(task);
-    const NodeId node = seat[0].node;
-    placed.stage = Stage::placed;
-    placed.node = node;
-    idleWakes_ = 0;
-    placed.inLine = lined_;
-    if (lined_) {
-        line_.set(task, seat);
-        lanes_.insert(seat, task, laneKey(task));
-    }
-    if (backlog_.isKept()) backlog_.add(node, estimate_.computeTime(task, node));
-    seats_.set(task, seat);
-    bool holdsSlot = false;
-    if (static_) {
-        forEachNode(task, seat, [&](NodeId each, std::uint32_t) { turns_.enter(task, each, order_[task.index()]); });
-    } else {
-        holdsSlot = (!lined_ || lanes_.isHead(seat, task)) && seat.size() == 1;
-        if (!lined_ && !placed.seated) takeSeat(task);
-        if (!placed.reserved) placed.reserved = reserve(task);
-    }
-    forEachNode(task, seat, [&](NodeId each, std::uint32_t) { useChanged(each); });
-    note(context, RecordKind::taskPlaced, task.value, node.value, holdsSlot ? seat[0].lane : Record::kNone);
-    if (static_) hearOrder(task, context);
-    else order(task, context);
+// The node hears of the task, or of its second attempt: at once, or when the scheduler's message arrives.
+void Coordinator::order(TaskId task, NodeId node, Context& context) {
+    if (!link_) return hearOrder(task, context);
+    row(task).told = false;
+    link_->send(node, Order{task, ++orders_[task.index()]}, context);
 }
 
-void Coordinator::fetchInputs(TaskId task, Context& context) {
+void Coordinator::hearOrder(TaskId task, Context& context) {
     TaskRow& placed = row(task);
-    placed.missing = 0;
+    if (placed.stage != Stage::placed) return tellSecond(task, context);
+    placed.told = true;
+    placed.missing = fetchInputs(task, placed.node, context);
+    candidates_.push_back(task);
+}
+
+// Returns how many are not on the node.
+std::uint32_t Coordinator::fetchInputs(TaskId task, NodeId node, Context& context) {
+    std::uint32_t missing = 0;
     for (const DataId data : graph_.inputs(task)) {
-        const DataTable::Presence presence = data_.presence(data, placed.node);
+        const DataTable::Presence presence = data_.presence(data, node);
         if (presence == DataTable::Presence::here) continue;
-        ++placed.missing;
+        ++missing;
         // Several consumers of one object on one node share one transfer.
-        if (presence == DataTable::Presence::absent) requestTransfer(data, placed.node, context);
+        if (presence == DataTable::Presence::absent) requestTransfer(data, node, context);
     }
+    return missing;
 }
 
 void Coordinator::requestTransfer(DataId data, NodeId to, Context& context) {
@@ -99,7 +74,7 @@ void Coordinator::requestTransfer(DataId data, NodeId to, Context& context) {
         return;
     }
     data_.beginTransfer(data, to);
-    const ActivityId id = newActivity(ActivityRow{TaskId::none(), data, to});
+    const ActivityId id = activities_.add({TaskId::none(), data, to});
     context.request(Transfer{id, data, from, to, graph_.dataBytes(data), options_.host.transfer});
 }
 
@@ -107,57 +82,59 @@ void Coordinator::requestTransfer(DataId data, NodeId to, Context& context) {
 void Coordinator::dataHere(DataId data, NodeId node, bool produced, Context& context) {
     if (!data_.add(data, node)) return;
     if (!unserved_.empty() && unserved_.erase(data) > 0) since_.servedAgain.push_back(data);
-    if (!second_.empty()) dataForSecond(data, node, context);
     for (const TaskId consumer : graph_.consumers(data)) {
         TaskRow& waiting = row(consumer);
-        if (waiting.stage != Stage::placed) continue;
-        if (waiting.node != node) {
-            if (produced && data_.presence(data, waiting.node) == DataTable::Presence::absent)
-                requestTransfer(data, waiting.node, context);
-            continue;
+        if (waiting.stage != Stage::placed || !waiting.told) {
+            if (waiting.stage == Stage::running && !second_.empty()) dataForSecond(consumer, node);
+        } else if (waiting.node == node) {
+            if (--waiting.missing == 0) candidates_.push_back(consumer);
+        } else if (produced && data_.presence(data, waiting.node) == DataTable::Presence::absent) {
+            requestTransfer(data, waiting.node, context);
         }
-        if (--waiting.missing == 0) candidates_.push_back(consumer);
     }
 }
 
-// The task's lanes, memory and devices are free again.
+// The lanes, memory and devices of a placed or running task are free again.
 void Coordinator::leaveNode(TaskId task) {
-    TaskRow& leaving = row(task);
-    if (queues_ && leaving.stage == Stage::placed) {
+    const TaskRow& leaving = row(task);
+    const bool ran = leaving.stage == Stage::running;
+    if (queues_ && !ran) {
         waiting_.leave(task, leaving.node);
         return useChanged(leaving.node);
     }
-    const std::span<const LaneRun> seat = seats_.of(task);
-    const bool wasInLine = std::exchange(leaving.inLine, false);
-    if (wasInLine) leaveLine(task);
-    if (backlog_.isKept() && nodes_[leaving.node.index()].up) backlog_.subtract(leaving.node, estimate_.computeTime(task, leaving.node));
-    if (static_ && leaving.stage == Stage::placed && !graph_.accelerator(task).empty())
-        forEachNode(task, seat, [&](NodeId node, std::uint32_t) { turns_.leave(task, node, order_[task.index()]); });
-    if (leaving.seated) giveSeat(task);
-    if (std::exchange(leaving.reserved, false))
-        forEachNode(task, seat, [&](NodeId node, std::uint32_t parts) {
-            holdings_.release(task, node, leaving.stage == Stage::running, parts);
-        });
-    forEachNode(task, seat, [&](NodeId node, std::uint32_t) { useChanged(node); });
-    if (queues_) {
-        for (const LaneRun& run : seat) hungry_.push_back(run.node);
-    } else if (lined_) {
-        for (const LaneRun& run : wasInLine ? line_.of(task) : seat) offerFreed(run);
-        candidates_.insert(candidates_.end(), denied_.begin(), denied_.end());  // it may take more now, on other nodes, too
+    const Seat seat = seatOf(task);
+    if (lined_ && (outOfLine_.empty() || outOfLine_.erase(task) == 0)) leaveLine(task);
+    if (ran || !lined_) holdings_.giveLanes(seat);
+    if (ran || !static_) holdings_.release(task, seat, ran);
+    for (const LaneRun& run : seat) {
+        if (!static_) useChanged(run.node);
+        if (lined_ || queues_) offerFreed(run);
     }
+    if (!contested_) return;
+    elsewhere_.erase(task);
+    slow_.erase(task);
 }
 
 void Coordinator::leaveLine(TaskId task) {
+    const Seat seat = seats_.of(task);
+    const bool planned = static_ && row(task).stage == Stage::placed;
     const auto gone = [&](TaskId other) { return other == task || row(other).stage != Stage::placed; };
-    for (const LaneRun& run : line_.of(task)) {
-        if (static_ && !nodes_[run.node.index()].up && row(task).stage == Stage::placed) lanes_.removeOfAll(run, gone);
+    for (const LaneRun& run : seat) {
+        if (planned && !isUp(run.node)) lanes_.removeOfAll(run, gone);
         else lanes_.remove(run, task, laneKey(task));
     }
+    if (backlog_.isKept())
+        holdings_.forEachNode(task, seat, [&](NodeId node, std::uint32_t) {
+            if (isUp(node)) backlog_.subtract(node, estimate_.computeTime(task, node));
+        });
+    if (planned) turns_.leave(task, seat, laneKey(task), [](TaskId) {});
 }
 
 // What was held may be what the head of any lane waits for.
 void Coordinator::offerFreed(const LaneRun& run) {
-    const bool all = holdings_.limited(run.node);
+    if (queues_) hungry_.push_back(run.node);
+    if (!lined_) return;
+    const bool all = contested_ || holdings_.limited(run.node);
     const std::uint32_t first = all ? 0 : run.lane;
     const std::uint32_t last = all ? lanes_.laneCount(run.node) : run.lane + run.lanes;
     for (std::uint32_t lane = first; lane < last; ++lane)

@@ -22,19 +22,19 @@ void makeSet(std::vector<Item>& items) {
 // Runs once an instant, after every event of a disturbance is known. It looks at what the disturbance touched and at nothing
 // else: whatever waits otherwise has asked for all it can get, and has begun if it could.
 void Coordinator::recover(Context& context) {
-    disturbed_ = false;
-    if (!second_.empty()) dropWaitingSeconds();
+    dropWaitingSeconds(context);
     uncommitLostProducers(context);
     findTouched();
     recount(context);
     if (static_) reassignUnplaced(context);
     for (const TaskId task : since_.tasks) {
-        if (row(task).stage != Stage::placed || !isTold(task)) continue;
-        fetchInputs(task, context);
+        if (row(task).stage != Stage::placed || !row(task).told) continue;
+        row(task).missing = fetchInputs(task, row(task).node, context);
         if (queues_ && row(task).missing == 0) candidates_.push_back(task);
     }
     if (!queues_) offerHeads();
     since_ = Disturbance();
+    disturbed_ = false;
 }
 
 // Made by a task, and nowhere any more.
@@ -66,14 +66,9 @@ void Coordinator::uncommitLostProducers(Context& context) {
         for (const DataId data : graph_.inputs(task)) {
             if (!isLost(data)) continue;
             const TaskId producer = graph_.producer(data);
-            row(producer).stage = Stage::blocked;
-            --committed_;
-            note(context, RecordKind::taskRetry, producer.value, static_cast<std::uint32_t>(Reason::outputLost), Record::kNone,
-                 row(producer).failures);
-            tell(context, TaskNews::What::undone, producer, row(producer).node);
+            takeBack(producer, Reason::outputLost, context);
             undone(producer);
             consumers.push(position_[producer.index()]);
-            since_.tasks.push_back(producer);
             for (const TaskId child : graph_.successors(producer)) since_.tasks.push_back(child);
         }
     }
@@ -83,7 +78,7 @@ std::vector<TaskId> Coordinator::waitingOn(NodeId node) const {
     std::vector<TaskId> tasks;
     if (queues_) tasks.assign(waiting_.waiting(node).begin(), waiting_.waiting(node).end());
     else if (lined_) lanes_.append(node, tasks);
-    else bookings_.append(self_, node, tasks);
+    else bookings_.append(holdings_.owner(), node, tasks);
     std::erase_if(tasks, [this](TaskId task) { return row(task).stage != Stage::placed; });
     return tasks;
 }
@@ -129,37 +124,60 @@ void Coordinator::recount(Context& context) {
         if (countAgain) waiting.unmet = countUnmet(task);
         if (waiting.stage == Stage::backoff) continue;
         if (waiting.stage == Stage::placed) {
-            const bool nodeUp = queues_ ? nodes_[waiting.node.index()].up : isSeatUp(task);
+            const bool nodeUp = queues_ ? isUp(waiting.node) : isUp(seats_.of(task));
             if (nodeUp && (static_ || waiting.unmet == 0)) continue;
-            const bool fetched = queues_ ? waiting.missing > 0 : !lined_ || lanes_.isHead(line_.of(task), task);
+            const bool fetched = queues_ ? waiting.missing > 0 : !lined_ || lanes_.isHead(seats_.of(task), task);
             if (fetched) undone(task);
             leaveNode(task);
-            tell(context, TaskNews::What::takenOff, task, waiting.node);
+            tell(context, TaskNews::What::takenOff, task);
             const Reason reason = nodeUp ? Reason::outputLost : Reason::nodeCrashed;
             // A planned task whose time had not come only moves: there is nothing to do again.
-            if (wasDue)
-                note(context, RecordKind::taskRetry, task.value, static_cast<std::uint32_t>(reason), Record::kNone,
-                     waiting.failures);
+            if (wasDue) noteRetry(task, reason, context);
             waiting.stage = Stage::blocked;
         }
         if (waiting.stage == Stage::ready && waiting.unmet > 0) {
-            note(context, RecordKind::taskRetry, task.value, static_cast<std::uint32_t>(Reason::outputLost), Record::kNone,
-                 waiting.failures);
+            noteRetry(task, Reason::outputLost, context);
             waiting.stage = Stage::blocked;
             anyInLine = true;
         }
         if (waiting.stage == Stage::blocked && waiting.unmet == 0) markReady(task);
     }
-    dropStaleReady(anyInLine);
+    if (!gangs_.empty() && dissolveGangs(context)) {
+        anyInLine = true;
+        makeSet(since_.tasks);
+    }
+    dropStaleReady(anyInLine && !static_);
+}
+
+bool Coordinator::isUp(Seat seat) const {
+    return std::all_of(seat.begin(), seat.end(), [this](const LaneRun& run) { return isUp(run.node); });
+}
+
+// Whatever the task has come to, it is blocked again until recovery has counted what it waits for.
+void Coordinator::takeBack(TaskId task, Reason reason, Context& context) {
+    const Stage stage = row(task).stage;
+    if (stage == Stage::running) {
+        dropSecond(task, reason, context);
+        stop(attempt_[task.index()], reason, context);
+    }
+    if (stage == Stage::committed) {
+        --committed_;
+        tell(context, TaskNews::What::undone, task);
+    } else if (stage != Stage::ready) {
+        leaveNode(task);
+        tell(context, stage == Stage::running ? TaskNews::What::failed : TaskNews::What::takenOff, task);
+    }
+    if (stage != Stage::placed || row(task).unmet == 0) noteRetry(task, reason, context);
+    row(task).stage = Stage::blocked;
+    since_.tasks.push_back(task);
+    disturbed_ = true;
 }
 
 void Coordinator::dropStaleReady(bool anyInLine) {
     const auto stale = [this](TaskId task) { return static_ ? row(task).unmet > 0 : row(task).stage != Stage::ready; };
     std::erase_if(newlyReady_, stale);
     makeSet(newlyReady_);
-    if (!anyInLine) return;
-    ready_.keepOnly(std::not_fn(stale));
-    std::erase_if(lateWords_, [&](const LateWord& word) { return word.ready.valid() && stale(word.ready); });
+    if (anyInLine) view_->dropReady(stale);
 }
 
 void Coordinator::reassignUnplaced(Context& context) {
@@ -175,11 +193,23 @@ void Coordinator::reassignUnplaced(Context& context) {
     std::vector<TaskId> left;  // they wait for a repair
     for (const auto& [order, task] : inOrder) {
         const bool mayFit = since_.repaired || allTouched || std::binary_search(touched.begin(), touched.end(), task);
-        const NodeId node = mayFit ? newNode(task, context.now()) : NodeId::none();
-        if (node.valid() && (isGrouped(task) ? findSeatBeside(task, node) : findSeat(task, node, ~std::size_t{0}))) place(task, seat_, context);
-        else left.push_back(task);
+        // The members of a gang follow each other, and the first speaks for all.
+        const bool tried = gangs_.has(task) && !left.empty() && gangs_.of(left.back()) == gangs_.of(task);
+        if (mayFit && !tried && hasScheduler() && row(task).stage == Stage::blocked) reassign(task, context);
+        if (row(task).stage == Stage::blocked) left.push_back(task);
     }
     unplaced_.swap(left);
+}
+
+void Coordinator::reassign(TaskId task, Context& context) {
+    if (gangs_.has(task)) return replanGang(gangs_.of(task), context);
+    if (!since_.restarted || !isUp(seats_.of(task))) {
+        const NodeId node = newNode(task, context.now());
+        const Seat seat = node.valid() ? finder_.planned(task, node) : Seat();
+        if (seat.empty()) return;
+        seats_.set(task, seat);
+    }
+    place(task, seats_.of(task), context);
 }
 
 // Where a planned task goes instead; who asks hears what was compared.
@@ -204,8 +234,8 @@ NodeId Coordinator::newNode(TaskId task, Time now) {
 // place(), leaveNode() and news of nodes keep it from then on.
 void Coordinator::addUpBacklog() {
     backlog_.begin(estimate_);
-    for (std::size_t n = 0; n < nodes_.size(); ++n)
-        if (nodes_[n].up) backlog_.comeUp(NodeId(n), queuedOn(NodeId(n)));
+    for (std::size_t n = 0; n < platform_.nodeCount(); ++n)
+        if (isUp(NodeId(n))) backlog_.comeUp(NodeId(n), queuedOn(NodeId(n)));
 }
 
 // Estimated compute time of all tasks that wait or run there.
@@ -233,7 +263,7 @@ NodeId Coordinator::bestLiveNode(TaskId task, std::vector<Candidate>* compared) 
         }
         return longest;
     };
-    if (compared == nullptr) {
+    if (compared == nullptr && (plain_ || graph_.termsNumber(task) == 0)) {
         // Where the inputs come before the queue ends, no fetch can make another node better.
         const NodeId soonest = backlog_.soonest(task);
         if (!soonest.valid() || fetchTime(soonest) <= backlog_.queue(soonest)) return soonest;
@@ -241,9 +271,8 @@ NodeId Coordinator::bestLiveNode(TaskId task, std::vector<Candidate>* compared) 
     NodeId best;
     Time bestFinish = Time::never();
     for (const NodeId node : estimate_.workers()) {
-        const NodeRow& host = nodes_[node.index()];
         const Time compute = estimate_.computeTime(task, node);
-        if (!host.up || compute.isNever()) continue;
+        if (!isUp(node) || compute.isNever() || (!plain_ && !isNearEnough(task, node))) continue;
         const Time fetch = fetchTime(node);
         const Time start = std::max(backlog_.queue(node), fetch);
         const Time finish = start + compute;
@@ -259,7 +288,8 @@ NodeId Coordinator::bestLiveNode(TaskId task, std::vector<Candidate>* compared) 
 void Coordinator::offerHeads() {
     std::vector<NodeId> nodes;
     const auto touch = [&](NodeId node) {
-        if (!std::exchange(nodes_[node.index()].touched, true)) nodes.push_back(node);
+        if (!touched_.contains(node)) nodes.push_back(node);
+        touched_.set(node, true);
     };
     for (const NodeId node : since_.nodes) touch(node);
     for (const std::vector<TaskId>* tasks : {&candidates_, &newlyReady_, &since_.tasks})
@@ -267,9 +297,9 @@ void Coordinator::offerHeads() {
             if (row(task).stage == Stage::placed) touch(row(task).node);
     std::vector<TaskId> heads;
     for (const NodeId node : nodes) {
-        nodes_[node.index()].touched = false;
+        touched_.set(node, false);
         const std::size_t first = heads.size();
-        if (!lined_) bookings_.append(self_, node, heads);
+        if (!lined_) bookings_.append(holdings_.owner(), node, heads);
         for (std::uint32_t lane = 0; lined_ && lane < lanes_.laneCount(node); ++lane)
             if (const TaskId head = lanes_.head(node, lane); head.valid()) heads.push_back(head);
         const auto cannot = [this](TaskId head) { return row(head).stage != Stage::placed || row(head).missing > 0; };

@@ -1,162 +1,140 @@
-// Second attempts of tasks that run for too long, on idle nodes: the first to finish wins. No scheduler decides this, as none does in
-// MapReduce (Dean and Ghemawat 2004, section 3.6), so it works with all of them.
+// Second attempts of tasks that run for too long, on other nodes: the first to finish wins, as with the backup tasks of MapReduce
+// (Dean and Ghemawat 2004, section 3.6).
 #include <algorithm>
 #include <utility>
 
+#include "core/schedule/idle_nodes.h"
 #include "sim/coordinator/coordinator.h"
 
 namespace loom {
 
-// An attempt begins: it is looked at again when it should long have ended.
+// The task's attempt is looked at again when it should long have ended. A member of a gang cannot begin again by itself.
 void Coordinator::watch(TaskId task, Context& context) {
-    const TaskTerms& terms = graph_.terms(task);
-    if (options_.secondAttempts <= 0 || terms.parts > 1 || terms.wholeNodes || !terms.together.empty()) return;
-    const double expected = estimate_.computeTime(task, row(task).node).seconds();
-    const Time at = context.now() + Time::fromSeconds(expected * options_.secondAttempts);
-    if (at.isNever()) return;
-    const bool first = deadlines_.empty() || at < std::get<Time>(deadlines_.top());
-    deadlines_.emplace(at, task, row(task).attempts);
-    if (first) context.request(Timer{kSlowTimer, at - context.now()});
+    if (gangs_.has(task)) return;
+    Time work = Time::zero();
+    for (const LaneRun& run : seatOf(task)) work = std::max(work, estimate_.computeTime(task, run.node));
+    const Time expected = options_.host.start + checkpointer_.expected(task, row(task).node, work);
+    deadlines_.add(context.now() + Time::fromSeconds(expected.seconds() * options_.secondAttempts), {task, row(task).attempts});
+    deadlines_.arm(context);
 }
 
 void Coordinator::findSlow(Context& context) {
-    for (; !deadlines_.empty() && std::get<Time>(deadlines_.top()) <= context.now(); deadlines_.pop()) {
-        const auto [at, task, attempt] = deadlines_.top();
-        if (row(task).stage == Stage::running && row(task).attempts == attempt + 1) slow_.push_back(task);
-    }
-    if (!deadlines_.empty()) context.request(Timer{kSlowTimer, std::get<Time>(deadlines_.top()) - context.now()});
+    deadlines_.fire(context, [this](std::pair<TaskId, std::uint16_t> due) {
+        if (row(due.first).stage == Stage::running && row(due.first).attempts == due.second) slow_.insert(due.first);
+    });
 }
 
-// After everything else of the instant: a second attempt takes only what nobody else wants.
+// After everything else of the instant: a second attempt takes only what no task of its graph wants.
 void Coordinator::startSecondAttempts(Context& context) {
-    std::vector<TaskId> left;
-    for (const TaskId task : std::exchange(slow_, {})) {
-        if (row(task).stage != Stage::running || second_.contains(task)) continue;
-        const NodeId node = idleNode(task);
-        if (!node.valid()) {
-            left.push_back(task);
-            continue;
-        }
-        Second& second = second_[task];
-        second.node = node;
-        bookings_.findLowest(node, coresOf(task), second.seat);
-        for (const LaneRun& run : second.seat) bookings_.take(self_, task, run);
-        second.reserved = holdings_.reserve(task, node);
-        useChanged(node);
-        for (const DataId data : graph_.inputs(task)) {
-            const DataTable::Presence presence = data_.presence(data, node);
-            if (presence == DataTable::Presence::here) continue;
-            ++second.missing;
-            if (presence == DataTable::Presence::absent) requestTransfer(data, node, context);
-        }
-        if (second.missing == 0) beginSecond(task, context);
+    const auto hasRoom = [this] { return hasScheduler() && !failed_ && mayTakeMore() && bookings_.freeLanes() > 0; };
+    for (auto next = slow_.begin(); next != slow_.end() && hasRoom();)
+        next = placeSecond(*next, context) ? slow_.erase(next) : std::next(next);
+    for (const TaskId task : std::exchange(secondsDue_, {})) {
+        SecondAttempt& second = second_.at(task);
+        second.activity = launch(task, second.seat, context);
+        second.begun = context.now();
     }
-    slow_.insert(slow_.end(), left.begin(), left.end());
 }
 
-// Where the task would finish first, of the other nodes that have room for it now; lowest index on ties.
-NodeId Coordinator::idleNode(TaskId task) const {
-    NodeId best;
-    Time bestFinish = Time::never();
-    for (const NodeId node : estimate_.workers()) {
-        if (node == row(task).node || bookings_.freeLanes(node) < coresOf(task) || !holdings_.fits(task, node)) continue;
-        if (!nodes_[node.index()].up || !estimate_.canRun(task, node)) continue;
-        Time fetch = Time::zero();
-        for (const DataId data : graph_.inputs(task))
-            if (const NodeId from = data_.source(data, node); from.valid() && from != node)
-                fetch = std::max(fetch, estimate_.dataTime(data, from, node));
-        const Time finish = fetch + estimate_.computeTime(task, node);
-        if (finish >= bestFinish) continue;
-        best = node;
-        bestFinish = finish;
+bool Coordinator::placeSecond(TaskId task, Context& context) {
+    const Seat running = seatOf(task);
+    std::vector<NodeView> nodes;
+    for (std::size_t n = 0; n < platform_.nodeCount(); ++n) nodes.push_back(holdings_.viewOf(NodeId(n)));
+    const NodeSet open = openNodes(nodes);
+    View view{estimate_, context.now(), {}, nodes, &data_, options_.seed, &open, options_.progress};
+    view.knownTasks = static_cast<std::uint32_t>(knownTasks_);
+    std::vector<Candidate> options;
+    for (NodeId node = open.first(); node.valid(); node = open.next(NodeId(node.value + 1))) {
+        if (isOn(running, node) || !estimate_.canRun(task, node)) continue;
+        const Seat seat = finder_.free(task, node, running);
+        if (seat.empty() || !mayTake(seat)) continue;
+        const Time start = inputsThere(view, task, node);
+        const Time finish = start + estimate_.computeTime(task, node);
+        if (!finish.isNever()) options.push_back({node, start, start, finish, finish.seconds()});
     }
-    return best;
-}
-
-void Coordinator::beginSecond(TaskId task, Context& context) {
-    Second& second = second_.find(task)->second;
-    TaskRow& running = row(task);
-    for (std::size_t i = 0; second.seat.size() > 1 && i < second.seat.size(); ++i)
-        note(context, RecordKind::partHeld, task.value, second.node.value, second.seat[i].lane,
-             static_cast<std::uint16_t>(second.seat[i].lanes));
-    second.activity = newActivity(ActivityRow{task, DataId::none(), second.node});
-    const Time takes = holdings_.setUp(task, second.node) + leftOf(task, duration(task, second.node));
-    context.request(Compute{second.activity, task, second.node, second.seat[0].lane, running.attempts, coresOf(task), takes});
-    ++running.attempts;
-}
-
-void Coordinator::dataForSecond(DataId data, NodeId node, Context& context) {
-    std::vector<TaskId> complete;
-    for (auto& [task, second] : second_) {
-        if (second.node != node || second.activity.valid()) continue;
-        const DataSpan inputs = graph_.inputs(task);
-        if (std::find(inputs.begin(), inputs.end(), data) == inputs.end()) continue;
-        if (--second.missing == 0) complete.push_back(task);
-    }
-    for (const TaskId task : complete) beginSecond(task, context);
-}
-
-void Coordinator::leaveSecond(TaskId task) {
-    const auto found = second_.find(task);
-    const Second& second = found->second;
-    for (const LaneRun& run : second.seat) bookings_.give(self_, run);
-    if (second.reserved) holdings_.release(task, second.node, second.activity.valid());
-    useChanged(second.node);
-    if (queues_) hungry_.push_back(second.node);
-    else if (lined_) offerFreed(LaneRun{second.node, 0, lanes_.laneCount(second.node)});
-    second_.erase(found);
-}
-
-// One attempt has computed the task: the other is stopped, and the task is where the winner is.
-void Coordinator::stopOther(TaskId task, ActivityId winner, Context& context) {
-    const Second second = second_.find(task)->second;
-    if (second.activity != winner) {
-        if (second.activity.valid()) stop(second.activity, Reason::anotherWon, context);
-        return leaveSecond(task);
-    }
-    stop(attempt_[task.index()], Reason::anotherWon, context);
-    takeOver(task);
-}
-
-// The second attempt becomes the task's only one.
-void Coordinator::takeOver(TaskId task) {
-    leaveNode(task);
-    const Second second = std::move(second_.find(task)->second);
-    second_.erase(task);
-    TaskRow& goingOn = row(task);
-    goingOn.node = second.node;
-    goingOn.reserved = second.reserved;
-    goingOn.seated = true;
-    goingOn.inLine = false;
-    seats_.set(task, second.seat);
-    attempt_[task.index()] = second.activity;
-    if (!saved_.empty()) saved_[task.index()].reaches = 1;  // it computes to the end without a save point
-}
-
-// An attempt has failed while there was another. False: the task is left with none.
-bool Coordinator::goesOn(TaskId task, ActivityId failed) {
-    const Second& second = second_.find(task)->second;
-    if (second.activity == failed) {
-        leaveSecond(task);
-        slow_.push_back(task);
-        return true;
-    }
-    if (!second.activity.valid()) {
-        leaveSecond(task);
-        return false;
-    }
-    takeOver(task);
+    if (options.empty()) return false;
+    std::stable_sort(options.begin(), options.end(), [](const Candidate& a, const Candidate& b) { return a.finish < b.finish; });
+    const NodeId node = scheduler_.placeSecondAttempt(view, task, row(task).node, options);
+    if (const Error* error = scheduler_.failure()) fail(error->text());
+    if (failed_ || !node.valid()) return false;
+    const Seat seat = finder_.free(task, node, running);
+    second_[task].seat.assign(seat.begin(), seat.end());
+    holdings_.takeLanes(task, seat);
+    holdings_.reserve(task, seat);
+    useChanged(seat);
+    order(task, node, context);
     return true;
 }
 
-// What has not begun when something fails may wait for inputs that never come.
-void Coordinator::dropWaitingSeconds() {
-    std::vector<TaskId> waiting;
-    for (const auto& [task, second] : second_)
-        if (!second.activity.valid()) waiting.push_back(task);
-    for (const TaskId task : waiting) {
-        leaveSecond(task);
-        slow_.push_back(task);
+void Coordinator::tellSecond(TaskId task, Context& context) {
+    const auto found = second_.find(task);
+    if (found == second_.end()) return;
+    SecondAttempt& second = found->second;
+    second.missing = fetchInputs(task, second.seat[0].node, context);
+    if (second.missing == 0) secondsDue_.insert(task);
+}
+
+// An input of the running task has come to the node.
+void Coordinator::dataForSecond(TaskId task, NodeId node) {
+    const auto found = second_.find(task);
+    if (found == second_.end()) return;
+    SecondAttempt& second = found->second;
+    if (second.seat[0].node == node && second.missing > 0 && --second.missing == 0) secondsDue_.insert(task);
+}
+
+// The task goes on without its second attempt, if it has one. That is stopped for `reason`; none: it does not run.
+void Coordinator::dropSecond(TaskId task, Reason reason, Context& context) {
+    const auto found = second_.extract(task);
+    if (found.empty()) return;
+    const SecondAttempt& second = found.mapped();
+    if (second.activity.valid() && reason != Reason::none) stop(second.activity, reason, context);
+    secondsDue_.erase(task);
+    holdings_.giveLanes(second.seat);
+    holdings_.release(task, second.seat, second.activity.valid());
+    useChanged(second.seat);
+    for (const LaneRun& run : second.seat) offerFreed(run);
+    changed_ = true;
+}
+
+// The second attempt becomes the task's only one.
+void Coordinator::promoteSecond(TaskId task) {
+    leaveNode(task);
+    SecondAttempt second = std::move(second_.extract(task).mapped());
+    row(task).node = second.seat[0].node;
+    attempt_[task.index()] = second.activity;
+    if (tells_) begunAt_[task.index()] = second.begun;
+    elsewhere_[task] = std::move(second.seat);
+    if (lined_) outOfLine_.insert(task);
+}
+
+void Coordinator::stopLoser(TaskId task, ActivityId winner, Context& context) {
+    if (winner == attempt_[task.index()]) return dropSecond(task, Reason::anotherWon, context);
+    stop(attempt_[task.index()], Reason::anotherWon, context);
+    promoteSecond(task);
+}
+
+// An attempt has failed. True when another one of the task goes on.
+bool Coordinator::survives(TaskId task, ActivityId failed, Context& context) {
+    const auto found = second_.find(task);
+    if (found == second_.end()) return false;
+    const ActivityId second = found->second.activity;
+    if (second.valid() && second != failed) {
+        promoteSecond(task);
+        watch(task, context);
+        return true;
+    }
+    dropSecond(task, Reason::none, context);
+    if (second.valid()) slow_.insert(task);
+    return second.valid();
+}
+
+// What has not begun when something fails may wait for inputs that never come: it is placed anew.
+void Coordinator::dropWaitingSeconds(Context& context) {
+    for (auto next = second_.begin(); next != second_.end();) {
+        const TaskId task = next->first;
+        if ((next++)->second.activity.valid()) continue;
+        dropSecond(task, Reason::none, context);
+        slow_.insert(task);
     }
 }
 

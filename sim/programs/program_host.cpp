@@ -21,13 +21,22 @@ std::uint64_t keyOf(const ProgramInstance& program, std::uint32_t member) {
     return hash.value();
 }
 
+MessageFaults::Ends processesCalled(const std::string& name, const Population& population) {
+    if (const ProgramInstance* program = population.find(name)) return {program->first.value, program->count};
+    for (std::uint32_t i = 0; i < population.processes.size(); ++i)
+        if (population.processes[i].name == name) return {i, 1};
+    return {};
+}
+
 }  // namespace
 
-ProgramHost::ProgramHost(const Scenario& scenario, MessageLog* log)
+ProgramHost::ProgramHost(const Scenario& scenario, Bookings& bookings, MessageLog* log)
     : scenario_(scenario),
       population_(*scenario.population),
       log_(log),
-      faults_(scenario.file.failures.messages, population_, scenario.file.seed),
+      faults_(scenario.file.failures.messages, scenario.file.seed,
+              [this](const std::string& name) { return processesCalled(name, population_); }),
+      work_(population_, bookings),
       figures_(population_),
       onNode_(scenario.platform->nodeCount()) {
     residents_.reserve(population_.processes.size());
@@ -90,6 +99,7 @@ void ProgramHost::end(ProcessId process, Reason reason, Context& context) {
 }
 
 void ProgramHost::hear(const NodeChanged& change, Context& context) {
+    if (!change.up) work_.nodeDown(change.node);
     for (const ProcessId process : onNode_[change.node.index()]) {
         if (change.up)
             begin(process, context);
@@ -152,7 +162,7 @@ void ProgramHost::perform(ProcessId process, const Requests& requests, Context& 
                 else
                     here.later = Requests{{requests.list.begin() + static_cast<std::ptrdiff_t>(i) + 1, requests.list.end()},
                                           requests.words};
-                setAlarm(Alarm::Kind::work, process, 0, work, context);
+                if (!work_.ask(process, work)) setAlarm(Alarm::Kind::work, process, 0, work, context);
                 return;
             }
             case Request::Kind::enter:
@@ -301,7 +311,7 @@ void ProgramHost::send(ProcessId from, const Request& request, Words words, Cont
     note(context, RecordKind::messageSent, mail_[letter].number, from.value, to.value, request.what);
     const std::uint64_t count = here.sent++;
     if (faults_.none()) return dispatch(letter, Time::zero(), context);
-    const MessageFate fate = faults_.decide(from, to, context.now(), here.key, count);
+    const MessageFate fate = faults_.decide(from.value, to.value, context.now(), here.key, count);
     if (fate.copies == 0) return lose(letter, Reason::dropped, context);
     if (fate.copies == 2) {
         const std::uint32_t second = newLetter(Mail{from, to, request.what, 0, request.bytes}, words);
@@ -316,7 +326,8 @@ void ProgramHost::dispatch(std::uint32_t letter, Time delay, Context& context) {
     const NodeId from = homeOf(mail.from), to = homeOf(mail.to);
     if (mail.bytes < kLargeMessage || from == to)
         return context.request(Message{context.self(), from, to, letter, mail.bytes, delay});
-    if (delay == Time::zero()) return context.request(Transfer{ActivityId(letter), DataId::none(), from, to, mail.bytes});
+    if (delay == Time::zero())
+        return context.request(Transfer{ActivityId(work_.activities() + letter), DataId::none(), from, to, mail.bytes});
     alarms_[setAlarm(Alarm::Kind::launch, ProcessId::none(), 0, delay, context)].subject = letter;
 }
 
@@ -326,8 +337,8 @@ void ProgramHost::hear(const Received& received, Context& context) {
 void ProgramHost::hear(const Unreceived& lost, Context& context) {
     lose(static_cast<std::uint32_t>(lost.payload), lost.reason, context);
 }
-void ProgramHost::hear(const Arrived& arrived, Context& context) { arrive(arrived.id.value, context); }
-void ProgramHost::hear(const Lost& lost, Context& context) { lose(lost.id.value, lost.reason, context); }
+void ProgramHost::hear(const Arrived& arrived, Context& context) { arrive(arrived.id.value - work_.activities(), context); }
+void ProgramHost::hear(const Lost& lost, Context& context) { lose(lost.id.value - work_.activities(), lost.reason, context); }
 
 void ProgramHost::arrive(std::uint32_t letter, Context& context) {
     const Mail& mail = mail_[letter];

@@ -8,7 +8,8 @@
 
 #include "core/programs/program_figures.h"
 #include "core/scenario/scenario.h"
-#include "sim/programs/message_faults.h"
+#include "sim/faults/message_faults.h"
+#include "sim/programs/process_work.h"
 #include "sim/seam/logic.h"
 
 namespace loom {
@@ -18,12 +19,13 @@ public:
     // Messages of this size and more compete for links as transfers do.
     static constexpr double kLargeMessage = 65536;  // B
 
-    // `log` may be null: what messages carried is then not kept. Both must outlive the host.
-    ProgramHost(const Scenario& scenario, MessageLog* log);
+    // `log` may be null: what messages carried is then not kept. All must outlive the host.
+    ProgramHost(const Scenario& scenario, Bookings& bookings, MessageLog* log);
     ~ProgramHost() override;
 
     void start(Context& context) override;
     void handle(const Event& event, Context& context) override;
+    void takeTurn(Context& context) override { work_.beginGranted(context); }
     [[nodiscard]] bool finished() const override { return unfinished_ == 0 || !failure_.empty(); }
     [[nodiscard]] Outcome outcome() const override { return failure_.empty() ? Outcome::finished : Outcome::failed; }
     [[nodiscard]] std::string failure() const override;
@@ -72,6 +74,8 @@ private:
     };
 
     void hear(const TimerFired& timer, Context& context);
+    void hear(const ComputeDone& done, Context& context) { resume(work_.end(done.id, context), context); }
+    void hear(const ComputeFailed& failed, Context& context) { work_.end(failed.id, context); }
     void hear(const Received& received, Context& context);
     void hear(const Unreceived& lost, Context& context);
     void hear(const Arrived& arrived, Context& context);
@@ -109,6 +113,7 @@ private:
     const Population& population_;
     MessageLog* log_;
     MessageFaults faults_;
+    ProcessWork work_;  // has the first activities; those of letters follow
     ProgramFigures figures_;
     std::vector<Resident> residents_;             // by process
     std::vector<std::vector<ProcessId>> onNode_;  // by node

@@ -39,7 +39,7 @@ double lastCommit(const Trace& trace) {
 void play(World& world, Run& run, Scheduler& scheduler, RunControl& control) {
     const auto begin = std::chrono::steady_clock::now();
     const Estimator estimate = run.scenario->estimator();
-    Conduct(run, estimate, scheduler, coordinatorOptions(run.scenario->file)).play(world, control);
+    Conduct(run, {{estimate, scheduler, run.plan, coordinatorOptions(*run.scenario)}}).play(world, control);
     run.wallSeconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
 }
 

@@ -7,7 +7,6 @@
 #include "core/base/id.h"
 #include "core/base/time.h"
 #include "core/record/record.h"
-#include "sim/seam/lane_run.h"
 
 namespace loom {
 
@@ -15,24 +14,28 @@ namespace loom {
 // undisturbed node (simulated world), a real world runs the task's kernel instead.
 struct Compute {
     ActivityId id;
-    TaskId task;
+    TaskId task;  // none(): the work of a process, which has records of its own
     NodeId node;
     std::uint32_t lane = 0;
     std::uint16_t attempt = 0;
     std::uint32_t cores = 1;  // lanes, of all nodes
     Time duration;
-    const std::vector<LaneRun>* parts = nullptr;  // all lanes where there is more than one node; outlives the attempt
-    bool goesOn = false;  // an attempt that has begun goes on behind a save point
-    bool pauses = false;  // it is not over when this is: it saves its state then
+    const std::vector<NodeId>* nodes = nullptr;  // all of them, or null: `node` alone; outlives the attempt
+    bool goesOn = false;  // the attempt with this id goes on after a pause
+    bool pauses = false;  // the attempt is not over when this is: it reads or writes its state then
 };
 
-// Copy a data object between two nodes. Without one it carries a large message, which has records of its own.
+// Which disk a saved state comes from or goes to: the sender's, or the receiver's. Other transfers follow the DiskModel.
+enum class DiskAccess : std::uint8_t { byModel, read, write };
+
+// Copy a data object between two nodes. Without one it carries a large message or a saved state, which have records of their own.
 struct Transfer {
     ActivityId id;
     DataId data;
     NodeId from, to;
     double bytes = 0;
     Time delay = Time::zero();  // before it begins to move
+    DiskAccess disk = DiskAccess::byModel;
 };
 
 // A small message between nodes: it takes `delay`, the latency of its way and bytes / bandwidth, alone. Lost when the sender is

@@ -1,6 +1,7 @@
 // What a world tells logic. Plain data.
 #pragma once
 
+#include <concepts>
 #include <variant>
 
 #include "core/base/id.h"
@@ -31,6 +32,19 @@ struct PartitionChanged { std::uint32_t partition = 0; bool began = true; };
 
 using Event = std::variant<ComputeDone, ComputeFailed, Arrived, Lost, Received, Unreceived, TimerFired, NodeChanged, NodeSpeedChanged,
                            LinkChanged, PartitionChanged>;  // up to 11 std::visit is a switch in libstdc++
+
+// The activity that an event or an effect is about; null where there is none.
+template <class Happening>
+ActivityId* activityOf(Happening& happening) {
+    return std::visit(
+        [](auto& each) -> ActivityId* {
+            if constexpr (requires { { each.id } -> std::same_as<ActivityId&>; })
+                return &each.id;
+            else
+                return nullptr;
+        },
+        happening);
+}
 
 // An event and the process it is for.
 struct Delivery {

@@ -21,7 +21,14 @@ public:
     [[nodiscard]] Time now() const { return now_; }
     [[nodiscard]] LogicId self() const { return self_; }
     RandomStream& rng() { return *rng_; }
-    void request(Effect effect) { effects_->push_back(std::move(effect)); }
+    template <class Asked>
+    void request(const Asked& effect) {
+        effects_->emplace_back(effect);
+    }
+    void note(RecordKind kind, std::uint32_t subject, std::uint32_t a = Record::kNone, std::uint32_t b = Record::kNone,
+              std::uint16_t extra = 0) {
+        request(Note{Record{Time::zero(), kind, 0, extra, subject, a, b}});
+    }
     // What has been asked for during this call.
     [[nodiscard]] std::span<Effect> requested() { return *effects_; }
 
@@ -39,8 +46,8 @@ public:
     virtual void handle(const Event& event, Context& context) = 0;
     // Once after all events of one instant: the place for decisions.
     virtual void settle(Context&) {}
-    // What others have done in this instant concerns it: it wants to settle again.
-    [[nodiscard]] virtual bool stirred() const { return false; }
+    // After all have settled, whenever an Arbiter names it: the place to take what others want, too.
+    virtual void takeTurn(Context&) {}
     // True when the process has nothing left to do; the run ends when every process is finished.
     [[nodiscard]] virtual bool finished() const = 0;
     // How the run ended from this process's view, and one sentence when it did not finish.
@@ -48,6 +55,14 @@ public:
     [[nodiscard]] virtual std::string failure() const { return {}; }
     // Units of work done so far, for progress displays.
     [[nodiscard]] virtual std::uint64_t done() const { return 0; }
+};
+
+// Says in which order logics that compete take their turns within an instant.
+class Arbiter {
+public:
+    virtual ~Arbiter() = default;
+    // none(): the instant is over.
+    virtual LogicId next(Time now) = 0;
 };
 
 }  // namespace loom

@@ -1,6 +1,5 @@
 #include "sim/seam/run_loop.h"
 
-#include <concepts>
 #include <variant>
 #include <vector>
 
@@ -64,23 +63,10 @@ private:
         return std::holds_alternative<NodeChanged>(event) || std::holds_alternative<NodeSpeedChanged>(event) ||
                std::holds_alternative<LinkChanged>(event) || std::holds_alternative<PartitionChanged>(event);
     }
-    // Every logic numbers its activities from 0, as if it were alone; in the world they take turns, so that what one of them does
-    // never changes the order in which another one's activities fail.
-    template <class Happening>
-    static ActivityId* activityOf(Happening& happening) {
-        return std::visit(
-            [](auto& each) -> ActivityId* {
-                if constexpr (requires { { each.id } -> std::same_as<ActivityId&>; })
-                    return &each.id;
-                else
-                    return nullptr;
-            },
-            happening);
-    }
 
     void settle() {
-        for (std::size_t i = 0; i < logics_.size(); ++i) settle(i);
-        if (logics_.size() > 1) settleStirred();
+        for (std::size_t i = 0; i < logics_.size(); ++i) call(i, [](Logic& p, Context& c) { p.settle(c); });
+        if (options_.arbiter != nullptr) giveTurns();
         std::uint64_t done = 0;
         finished_ = true;
         for (const Logic* logic : logics_) {
@@ -91,21 +77,13 @@ private:
         }
         control_.progress.advanceTo(done);
     }
-    void settle(std::size_t logic) {
-        call(logic, [](Logic& p, Context& c) { p.settle(c); });
-    }
-    // What one of them takes or leaves may let another one begin something, until nobody is concerned any more.
-    void settleStirred() {
-        for (bool again = true; again;) {
-            again = false;
-            for (std::size_t i = 0; i < logics_.size(); ++i) {
-                if (!logics_[i]->stirred()) continue;
-                settle(i);
-                again = true;
-            }
-        }
+    void giveTurns() {
+        for (LogicId next = options_.arbiter->next(now_); next.valid(); next = options_.arbiter->next(now_))
+            call(next.index(), [](Logic& p, Context& c) { p.takeTurn(c); });
     }
 
+    // Every logic numbers its activities from 0, as if it were alone; in the world they take turns, so that what one of them does
+    // never changes the order in which another one's activities fail.
     template <class Call>
     void call(std::size_t logic, Call&& body) {
         effects_.clear();

@@ -23,6 +23,7 @@ struct LoopOptions {
     RecordDetail detail = RecordDetail::full;
     Time until = Time::never();  // the run ends then, whatever is left to do
     bool lasting = false;        // it does not end before, even when every logic has finished
+    Arbiter* arbiter = nullptr;  // null: nobody takes turns
 };
 
 // Runs until every logic has finished, nothing can happen any more, or `control` cancels. Ends the trace with a

@@ -58,13 +58,9 @@ void Scribe::note(Time now, const Cancel& cancel) {
 
 void Scribe::end(Time now, ActivityId id, bool success) {
     const auto [began, weight, pauses] = begun_[id.index()];
-    if (began.subject == Record::kNone) return;
+    if (began.subject == Record::kNone || (success && pauses)) return;
     Record record = began;
     record.time = now;
-    if (success && pauses) {
-        totals_.busySeconds += (now - began.time).seconds() * weight;
-        return;
-    }
     if (record.kind == RecordKind::computeBegin) {
         record.kind = success ? RecordKind::computeEnd : RecordKind::computeFailed;
         ++(success ? totals_.commits : totals_.failedAttempts);

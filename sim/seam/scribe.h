@@ -50,12 +50,10 @@ private:
     }
     void note(Time now, const Compute& compute) {
         const Record record{now, RecordKind::computeBegin, 0, compute.attempt, compute.task.value, compute.node.value, compute.lane};
-        if (compute.goesOn) {
-            begun_[compute.id.index()] = Begun{record, static_cast<double>(compute.cores), compute.pauses};
-            return;
+        if (!compute.goesOn) {
+            if (compute.task.valid()) ++totals_.attempts;
+            begin(compute.id, record, compute.cores);
         }
-        ++totals_.attempts;
-        begin(compute.id, record, compute.cores);
         begun_[compute.id.index()].pauses = compute.pauses;
     }
     void note(Time now, const Cancel& cancel);

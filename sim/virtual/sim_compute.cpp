@@ -6,15 +6,15 @@
 namespace loom {
 
 bool SimWorld::isOn(const Activity& activity, NodeId node) {
-    if (activity.kind != Kind::compute || activity.parts == nullptr) return activity.node == node;
-    return std::any_of(activity.parts->begin(), activity.parts->end(), [&](const LaneRun& run) { return run.node == node; });
+    if (activity.kind != Kind::compute || activity.nodes == nullptr) return activity.node == node;
+    return std::find(activity.nodes->begin(), activity.nodes->end(), node) != activity.nodes->end();
 }
 
 // All parts wait for the slowest.
 double SimWorld::speedOf(const Activity& activity) const {
     double factor = nodes_[activity.node.index()].speedFactor;
-    if (activity.parts == nullptr) return factor;
-    for (const LaneRun& run : *activity.parts) factor = std::min(factor, nodes_[run.node.index()].speedFactor);
+    if (activity.nodes == nullptr) return factor;
+    for (const NodeId node : *activity.nodes) factor = std::min(factor, nodes_[node.index()].speedFactor);
     return factor;
 }
 

@@ -3,6 +3,11 @@
 
 namespace loom {
 
+SimWorld::Stage SimWorld::firstStage(const Activity& a) const {
+    if (a.disk == DiskAccess::write) return a.node == a.to ? Stage::write : Stage::network;
+    return a.disk == DiskAccess::read || disks_.staged() || a.node == a.to ? Stage::read : Stage::network;
+}
+
 void SimWorld::useDisk(ResourceId disk, bool opens) {
     if (!disk.valid()) return;
     if (opens ? disks_.open(disk) : disks_.close(disk)) flows_->setCapacity(disk, disks_.capacity(disk), now_);
@@ -10,9 +15,9 @@ void SimWorld::useDisk(ResourceId disk, bool opens) {
 
 // The flow of the activity's stage begins or is over.
 void SimWorld::useDisks(const Activity& a, bool opens) {
-    const bool streams = a.stage == Stage::network && disks_.stream();
-    if (streams || a.stage == Stage::read) useDisk(disks_.reader(a.node), opens);
-    if (streams || a.stage == Stage::write) useDisk(disks_.writer(a.to), opens);
+    const bool both = a.stage == Stage::network && streams(a);
+    if (both || a.stage == Stage::read) useDisk(disks_.reader(a.node), opens);
+    if (both || a.stage == Stage::write) useDisk(disks_.writer(a.to), opens);
 }
 
 void SimWorld::leaveFlows(ActivityId id) {
@@ -53,7 +58,7 @@ void SimWorld::nextStage(ActivityId id) {
     Activity& a = activities_[id.index()];
     a.kind = Kind::transferStartup;
     const Stage done = a.stage;
-    if (a.node == a.to || done == Stage::write || !disks_.staged()) return finish(id);
+    if (a.node == a.to || done == Stage::write || (done == Stage::network && !writesAtLast(a))) return finish(id);
     if (done == Stage::network) return beginDiskStage(id, Stage::write);
     a.stage = Stage::network;
     startUp(id, network_.demand(a.node, a.to));

@@ -49,7 +49,7 @@ void SimWorld::perform(LogicId from, const Compute& compute) {
     started.node = compute.node;
     started.remaining = static_cast<double>(compute.duration.nanoseconds());
     started.since = now_;
-    started.parts = compute.parts;
+    started.nodes = compute.nodes;
     ++active_;
     if (!nodes_[compute.node.index()].up) return fail(compute.id, Reason::nodeIsDown);
     if (shared_) return shareCores(compute);
@@ -74,12 +74,13 @@ void SimWorld::perform(LogicId from, const Transfer& transfer) {
     started.to = transfer.to;
     started.bytes = transfer.bytes;
     started.delay = transfer.delay;
+    started.disk = transfer.disk;
     ++active_;
     const Demand& demand = network_.demand(transfer.from, transfer.to);
     const bool bothUp = nodes_[transfer.from.index()].up && nodes_[transfer.to.index()].up;
     if (!demand.reachable || !bothUp) return fail(transfer.id, demand.reachable ? Reason::nodeIsDown : Reason::cannotRun);
     started.stage = Stage::network;
-    if (disks_.takePart() && (disks_.staged() || transfer.from == transfer.to)) return beginDiskStage(transfer.id, Stage::read);
+    if (!direct_ && disks_.takePart() && firstStage(started) != Stage::network) return beginDiskStage(transfer.id, firstStage(started));
     startUp(transfer.id, demand);
 }
 
@@ -101,8 +102,8 @@ void SimWorld::beginFlow(ActivityId id) {
     Activity& a = activities_[id.index()];
     const Demand& demand = network_.demand(a.node, a.to);
     if (wayCut(a)) return hold(id);
-    if (disks_.stream()) return beginStream(id, demand);
-    if (!demand.flows(a.bytes)) return disks_.staged() ? nextStage(id) : finish(id);
+    if (streams(a)) return beginStream(id, demand);
+    if (!demand.flows(a.bytes)) return writesAtLast(a) ? nextStage(id) : finish(id);
     a.kind = Kind::transferFlow;
     a.stalled = false;
     ++a.generation;
@@ -139,7 +140,10 @@ void SimWorld::retire(Activity& a) {
 
 void SimWorld::cancel(ActivityId id) {
     Activity& a = activities_[id.index()];
-    if (a.kind == Kind::idle) return;
+    if (a.kind == Kind::idle) {  // its end may still wait to be delivered
+        std::erase_if(pending_, [id](Delivery each) { return activityOf(each.event) != nullptr && *activityOf(each.event) == id; });
+        return;
+    }
     if (a.kind == Kind::transferFlow) leaveFlows(id);
     if (a.kind == Kind::computeShared) shared_->leave(id, now_);
     retire(a);

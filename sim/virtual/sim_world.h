@@ -47,6 +47,7 @@ private:
     struct Activity {
         Kind kind = Kind::idle;
         Stage stage = Stage::network;
+        DiskAccess disk = DiskAccess::byModel;
         bool stalled = false;     // transferFlow: a link on its way is down, the calendar holds its timeout
         std::uint32_t generation = 0;
         LogicId owner;
@@ -55,7 +56,7 @@ private:
         double remaining = 0;     // compute: nominal ns left at `since`
         Time since;
         Time delay;               // transfer: before it begins to move
-        const std::vector<LaneRun>* parts = nullptr;  // compute on several nodes: all of them
+        const std::vector<NodeId>* nodes = nullptr;  // compute on several nodes: all of them
     };
     // What an entry of the calendar is about. Completions: an activity, void if that has another generation by now; faults
     // and messages: a row; timers: the process's number for it, and (as generation) the process.
@@ -100,6 +101,9 @@ private:
     void completeShared();
 
     // sim_disks.cpp
+    [[nodiscard]] bool streams(const Activity& a) const { return disks_.stream() && a.disk == DiskAccess::byModel; }
+    [[nodiscard]] bool writesAtLast(const Activity& a) const { return a.disk == DiskAccess::byModel ? disks_.staged() : a.disk == DiskAccess::write; }
+    [[nodiscard]] Stage firstStage(const Activity& activity) const;
     void useDisk(ResourceId disk, bool opens);
     void useDisks(const Activity& activity, bool opens);
     void addFlow(ActivityId id, const FlowSpec& flow);

@@ -65,6 +65,10 @@ std::string line(const Run& run, const Record& r) {
         case RecordKind::computeBegin: return "begin " + attempt();
         case RecordKind::computeEnd: return "end " + attempt();
         case RecordKind::computeFailed: return "fail " + attempt();
+        case RecordKind::computeStopped: return "stop " + attempt();
+        case RecordKind::stateSaved: return "save " + task() + " " + node(r.a) + " " + formatNumber(r.b / 1e6);
+        case RecordKind::stateRestored: return "restore " + task() + " " + node(r.a) + " " + formatNumber(r.b / 1e6);
+        case RecordKind::workAdded: return "add " + task() + " " + std::to_string(r.a);
         case RecordKind::taskRetry: return "retry " + task() + " " + reasonWord(r.a);
         case RecordKind::dataLost: return "gone " + data() + " " + node(r.a);
         case RecordKind::nodeDown: return "down " + node(r.subject);
@@ -110,7 +114,7 @@ std::shared_ptr<Run> direct(const Run& world, Scheduler& scheduler, const Troubl
     const Platform& platform = *world.scenario->platform;
     const Estimator estimate(*world.scenario->graph, platform);
     if (scheduler.isStatic()) scheduler.plan(View{estimate, Time::zero(), {}, {}}, run->plan, nullptr);
-    Conduct conduct(*run, estimate, scheduler, trouble.options);
+    Conduct conduct(*run, {{estimate, scheduler, run->plan, trouble.options}});
     SimWorld simulated(platform, makeNetworkModel(parseSpec(trouble.network).value(), platform).value(), trouble.failures, 1);
     RunControl control;
     conduct.play(simulated, control);

@@ -1,5 +1,5 @@
-// Random scenarios whose work has every shape: tasks of several parts, places, groups, save points, second attempts, several
-// graphs, schedulers on nodes.
+// Random scenarios whose work has every shape: tasks of several parts, places, gangs, save points, second attempts, graphs that
+// grow, several graphs, processes that take cores, schedulers on nodes.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +8,7 @@
 
 namespace loom::test {
 
-// Every run of it can end, unless nodes fail faster than data moves.
-ScenarioFile randomShapes(std::uint64_t seed);
+// Every run of it can end, unless nodes fail faster than work gets done. What the scenario's checks refuse is drawn again.
+Result<ScenarioPtr> randomShapes(std::uint64_t seed);
 
 }  // namespace loom::test

@@ -194,7 +194,8 @@ const std::map<std::string, RecordKind>& verbs() {
         {"hold", RecordKind::partHeld},      {"stop", RecordKind::computeStopped},
         {"save", RecordKind::stateSaved},    {"add", RecordKind::workAdded},
         {"live", RecordKind::processUp},     {"work", RecordKind::workBegin},
-        {"rest", RecordKind::workEnd},
+        {"rest", RecordKind::workEnd},       {"restore", RecordKind::stateRestored},
+        {"host", RecordKind::schedulerUp},   {"unhost", RecordKind::schedulerDown},
     };
     return table;
 }
@@ -224,7 +225,13 @@ Record recordOf(const Run& run, const Words& words) {
             setNode(run, words.at(3), words, record);
             if (words.size() > 4) record.extra = static_cast<std::uint16_t>(std::stoul(words[4].substr(1)));
             break;
+        case RecordKind::schedulerUp:
+        case RecordKind::schedulerDown:
+            record.subject = static_cast<std::uint32_t>(std::stoul(words.at(2)));
+            record.a = nodeIndex(run, words.at(3), words);
+            break;
         case RecordKind::stateSaved:
+        case RecordKind::stateRestored:
             record.subject = taskIndex(run, words.at(2), words);
             record.a = nodeIndex(run, words.at(3), words);
             record.b = static_cast<std::uint32_t>(std::stod(words.at(4)) * 1e6);
@@ -290,6 +297,15 @@ Run runFromText(const std::string& world, const std::string& trace) {
     run.trace = std::make_shared<Trace>();
     appendText(run, trace);
     return run;
+}
+
+ScenarioPtr scenarioFromKeys(std::string keys) {
+    for (char& letter : keys)
+        if (letter == '\'') letter = '"';
+    const Result<ScenarioFile> file = parseScenario("{\"clusterloom\": 1, " + keys + "}", "keys");
+    const Result<ScenarioPtr> scenario = file ? resolveScenario(*file) : file.error();
+    if (!scenario) throw std::invalid_argument(scenario.error().text());
+    return *scenario;
 }
 
 void appendText(Run& run, const std::string& trace) {

@@ -26,12 +26,16 @@ namespace loom::test {
 //   begin TASK NODE:LANE [#ATTEMPT] | end TASK NODE:LANE [#ATTEMPT] | fail TASK NODE:LANE [#ATTEMPT]
 //   send DATA FROM TO | arrive DATA FROM TO | break DATA FROM TO | gone DATA NODE
 //   hold TASK NODE:LANE #LANES | stop TASK NODE:LANE [#ATTEMPT] | save TASK NODE SHARE [#ATTEMPT] | add TASK HOWMANY
+//   restore TASK NODE SHARE [#ATTEMPT] | host WORKLOAD NODE | unhost WORKLOAD NODE   (its scheduler comes up, goes down)
 //   live PROCESS NODE | work PROCESS NODE:LANE #LANES | rest PROCESS NODE:LANE #LANES
 //   down NODE | up NODE | speed NODE FACTOR | over finished|failed|stuck|cancelled
 // Reasons: crashed, error, lost.
 //
 // Throws std::invalid_argument naming the line: a test with a bad text fails.
 Run runFromText(const std::string& world, const std::string& trace);
+
+// The members of a scenario's JSON object, with ' for ". Throws std::invalid_argument where it is refused.
+ScenarioPtr scenarioFromKeys(std::string keys);
 
 // Appends more lines to a run's trace.
 void appendText(Run& run, const std::string& trace);

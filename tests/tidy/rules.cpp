@@ -83,7 +83,7 @@ struct Ban {
 const std::vector<Ban>& coreBans() {
     static const std::vector<Ban> bans{
         {std::regex("(system|steady|high_resolution)_clock|\\bgettimeofday\\b|\\bclock_gettime\\b|\\btime\\((NULL|nullptr|0|&)"),
-         "a wall clock", {"sim/simulated_run.", "sim/thread_seconds.h", "sim/real/"}},
+         "a wall clock", {"sim/session.cpp", "sim/thread_seconds.h", "sim/real/"}},
         {std::regex("\\bs?rand\\(|random_device|mt19937|minstd_rand"), "a random source other than RandomStream", {}},
         {std::regex("std::[a-z_]+_distribution"), "a standard distribution (results differ between libraries)", {}},
         {std::regex("#include *<Q|\\bQ(String|Object|Widget)\\b"), "Qt", {}},

@@ -1,5 +1,5 @@
-// What the checker says of attempts of several parts, of several attempts of one task, of terms of tasks and of what processes compute:
-// for each rule a trace that breaks it and no other, and traces that keep them all.
+// What the checker says of attempts of several parts, of several attempts of one task, of terms of tasks and of what processes
+// compute: for each rule a trace that breaks it and no other, and traces that keep them all.
 #include "core/trace/checker.h"
 
 #include <string>
@@ -52,24 +52,26 @@ const std::string kWide = "0 place wide P1 ; 0 hold wide P1:0 #4 ; 0 hold wide P
 const std::vector<PartsCase> kSoundAttempts{
     {"severalNodes", "", kWide + "4 end wide P1:0 ; 4 begin t1 P3:0 ; 4 begin one P1:2"},
     {"lanesThatAreNoNeighbours", "",
-     "0 begin t1 P1:1 ; 0 hold one P1:0 #1 ; 0 hold one P1:2 #1 ; 0 begin one P1:0 ; 1 begin t3 P1:3 ; 4 end one P1:0 ; 4 end t1 P1:1"},
+     "0 begin t1 P1:1 ; 0 hold one P1:0 #1 ; 0 hold one P1:2 #1 ; 0 begin one P1:0 ; 1 begin t3 P1:3 ; 4 end one P1:0 ; 4 end t1 "
+     "P1:1"},
     {"failsWithAFurtherNode", "", kWide + "2 down P3 ; 2 fail wide P1:0 ; 2 retry wide crashed ; 2 begin one P1:0"},
     {"failsBeforeItsFurtherNode", "", kWide + "2 fail wide P1:0 ; 2 down P3 ; 2 begin one P1:0"},
     {"wholeNodes", "", "0 hold whole P3:0 #2 ; 0 hold whole P4:0 #2 ; 0 begin whole P3:0 ; 4 end whole P3:0 ; 4 begin one P4:0"},
     {"memoryOfEveryPart", "", "0 hold heavy P1:0 #1 ; 0 hold heavy P2:0 #1 ; 0 hold heavy P3:0 #1 ; 0 begin heavy P1:0"},
     {"devicesOfEveryPart", "", "0 hold gpus P1:0 #2 ; 0 hold gpus P2:0 #1 ; 0 begin gpus P1:0"},
-    {"aSecondAttemptWins", "",
-     "0 begin t1 P1:0 ; 3 begin t1 P2:1 #1 ; 5 end t1 P2:1 #1 ; 5 stop t1 P1:0 ; 5 begin t2 P2:1"},
+    {"aSecondAttemptWins", "", "0 begin t1 P1:0 ; 3 begin t1 P2:1 #1 ; 5 end t1 P2:1 #1 ; 5 stop t1 P1:0 ; 5 begin t2 P2:1"},
     {"theFirstAttemptWins", "", "0 begin t1 P1:0 ; 2 begin t1 P2:1 #1 ; 4 end t1 P1:0 ; 4 stop t1 P2:1 #1 ; 4 begin t2 P1:0"},
     {"theFirstFailsAndTheSecondGoesOn", "",
      "0 begin t1 P1:0 ; 1 begin t1 P2:0 #1 ; 2 down P1 ; 2 fail t1 P1:0 ; 5 end t1 P2:0 #1 ; 5 begin t2 P2:0"},
     {"aSecondAttemptOfAWideTask", "",
-     kWide + "1 hold wide P2:0 #4 ; 1 hold wide P4:0 #2 ; 1 begin wide P2:0 #1 ; 4 end wide P1:0 ; 4 stop wide P2:0 #1 ; 4 begin one P4:0"},
+     kWide + "1 hold wide P2:0 #4 ; 1 hold wide P4:0 #2 ; 1 begin wide P2:0 #1 ; 4 end wide P1:0 ; 4 stop wide P2:0 #1 ; 4 begin "
+             "one P4:0"},
     {"apartOneAfterTheOther", "", "0 begin a1 P1:0 ; 0 begin a2 P2:0 ; 4 end a1 P1:0 ; 4 end a2 P2:0"},
     {"apartOnOneNodeInTurn", "", "0 begin a1 P1:0 ; 4 end a1 P1:0 ; 4 begin a2 P1:0"},
     {"together", "", "0 begin t1 P1:0 ; 3 begin g1 P1:1 ; 3 begin t3 P2:1 ; 3 begin g2 P2:0"},
-    {"savesAndGoesOn", "", "0 begin saves P1:0 ; 2 save saves P1 0.2 ; 3 fail saves P1:0 ; 3 begin saves P2:0 #1 ; 11 end saves P2:0 #1"},
-    {"added", "", "0 begin t1 P1:0 ; 2 add t2 2 ; 4 end t1 P1:0 ; 4 begin t2 P1:0"},
+    {"savesAndGoesOn", "",
+     "0 begin saves P1:0 ; 2 save saves P1 0.2 ; 3 fail saves P1:0 ; 3 begin saves P2:0 #1 ; 11 end saves P2:0 #1"},
+    {"readsItsState", "", "0 begin saves P1:0 ; 2 save saves P1 0.2 ; 3 begin saves P2:0 #1 ; 3 restore saves P2 0.2 #1"},
     {"aProcessComputes", "", "0 live p P1 ; 1 work p P1:0 #2 ; 3 rest p P1:0 #2 ; 3 begin one P1:0"},
     {"aProcessEndsWithItsNode", "", "0 live p P1 ; 1 work p P1:0 #2 ; 3 down P1 ; 3 rest p P1:0 #2"},
 };
@@ -88,8 +90,7 @@ const std::vector<PartsCase> kUnsoundAttempts{
     {"runsOnWithoutAFurtherNode", "dead node", kWide + "1 down P3 ; 4 end wide P1:0"},
     {"neverEndsWithoutAFurtherNode", "dead node", kWide + "1 down P3 ; 5 begin t1 P1:0"},
     {"memoryOfOneNodeIsShort", "memory", "0 hold heavy P1:0 #2 ; 0 hold heavy P3:0 #1 ; 0 begin heavy P1:0"},
-    {"memoryBesideAFurtherPart", "memory",
-     "0 hold heavy P3:0 #2 ; 0 hold heavy P2:0 #1 ; 0 begin heavy P3:0 ; 1 begin t3 P2:1"},
+    {"memoryBesideAFurtherPart", "memory", "0 hold heavy P3:0 #2 ; 0 hold heavy P2:0 #1 ; 0 begin heavy P3:0 ; 1 begin t3 P2:1"},
     {"devicesOfOneNodeAreShort", "accelerator", "0 hold gpus P1:0 #1 ; 0 hold gpus P2:0 #2 ; 0 begin gpus P1:0"},
     {"notTheWholeNode", "parts", "0 hold whole P3:0 #1 ; 0 hold whole P4:0 #2 ; 0 begin whole P3:0"},
     {"notAloneOnAWholeNode", "slots", "0 hold whole P3:0 #2 ; 0 hold whole P4:0 #2 ; 0 begin whole P3:0 ; 1 begin t1 P4:1"},
@@ -108,9 +109,11 @@ const std::vector<PartsCase> kUnsoundAttempts{
     {"togetherButAlone", "together", "0 begin g1 P1:0"},
     {"savesWhatDoesNotRun", "saved", "0 save saves P1 0.2"},
     {"savesMoreThanThereIs", "saved", "0 begin saves P1:0 ; 2 save saves P1 1.5"},
-    {"beginsBeforeItIsAdded", "added", "0 begin t1 P1:0 ; 2 add t1 2"},
-    {"placedBeforeItIsAdded", "added", "0 place t1 P1 ; 2 add t1 1"},
-    {"addsTasksThatDoNotExist", "record", "0 add saves 2"},
+    {"readsAStateItNeverSaved", "saved",
+     "0 begin saves P1:0 ; 2 save saves P1 0.2 ; 3 begin saves P2:0 #1 ; 3 restore saves P2 0.4 #1"},
+    {"runsOnWithoutItsGang", "together", "0 begin g1 P1:0 ; 0 begin g2 P2:0 ; 1 fail g1 P1:0"},
+    {"beginsAgainWithoutItsGang", "together",
+     "0 begin g1 P1:0 ; 0 begin g2 P2:0 ; 1 fail g1 P1:0 ; 1 fail g2 P2:0 ; 1 begin g1 P3:0 #1"},
     {"aProcessTakesABusyCore", "lanes", "0 live p P1 ; 0 begin t1 P1:1 ; 1 work p P1:0 #2"},
     {"aTaskTakesTheCoreOfAProcess", "lanes", "0 live p P1 ; 0 work p P1:0 #2 ; 1 begin t1 P1:1"},
     {"aProcessComputesElsewhere", "process", "0 live p P1 ; 1 work p P2:0 #1"},
@@ -131,10 +134,12 @@ TEST(CheckerBounds, CountAllPartsAndForgiveNothing) {
     const char* const world = "node P1 cores=4 ; node P3 cores=4 ; task wide 4 cores=2 parts=3";
     const std::string begins = "0 hold wide P1:0 #4 ; 0 hold wide P3:0 #2 ; 0 begin wide P1:0 ;";
     EXPECT_THAT(brokenRules(test::runFromText(world, begins + "4 end wide P1:0 ; 4 over finished")), testing::IsEmpty());
-    EXPECT_THAT(brokenRules(test::runFromText(world, begins + "3 end wide P1:0 ; 3 over finished")), testing::ElementsAre("bound"));
+    EXPECT_THAT(brokenRules(test::runFromText(world, begins + "3 end wide P1:0 ; 3 over finished")),
+                testing::ElementsAre("bound"));
     const char* const two = "node P1 cores=4 ; node P3 cores=2 ; task w1 4 cores=2 parts=3 ; task w2 4 cores=2 parts=3";
     const std::string both =
-        "0 hold w1 P1:0 #4 ; 0 hold w1 P3:0 #2 ; 0 begin w1 P1:0 ; 3 end w1 P1:0 ; 3 hold w2 P1:0 #4 ; 3 hold w2 P3:0 #2 ; 3 begin w2 P1:0 ;";
+        "0 hold w1 P1:0 #4 ; 0 hold w1 P3:0 #2 ; 0 begin w1 P1:0 ; 3 end w1 P1:0 ; 3 hold w2 P1:0 #4 ; 3 hold w2 P3:0 #2 ; 3 "
+        "begin w2 P1:0 ;";
     EXPECT_THAT(brokenRules(test::runFromText(two, both + "7 end w2 P1:0 ; 7 over finished")), testing::ElementsAre("bound"));
 }
 
@@ -142,13 +147,15 @@ TEST(CheckerBounds, ASavedStateSparesWorkButNotTime) {
     const char* const world = "node P1 ; node P2 ; task saves 10 save=2";
     const std::string fails = "0 begin saves P1:0 ; 4 save saves P1 0.4 ; 5 fail saves P1:0 ; 5 begin saves P2:0 #1 ;";
     EXPECT_THAT(brokenRules(test::runFromText(world, fails + "11 end saves P2:0 #1 ; 11 over finished")), testing::IsEmpty());
-    EXPECT_THAT(brokenRules(test::runFromText(world, fails + "9 end saves P2:0 #1 ; 9 over finished")), testing::ElementsAre("bound"));
+    EXPECT_THAT(brokenRules(test::runFromText(world, fails + "9 end saves P2:0 #1 ; 9 over finished")),
+                testing::ElementsAre("bound"));
 }
 
 TEST(CheckerBounds, ASecondAttemptShortensNothing) {
     const char* const world = "node P1 speed=1 ; node P2 speed=2 ; task t1 8";
     const std::string twice = "0 begin t1 P1:0 ; 1 begin t1 P2:0 #1 ;";
-    EXPECT_THAT(brokenRules(test::runFromText(world, twice + "5 end t1 P2:0 #1 ; 5 stop t1 P1:0 ; 5 over finished")), testing::IsEmpty());
+    EXPECT_THAT(brokenRules(test::runFromText(world, twice + "5 end t1 P2:0 #1 ; 5 stop t1 P1:0 ; 5 over finished")),
+                testing::IsEmpty());
     EXPECT_THAT(brokenRules(test::runFromText(world, twice + "3 end t1 P2:0 #1 ; 3 stop t1 P1:0 ; 3 over finished")),
                 testing::ElementsAre("bound"));
 }

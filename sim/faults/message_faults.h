@@ -1,10 +1,11 @@
-// What the failure plan does to messages between processes: which are lost, delayed, sent twice.
+// What the failure plan does to messages of processes and schedulers: which are lost, delayed, sent twice.
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <string>
 #include <vector>
 
-#include "core/programs/program.h"
 #include "core/scenario/failure_plan.h"
 
 namespace loom {
@@ -16,27 +17,29 @@ struct MessageFate {
     Time secondDelay = Time::zero();  // of the second copy
 };
 
-// Names must exist in the population (resolveScenario checks).
 class MessageFaults {
 public:
-    MessageFaults(const std::vector<MessageFault>& rules, const Population& population, std::uint64_t seed);
+    // Senders or receivers, as the caller numbers them.
+    struct Ends {
+        std::uint32_t first = 0, count = 0;
+        [[nodiscard]] bool has(std::uint32_t end) const { return end - first < count; }
+    };
+
+    // called(name) gives the ends of every name but "*".
+    MessageFaults(const std::vector<MessageFault>& rules, std::uint64_t seed,
+                  const std::function<Ends(const std::string&)>& called);
     [[nodiscard]] bool none() const { return rules_.empty(); }
     // Draws are keyed by the sender's `key` and its `count` of messages so far, and every rule draws the same number of them, so
     // that neither other processes nor a rule's numbers change what happens to other messages.
-    MessageFate decide(ProcessId from, ProcessId to, Time now, std::uint64_t key, std::uint64_t count);
+    MessageFate decide(std::uint32_t from, std::uint32_t to, Time now, std::uint64_t key, std::uint64_t count);
 
 private:
-    struct Range {
-        std::uint32_t first = 0, count = 0;
-        [[nodiscard]] bool has(ProcessId process) const { return process.value - first < count; }
-    };
     struct Rule {
         MessageFault fault;
-        Range from, to;
+        Ends from, to;
         Time end;
         std::uint64_t matched = 0;
     };
-    static Range rangeOf(const std::string& name, const Population& population);
 
     std::vector<Rule> rules_;
     std::uint64_t seed_;

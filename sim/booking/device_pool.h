@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include "core/base/id.h"
@@ -11,11 +12,13 @@ namespace loom {
 
 class DevicePool {
 public:
+    using Kind = std::pair<std::uint32_t, KindId>;  // a graph, and one of its kinds
+
     explicit DevicePool(std::uint32_t count) : unused_(count) {}
 
     // Takes an idle device for a task of `kind`: one that ran that kind last, else one that ran nothing yet, else the one
     // that has been idle longest. True when it must be set up first. There must be one.
-    bool take(KindId kind) {
+    bool take(Kind kind) {
         const auto same = std::find(idle_.begin(), idle_.end(), kind);
         if (same != idle_.end()) {
             idle_.erase(same);
@@ -28,11 +31,11 @@ public:
         idle_.erase(idle_.begin());
         return true;
     }
-    void giveBack(KindId kind) { idle_.push_back(kind); }
+    void giveBack(Kind kind) { idle_.push_back(kind); }
 
 private:
     std::uint32_t unused_;
-    std::vector<KindId> idle_;  // longest idle first
+    std::vector<Kind> idle_;  // longest idle first
 };
 
 }  // namespace loom

@@ -2,11 +2,10 @@
 #pragma once
 
 #include <map>
-#include <span>
 #include <vector>
 
 #include "core/base/id.h"
-#include "sim/seam/lane_run.h"
+#include "sim/booking/lane_run.h"
 
 namespace loom {
 
@@ -15,17 +14,13 @@ class SeatTable {
 public:
     explicit SeatTable(std::size_t tasks) : rows_(tasks) {}
 
-    [[nodiscard]] std::span<const LaneRun> of(TaskId task) const {
+    [[nodiscard]] Seat of(TaskId task) const {
         const LaneRun& row = rows_[task.index()];
         if (row.lanes != kSeveral) return {&row, 1};
         return several_.find(task)->second;
     }
-    // The same where it is no single run of lanes, else null. Stays where it is until the task gets other lanes.
-    [[nodiscard]] const std::vector<LaneRun>* severalOf(TaskId task) const {
-        return rows_[task.index()].lanes == kSeveral ? &several_.find(task)->second : nullptr;
-    }
     void set(TaskId task, LaneRun run) { rows_[task.index()] = run; }
-    void set(TaskId task, std::span<const LaneRun> runs) {
+    void set(TaskId task, Seat runs) {
         if (runs.size() == 1) return set(task, runs[0]);
         several_[task].assign(runs.begin(), runs.end());
         rows_[task.index()] = LaneRun{runs[0].node, runs[0].lane, kSeveral};

@@ -1,24 +1,18 @@
-#include "sim/programs/message_faults.h"
+#include "sim/faults/message_faults.h"
 
 #include "core/base/rng.h"
 
 namespace loom {
 
-MessageFaults::MessageFaults(const std::vector<MessageFault>& rules, const Population& population, std::uint64_t seed)
+MessageFaults::MessageFaults(const std::vector<MessageFault>& rules, std::uint64_t seed,
+                             const std::function<Ends(const std::string&)>& called)
     : seed_(seed) {
+    const auto ends = [&](const std::string& name) { return name == "*" ? Ends{0, ~std::uint32_t{0}} : called(name); };
     for (const MessageFault& fault : rules)
-        rules_.push_back({fault, rangeOf(fault.from, population), rangeOf(fault.to, population), fault.at + fault.duration});
+        rules_.push_back({fault, ends(fault.from), ends(fault.to), fault.at + fault.duration});
 }
 
-MessageFaults::Range MessageFaults::rangeOf(const std::string& name, const Population& population) {
-    if (name == "*") return {0, Record::kNone};
-    if (const ProgramInstance* program = population.find(name)) return {program->first.value, program->count};
-    for (std::uint32_t i = 0; i < population.processes.size(); ++i)
-        if (population.processes[i].name == name) return {i, 1};
-    return {};
-}
-
-MessageFate MessageFaults::decide(ProcessId from, ProcessId to, Time now, std::uint64_t key, std::uint64_t count) {
+MessageFate MessageFaults::decide(std::uint32_t from, std::uint32_t to, Time now, std::uint64_t key, std::uint64_t count) {
     MessageFate fate;
     RandomStream draws(seed_, Purpose::message, key + count * 0x9E3779B97F4A7C15u);
     for (Rule& rule : rules_) {

@@ -1,0 +1,61 @@
+// Which of several task graphs takes free cores next, and how many: max-min fairness by progressive filling, within each
+// priority.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <limits>
+#include <vector>
+
+#include "core/scenario/scenario.h"
+#include "sim/booking/bookings.h"
+#include "sim/seam/logic.h"
+
+namespace loom {
+
+struct ShareTerms {
+    double priority = 0;                                             // greater goes first
+    std::uint32_t most = std::numeric_limits<std::uint32_t>::max();  // lanes at a time
+};
+
+// Turns go to the greatest priority, then to the graph that holds fewest lanes, then to the one that has had fewest lane-seconds.
+// What a graph cannot use is left to the next, so no core idles for fairness. The logic of owner i has number i, and the host of
+// processes the next after them. Refers to the bookings, which must outlive it.
+class FairShare final : public Arbiter {
+public:
+    FairShare(const Bookings& bookings, GraphSharing sharing) : bookings_(&bookings), sharing_(sharing) {}
+
+    // For each owner, in their order.
+    void add(const ShareTerms& terms) { graphs_.push_back({terms}); }
+    // Something has happened to the graph: it gets a turn in this instant.
+    void ask(OwnerId who) { graphs_[who].asks = true; }
+    LogicId next(Time now) override;
+    // `waits`: it could use more lanes, and gets a turn when some come free.
+    void endTurn(OwnerId who, bool waits);
+
+    // During its turn: how many lanes the graph may still take. Its last task may go beyond that, but never beyond `most`.
+    [[nodiscard]] std::uint32_t allowance(OwnerId who) const { return ceiling_ - std::min(ceiling_, bookings_->held(who)); }
+    [[nodiscard]] bool allows(OwnerId who, std::uint32_t lanes) const {
+        return allowance(who) > 0 && lanes <= graphs_[who].terms.most - bookings_->held(who);
+    }
+
+private:
+    struct Graph {
+        ShareTerms terms;
+        bool asks = false, waits = false;
+        bool cutShort = false;        // its last turn ended at the ceiling
+        std::uint64_t returns = 0;    // Bookings::returns() then
+        std::uint32_t heldSince = 0;  // lanes, at the end of the last instant
+        double used = 0;              // lane-seconds
+    };
+    [[nodiscard]] bool isDue(OwnerId who) const;
+    [[nodiscard]] bool goesBefore(OwnerId a, OwnerId b) const;
+
+    const Bookings* bookings_;
+    GraphSharing sharing_;
+    std::vector<Graph> graphs_;
+    std::uint32_t ceiling_ = 0;  // of the lanes held by the graph whose turn it is
+    Time counted_;               // `used` is as of then
+};
+
+}  // namespace loom

@@ -1,0 +1,42 @@
+#include "sim/programs/process_work.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace loom {
+
+bool takesCores(const Population& population) {
+    return std::any_of(population.programs.begin(), population.programs.end(),
+                       [](const ProgramInstance& each) { return each.cores > 0; });
+}
+
+ProcessWork::ProcessWork(const Population& population, Bookings& bookings)
+    : population_(&population), bookings_(&bookings), rows_(takesCores(population) ? population.processes.size() : 0) {}
+
+bool ProcessWork::ask(ProcessId process, Time work) {
+    const std::uint32_t cores = population_->programOf(process).cores;
+    if (cores == 0) return false;
+    rows_[process.index()].work = work;
+    bookings_->claim(process, population_->processes[process.index()].node, cores);
+    return true;
+}
+
+void ProcessWork::beginGranted(Context& context) {
+    for (Bookings::Claim& claim : bookings_->takeGranted()) {
+        Row& row = rows_[claim.process.index()];
+        row.seat = std::move(claim.seat);
+        noteLanes(RecordKind::workBegin, claim.process.value, row.seat, context);
+        const LaneRun& first = row.seat.front();
+        context.request(
+            Compute{ActivityId(claim.process.value), TaskId::none(), first.node, first.lane, 0, laneCount(row.seat), row.work});
+    }
+}
+
+ProcessId ProcessWork::end(ActivityId activity, Context& context) {
+    const Row& row = rows_[activity.index()];
+    noteLanes(RecordKind::workEnd, activity.value, row.seat, context);
+    bookings_->giveClaimed(row.seat);
+    return ProcessId(activity.value);
+}
+
+}  // namespace loom
