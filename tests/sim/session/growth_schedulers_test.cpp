@@ -15,7 +15,7 @@ using nlohmann::json;
 
 constexpr std::uint64_t kGrowthSeeds = 3;
 
-std::vector<std::string> everyScheduler() {
+std::vector<std::string> formsOfAllSchedulers() {
     std::vector<std::string> forms = {"fifo[blocking=true]", "power-of-d[queues=true]", "examples/10-write-your-own/heft.lua"};
     for (const RegistryEntry& entry : schedulerRegistry()) {
         const bool searches = std::ranges::any_of(entry.params, [](const ParamDef& p) { return p.name == "budget"; });
@@ -91,7 +91,7 @@ TEST(EveryScheduler, KnowsNothingOfAPieceBeforeItIsAdded) {
         grown["information"] = std::array{"blind", "exact", "mean"}[seed % 3];
         json alone = grown;
         alone.erase("additions");
-        for (const std::string& scheduler : everyScheduler()) {
+        for (const std::string& scheduler : formsOfAllSchedulers()) {
             SCOPED_TRACE(scheduler + ", seed " + std::to_string(seed));
             const RunPtr without = checkedRun(alone, scheduler);
             const Time end = std::min(Time::fromSeconds(6.25), without->totals.lastCommit);
@@ -102,7 +102,7 @@ TEST(EveryScheduler, KnowsNothingOfAPieceBeforeItIsAdded) {
 
 TEST(EveryScheduler, PlansPiecesAsTheyRun) {
     for (std::uint64_t seed = 1; seed <= kGrowthSeeds; ++seed)
-        for (const std::string& scheduler : everyScheduler()) {
+        for (const std::string& scheduler : formsOfAllSchedulers()) {
             SCOPED_TRACE(scheduler + ", seed " + std::to_string(seed));
             const RunPtr run = checkedRun(growingScenario(seed, false), scheduler);
             if (run->plan.empty()) continue;
@@ -114,7 +114,7 @@ TEST(EveryScheduler, PlansPiecesAsTheyRun) {
 // Those with queues may try to move a task that has begun; nothing else is refused.
 TEST(EveryScheduler, PlacesTasksWithTermsWithoutBeingRefused) {
     for (std::uint64_t seed = 1; seed <= kGrowthSeeds; ++seed)
-        for (const std::string& scheduler : everyScheduler()) {
+        for (const std::string& scheduler : formsOfAllSchedulers()) {
             SCOPED_TRACE(scheduler + ", seed " + std::to_string(seed));
             for (const Record& record : recordsBefore(*checkedRun(growingScenario(seed, true), scheduler), Time::never())) {
                 if (record.kind != RecordKind::placementRefused) continue;
