@@ -71,6 +71,29 @@ void Bookings::append(OwnerId who, NodeId node, std::vector<TaskId>& tasks) cons
 void Bookings::setUp(NodeId node, bool up) {
     if (std::exchange(nodes_[node.index()].up, up) == up) return;
     free_ = up ? free_ + freeLanes(node) : free_ - freeLanes(node);
+    if (shared_) touch(node);
+}
+
+std::uint32_t Bookings::held(OwnerId who, NodeId node) const {
+    const auto first = holders_.begin() + nodes_[node.index()].first;
+    return static_cast<std::uint32_t>(
+        std::count_if(first, first + laneCount(node), [who](const Holder& holder) { return holder.who == who; }));
+}
+
+void Bookings::hide(NodeId node, std::uint32_t lanes, std::vector<LaneRun>& hidden) {
+    const std::size_t had = hidden.size();
+    if (isUp(node)) findLowest(node, std::min(lanes, freeLanes(node)), hidden);
+    for (const LaneRun& run : Seat(hidden).subspan(had)) {
+        mark(run, Holder{TaskId::none(), kHidden}).free -= run.lanes;
+        free_ -= run.lanes;
+    }
+}
+
+void Bookings::unhide(Seat hidden) {
+    for (const LaneRun& run : hidden) {
+        mark(run, Holder{}).free += run.lanes;
+        free_ += run.lanes;
+    }
 }
 
 std::vector<NodeId> Bookings::changedFor(OwnerId who) const {
@@ -87,12 +110,12 @@ std::vector<NodeId> Bookings::changedFor(OwnerId who) const {
 
 void Bookings::countTaken(OwnerId who, const LaneRun& run) {
     if (who != kProcesses) owners_[who].held += run.lanes;
-    changes_[changeCount_++ % changes_.size()] = run.node;
+    touch(run.node);
 }
 
 void Bookings::countGiven(OwnerId who, const LaneRun& run) {
     if (who != kProcesses) owners_[who].held -= run.lanes;
-    changes_[changeCount_++ % changes_.size()] = run.node;
+    touch(run.node);
     ++returns_;
     if (isUp(run.node)) serveClaims(run.node);
 }

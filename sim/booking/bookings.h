@@ -74,6 +74,11 @@ public:
     // Of shared bookings.
     [[nodiscard]] std::uint32_t held(OwnerId who) const { return owners_[who].held; }
     [[nodiscard]] std::uint64_t returns() const { return returns_; }  // how often lanes were given back
+    [[nodiscard]] std::uint32_t held(OwnerId who, NodeId node) const;
+    // Up to so many free lanes of the node count as taken until unhide(); appends them. Nobody is told but by touch().
+    void hide(NodeId node, std::uint32_t lanes, std::vector<LaneRun>& hidden);
+    void unhide(Seat hidden);
+    void touch(NodeId node) { changes_[changeCount_++ % changes_.size()] = node; }
     // The nodes whose lanes were taken or given since the owner's last catchUp(), ascending; all nodes where that is long ago.
     [[nodiscard]] std::vector<NodeId> changedFor(OwnerId who) const;
     void catchUp(OwnerId who) { owners_[who].seen = changeCount_; }
@@ -87,7 +92,7 @@ public:
     void withdrawClaims(NodeId node);
 
 private:
-    static constexpr OwnerId kNobody = 0xFFFFFFFFU, kProcesses = 0xFFFFFFFEU;
+    static constexpr OwnerId kNobody = 0xFFFFFFFFU, kProcesses = 0xFFFFFFFEU, kHidden = 0xFFFFFFFDU;
     struct Holder {
         TaskId task;
         OwnerId who = kNobody;

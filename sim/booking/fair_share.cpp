@@ -5,11 +5,43 @@
 
 namespace loom {
 
+namespace {
+
+std::uint32_t sumOf(const std::vector<NodeLanes>& list) {
+    std::uint32_t lanes = 0;
+    for (const NodeLanes& each : list) lanes += each.lanes;
+    return lanes;
+}
+
+}  // namespace
+
+// Among equals: `who` has had less so far, and holds less. The order has no cycle, so one graph always goes on.
+bool FairShare::gathersAgainst(OwnerId who, OwnerId other) const {
+    const Graph &graph = graphs_[who], &rival = graphs_[other];
+    if (graph.terms.priority != rival.terms.priority) return graph.terms.priority > rival.terms.priority;
+    if (sharing_ == GraphSharing::order) return who < other;
+    return graph.used < rival.used && (bookings_->held(who) == 0 || bookings_->held(who) < bookings_->held(other));
+}
+
+void FairShare::hideFrom(OwnerId who) {
+    std::vector<LaneRun> hidden;
+    for (OwnerId other = 0; other < graphs_.size(); ++other) {
+        if (other == who || graphs_[other].terms.priority < graphs_[who].terms.priority) continue;
+        const Wants& wants = graphs_[other].wants;
+        for (const NodeLanes& each : wants.unheard) bookings_->hide(each.node, each.lanes, hidden);
+        if (wants.gathered.empty() || !gathersAgainst(other, who)) continue;
+        for (const NodeLanes& each : wants.gathered) bookings_->hide(each.node, each.lanes, hidden);
+    }
+    if (hidden == graphs_[who].hidden) return;
+    for (const LaneRun& run : hidden) bookings_->touch(run.node);
+    for (const LaneRun& run : std::exchange(graphs_[who].hidden, std::move(hidden))) bookings_->touch(run.node);
+}
+
 bool FairShare::isDue(OwnerId who) const {
     const Graph& graph = graphs_[who];
     if (graph.asks) return true;
-    if (!graph.waits || bookings_->freeLanes() == 0 || bookings_->held(who) >= graph.terms.most) return false;
-    return graph.cutShort || graph.returns != bookings_->returns();
+    if (!graph.wants.more || bookings_->freeLanes() == 0 || bookings_->held(who) >= graph.terms.most) return false;
+    return graph.cutShort || graph.returns != returns();
 }
 
 bool FairShare::goesBefore(OwnerId a, OwnerId b) const {
@@ -32,6 +64,7 @@ LogicId FairShare::next(Time now) {
         if (graph.terms.priority == graphs_[*first].terms.priority) ++rivals;
     }
     if (!first) return LogicId::none();
+    hideFrom(*first);
     // The graph with fewest lanes is owed at least an equal part of those that are free.
     ceiling_ = graphs_[*first].terms.most;
     if (sharing_ == GraphSharing::fair && rivals > 1)
@@ -39,12 +72,23 @@ LogicId FairShare::next(Time now) {
     return LogicId(*first);
 }
 
-void FairShare::endTurn(OwnerId who, bool waits) {
+void FairShare::endTurn(OwnerId who, Wants wants) {
     Graph& graph = graphs_[who];
+    bookings_->unhide(graph.hidden);
+    const std::uint32_t room = graph.terms.most - bookings_->held(who);
+    if (sumOf(wants.gathered) > room) wants.gathered.clear();
+    std::uint32_t left = std::min(room, std::max(allowance(who), sumOf(graph.wants.unheard)));
+    for (NodeLanes& each : wants.unheard) {
+        each.lanes = std::min(each.lanes, left);
+        left -= each.lanes;
+    }
+    // Others get a turn for what it wants no more, but not after a turn that only answered theirs: that could go on for ever.
+    const bool differs = wants.gathered != graph.wants.gathered || wants.unheard != graph.wants.unheard;
+    if (differs && (graph.asks || bookings_->held(who) != graph.heldSince)) ++releases_;
     graph.asks = false;
-    graph.waits = waits;
+    graph.wants = std::move(wants);
     graph.cutShort = allowance(who) == 0;
-    graph.returns = bookings_->returns();
+    graph.returns = returns();
 }
 
 }  // namespace loom

@@ -18,20 +18,33 @@ struct ShareTerms {
     std::uint32_t most = std::numeric_limits<std::uint32_t>::max();  // lanes at a time
 };
 
+struct NodeLanes {
+    NodeId node;
+    std::uint32_t lanes = 0;
+    friend bool operator==(const NodeLanes&, const NodeLanes&) = default;
+};
+
+// What a graph is left wanting after its turn.
+struct Wants {
+    bool more = false;                // it gets a turn when lanes come free
+    std::vector<NodeLanes> gathered;  // for a task that needs them all at once, while others would take them one by one
+    std::vector<NodeLanes> unheard;   // free, but its scheduler does not know yet
+};
+
 // Turns go to the greatest priority, then to the graph that holds fewest lanes, then to the one that has had fewest lane-seconds.
-// What a graph cannot use is left to the next, so no core idles for fairness. The logic of owner i has number i, and the host of
-// processes the next after them. Refers to the bookings, which must outlive it.
+// What a graph cannot use is left to the next, except for lanes that it Wants: these are hidden in the turns of graphs with less
+// right to them. The logic of owner i has number i, and the host of processes the next after them. Refers to the bookings, which
+// must outlive it.
 class FairShare final : public Arbiter {
 public:
-    FairShare(const Bookings& bookings, GraphSharing sharing) : bookings_(&bookings), sharing_(sharing) {}
+    FairShare(Bookings& bookings, GraphSharing sharing) : bookings_(&bookings), sharing_(sharing) {}
 
     // For each owner, in their order.
     void add(const ShareTerms& terms) { graphs_.push_back({terms}); }
     // Something has happened to the graph: it gets a turn in this instant.
     void ask(OwnerId who) { graphs_[who].asks = true; }
     LogicId next(Time now) override;
-    // `waits`: it could use more lanes, and gets a turn when some come free.
-    void endTurn(OwnerId who, bool waits);
+    void endTurn(OwnerId who, Wants wants);
 
     // During its turn: how many lanes the graph may still take. Its last task may go beyond that, but never beyond `most`.
     [[nodiscard]] std::uint32_t allowance(OwnerId who) const { return ceiling_ - std::min(ceiling_, bookings_->held(who)); }
@@ -42,20 +55,26 @@ public:
 private:
     struct Graph {
         ShareTerms terms;
-        bool asks = false, waits = false;
+        Wants wants = {};
+        std::vector<LaneRun> hidden = {};  // from it, in its last turn
+        bool asks = false;
         bool cutShort = false;        // its last turn ended at the ceiling
-        std::uint64_t returns = 0;    // Bookings::returns() then
-        std::uint32_t heldSince = 0;  // lanes, at the end of the last instant
+        std::uint64_t returns = 0;    // returns() then
+        std::uint32_t heldSince = 0;  // lanes, as of the last call of next()
         double used = 0;              // lane-seconds
     };
+    [[nodiscard]] std::uint64_t returns() const { return bookings_->returns() + releases_; }
+    [[nodiscard]] bool gathersAgainst(OwnerId who, OwnerId other) const;
+    void hideFrom(OwnerId who);
     [[nodiscard]] bool isDue(OwnerId who) const;
     [[nodiscard]] bool goesBefore(OwnerId a, OwnerId b) const;
 
-    const Bookings* bookings_;
+    Bookings* bookings_;
     GraphSharing sharing_;
     std::vector<Graph> graphs_;
-    std::uint32_t ceiling_ = 0;  // of the lanes held by the graph whose turn it is
-    Time counted_;               // `used` is as of then
+    std::uint32_t ceiling_ = 0;   // of the lanes held by the graph whose turn it is
+    std::uint64_t releases_ = 0;  // how often a graph has ceased to want lanes
+    Time counted_;                // `used` is as of then
 };
 
 }  // namespace loom

@@ -123,6 +123,23 @@ NodeView Coordinator::viewOf(NodeId node) const {
     return view;
 }
 
+// What is free, whatever the scheduler is shown.
+std::vector<NodeView> Coordinator::nodesNow() const {
+    std::vector<NodeView> nodes(platform_.nodeCount());
+    for (std::size_t n = 0; n < nodes.size(); ++n) nodes[n] = holdings_.viewOf(NodeId(n));
+    return nodes;
+}
+
+// What the nodes that are up have when nothing runs.
+std::vector<NodeView> Coordinator::idleNodes() const {
+    std::vector<NodeView> nodes(platform_.nodeCount());
+    for (std::size_t n = 0; n < nodes.size(); ++n) {
+        nodes[n] = idleNode(platform_, NodeId(n));
+        nodes[n].up = isUp(NodeId(n));
+    }
+    return nodes;
+}
+
 // A static plan is never looked at again, so nobody sees the views.
 void Coordinator::useChanged(NodeId node) {
     if (static_) return;

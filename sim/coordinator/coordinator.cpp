@@ -265,24 +265,10 @@ void Coordinator::dispatch(Context& context) {
     if (!static_ && view_->isLate()) publishViews(context);
 }
 
-void Coordinator::takeTurn(Context& context) {
-    const OwnerId self = holdings_.owner();
-    for (const NodeId node : bookings_.changedFor(self)) {
-        useChanged(node);
-        offerFreed(LaneRun{node});
-    }
-    changed_ = true;
-    if (!failed_) dispatch(context);
-    changed_ = false;
-    bookings_.catchUp(self);
-    const bool hasNothingToPlace = !lined_ && !queues_ && !view_->isLate() && view_->ready().empty() && slow_.empty();
-    share_->endTurn(self, !failed_ && committed_ < knownTasks_ && !hasNothingToPlace);
-}
-
 bool Coordinator::canRunSomewhere(TaskId task) const {
     if (gangs_.has(task)) {
         std::vector<GroupMember> members = waitingOf(gangs_.of(task));
-        return pack(members, true);
+        return packGroup(estimate_, idleNodes(), members);
     }
     std::uint64_t parts = 0;
     for (const NodeId node : estimate_.workers())

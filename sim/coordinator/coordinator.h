@@ -141,6 +141,8 @@ private:
     Reason follow(const Placement& placement, Context& context);
     [[nodiscard]] View viewAt(Time now);
     [[nodiscard]] NodeView viewOf(NodeId node) const;
+    [[nodiscard]] std::vector<NodeView> nodesNow() const;
+    [[nodiscard]] std::vector<NodeView> idleNodes() const;
     void useChanged(NodeId node);
     void useChanged(Seat seat) {
         for (const LaneRun& run : seat) useChanged(run.node);
@@ -176,7 +178,6 @@ private:
 
     // gangs.cpp: tasks that begin together
     [[nodiscard]] std::vector<GroupMember> waitingOf(GangId gang) const;
-    bool pack(std::span<GroupMember> members, bool onIdleNodes) const;
     [[nodiscard]] bool mayTake(std::span<const GroupMember> members) const;
     void readyGangs();
     Reason placeGang(GangId gang, Context& context);
@@ -199,6 +200,12 @@ private:
     void stopLoser(TaskId task, ActivityId winner, Context& context);
     bool survives(TaskId task, ActivityId failed, Context& context);
     void dropWaitingSeconds(Context& context);
+
+    // turns.cpp: a graph beside others
+    void noteCrowdedOut(TaskId task, std::uint32_t lanes);
+    [[nodiscard]] TaskId firstWithoutRoom();
+    [[nodiscard]] std::vector<NodeLanes> lanesToGather();
+    [[nodiscard]] std::vector<NodeLanes> lanesUnheardOf();
 
     // hosting.cpp: a scheduler that lives on a node, or takes time
     void readLetters(Context& context);
@@ -301,6 +308,7 @@ private:
     std::set<GangId> starting_;       // a member is prepared to begin
     std::set<std::pair<std::uint64_t, TaskId>> heldBack_;  // by laneKey(): prepared, and wait for the graph's share
     std::set<NodeId> heldBackAt_;                          // the same in their queues, or other nodes had no room for further parts
+    std::set<TaskId> crowdedOut_;                          // beside other graphs: they were prepared and found no room
 
     // Static plans.
     PlanLanes planLanes_;

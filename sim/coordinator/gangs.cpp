@@ -16,16 +16,6 @@ std::vector<GroupMember> Coordinator::waitingOf(GangId gang) const {
     return members;
 }
 
-// Finds nodes for the members in what is free now, or in what the nodes that are up have when they are idle.
-bool Coordinator::pack(std::span<GroupMember> members, bool onIdleNodes) const {
-    std::vector<NodeView> nodes(platform_.nodeCount());
-    for (std::size_t n = 0; n < nodes.size(); ++n) {
-        nodes[n] = onIdleNodes ? idleNode(platform_, NodeId(n)) : holdings_.viewOf(NodeId(n));
-        nodes[n].up = isUp(NodeId(n));
-    }
-    return packGroup(estimate_, nodes, members);
-}
-
 bool Coordinator::mayTake(std::span<const GroupMember> members) const {
     if (share_ == nullptr) return true;
     std::uint32_t lanes = 0;
@@ -55,7 +45,7 @@ Reason Coordinator::placeGang(GangId gang, Context& context) {
         const auto wish = wishes_.find(member.task);
         member.wanted = wish != wishes_.end() ? wish->second : NodeId::none();
     }
-    if (!pack(members, queues_)) return Reason::notTogether;
+    if (!packGroup(estimate_, queues_ ? idleNodes() : nodesNow(), members)) return Reason::notTogether;
     if (!queues_ && !mayTake(members)) return Reason::overLimit;
     for (const GroupMember& member : members) {
         placements_.push_back({member.task, member.nodes.front().node});
@@ -74,7 +64,7 @@ Reason Coordinator::placeGang(GangId gang, Context& context) {
 void Coordinator::replanGang(GangId gang, Context& context) {
     std::vector<GroupMember> members = waitingOf(gang);
     const auto backsOff = [this](const GroupMember& member) { return row(member.task).stage == Stage::backoff; };
-    if (std::any_of(members.begin(), members.end(), backsOff) || !pack(members, true)) return;
+    if (std::any_of(members.begin(), members.end(), backsOff) || !packGroup(estimate_, idleNodes(), members)) return;
     std::map<NodeId, std::vector<std::uint32_t>> unused;  // lanes, the shortest first
     for (const GroupMember& member : members) {
         std::vector<LaneRun> seat;
@@ -130,7 +120,9 @@ bool Coordinator::beginPlannedGang(std::span<GroupMember> members, Context& cont
 
 // Where there is room for the gang, but not on the nodes where its members wait, they move and begin once their inputs follow.
 bool Coordinator::beginQueuedGang(std::span<GroupMember> members, Context& context) {
-    if (!mayTakeMore() || bookings_.freeLanes() < members.size() || !pack(members, false) || !mayTake(members)) return false;
+    if (!mayTakeMore() || bookings_.freeLanes() < members.size() || !packGroup(estimate_, nodesNow(), members) ||
+        !mayTake(members))
+        return false;
     const auto stays = [](const GroupMember& member) { return member.nodes.front().node == member.wanted; };
     const bool allStay = std::all_of(members.begin(), members.end(), stays);
     if (!allStay && !hasScheduler()) return false;

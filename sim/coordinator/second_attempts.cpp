@@ -38,8 +38,7 @@ void Coordinator::startSecondAttempts(Context& context) {
 
 bool Coordinator::placeSecond(TaskId task, Context& context) {
     const Seat running = seatOf(task);
-    std::vector<NodeView> nodes;
-    for (std::size_t n = 0; n < platform_.nodeCount(); ++n) nodes.push_back(holdings_.viewOf(NodeId(n)));
+    const std::vector<NodeView> nodes = nodesNow();
     const NodeSet open = openNodes(nodes);
     View view{estimate_, context.now(), {}, nodes, &data_, options_.seed, &open, options_.progress};
     view.knownTasks = static_cast<std::uint32_t>(knownTasks_);

@@ -52,8 +52,9 @@ void Coordinator::beginLined(TaskId task, Context& context) {
     const Seat line = seats_.of(task);
     if (static_ && !(turns_.isNext(task, line, laneKey(task)) && holdings_.fits(task, line))) return;
     const Seat seat = contested_ ? finder_.freeLike(task, line) : line;
-    if (seat.empty()) return;
-    if (mayTake(seat))
+    if (seat.empty())
+        noteCrowdedOut(task, laneCount(line));
+    else if (mayTake(seat))
         occupy(task, line, seat, context);
     else
         heldBack_.emplace(laneKey(task), task);
@@ -78,6 +79,7 @@ void Coordinator::serve(NodeId node, Context& context) {
     const auto fits = [&](TaskId task) {
         seat = finder_.free(task, node);
         if (!seat.empty() && mayTake(seat)) return true;
+        if (seat.empty()) noteCrowdedOut(task, holdings_.lanesOfPart(task, node) * graph_.terms(task).parts);
         if (!seat.empty() || graph_.terms(task).parts > 1) heldBackAt_.insert(node);
         return false;
     };

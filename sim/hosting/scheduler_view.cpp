@@ -90,12 +90,6 @@ void SchedulerView::publish(Time now) {
     changed_.clear();
 }
 
-void SchedulerView::hear(const NodeReport& report) {
-    unreported_->hear(report, reportedReady_);
-    if (wantsNews_) news_.insert(news_.end(), report.news.begin(), report.news.end());
-    nodeChanged(report.node);
-}
-
 void SchedulerView::catchUp(Time now) {
     for (; !lateNodes_.empty() && lateNodes_.front().at <= now; lateNodes_.pop_front()) {
         LateNode& late = lateNodes_.front();
@@ -110,6 +104,12 @@ void SchedulerView::catchUp(Time now) {
         else
             news_.push_back(word.news);
     }
+    for (const NodeReport& report : reports_) {
+        unreported_->hear(report, reportedReady_);
+        if (wantsNews_) news_.insert(news_.end(), report.news.begin(), report.news.end());
+        nodeChanged(report.node);
+    }
+    reports_.clear();
     std::sort(reportedReady_.begin(), reportedReady_.end());
     for (const TaskId task : reportedReady_) showReady(task);
     reportedReady_.clear();

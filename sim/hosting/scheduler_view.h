@@ -44,7 +44,7 @@ public:
     void publish(Time now);
     // By reports.
     std::vector<NodeReport> takeReports() { return unreported_->takeReports(); }
-    void hear(const NodeReport& report);
+    void hear(const NodeReport& report) { reports_.push_back(report); }
     // Where the view is late, before the scheduler is asked.
     void catchUp(Time now);
 
@@ -94,7 +94,8 @@ private:
     std::deque<LateWord> lateWords_;  // by time
 
     std::optional<Unreported> unreported_;
-    std::vector<TaskId> reportedReady_;  // since catchUp()
+    std::vector<NodeReport> reports_;    // since catchUp()
+    std::vector<TaskId> reportedReady_;  // the same
 };
 
 }  // namespace loom

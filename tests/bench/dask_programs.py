@@ -1,6 +1,6 @@
 """Predicts recorded programs of Dask and says how far off that is.
 
-    tests/bench/dask_programs.py PROGRAM RECORDINGS
+    python3 tests/bench/dask_programs.py PROGRAM RECORDINGS
 
 PROGRAM is clusterloom, RECORDINGS a folder of files as Dask's own plugins and a client measured them: tasks with their sleeping or
 computing time, workers, settings of the scheduler, and several repeats. A prediction hits when it is within 15 % of the range of the
@@ -9,7 +9,6 @@ repeats.
 
 import argparse
 import json
-import math
 import statistics
 import subprocess
 import sys
@@ -38,6 +37,7 @@ def scenario_of(program: dict[str, Any]) -> dict[str, Any]:
     config = program["config"]
     saturation = config["scheduler.worker-saturation"]
     interval = config["scheduler.work-stealing-interval"]
+    stealing = "true" if config["scheduler.work-stealing"] else "false"
     network = program.get("network")
     nodes = []
     for worker in program["workers"]:
@@ -67,7 +67,7 @@ def scenario_of(program: dict[str, Any]) -> dict[str, Any]:
         "name": program["name"],
         "network": "max-min[tcp=none]" if network else "unshared",
         "scheduler": {
-            "use": f"dask[saturation={'inf' if math.isinf(saturation) else saturation},stealInterval={interval}]",
+            "use": f"dask[saturation={saturation},stealing={stealing},stealInterval={interval}]",
             "hear": HEAR, "tell": TELL, "perTask": PER_TASK, "transfer": TRANSFER, "start": START,
         },
         "platform": {"nodes": nodes, "links": {"star": {"bandwidth": bandwidth, "latency": latency}}},

@@ -40,6 +40,26 @@ TEST(SeveralGraphs, PriorityOrderLimitsAndSubmissionDecide) {
     }
 }
 
+// Tasks of 0.5 to 1.5 s that never end in one instant, for 50 s on four cores.
+const std::string kStream =
+    "{'name': 'a', 'scheduler': 'fifo', 'workload': 'layered[tasks=200,deps=0,min-work=0.5,max-work=1.5]'}";
+
+TEST(SeveralGraphs, AWideTaskIsNotStarvedByNarrowOnesOfLessRight) {
+    for (const char* scheduler : kEachKind)
+        for (const int priority : {1, 0, -1}) {
+            const std::string wide = "{'name': 'b', 'submit': 5, 'priority': " + std::to_string(priority) +
+                                     ", 'workload': {'tasks': [{'id': 'w', 'work': 1, 'parts': 2, 'cores': 2}]}}";
+            const std::vector<double> ends = endsOfTwo(onNodes(2, 2, scheduler), kStream, wide);
+            EXPECT_TRUE(priority < 0 ? ends[1] > ends[0] : ends[1] <= 5 + 1.5 + 1) << scheduler << priority << ": " << ends[1];
+        }
+}
+
+TEST(SeveralGraphs, ASchedulerThatHearsLateGetsItsShare) {
+    const std::string late = "'submit': 5, 'scheduler': {'use': 'fifo', 'hear': 0.01},";
+    EXPECT_NEAR(endsOfTwo(onNodes(2, 2), kStream, bagOf("b", 40, late + "'priority': 1,"))[1], 5 + 40 / 4.0, 1.7);
+    EXPECT_NEAR(endsOfTwo(onNodes(2, 2), kStream, bagOf("b", 40, late))[1], 5 + 40 / 2.0, 1.7);
+}
+
 TEST(SeveralGraphs, ShareMemory) {
     const std::string large = "'workload': {'tasks': [{'id': 't', 'work': 5, 'memory': 6}]}}";
     EXPECT_THAT(endsOfTwo("'platform': 'full[nodes=1,cores=4,speed=1,memory=10]',", "{'name': 'a', 'scheduler': 'fifo', " + large,
