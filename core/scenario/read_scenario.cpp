@@ -152,6 +152,7 @@ Result<ScenarioFile> readScenario(const Json& root) {
         return Done{};
     });
     if (!file.workloads.empty() && reader.has("workload")) reader.fail("workloads", "stands instead of 'workload', not beside it");
+    if (file.workloads.empty() && reader.has("workloads")) reader.fail("workloads", "names no workload");
     std::size_t sharing = 0;
     reader.choice("sharing", sharingWords(), sharing);
     file.sharing = static_cast<GraphSharing>(sharing);

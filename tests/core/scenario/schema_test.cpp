@@ -117,6 +117,7 @@ const std::vector<std::string>& accepted() {
 const std::vector<std::string>& refused() {
     static const std::vector<std::string> texts{
         R"({})",
+        R"({"clusterloom": 1, "workloads": []})",
         R"({"clusterloom": 1, "additions": [{"at": 1}]})",
         R"({"clusterloom": 1, "workloads": [{"workload": "chain"}]})",
         R"({"clusterloom": 1, "programs": [{"name": "p", "run": "raft", "cores": 0}]})",
