@@ -9,6 +9,7 @@
 #include "app/cli/run_report.h"
 #include "app/cli/sharing_advice.h"
 #include "app/cli/watched.h"
+#include "core/scenario/scheduler_choice.h"
 #include "sim/session.h"
 
 namespace loom::cli {
@@ -58,6 +59,8 @@ int schedule(const RunOptions& options) {
     }();
     if (progress.cancelled()) return reportError(Error{options.input, {}, "cancelled before the plan was made"}, kRunFailed);
     if (!plan) return reportError(plan.error().in(options.input));
+    if ((*scenario)->members.size() > 1)
+        reportWarning(options.input + ": each workload is planned as if it had all nodes to itself; 'run' shows how they share them");
     const TaskGraph& graph = *(*scenario)->graph;
     const Platform& platform = *(*scenario)->platform;
     const double makespan = plannedMakespan(plan->placements).seconds();
@@ -71,7 +74,7 @@ int schedule(const RunOptions& options) {
         return kDone;
     }
     nlohmann::ordered_json json;
-    json["scheduler"] = (*scenario)->file.scheduler.text();
+    json["scheduler"] = schedulersText((*scenario)->file);
     json["makespan"] = makespan;
     std::vector<const Placement*> byTask(graph.taskCount(), nullptr);
     std::vector<std::vector<std::string>> parts(graph.taskCount());

@@ -77,7 +77,7 @@ TEST_F(ShapesCli, ASweepVariesOneWorkload) {
 
 TEST_F(ShapesCli, WhatCannotBeAnsweredIsSaid) {
     EXPECT_THAT(call("real in/two.json").errors, testing::HasSubstr("a real run cannot have several workloads"));
-    EXPECT_EQ(call("schedule in/two.json --scheduler heft").status, 2);
+    EXPECT_THAT(call("schedule in/two.json --scheduler heft").errors, testing::HasSubstr("as if it had all nodes to itself"));
     const json answers = ask("answers in/two.json");
     EXPECT_EQ(answers.at("simulation"), 3);
     EXPECT_TRUE(answers.at("real").is_null());

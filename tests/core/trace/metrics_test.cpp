@@ -143,7 +143,8 @@ TEST(Metrics, StoppedAttemptsAreWasteButNoFailures) {
 
 TEST(Metrics, WhatWasSavedIsNotWasted) {
     const Metrics m = computeMetrics(test::runFromText(
-        kPartsWorld, "0 begin saves P1:0 ; 2 save saves P1 0.5 ; 3 down P1 ; 3 fail saves P1:0 ; 3 begin saves P2:0 #1 ; 5 end saves P2:0 #1"));
+        kPartsWorld, "0 begin saves P1:0 ; 2 save saves P1 0.5 ; 3 down P1 ; 3 fail saves P1:0 ; 3 begin saves P2:0 #1 ;"
+        "3 restore saves P2 0.5 #1 ; 5 end saves P2:0 #1"));
     EXPECT_EQ(m.failedAttempts, 1u);
     EXPECT_EQ(m.busySeconds, 2.0 + 2.0);
     EXPECT_EQ(m.wastedSeconds, 1.0);
