@@ -25,14 +25,6 @@ Result<Run> answer(const Scenario& scenario, Simulate&& run) {
     }
 }
 
-loom::Result<loom::RunPtr> simulateOwn(loom::Scheduler& scheduler, const loom::ScenarioPtr& scenario) {
-    if (!scenario->members.empty())
-        return loom::failureAt("workloads",
-                               "a scheduler object serves one 'workload'; name a scheduler or a script for each instead");
-    loom::RunControl control;
-    return loom::simulateUnder(scheduler, scenario, control, {}, loom::RecordDetail::full, nullptr);
-}
-
 }  // namespace
 
 Result<Run> simulate(const Scenario& scenario) {
@@ -44,15 +36,17 @@ Result<Run> simulate(const Scenario& scenario) {
 
 Result<Run> simulate(const Scenario& scenario, StaticScheduler& scheduler) {
     return answer(scenario, [&](const loom::ScenarioPtr& resolved) {
+        loom::RunControl control;
         OwnStatic own(scheduler);
-        return simulateOwn(own, resolved);
+        return loom::simulateUnder(own, resolved, control, {}, loom::RecordDetail::full, nullptr);
     });
 }
 
 Result<Run> simulate(const Scenario& scenario, OnlineScheduler& scheduler) {
     return answer(scenario, [&](const loom::ScenarioPtr& resolved) -> loom::Result<loom::RunPtr> {
+        loom::RunControl control;
         OwnOnline own(scheduler);
-        loom::Result<loom::RunPtr> run = simulateOwn(own, resolved);
+        loom::Result<loom::RunPtr> run = loom::simulateUnder(own, resolved, control, {}, loom::RecordDetail::full, nullptr);
         if (!run) return run;
         if (own.failure() != nullptr) return *own.failure();
         if ((*run)->outcome == loom::Outcome::stuck && own.leftWaiting() != nullptr) return *own.leftWaiting();
