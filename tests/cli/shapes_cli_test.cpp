@@ -86,12 +86,12 @@ TEST_F(ShapesCli, WhatCannotBeAnsweredIsSaid) {
 // Two crashes, each 1 s after a save point: 2 s are lost and 4 s kept.
 TEST_F(ShapesCli, WorkThatWasRestoredIsNoWaste) {
     folder_.write("save.json", R"({"clusterloom": 1, "scheduler": "fifo", "platform": "star[nodes=4,latency=0]",
-        "workload": {"tasks": [{"id": "a", "work": 5e9, "save": {"every": 2, "to": "n3"}}]},
+        "workload": {"tasks": [{"id": "a", "work": 6e9, "save": {"every": 2, "to": "n3"}}]},
         "failures": {"crashes": [{"node": "n0", "at": 3}, {"node": "n1", "at": 6}]}})");
     json run = ask("run save.json");
-    EXPECT_EQ(run["makespan"], 7);
+    EXPECT_EQ(run["makespan"], 8);
     for (const auto& [key, value] :
-         {std::pair("savePoints", 2), {"restores", 2}, {"restoredSeconds", 4}, {"wastedSeconds", 2}, {"busySeconds", 5}})
+         {std::pair("savePoints", 2), {"restores", 2}, {"restoredSeconds", 4}, {"wastedSeconds", 2}, {"busySeconds", 6}})
         EXPECT_EQ(run["metrics"][key], value) << key;
 }
 

@@ -55,9 +55,10 @@ TEST_F(RunFile, KeepsTheTermsOfTasksAndTheLabelsOfNodes) {
     GraphBuilder builder;
     TaskAttributes first;
     first.work = 1e9;
+    first.terms.together = "ring";
     const TaskId maker = builder.addTask(first);
     TaskAttributes second = first;
-    second.terms = {2, true, {"ssd", "n0"}, "model", "copies", "ring", {60, 2, 1e9}};
+    second.terms = {2, true, {"ssd", "n0"}, "model", "copies", "", {60, 2, 1e9, "n1"}};
     builder.addInput(builder.addTask(second), builder.addData("model", 5, maker));
     ScenarioFile file;
     InlinePlatform platform;
