@@ -8,6 +8,7 @@
 #include "app/views/dag/dag_view.h"
 #include "app/views/programs/programs_view.h"
 #include "app/views/timeline/timeline_view.h"
+#include "core/scenario/shapes_in_use.h"
 
 namespace loom {
 
@@ -40,7 +41,10 @@ void MainWindow::programsCameOrWent(bool there) {
     if (pictures_->isTabVisible(tab) == there) return;
     if (!there && pictures_->currentWidget() == programs_) pictures_->setCurrentWidget(dag_);
     pictures_->setTabVisible(tab, there);
-    if (there) pictures_->setCurrentWidget(programs_);
+    if (!there) return;
+    const Scenario& scenario = *studio_.view().run()->scenario;
+    const bool besideTasks = scenario.graph->taskCount() > 0 && shapesInUse(scenario).programCores;  // the timeline shows that
+    if (!besideTasks) pictures_->setCurrentWidget(programs_);
 }
 
 void MainWindow::pictureChanged() {

@@ -1,6 +1,7 @@
 #include "app/views/dag/block_layout.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <utility>
 
@@ -10,7 +11,8 @@ namespace loom {
 
 namespace {
 
-constexpr double kPieceGap = 44, kWorkloadGap = 40;  // world units
+constexpr double kPieceGap = 44, kWorkloadGap = 64;  // world units
+constexpr double kViewAspect = 5;
 
 // The tasks of the block and the edges between them.
 TaskGraph graphOfBlock(const TaskGraph& graph, const TaskBlock& block) {
@@ -30,15 +32,23 @@ void moveBlock(LayeredLayout& layout, const TaskBlock& block, QRectF& frame, QPo
     frame.translate(by);
 }
 
-// Returns what all of them cover.
-QRectF stackWorkloads(LayeredLayout& layout, std::span<const TaskBlock> blocks, std::vector<QRectF>& frames) {
+// Side by side in rows, so that the whole is about as flat as the view. Returns what all of them cover.
+QRectF arrangeWorkloads(LayeredLayout& layout, std::span<const TaskBlock> blocks, std::vector<QRectF>& frames) {
+    std::vector<QRectF> workloads;
+    for (std::size_t b = 0; b < blocks.size(); ++b)
+        (blocks[b].beginsWorkload ? workloads.emplace_back() : workloads.back()) |= frames[b];
+    double area = 0;
+    for (const QRectF& each : workloads) area += (each.width() + kWorkloadGap) * (each.height() + kWorkloadGap);
+    const double rowWidth = std::sqrt(area * kViewAspect);
     QRectF all;
-    for (std::size_t first = 0, end = 0; first < blocks.size(); first = end) {
-        QRectF workload = frames[first];
-        for (end = first + 1; end < blocks.size() && !blocks[end].beginsWorkload; ++end) workload |= frames[end];
-        const QPointF by(0, first == 0 ? 0 : all.bottom() + kWorkloadGap - workload.top());
-        for (std::size_t b = first; b < end; ++b) moveBlock(layout, blocks[b], frames[b], by);
-        all |= workload.translated(by);
+    QPointF corner = workloads.front().topLeft();
+    std::size_t b = 0;
+    for (const QRectF& each : workloads) {
+        if (corner.x() > rowWidth) corner = {all.left(), all.bottom() + kWorkloadGap};
+        do moveBlock(layout, blocks[b], frames[b], corner - each.topLeft());
+        while (++b < blocks.size() && !blocks[b].beginsWorkload);
+        all |= QRectF(corner, each.size());
+        corner.rx() += each.width() + kWorkloadGap;
     }
     return all;
 }
@@ -73,7 +83,7 @@ LayeredLayout layOutBlocks(const TaskGraph& graph, std::span<const TaskBlock> bl
         if (!block.beginsWorkload) moveBlock(out, block, frame, {frames.back().right() + kPieceGap - frame.left(), 0});
         frames.push_back(frame);
     }
-    const QRectF all = stackWorkloads(out, blocks, frames);
+    const QRectF all = arrangeWorkloads(out, blocks, frames);
     out.left = static_cast<float>(all.left());
     out.top = static_cast<float>(all.top());
     out.right = static_cast<float>(all.right());

@@ -116,8 +116,9 @@ void DagView::paintBlocks(QPainter& painter, const Camera& camera, const QRect& 
     painter.setFont(small);
     painter.setBrush(Qt::NoBrush);
     for (std::size_t b = 0; b < scene_->blocks.size(); ++b) {
-        const QRectF world = scene_->frames[b].adjusted(-8, -6, 8, 6);
-        const QRectF frame(camera.toScreen(world.topLeft()), camera.toScreen(world.bottomRight()));
+        const QRectF world = scene_->frames[b];
+        const double border = std::min(5.0, 8 * camera.scale);
+        const QRectF frame = QRectF(camera.toScreen(world.topLeft()), camera.toScreen(world.bottomRight())) + (QMarginsF() + border);
         if (frame.width() < 16 || !frame.intersects(area)) continue;
         const TaskId first(scene_->blocks[b].first);
         const Addition* piece = scenario.graph->additionOf(first);

@@ -122,7 +122,9 @@ void DagView::fit() {
     fitted_ = true;
     if (!scene_) return;
     const double ratio = devicePixelRatioF();
-    camera_.fit(scene_->bounds(), size() * ratio, kMargin * ratio, kLargestFit * ratio);
+    const QSize forNames(0, scene_->blocks.empty() ? 0 : 28);  // frames and their names stay clear of title and legend
+    camera_.fit(scene_->bounds(), (size() - forNames) * ratio, kMargin * ratio, kLargestFit * ratio);
+    camera_.pan(QPointF(0, forNames.height() * 0.75 * ratio));
     changed();
 }
 

@@ -122,7 +122,7 @@ void GanttView::paintSaves(QPainter& painter, const TimeScale& scale, double rat
     const auto first = std::ranges::lower_bound(saves, scale.begin, {}, &SavePoint::at);
     const auto last = std::ranges::upper_bound(first, saves.end(), scale.end, {}, &SavePoint::at);
     const double height = geometry_.laneHeight / ratio;
-    if (last - first > static_cast<std::ptrdiff_t>(kMostTexts) || height < 5) return;
+    if (last - first > static_cast<std::ptrdiff_t>(kMostTexts)) return;
     const ThemeColors& colors = Theme::instance().colors();
     for (auto save = first; save != last; ++save) {
         const double x = std::round(scale.x(save->at));

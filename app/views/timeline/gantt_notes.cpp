@@ -17,7 +17,6 @@ namespace loom {
 
 namespace {
 
-constexpr std::size_t kMostSchedulerRows = 4;  // further schedulers are in the log and the inspector
 constexpr double kMarkWidth = 8;
 constexpr double kRoomForLine = 24;  // marks nearer to each other than this get no line through the bars
 
@@ -43,12 +42,13 @@ void writeNote(QPainter& painter, const QRectF& box, const QString& text, const 
 
 }  // namespace
 
-GanttNotes::GanttNotes(const GanttModel& model, ColorBy by) : model_(&model), by_(by) {
+GanttNotes::GanttNotes(const GanttModel& model, ColorBy by, int room) : model_(&model), by_(by) {
     const std::size_t workloads = std::max<std::size_t>(1, scenario().members.size());
-    for (std::uint32_t w = 0; w < workloads && rows_.size() < kMostSchedulerRows; ++w)
+    for (std::uint32_t w = 0; w < workloads; ++w)
         if (!hostOf(scenario().file, w).on.empty()) rows_.push_back({Row::Kind::scheduler, w});
     if (!scenario().graph->additions().empty()) rows_.insert(rows_.begin(), {Row::Kind::additions});
     if (by == ColorBy::workload && workloads > 1) rows_.push_back({Row::Kind::legend});
+    rows_.resize(std::min(rows_.size(), static_cast<std::size_t>(std::max(1, room / kRowHeight))));
 }
 
 const GanttNotes::Row* GanttNotes::rowAt(double y) const {

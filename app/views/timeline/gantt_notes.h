@@ -23,7 +23,8 @@ class GanttNotes {
 public:
     static constexpr int kRowHeight = 16;
 
-    GanttNotes(const GanttModel& model, ColorBy by);
+    // The first rows that fit into `room`: additions, schedulers, legend.
+    GanttNotes(const GanttModel& model, ColorBy by, int room);
 
     [[nodiscard]] int height() const { return static_cast<int>(rows_.size()) * kRowHeight; }
     // Additions also get a line through the `top` pixels above.

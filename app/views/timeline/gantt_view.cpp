@@ -73,12 +73,18 @@ TimeScale GanttView::scale(double ratio) const {
 void GanttView::layOutRows() {
     const double ratio = devicePixelRatioF();
     if (model_) {
-        notes_.emplace(*model_, colorBy());
+        notes_.emplace(*model_, colorBy(), height() * 3 / 10);
         const Platform& platform = *model_->run()->scenario->platform;
         const int page = static_cast<int>(pageHeight() * ratio);
         geometry_ = laneHeight_ > 0
                         ? GanttGeometry::withLane(platform, laneHeight_)
                         : GanttGeometry::fitting(platform, page, static_cast<int>(6 * ratio), static_cast<int>(30 * ratio));
+        // Jobs over several nodes and shares of workloads are only understood with all rows in sight.
+        const Scenario& scenario = *model_->run()->scenario;
+        if (laneHeight_ == 0 && geometry_.contentHeight > page && (notes_->height() > 0 || !scenario.graph->distinctTerms().empty())) {
+            const GanttGeometry thin = GanttGeometry::fitting(platform, page, static_cast<int>(2 * ratio), geometry_.laneHeight);
+            if (thin.contentHeight <= page) geometry_ = thin;
+        }
     } else {
         geometry_ = {};
     }
