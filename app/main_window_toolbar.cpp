@@ -183,6 +183,7 @@ void MainWindow::showChoices() {
     const QSignalBlocker blockScheduler(scheduler_), blockNetwork(network_), blockAnswer(answer_);
     scheduler_->setCurrentIndex(scheduler_->findText(scheduler));
     scheduler_->setEditText(scheduler);
+    scheduler_->lineEdit()->setCursorPosition(0);
     scheduler_->setToolTip(file.workloads.empty() ? QString()
                                                   : tr("For all workloads. Right-click one in the Scenario panel to change it alone."));
     const QString network = QString::fromStdString(file.network.text());

@@ -291,7 +291,7 @@ QString RecordText::detail(const Record& record, const Scenario& scenario) {
         case RecordKind::reportLost:
             return labelled(tr("from %1").arg(node(record.node(), platform)), reason(static_cast<Reason>(record.b)));
         case RecordKind::taskRetry:
-            if (static_cast<Reason>(record.a) == Reason::notTogether) return tr("another task of its group failed");
+            if (static_cast<Reason>(record.a) == Reason::notTogether) return tr("its group cannot go on");
             [[fallthrough]];
         case RecordKind::nodeDown:
         case RecordKind::linkDown:

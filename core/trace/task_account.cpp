@@ -138,8 +138,10 @@ private:
     void refuse(const Record& record) {
         const auto reason = static_cast<Reason>(record.b);
         const bool lasts = reason == Reason::overLimit || reason == Reason::notTogether;
-        if (!lasts || steps_.empty() || steps_.back().reason != reason)
-            add(record.time, TaskEvent::refused, record.node()).reason = reason;
+        const bool again = lasts && !steps_.empty() && steps_.back().reason == reason;
+        TaskStep& step = add(record.time, TaskEvent::refused, record.node());
+        step.reason = reason;
+        step.again = again;
     }
 
     void saveOrRestore(const Record& record) {
@@ -317,7 +319,7 @@ private:
             add(record.time, TaskEvent::schedulerLost, schedulerNode_);
         } else if (reason == Reason::notTogether) {
             TaskStep& step = add(record.time, TaskEvent::groupFailed, node_);
-            if (groupFailure_.first == record.time) step.other = groupFailure_.second;
+            if (failedAt_ == record.time && groupFailure_.first == record.time) step.other = groupFailure_.second;
         } else if (failedAt_ == record.time) {
             const TaskEvent event = reason == Reason::taskError ? TaskEvent::attemptFailed : TaskEvent::attemptLost;
             add(record.time, event, lostNode(record.time)).since = begun_;

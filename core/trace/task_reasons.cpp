@@ -27,8 +27,10 @@ const MadeDecision* TaskReasons::inForce(Time now) const {
         }
     }
     if (placed == nullptr) return nullptr;
+    // The plan for an addition is made before its tasks are placed.
+    const bool withAddition = steps.front().event == TaskEvent::added && !placed->again;
     const auto made = std::find_if(decisions.rbegin(), decisions.rend(), [&](const MadeDecision& each) {
-        return each.at == placed->at && each.decision.chosen == placed->node;
+        return (withAddition ? each.at <= placed->at : each.at == placed->at) && each.decision.chosen == placed->node;
     });
     return made == decisions.rend() ? nullptr : &*made;
 }

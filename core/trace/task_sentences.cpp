@@ -136,6 +136,7 @@ Sentence sentenceOf(const TaskStep& step, const Scenario& scenario) {
             if (!step.from.valid() || step.from == step.node) return {"At %1 it was given to %2.", {at, node(step.node)}};
             return {"At %1 it moved from %2 to %3 before it had begun.", {at, node(step.from), node(step.node)}};
         case TaskEvent::refused:
+            if (step.again) return {};
             return {refusal(step.reason), {at, node(step.node)}};
         case TaskEvent::sat:
             if (const char* kept = keptBy(step.lack)) return {kept, {time(step.since), at, node(step.node)}};
@@ -178,7 +179,7 @@ Sentence sentenceOf(const TaskStep& step, const Scenario& scenario) {
         case TaskEvent::survived:
             return {"At %1 the attempt on %2 was lost; the one on %3 went on.", {at, node(step.node), node(step.from)}};
         case TaskEvent::groupFailed:
-            if (!step.other.valid()) return {"At %1 it had to leave %2: its group could not go on.", {at, node(step.node)}};
+            if (!step.other.valid()) return {"At %1 its group could not go on: it waits for the others again.", {at}};
             return {"At %1 it was stopped on %2, because %3 of its group failed.", {at, node(step.node), task(step.other)}};
         case TaskEvent::schedulerLost:
             return {"At %1 its scheduler was lost with %2: the whole graph starts again.", {at, node(step.node)}};

@@ -840,8 +840,8 @@
             <translation>来自 %1</translation>
         </message>
         <message>
-            <source>another task of its group failed</source>
-            <translation>同组的另一个任务失败</translation>
+            <source>its group cannot go on</source>
+            <translation>同组的任务无法继续</translation>
         </message>
 </context>
     <context>
@@ -1829,6 +1829,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <message>
             <source>lost with all its parts</source>
             <translation>各份一起丢失</translation>
+        </message>
+        <message>
+            <source>%1 saved</source>
+            <translation>已保存 %1</translation>
         </message>
     </context>
     <context>

@@ -3182,8 +3182,8 @@
             <translation>%1 时 %2 上的尝试丢失，%3 上的尝试继续。</translation>
         </message>
         <message>
-            <source>At %1 it had to leave %2: its group could not go on.</source>
-            <translation>%1 时它只好离开 %2：同组的任务无法继续。</translation>
+            <source>At %1 its group could not go on: it waits for the others again.</source>
+            <translation>%1 时同组的任务无法继续，它重新等待全组。</translation>
         </message>
         <message>
             <source>At %1 it was stopped on %2, because %3 of its group failed.</source>
@@ -3496,6 +3496,26 @@
         <message>
             <source>second_attempt() must return one of the nodes it was given, or nil</source>
             <translation>second_attempt() 必须返回给定的节点之一或 nil</translation>
+        </message>
+        <message>
+            <source>resting</source>
+            <translation>休息</translation>
+        </message>
+        <message>
+            <source>a process takes %1, but node %2 has %3</source>
+            <translation>每个进程要占用 %1 个，但节点 %2 只有 %3 个</translation>
+        </message>
+        <message>
+            <source>processes take whole cores; use "compute": "slots"</source>
+            <translation>进程要占用整个核心；请改用 "compute": "slots"</translation>
+        </message>
+        <message>
+            <source>%1 of %2 tasks remain</source>
+            <translation>%2 个任务中还剩 %1 个</translation>
+        </message>
+        <message>
+            <source>workload %1</source>
+            <translation>工作负载 %1</translation>
         </message>
     </context>
 </TS>

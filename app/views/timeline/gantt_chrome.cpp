@@ -4,6 +4,7 @@
 
 #include <QPainter>
 
+#include "app/session/marks.h"
 #include "app/theme.h"
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/timeline/gantt_view.h"
@@ -87,12 +88,23 @@ void GanttView::paintBarTexts(QPainter& painter, const std::vector<PaintedBar>& 
     const QFontMetrics metrics(small);
     painter.setFont(small);
     std::size_t written = 0;
+    const GanttColors colors(Theme::instance().colors());
     for (const PaintedBar& painted : wide) {
         if (!painted.isNamed) continue;
         QRectF box(QPointF(painted.box.topLeft()) / ratio, QSizeF(painted.box.size()) / ratio);
         box.setBottom(std::min<double>(pageHeight(), bottomOf(*painted.bar, ratio) - 1));
         if (box.height() < metrics.height() - 2 || ++written > kMostTexts) continue;
         const QColor ink = inkOn(QColor(painted.color));
+        const bool keepsWork = painted.color == colors.of(SlotUse::lost, true, kNoGroup) && painted.bar->loss != LossCause::scheduler;
+        if (const SavePoint* kept = keepsWork ? model_->lastSaveOf(*painted.bar) : nullptr) {
+            const double until = std::clamp(scale(1).x(kept->at), box.left(), box.right());
+            const QString text = nameOf(*painted.bar) + QStringLiteral(" · ") + tr("%1 saved").arg(percentText(kept->done / 1e4, 0));
+            painter.setPen(inkOn(QColor(colors.of(SlotUse::compute, true, model_->groupOf(*painted.bar, colorBy())))));
+            painter.drawText(box.translated(4, 0), Qt::AlignVCenter,
+                             metrics.elidedText(text, Qt::ElideRight, static_cast<int>(until - box.left()) - 6));
+            box.setLeft(until);
+        }
+        if (box.width() < 12) continue;
         double left = box.left() + (painted.bar->isCopy ? 7.0 : std::min(4.0, box.width() / 8));
         const bool retried = painted.bar->attempt > 0 && !painted.bar->isCopy, lost = painted.bar->kind == BarKind::lost;
         if (retried || lost) {
@@ -109,6 +121,10 @@ void GanttView::paintBarTexts(QPainter& painter, const std::vector<PaintedBar>& 
         if (const QString remark = remarkOn(*painted.bar); !remark.isEmpty() && metrics.horizontalAdvance(name + remark) + 16 < room)
             name += QStringLiteral(" · ") + remark;
         if (room < 40 && metrics.horizontalAdvance(name) > room) continue;  // two letters and dots say nothing
+        if (lost || painted.bar->kind == BarKind::stopped) {  // no stripes behind letters
+            const QRectF plate(left - 1, box.center().y() - metrics.height() / 2.0, metrics.horizontalAdvance(name) + 3, metrics.height());
+            painter.fillRect(plate & box, QColor(painted.color));
+        }
         painter.setPen(ink);
         painter.drawText(QRectF(left, box.top(), room, box.height()), Qt::AlignVCenter | Qt::AlignLeft,
                          metrics.elidedText(name, Qt::ElideRight, static_cast<int>(room)));
@@ -116,7 +132,7 @@ void GanttView::paintBarTexts(QPainter& painter, const std::vector<PaintedBar>& 
     painter.setFont(font());
 }
 
-// Where tasks saved their state: short ticks at the bottom of all their parts.
+// Where tasks saved their state: triangles at the bottom of all their parts.
 void GanttView::paintSaves(QPainter& painter, const TimeScale& scale, double ratio) {
     const std::vector<SavePoint>& saves = model_->timeline().saves();
     const auto first = std::ranges::lower_bound(saves, scale.begin, {}, &SavePoint::at);
@@ -124,15 +140,32 @@ void GanttView::paintSaves(QPainter& painter, const TimeScale& scale, double rat
     const double height = geometry_.laneHeight / ratio;
     if (last - first > static_cast<std::ptrdiff_t>(kMostTexts)) return;
     const ThemeColors& colors = Theme::instance().colors();
+    painter.setPen(QPen(colors.text, 0.8));
+    painter.setBrush(colors.panel);
     for (auto save = first; save != last; ++save) {
         const double x = std::round(scale.x(save->at));
         for (const Bar& part : model_->partsOf(model_->bars()[save->bar])) {
             if (model_->partBelow(part) != nullptr) continue;
             const double bottom = bottomOf(part, ratio) - 1;
-            const double top = bottom - std::clamp(height * 0.3, 4.0, 7.0);
-            painter.fillRect(QRectF(x - 1.5, top, 3, bottom - top), colors.panel);
-            painter.fillRect(QRectF(x - 0.5, top, 1, bottom - top), colors.text);
+            const double side = std::clamp(height * 0.4, 5.0, 7.0);
+            painter.drawPolygon(QPolygonF({{x, bottom - side}, {x - side * 0.7, bottom}, {x + side * 0.7, bottom}}));
         }
+    }
+}
+
+// A line from the attempt that ran for too long to where its backup copy begins.
+void GanttView::paintCopyLines(QPainter& painter, const std::vector<PaintedBar>& wide) {
+    painter.setPen(QPen(Theme::instance().colors().text, 1));
+    painter.setBrush(Theme::instance().colors().panel);
+    for (const PaintedBar& painted : wide) {
+        const Bar& copy = *painted.bar;
+        if (!copy.isCopy || copy.isPart || !painted.isNamed || copy.begin < state_->rangeBegin()) continue;
+        model_->forBarsOf(copy.task, [&](const Bar& first) {
+            if (!isAttempt(first) || first.attempt >= copy.attempt || first.end <= copy.begin) return;
+            const QPointF from = position(first.node, first.lane, copy.begin), to = position(copy.node, copy.lane, copy.begin);
+            painter.drawLine(from, to);
+            for (const QPointF& end : {from, to}) painter.drawEllipse(end, 2.5, 2.5);
+        });
     }
 }
 

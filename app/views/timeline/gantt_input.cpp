@@ -94,10 +94,7 @@ QString GanttView::describe(const Hit& hit) const {
     else if (bar.attempt > 0)
         lines << tr("attempt %L1").arg(bar.attempt + 1);
     if (const SavePoint* saved = model_->restoreOf(bar)) lines << tr("goes on from %1").arg(percentText(saved->done / 1e4, 0));
-    const auto first = static_cast<std::uint32_t>(model_->partsOf(bar).data() - model_->bars().data());
-    const SavePoint* last = nullptr;
-    for (const SavePoint& save : model_->timeline().saves())
-        if (save.bar == first) last = &save;
+    const SavePoint* last = model_->lastSaveOf(bar);
     if (last != nullptr) lines << tr("saved its state at %1, %2 % done").arg(timeText(last->at)).arg(last->done / 1e4, 0, 'f', 1);
     return lines.join(QLatin1Char('\n'));
 }

@@ -99,6 +99,8 @@ bool GanttModel::update(std::size_t records) {
     readTransfers(from, to);
     const auto& bars = timeline_.bars();
     for (; sorted_ < bars.size(); ++sorted_) sortIn(sorted_);
+    for (const SavePoint& save : std::span(timeline_.saves()).subspan(indexedSaves_)) lastSaves_[save.bar] = save;
+    indexedSaves_ = timeline_.saves().size();
     for (GanttRow& row : rows_) {
         settle(row);
         summarise(row);
@@ -189,10 +191,10 @@ std::span<const Bar> GanttModel::partsOf(const Bar& bar) const {
     return std::span(bars()).subspan(first, last - first);
 }
 
-const SavePoint* GanttModel::restoreOf(const Bar& bar) const {
-    if (timeline_.restores().empty()) return nullptr;
-    const auto found = timeline_.restores().find(static_cast<std::uint32_t>(partsOf(bar).data() - bars().data()));
-    return found == timeline_.restores().end() ? nullptr : &found->second;
+const SavePoint* GanttModel::pointOf(const Bar& bar, const std::map<std::uint32_t, SavePoint>& points) const {
+    if (points.empty()) return nullptr;
+    const auto found = points.find(static_cast<std::uint32_t>(partsOf(bar).data() - bars().data()));
+    return found == points.end() ? nullptr : &found->second;
 }
 
 const Bar* GanttModel::partIn(std::size_t row, const Bar& bar) const {

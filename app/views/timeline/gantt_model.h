@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <span>
 #include <vector>
@@ -95,7 +96,8 @@ public:
     // All bars of the attempt that `bar`, one of bars(), is of: the attempt itself first, then its further parts.
     [[nodiscard]] std::span<const Bar> partsOf(const Bar& bar) const;
     // The saved state that the attempt of `bar` went on from; null if it began from nothing.
-    [[nodiscard]] const SavePoint* restoreOf(const Bar& bar) const;
+    [[nodiscard]] const SavePoint* restoreOf(const Bar& bar) const { return pointOf(bar, timeline_.restores()); }
+    [[nodiscard]] const SavePoint* lastSaveOf(const Bar& bar) const { return pointOf(bar, lastSaves_); }  // null if it saved nothing
     // Parts of one attempt in neighbouring rows are drawn as one bar. The part directly above or below this one; null: none.
     [[nodiscard]] const Bar* partAbove(const Bar& bar) const { return partIn(firstRow(bar.node) + bar.lane - 1, bar); }
     [[nodiscard]] const Bar* partBelow(const Bar& bar) const { return partIn(firstRow(bar.node) + bar.lane + bar.lanes, bar); }
@@ -125,6 +127,7 @@ public:
 private:
     void readTransfers(std::size_t from, std::size_t to);
     [[nodiscard]] const Bar* partIn(std::size_t row, const Bar& bar) const;
+    [[nodiscard]] const SavePoint* pointOf(const Bar& bar, const std::map<std::uint32_t, SavePoint>& points) const;
     void sortIn(std::size_t index);
     void settle(GanttRow& row);
     void summarise(GanttRow& row);
@@ -134,6 +137,8 @@ private:
     Timeline timeline_;
     Time readEnd_;
     std::size_t sorted_ = 0;  // bars that have found their row
+    std::size_t indexedSaves_ = 0;
+    std::map<std::uint32_t, SavePoint> lastSaves_;  // by the first bar of an attempt
     std::vector<GanttRow> rows_;
     std::vector<std::size_t> firstRow_;  // by node, one more at the end
     std::vector<TransferTimes> transfers_;

@@ -27,8 +27,8 @@ GanttColors::GanttColors(const ThemeColors& theme) : panel(theme.panel.rgb()) {
     past[static_cast<std::size_t>(SlotUse::repeated)] = fill(TaskState::retry);
     past[static_cast<std::size_t>(SlotUse::lost)] = fill(TaskState::failed);
     past[static_cast<std::size_t>(SlotUse::held)] = mixRgb(panel, fill(TaskState::transfer), 110);
-    past[static_cast<std::size_t>(SlotUse::stopped)] = mixRgb(panel, theme.mutedText.rgb(), 90);
-    past[static_cast<std::size_t>(SlotUse::work)] = mixRgb(panel, theme.accent.rgb(), 130);
+    past[static_cast<std::size_t>(SlotUse::stopped)] = mixRgb(panel, theme.warning.rgb(), 130);
+    past[static_cast<std::size_t>(SlotUse::work)] = mixRgb(panel, theme.text.rgb(), 170);
     for (QRgb& color : future) color = pale;
     future[static_cast<std::size_t>(SlotUse::held)] = mixRgb(panel, pale, 100);
     running = fill(TaskState::running);
@@ -93,6 +93,12 @@ void GanttPainter::paintRow(PixelSurface& surface, const GanttModel& model, cons
         if (const Bar* below = isLast ? model.partBelow(bar) : nullptr) bottom += inset_ + (below->node == bar.node ? 0 : betweenBands_);
         const bool isNamed = row.lane == bar.lane && model.partAbove(bar) == nullptr;
         paintBar(surface, bar, model.groupOf(bar, frame.colorBy), isNamed, y0, std::min(bottom, frame.bottom), frame, colors, wide);
+        if (bar.kind != BarKind::lost || bar.end > frame.cursor || bar.loss == LossCause::scheduler) return;
+        // What it had saved is not lost.
+        const auto x = [&](Time time) { return static_cast<int>(std::clamp(frame.scale.x(time) + 0.5, frame.scale.left, frame.scale.right)); };
+        if (const SavePoint* saved = model.lastSaveOf(bar))
+            surface.fill(x(bar.begin), y0, x(saved->at), std::min(bottom, frame.bottom),
+                         colors.of(SlotUse::compute, true, model.groupOf(bar, frame.colorBy)));
     };
     if (static_cast<double>(last - first) * 3 <= pixels) {
         for (std::size_t i = first; i < last; ++i) paintExactly(i);

@@ -177,6 +177,7 @@ void GanttView::paintEvent(QPaintEvent*) {
     paintBarTexts(painter, wide, ratio);
     paintSaves(painter, scale(1), ratio);
     paintRings(painter, scale(1), ratio);
+    paintCopyLines(painter, wide);
     paintGutter(painter, scroll_, geometry_, area, ratio);
     painter.setClipping(false);
     if (axisHeight_ > 0) paintTimeAxis(painter, scale(1), axisArea());

@@ -96,6 +96,7 @@ private:
     void paintBarTexts(QPainter& painter, const std::vector<PaintedBar>& wide, double ratio);
     [[nodiscard]] double bottomOf(const Bar& bar, double ratio) const;
     void paintSaves(QPainter& painter, const TimeScale& scale, double ratio);
+    void paintCopyLines(QPainter& painter, const std::vector<PaintedBar>& wide);
     void paintRings(QPainter& painter, const TimeScale& scale, double ratio);
     void paintEmpty(QPainter& painter);
     void paintReading(QPainter& painter, const QRect& area);

@@ -251,7 +251,7 @@ private slots:
                         step.node = NodeId(0);
                         step.from = other.valid() ? NodeId(1) : NodeId::none();
                         step.other = other;
-                        step.again = true;
+                        step.again = step.event == TaskEvent::placed;
                         need(sentenceOf(step, *scenario).text);
                     }
                 }
