@@ -41,7 +41,6 @@ private:
         Time at = Time::never();                   // the instant of the last change
         TaskId left;                               // who ended at that instant
         Time up = Time::never();                   // when it came back
-        Time down = Time::never();                 // when it went down
         Time rested = Time::never();               // when a process ended its work
     };
     struct Follower {
@@ -110,8 +109,8 @@ private:
             case RecordKind::nodeDown:
                 // A planned task whose time had not come only moves: no other record says why.
                 if (record.node() == node_ && running_.empty() && !done_) lostPlace_ = record.time;
-                if (record.node().index() < loads_.size()) loads_[record.node().index()].down = record.time;
                 lastDown_ = record;
+                nameLostNode();
                 return;
             case RecordKind::workAdded:
                 if (task_.value - record.subject >= record.a) return;
@@ -164,11 +163,12 @@ private:
         }
     }
 
-    // The node whose loss in this instant took the task's place: of a task on several nodes not always the first.
-    [[nodiscard]] NodeId lostNode(Time now) const {
-        if (graph_.terms(task_).parts == 1 || lastDown_.time != now) return node_;
-        const auto down = std::ranges::find_if(nodes_, [&](NodeId node) { return loads_[node.index()].down == now; });
-        return down != nodes_.end() ? *down : lastDown_.node();
+    // A task on several nodes is lost with any of them; the node's record stands before or after the task's in that instant.
+    void nameLostNode() {
+        if (graph_.terms(task_).parts == 1 || steps_.empty() || lastDown_.kind != RecordKind::nodeDown) return;
+        TaskStep& step = steps_.back();
+        const bool ranThere = step.event == TaskEvent::attemptLost && std::ranges::find(nodes_, lastDown_.node()) != nodes_.end();
+        if (step.at == lastDown_.time && (ranThere || step.event == TaskEvent::takenOff)) step.node = lastDown_.node();
     }
 
     // What kept the task from `since` until now, where that was more than a busy node.
@@ -322,7 +322,7 @@ private:
             if (failedAt_ == record.time && groupFailure_.first == record.time) step.other = groupFailure_.second;
         } else if (failedAt_ == record.time) {
             const TaskEvent event = reason == Reason::taskError ? TaskEvent::attemptFailed : TaskEvent::attemptLost;
-            add(record.time, event, lostNode(record.time)).since = begun_;
+            add(record.time, event, node_).since = begun_;
         } else if (done_) {
             TaskStep& step = add(record.time, TaskEvent::outputLost, lost_.node());
             step.data = lost_.data();
@@ -336,8 +336,9 @@ private:
             step.data = lostInput_.data();
             if (remade_.first == record.time) step.other = remade_.second;
         } else {
-            add(record.time, TaskEvent::takenOff, lostNode(record.time));
+            add(record.time, TaskEvent::takenOff, node_);
         }
+        nameLostNode();
         done_ = false;
         node_ = NodeId::none();
         ready_ = Time::never();

@@ -19,7 +19,7 @@ namespace {
 // night has one core: a and b run on n0 until 4 s and 8 s. day comes at 1 s, and c runs on n1 until 3 s.
 const char* const kShared = R"("scheduler": {"use": "fifo", "on": "n2"}, "workloads": [
     {"name": "night", "most": 1, "workload": {"tasks": [{"id": "a", "work": 4}]},
-     "additions": [{"at": 2, "workload": {"tasks": [{"id": "b", "work": 4}]}}]},
+     "additions": [{"at": 2, "workload": {"tasks": [{"id": "b", "work": 4, "on": "n0"}]}}]},
     {"name": "day", "submit": 1, "priority": 2, "scheduler": "fifo", "workload": {"tasks": [{"id": "c", "work": 2}]}}])";
 const char* const kAlone = R"("workload": {"tasks": [{"id": "a", "work": 4}]})";
 
