@@ -3298,10 +3298,6 @@
             <translation>没有名为 %1 的节点、标签或组</translation>
         </message>
         <message>
-            <source>no node is called %1</source>
-            <translation>没有名为 %1 的节点</translation>
-        </message>
-        <message>
             <source>no file is called %1</source>
             <translation>没有名为 %1 的文件</translation>
         </message>
@@ -3516,6 +3512,14 @@
         <message>
             <source>workload %1</source>
             <translation>工作负载 %1</translation>
+        </message>
+        <message>
+            <source>unknown node %1</source>
+            <translation>没有名为 %1 的节点</translation>
+        </message>
+        <message>
+            <source>names no workload</source>
+            <translation>没有任何工作负载</translation>
         </message>
     </context>
 </TS>

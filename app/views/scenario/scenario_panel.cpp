@@ -27,6 +27,7 @@ constexpr int kWorkloadRole = Qt::UserRole + 1;
 constexpr int kPinColumn = 1;
 constexpr int kLongestName = 80;
 constexpr std::size_t kMostLines = 50;  // of one list; the rest is counted
+constexpr std::size_t kMostAdditions = 8;  // the table of additions has all
 
 QTreeWidgetItem* addLine(QTreeWidgetItem* top, const QString& text, const QString& tip = {}) {
     auto* item = new QTreeWidgetItem(top, {text});
@@ -52,12 +53,12 @@ QString warningText(std::string_view warning, const ScenarioFile& file) {
     return labelled(toQString(warning.substr(0, colon)), importLine(warning.substr(colon + 2)));
 }
 
-void addHowMany(QTreeWidgetItem* top, std::size_t all) {
-    if (all > kMostLines) addLine(top, ScenarioPanel::tr("showing %1 of %2").arg(kMostLines).arg(all));
+void addHowMany(QTreeWidgetItem* top, std::size_t all, std::size_t shown = kMostLines) {
+    if (all > shown) addLine(top, ScenarioPanel::tr("showing %1 of %2").arg(shown).arg(all));
 }
 
 void addAdditions(QTreeWidgetItem* top, const std::vector<AdditionSpec>& additions) {
-    for (std::size_t i = 0; i < std::min(additions.size(), kMostLines); ++i) {
+    for (std::size_t i = 0; i < std::min(additions.size(), kMostAdditions); ++i) {
         const AdditionSpec& addition = additions[i];
         QStringList facts;
         if (addition.at > 0) facts << ScenarioPanel::tr("at %1").arg(secondsText(addition.at));
@@ -65,7 +66,7 @@ void addAdditions(QTreeWidgetItem* top, const std::vector<AdditionSpec>& additio
         facts << sourceText(addition.workload);
         addLine(top, QStringLiteral("+ ") + labelled(toQString(additionName(addition, i)), listed(facts)));
     }
-    addHowMany(top, additions.size());
+    addHowMany(top, additions.size(), kMostAdditions);
 }
 
 void addScheduler(QTreeWidgetItem* top, const Spec& scheduler, const SchedulerHost& host) {

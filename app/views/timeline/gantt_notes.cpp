@@ -117,7 +117,7 @@ void GanttNotes::paintScheduler(QPainter& painter, const TimeScale& scale, doubl
         span = std::ranges::upper_bound(span + 1, spans.end(), scale.time(left + 1), {}, &SchedulerSpan::end);  // one a pixel
     }
     forVisibleMarks(historyOf(row).lostMessages, scale, [&](const Record&, std::ptrdiff_t, double x, double) {
-        painter.fillPath(stateGlyph(TaskState::failed, QRectF(x - 6, top, 12, kRowHeight)), colors.warning);
+        painter.fillPath(stateGlyph(TaskState::failed, QRectF(x - 4.5, top - 3, 9, 9)), colors.warning);
     });
 }
 

@@ -73,7 +73,7 @@ TimeScale GanttView::scale(double ratio) const {
 void GanttView::layOutRows() {
     const double ratio = devicePixelRatioF();
     if (model_) {
-        notes_.emplace(*model_, colorBy(), height() * 3 / 10);
+        notes_.emplace(*model_, colorBy(), height() * 3 / 8);
         const Platform& platform = *model_->run()->scenario->platform;
         const int page = static_cast<int>(pageHeight() * ratio);
         geometry_ = laneHeight_ > 0
