@@ -21,7 +21,10 @@ std::vector<LaneRun> joined(Seat seat) {
 }  // namespace
 
 Bookings::Bookings(const Platform& platform, bool shared)
-    : stocks_(platform.nodeCount()), shared_(shared), changes_(shared ? platform.nodeCount() : 0) {
+    : stocks_(platform.nodeCount()),
+      shared_(shared),
+      lastReturn_(shared ? platform.nodeCount() : 0),
+      changes_(shared ? platform.nodeCount() : 0) {
     for (std::size_t n = 0; n < stocks_.size(); ++n) {
         const std::uint32_t lanes = platform.lanes(NodeId(n));
         nodes_.push_back({free_, lanes, lanes});
@@ -71,7 +74,7 @@ void Bookings::append(OwnerId who, NodeId node, std::vector<TaskId>& tasks) cons
 void Bookings::setUp(NodeId node, bool up) {
     if (std::exchange(nodes_[node.index()].up, up) == up) return;
     free_ = up ? free_ + freeLanes(node) : free_ - freeLanes(node);
-    if (shared_) touch(node);
+    if (shared_) noteReturn(node);
 }
 
 std::uint32_t Bookings::held(OwnerId who, NodeId node) const {
@@ -115,9 +118,23 @@ void Bookings::countTaken(OwnerId who, const LaneRun& run) {
 
 void Bookings::countGiven(OwnerId who, const LaneRun& run) {
     if (who != kProcesses) owners_[who].held -= run.lanes;
-    touch(run.node);
-    ++returns_;
+    noteReturn(run.node);
     if (isUp(run.node)) serveClaims(run.node);
+}
+
+void Bookings::noteReturn(NodeId node) {
+    touch(node);
+    byLastReturn_.erase(std::exchange(lastReturn_[node.index()], ++returns_));
+    byLastReturn_.emplace_hint(byLastReturn_.end(), returns_, node);
+}
+
+std::uint64_t Bookings::lastOpenReturn() {
+    while (!byLastReturn_.empty()) {
+        const auto [number, node] = *byLastReturn_.rbegin();
+        if (freeLanes(node) > 0) return number;
+        byLastReturn_.erase(number);
+    }
+    return 0;
 }
 
 void Bookings::claim(ProcessId process, NodeId node, std::uint32_t lanes) {

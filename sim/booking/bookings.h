@@ -62,6 +62,11 @@ public:
     }
     // Appends the lowest free lanes of a node that has as many.
     void findLowest(NodeId node, std::uint32_t lanes, std::vector<LaneRun>& out) const;
+    // The owner's task that has the lane, or none().
+    [[nodiscard]] TaskId holder(OwnerId who, NodeId node, std::uint32_t lane) const {
+        const Holder& holder = holders_[nodes_[node.index()].first + lane];
+        return holder.who == who ? holder.task : TaskId::none();
+    }
     // Appends the owner's tasks that have lanes of the node, each once.
     void append(OwnerId who, NodeId node, std::vector<TaskId>& tasks) const;
 
@@ -73,8 +78,12 @@ public:
 
     // Of shared bookings.
     [[nodiscard]] std::uint32_t held(OwnerId who) const { return owners_[who].held; }
-    [[nodiscard]] std::uint64_t returns() const { return returns_; }  // how often lanes were given back
     [[nodiscard]] std::uint32_t held(OwnerId who, NodeId node) const;
+    // Something of the node has come free; give() says so by itself. Such returns are numbered from 1.
+    void noteReturn(NodeId node);
+    [[nodiscard]] std::uint64_t returns() const { return returns_; }
+    // The number of the last one on a node that still has a free lane; 0: there is none.
+    std::uint64_t lastOpenReturn();
     // Up to so many free lanes of the node count as taken until unhide(); appends them. Nobody is told but by touch().
     void hide(NodeId node, std::uint32_t lanes, std::vector<LaneRun>& hidden);
     void unhide(Seat hidden);
@@ -124,7 +133,9 @@ private:
     std::vector<Owner> owners_;
     std::uint32_t free_ = 0;
     std::uint64_t returns_ = 0;
-    std::vector<NodeId> changes_;  // a ring of the latest, as long as there are nodes
+    std::vector<std::uint64_t> lastReturn_;         // by node
+    std::map<std::uint64_t, NodeId> byLastReturn_;  // but for nodes that were found full since
+    std::vector<NodeId> changes_;                   // a ring of the latest, as long as there are nodes
     std::uint64_t changeCount_ = 0;
     std::multimap<NodeId, Claim> claims_;  // that wait, in the order they came
     std::vector<Claim> granted_;

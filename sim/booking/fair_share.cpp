@@ -37,11 +37,11 @@ void FairShare::hideFrom(OwnerId who) {
     for (const LaneRun& run : std::exchange(graphs_[who].hidden, std::move(hidden))) bookings_->touch(run.node);
 }
 
-bool FairShare::isDue(OwnerId who) const {
+bool FairShare::isDue(OwnerId who, std::uint64_t lastReturn) const {
     const Graph& graph = graphs_[who];
     if (graph.asks) return true;
     if (!graph.wants.more || bookings_->freeLanes() == 0 || bookings_->held(who) >= graph.terms.most) return false;
-    return graph.cutShort || graph.returns != returns();
+    return graph.again || graph.returns < lastReturn || (!graph.hidden.empty() && graph.returns < bookings_->returns());
 }
 
 bool FairShare::goesBefore(OwnerId a, OwnerId b) const {
@@ -53,12 +53,13 @@ bool FairShare::goesBefore(OwnerId a, OwnerId b) const {
 LogicId FairShare::next(Time now) {
     if (bookings_->anyGranted()) return LogicId(graphs_.size());
     const double elapsed = (now - std::exchange(counted_, now)).seconds();
+    const std::uint64_t lastReturn = bookings_->lastOpenReturn();
     std::optional<OwnerId> first;
     std::uint32_t rivals = 0;  // due with the priority of `first`, which counts too
     for (OwnerId who = 0; who < graphs_.size(); ++who) {
         Graph& graph = graphs_[who];
         graph.used += elapsed * std::exchange(graph.heldSince, bookings_->held(who));
-        if (!isDue(who)) continue;
+        if (!isDue(who, lastReturn)) continue;
         if (first && graph.terms.priority > graphs_[*first].terms.priority) rivals = 0;
         if (!first || goesBefore(who, *first)) first = who;
         if (graph.terms.priority == graphs_[*first].terms.priority) ++rivals;
@@ -83,12 +84,13 @@ void FairShare::endTurn(OwnerId who, Wants wants) {
         left -= each.lanes;
     }
     // Others get a turn for what it wants no more, but not after a turn that only answered theirs: that could go on for ever.
-    const bool differs = wants.gathered != graph.wants.gathered || wants.unheard != graph.wants.unheard;
-    if (differs && (graph.asks || bookings_->held(who) != graph.heldSince)) ++releases_;
+    graph.wantsChanged = graph.wantsChanged || wants.gathered != graph.wants.gathered || wants.unheard != graph.wants.unheard;
+    if ((graph.asks || bookings_->held(who) != graph.heldSince) && std::exchange(graph.wantsChanged, false))
+        for (Graph& other : graphs_) other.again = other.again || !other.hidden.empty();
     graph.asks = false;
     graph.wants = std::move(wants);
-    graph.cutShort = allowance(who) == 0;
-    graph.returns = returns();
+    graph.again = allowance(who) == 0;
+    graph.returns = bookings_->returns();
 }
 
 }  // namespace loom

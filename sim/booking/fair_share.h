@@ -58,23 +58,22 @@ private:
         Wants wants = {};
         std::vector<LaneRun> hidden = {};  // from it, in its last turn
         bool asks = false;
-        bool cutShort = false;        // its last turn ended at the ceiling
-        std::uint64_t returns = 0;    // returns() then
+        bool wantsChanged = false;    // and the others have not had a turn for that
+        bool again = false;           // its last turn ended at the ceiling, or what was hidden may not be any more
+        std::uint64_t returns = 0;    // Bookings::returns() at its last turn
         std::uint32_t heldSince = 0;  // lanes, as of the last call of next()
         double used = 0;              // lane-seconds
     };
-    [[nodiscard]] std::uint64_t returns() const { return bookings_->returns() + releases_; }
     [[nodiscard]] bool gathersAgainst(OwnerId who, OwnerId other) const;
     void hideFrom(OwnerId who);
-    [[nodiscard]] bool isDue(OwnerId who) const;
+    [[nodiscard]] bool isDue(OwnerId who, std::uint64_t lastReturn) const;
     [[nodiscard]] bool goesBefore(OwnerId a, OwnerId b) const;
 
     Bookings* bookings_;
     GraphSharing sharing_;
     std::vector<Graph> graphs_;
-    std::uint32_t ceiling_ = 0;   // of the lanes held by the graph whose turn it is
-    std::uint64_t releases_ = 0;  // how often a graph has ceased to want lanes
-    Time counted_;                // `used` is as of then
+    std::uint32_t ceiling_ = 0;  // of the lanes held by the graph whose turn it is
+    Time counted_;               // `used` is as of then
 };
 
 }  // namespace loom

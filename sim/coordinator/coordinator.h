@@ -249,6 +249,10 @@ private:
     [[nodiscard]] bool isNearEnough(TaskId task, NodeId node) const;
     [[nodiscard]] bool mayTake(Seat seat) const { return share_ == nullptr || share_->allows(holdings_.owner(), laneCount(seat)); }
     [[nodiscard]] bool mayTakeMore() const { return share_ == nullptr || share_->allowance(holdings_.owner()) > 0; }
+    // The task that runs in the lane or is next there; none() where the graph has none.
+    [[nodiscard]] TaskId headOf(NodeId node, std::uint32_t lane) const {
+        return lined_ ? lanes_.head(node, lane) : bookings_.holder(holdings_.owner(), node, lane);
+    }
     // The lanes that a task holds.
     [[nodiscard]] Seat seatOf(TaskId task) const {
         const auto moved = elsewhere_.empty() ? elsewhere_.end() : elsewhere_.find(task);

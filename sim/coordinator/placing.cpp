@@ -108,9 +108,11 @@ void Coordinator::leaveNode(TaskId task) {
     if (ran || !static_) holdings_.release(task, seat, ran);
     for (const LaneRun& run : seat) {
         if (!static_) useChanged(run.node);
-        if (lined_ || queues_) offerFreed(run);
+        if (lined_ || queues_ || holdings_.limited(run.node)) offerFreed(run);
     }
     if (!contested_) return;
+    if (share_ != nullptr && lined_ && !static_ && !ran)  // it had memory and devices, but no lanes
+        for (const LaneRun& run : seat) bookings_.noteReturn(run.node);
     elsewhere_.erase(task);
     slow_.erase(task);
 }
@@ -130,15 +132,15 @@ void Coordinator::leaveLine(TaskId task) {
     if (planned) turns_.leave(task, seat, laneKey(task), [](TaskId) {});
 }
 
-// What was held may be what the head of any lane waits for.
+// What was held may be what the head of any lane waits for. Tasks of one instant begin in the order they are offered, so
+// fingerprints depend on this even where no task waits for a lane.
 void Coordinator::offerFreed(const LaneRun& run) {
-    if (queues_) hungry_.push_back(run.node);
-    if (!lined_) return;
+    if (queues_) return hungry_.push_back(run.node);
     const bool all = contested_ || holdings_.limited(run.node);
     const std::uint32_t first = all ? 0 : run.lane;
-    const std::uint32_t last = all ? lanes_.laneCount(run.node) : run.lane + run.lanes;
+    const std::uint32_t last = all ? bookings_.laneCount(run.node) : run.lane + run.lanes;
     for (std::uint32_t lane = first; lane < last; ++lane)
-        if (const TaskId head = lanes_.head(run.node, lane); head.valid() && (candidates_.empty() || candidates_.back() != head))
+        if (const TaskId head = headOf(run.node, lane); head.valid() && (candidates_.empty() || candidates_.back() != head))
             candidates_.push_back(head);
 }
 

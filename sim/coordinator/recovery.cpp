@@ -298,12 +298,10 @@ void Coordinator::offerHeads() {
     std::vector<TaskId> heads;
     for (const NodeId node : nodes) {
         touched_.set(node, false);
-        const std::size_t first = heads.size();
-        if (!lined_) bookings_.append(holdings_.owner(), node, heads);
-        for (std::uint32_t lane = 0; lined_ && lane < lanes_.laneCount(node); ++lane)
-            if (const TaskId head = lanes_.head(node, lane); head.valid()) heads.push_back(head);
-        const auto cannot = [this](TaskId head) { return row(head).stage != Stage::placed || row(head).missing > 0; };
-        heads.erase(std::remove_if(heads.begin() + static_cast<std::ptrdiff_t>(first), heads.end(), cannot), heads.end());
+        for (std::uint32_t lane = 0; lane < bookings_.laneCount(node); ++lane) {
+            const TaskId head = headOf(node, lane);
+            if (head.valid() && row(head).stage == Stage::placed && row(head).missing == 0) heads.push_back(head);
+        }
     }
     makeSet(heads);
     candidates_.insert(candidates_.end(), heads.begin(), heads.end());

@@ -10,7 +10,7 @@ void Coordinator::takeTurn(Context& context) {
     const OwnerId self = holdings_.owner();
     for (const NodeId node : bookings_.changedFor(self)) {
         useChanged(node);
-        offerFreed(LaneRun{node});
+        if ((lined_ || queues_) && bookings_.freeLanes(node) > 0) offerFreed(LaneRun{node});
     }
     changed_ = true;
     if (!failed_) dispatch(context);
