@@ -9,6 +9,20 @@
 
 namespace loom {
 
+namespace {
+
+// A run lines a gang up where its last member stands. A member of no duration must still come before the longer tasks that take
+// its lane in the same instant, so the rest of its gang does too.
+void advanceGangsOfNoDuration(const GangIndex& gangs, std::span<Placement> plan) {
+    std::set<TaskId> leaders;
+    for (const Placement& each : plan)
+        if (each.start == each.finish) leaders.insert(gangs.leader(each.task));
+    std::ranges::stable_sort(
+        plan, {}, [&](const Placement& each) { return std::pair(each.start, !leaders.contains(gangs.leader(each.task))); });
+}
+
+}  // namespace
+
 void beginTogether(const View& view, std::span<const Placement> plan, DecisionLog* log, std::vector<Placement>& out) {
     constexpr std::size_t kNoTurn = ~std::size_t{0};
     const TaskGraph& graph = view.estimate.graph();
@@ -48,7 +62,9 @@ void beginTogether(const View& view, std::span<const Placement> plan, DecisionLo
                 if (const TaskId next = gangs.leader(child); --missing[next.index()] == 0)
                     ready.emplace(turn[next.index()], next);
     }
+    const std::size_t first = out.size();
     schedule.emitAsPlaced(out);
+    advanceGangsOfNoDuration(gangs, std::span(out).subspan(first));
 }
 
 }  // namespace loom

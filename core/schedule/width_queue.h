@@ -37,7 +37,9 @@ public:
         for (auto& [width, entries] : byWidth_)
             if (entries.contains(entry)) return erase(width, entry);
     }
-    [[nodiscard]] bool empty() const { return byWidth_.empty(); }
+    [[nodiscard]] bool empty() const {
+        return std::ranges::all_of(byWidth_, [](const auto& some) { return some.second.empty(); });
+    }
 
     // The first entry that is no wider than `free` and that fits(entry); null when there is none.
     template <class Fits>
@@ -59,11 +61,25 @@ public:
     // takes.
     template <class Free, class Take>
     void serve(Free free, Take take) {
+        if (byWidth_.size() != 1) return serveMerged(free, take);
+        // The usual case needs no heap, and its list stays when it is empty.
+        auto& [width, entries] = *byWidth_.begin();
+        for (auto at = entries.begin(); at != entries.end() && width.total <= free();)
+            at = take(*at) ? entries.erase(at) : std::next(at);
+    }
+
+private:
+    using Entries = std::set<Entry, Before>;
+    using Widths = std::map<CoreWidth, Entries>;
+    using Cursor = std::pair<typename Widths::iterator, typename Entries::iterator>;
+
+    template <class Free, class Take>
+    void serveMerged(Free free, Take take) {
         const auto later = [this](const Cursor& a, const Cursor& b) { return before_(*b.second, *a.second); };
         cursors_.clear();
         const std::uint32_t most = free();
         for (auto some = byWidth_.begin(); some != byWidth_.end() && some->first.total <= most; ++some)
-            cursors_.emplace_back(some, some->second.begin());
+            if (!some->second.empty()) cursors_.emplace_back(some, some->second.begin());
         std::make_heap(cursors_.begin(), cursors_.end(), later);
         while (!cursors_.empty()) {
             std::pop_heap(cursors_.begin(), cursors_.end(), later);
@@ -82,14 +98,9 @@ public:
         }
     }
 
-private:
-    using Entries = std::set<Entry, Before>;
-    using Widths = std::map<CoreWidth, Entries>;
-    using Cursor = std::pair<typename Widths::iterator, typename Entries::iterator>;
-
     Before before_;
     Widths byWidth_;
-    std::vector<Cursor> cursors_;  // of serve()
+    std::vector<Cursor> cursors_;  // of serveMerged()
 };
 
 }  // namespace loom

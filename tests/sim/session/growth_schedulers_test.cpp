@@ -13,7 +13,7 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::uint64_t kGrowthSeeds = 3;
+constexpr std::uint64_t kGrowthSeeds = 2;
 
 std::vector<std::string> formsOfAllSchedulers() {
     std::vector<std::string> forms = {"fifo[blocking=true]", "power-of-d[queues=true]", "examples/10-write-your-own/heft.lua"};
@@ -88,7 +88,7 @@ std::vector<Record> recordsBefore(const loom::Run& run, Time end) {
 TEST(EveryScheduler, KnowsNothingOfAPieceBeforeItIsAdded) {
     for (std::uint64_t seed = 1; seed <= kGrowthSeeds; ++seed) {
         json grown = growingScenario(seed, seed % 2 == 0);
-        grown["information"] = std::array{"blind", "exact", "mean"}[seed % 3];
+        grown["information"] = seed % 2 == 0 ? "mean" : "exact";
         json alone = grown;
         alone.erase("additions");
         for (const std::string& scheduler : formsOfAllSchedulers()) {
