@@ -4073,6 +4073,18 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
             <source>Tasks, nodes and data are the numbers 1 to n. There are the libraries base, math, string and table; random numbers come from the scenario's seed. Limits: 256 MB, 4 G instructions a plan, 200 M a reaction.</source>
             <translation>任务、节点与数据是 1 到 n 的数。可用的库有 base、math、string 与 table；随机数来自场景的种子。限制：256 MB，每次 plan() 40 亿条指令，每次 react() 2 亿条。</translation>
         </message>
+        <message>
+            <source>where, with whom and how it runs</source>
+            <translation>它在哪里、与谁一起、如何运行</translation>
+        </message>
+        <message>
+            <source>cores it may still take beside other workloads</source>
+            <translation>与其他工作负载并存时还能占用的核心数</translation>
+        </message>
+        <message>
+            <source>optional: tasks were added; the node for a backup copy</source>
+            <translation>可选：有任务加入时调用；为备份任务选节点</translation>
+        </message>
     </context>
     <context>
         <name>loom::RecordedPane</name>

@@ -70,17 +70,20 @@ QPushButton* LessonDialog::addStep(QGridLayout* steps, const QString& words, con
 // The same as the table of sim/script/README.md, with fewer words.
 QString LessonDialog::calls() {
     const std::pair<const char*, QString> rows[] = {
-        {"#tasks, tasks.name(t) kind work cores memory release priority parts on apart together", tr("what the workload says of a task")},
+        {"#tasks, tasks.name(t) kind work cores memory release priority", tr("what the workload says of a task")},
+        {"tasks.parts(t) on apart together near whole_nodes save_every", tr("where, with whom and how it runs")},
         {"tasks.parents(t) children(t) inputs(t) outputs(t), tasks.topological()", tr("lists")},
         {"tasks.by(keys)", tr("all tasks, largest key first, parents before children")},
         {"tasks.ranks()", tr("as keys: each task's longest way to the end, in seconds")},
         {"#nodes, nodes.name(n) speed cores up free_cores free_memory, nodes.any_free()", tr("the nodes as they are now")},
+        {"nodes.allowance()", tr("cores it may still take beside other workloads")},
         {"estimate.compute(t, n) mean_compute(t) transfer(parent, child, from, to) mean_transfer(parent, child)",
          tr("seconds; math.huge where it is impossible")},
         {"data.bytes(d) on(d, n) missing(t, n) fetch(t, n)", tr("bytes; whether it is there; bytes and seconds to fetch")},
         {"schedule.when(t, n) ready(t, n) finish(t) place(t, n)", tr("in plan(): start and finish, data ready, placing")},
         {"place(t, n), can_place(t, n)", tr("in react()")},
         {"for n, start, finish in nodes.fitting(t)", tr("the nodes where it can be placed, and when it would start and end there")},
+        {"grew(first, count), second_attempt(t, running, options)", tr("optional: tasks were added; the node for a backup copy")},
         {"insertion = false, priority = {}, explain(t, n)", tr("append only; keys to show; what Why here? says")},
     };
     QString html = QStringLiteral("<p><b>%1</b></p><table cellpadding='4'>").arg(tr("What a script may call"));
