@@ -7,7 +7,7 @@ install(TARGETS clusterloom RUNTIME)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples ${PROJECT_SOURCE_DIR}/resources/platforms ${PROJECT_SOURCE_DIR}/resources/schema
         DESTINATION ${CMAKE_INSTALL_DATADIR}/clusterloom)
 
-# Day of the release: "## 1.1.0 (2026-12-21)" in the changelog.
+# Day of the release: "## 1.0.0 (2026-12-21)" in the changelog.
 file(STRINGS ${PROJECT_SOURCE_DIR}/CHANGELOG.md LOOM_RELEASE_DATE REGEX "^## ${PROJECT_VERSION} ")
 string(REGEX MATCH "[0-9]+-[0-9]+-[0-9]+" LOOM_RELEASE_DATE "${LOOM_RELEASE_DATE}")
 if(NOT LOOM_RELEASE_DATE)

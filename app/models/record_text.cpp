@@ -92,6 +92,8 @@ QString RecordText::kind(RecordKind kind) {
             return tr("report lost");
         case RecordKind::stateRestored:
             return tr("state restored");
+        case RecordKind::stateUnreachable:
+            return tr("state unreachable");
     }
     return tr("unknown");
 }
@@ -286,6 +288,8 @@ QString RecordText::detail(const Record& record, const Scenario& scenario) {
             return tr("%n task(s)", nullptr, static_cast<int>(record.a));
         case RecordKind::stateRestored:
             return listed({tr("on %1").arg(node(record.node(), platform)), tr("goes on from %1").arg(percentText(record.b / 1e4))});
+        case RecordKind::stateUnreachable:
+            return tr("on %1").arg(node(record.to(), platform));
         case RecordKind::orderLost:
             return labelled(tr("to %1").arg(node(record.node(), platform)), reason(static_cast<Reason>(record.b)));
         case RecordKind::reportLost:

@@ -27,11 +27,14 @@ double copySeconds(const TaskGraph& graph, const AcceleratorInfo& device, TaskId
     return bytes / device.bandwidth;
 }
 
+inline bool hasCoresAndMemory(const TaskGraph& graph, TaskId task, const NodeInfo& node) {
+    return graph.cores(task) <= node.cores && !(node.memory > 0 && graph.memory(task) > node.memory);
+}
+
 // Whatever nodes the task asks for.
 double secondsAnywhere(const TaskGraph& graph, const Platform& platform, TaskId task, NodeId id) {
     const NodeInfo& node = platform.node(id);
-    if (!platform.computes(id) || graph.cores(task) > node.cores) return kCannotRun;
-    if (node.memory > 0 && graph.memory(task) > node.memory) return kCannotRun;
+    if (!hasCoresAndMemory(graph, task, node)) return kCannotRun;
     double speed = node.speed;
     double copies = 0;
     if (!graph.accelerator(task).empty()) {
@@ -97,7 +100,10 @@ std::optional<std::size_t> deviceFor(const TaskGraph& graph, const Platform& pla
 }
 
 Time trueComputeTime(const TaskGraph& graph, const Platform& platform, TaskId task, NodeId node) {
-    if (!isNamed(graph.terms(task), platform.node(node))) return Time::never();
+    const NodeInfo& info = platform.node(node);
+    if (const double work = graph.plainWork(task); work >= 0)
+        return hasCoresAndMemory(graph, task, info) ? Time::fromSeconds(work / info.speed) : Time::never();
+    if (graph.termsNumber(task) != 0 && !isNamed(graph.terms(task), info)) return Time::never();
     return Time::fromSeconds(secondsAnywhere(graph, platform, task, node));
 }
 

@@ -94,6 +94,13 @@ double TaskGraph::release(TaskId task) const { return columns_->releases.empty()
 std::span<const double> TaskGraph::releases() const { return columns_->releases; }
 double TaskGraph::priority(TaskId task) const { return columns_->priorities.empty() ? 0 : columns_->priorities[task.index()]; }
 
+double TaskGraph::plainWork(TaskId task) const {
+    const GraphColumns& all = *columns_;
+    const bool plain = all.runtimeStarts.empty() && all.accelerators.empty() && all.serialFractions.empty() &&
+                       all.efficiencyStarts.empty() && all.terms.empty();
+    return plain ? all.work[task.index()] : -1;
+}
+
 const TaskTerms& TaskGraph::terms(TaskId task) const {
     static const TaskTerms kPlain;
     return columns_->terms.empty() ? kPlain : columns_->terms[termsNumber(task)];

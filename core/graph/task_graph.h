@@ -112,6 +112,8 @@ public:
     [[nodiscard]] double release(TaskId task) const;
     [[nodiscard]] std::span<const double> releases() const;  // the same by task; empty: all 0
     [[nodiscard]] double priority(TaskId task) const;        // the user's, greater first; 0 = not stated
+    // A short cut: work(task) in a graph without runtimes, accelerators, scaling and terms; else negative.
+    [[nodiscard]] double plainWork(TaskId task) const;
     [[nodiscard]] const TaskTerms& terms(TaskId task) const;
     // All terms that differ, the plain ones first, and the number of a task's among them. Empty: every task's are plain.
     [[nodiscard]] std::span<const TaskTerms> distinctTerms() const;

@@ -139,6 +139,8 @@ struct Program {
     Result<std::vector<std::uint64_t>> (*ask)(const std::string&) = nullptr;
     // Cores that a process takes while it works, unless the scenario says how many. 0: it works beside the tasks.
     std::uint32_t cores = 0;
+    // A run of tasks does not wait for a process of it whose node is down.
+    bool background = false;
 };
 
 // All programs; the names of `clusterloom protocols`.

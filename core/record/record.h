@@ -53,9 +53,10 @@ enum class RecordKind : std::uint8_t {
     reportLost = 41,        // subject workload, a node whose message to its scheduler it was, b Reason: it is sent again
     stateRestored =
         42,  // subject task, a node, b how far the state had come, in millionths, extra attempt: it goes on from there
+    stateUnreachable = 43,  // subject task, a node, b node that keeps its state, extra attempt: it goes on without writing or reading it
 };
 
-inline constexpr RecordKind kLastRecordKind = RecordKind::stateRestored;
+inline constexpr RecordKind kLastRecordKind = RecordKind::stateUnreachable;
 
 // Why something was refused, retried, failed or went down.
 enum class Reason : std::uint8_t {

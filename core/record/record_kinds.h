@@ -68,6 +68,7 @@ inline constexpr std::array<KindRow, kRecordKinds> kKindRows = [] {
     row(RecordKind::orderLost, "orderLost", 1, Noun::number, Noun::node, Noun::reason);
     row(RecordKind::reportLost, "reportLost", 1, Noun::number, Noun::node, Noun::reason);
     row(RecordKind::stateRestored, "stateRestored", 1, Noun::task, Noun::node);
+    row(RecordKind::stateUnreachable, "stateUnreachable", 1, Noun::task, Noun::node, Noun::node);
     return rows;
 }();
 

@@ -48,6 +48,8 @@ void readScheduler(ObjectReader& outer, const char* key, Spec& scheduler, Schedu
     reader.quantity("start", Dimension::time, host.start, 0, kLongestDelay);
     reader.quantity("transfer", Dimension::time, host.transfer, 0, kLongestDelay);
     reader.quantity("takeover", Dimension::time, host.takeover, 0, kLongestDelay);
+    if (reader.ok() && reader.has("takeover") && host.takeover == 0)
+        reader.fail("takeover", "must be positive; leave it out for no successor");
     if (!reader.ok()) outer.fail(reader.error());
 }
 

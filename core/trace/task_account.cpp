@@ -120,6 +120,10 @@ private:
             case RecordKind::workEnd:
                 if (record.node().index() < loads_.size()) loads_[record.node().index()].rested = record.time;
                 return;
+            case RecordKind::stateUnreachable:
+                if (record.task() == task_ && (steps_.empty() || steps_.back().event != TaskEvent::stateUnreachable))
+                    add(record.time, TaskEvent::stateUnreachable, record.to());
+                return;
             case RecordKind::stateSaved:
             case RecordKind::stateRestored:
                 if (record.task() == task_) saveOrRestore(record);

@@ -20,20 +20,21 @@ enum class TaskEvent : std::uint8_t {
                // `lack` is `core` unless something else kept it
     waited,    // `since` its inputs were there, until it began at `at` on `node`; `lack` says for what, `other` gave it free or
                // none()
-    attemptLost,    // `node` went down with the attempt that had begun at `since`
-    attemptFailed,  // `node`: the attempt that had begun at `since` ended without a result
-    takenOff,       // `node` went down while the task stood there and had not begun
-    outputLost,     // `node` had the last copy of what it had made, `data`, and `other` still needs it
-    inputLost,      // its input `data` is gone, and `other` makes it again
-    joined,         // another attempt began on `node` while the one on `from` ran
-    stopped,        // the attempt on `node`, as the one on `from` was first
-    spread,         // an attempt began on all of `nodes`
-    survived,       // the attempt on `node` was lost, and the one on `from` goes on
-    groupFailed,    // it left `node` because a task of its group failed: `other`, or none()
-    schedulerLost,  // its scheduler went down with `node`, and all starts again
-    orderLost,      // an order to `node` was lost while the task waited there; said once a placement
-    restored,       // the attempt on `node` went on from the state saved at `since`, with `done`
-    givenUp,        // `at`: all attempts are used up
+    attemptLost,       // `node` went down with the attempt that had begun at `since`
+    attemptFailed,     // `node`: the attempt that had begun at `since` ended without a result
+    takenOff,          // `node` went down while the task stood there and had not begun
+    outputLost,        // `node` had the last copy of what it had made, `data`, and `other` still needs it
+    inputLost,         // its input `data` is gone, and `other` makes it again
+    joined,            // another attempt began on `node` while the one on `from` ran
+    stopped,           // the attempt on `node`, as the one on `from` was first
+    spread,            // an attempt began on all of `nodes`
+    survived,          // the attempt on `node` was lost, and the one on `from` goes on
+    groupFailed,       // it left `node` because a task of its group failed: `other`, or none()
+    schedulerLost,     // its scheduler went down with `node`, and all starts again
+    orderLost,         // an order to `node` was lost while the task waited there; said once a placement
+    restored,          // the attempt on `node` went on from the state saved at `since`, with `done`
+    stateUnreachable,  // its state could not be written to `node`, or read there; said once in a row
+    givenUp,           // `at`: all attempts are used up
 };
 
 enum class Lack : std::uint8_t {

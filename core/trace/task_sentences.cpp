@@ -185,6 +185,9 @@ Sentence sentenceOf(const TaskStep& step, const Scenario& scenario) {
             return {"At %1 its scheduler was lost with %2: the whole graph starts again.", {at, node(step.node)}};
         case TaskEvent::orderLost:
             return {"At %1 an order of its scheduler to %2 was lost and had to be sent again.", {at, node(step.node)}};
+        case TaskEvent::stateUnreachable:
+            return {"At %1 it could not reach %2, which keeps its state, and went on without saving or reading it.",
+                    {at, node(step.node)}};
         case TaskEvent::restored:
             return {"At %1 it went on from %4 % on %2, with the state saved at %3.",
                     {at, node(step.node), time(step.since), formatNumber(step.done / 1e4, 3)}};

@@ -791,6 +791,10 @@
             <translation>汇报丢失</translation>
         </message>
         <message>
+            <source>state unreachable</source>
+            <translation>状态不可达</translation>
+        </message>
+        <message>
             <source>state restored</source>
             <translation>状态已恢复</translation>
         </message>

@@ -2374,6 +2374,10 @@
             <translation>传输所用时间由网络模型给出。</translation>
         </message>
         <message>
+            <source>Jobs over several nodes take one whole node each.</source>
+            <translation>跨节点作业各自只占用一个完整节点。</translation>
+        </message>
+        <message>
             <source>Data is handed over in memory: transfers take no time.</source>
             <translation>数据在内存中交接：传输不花时间。</translation>
         </message>
@@ -3196,6 +3200,10 @@
         <message>
             <source>At %1 an order of its scheduler to %2 was lost and had to be sent again.</source>
             <translation>%1 时调度器发往 %2 的一条指令丢失，只好重发。</translation>
+        </message>
+        <message>
+            <source>At %1 it could not reach %2, which keeps its state, and went on without saving or reading it.</source>
+            <translation>%1 时它无法连接存放其状态的 %2，于是未保存或读取状态就继续运行。</translation>
         </message>
         <message>
             <source>At %1 it went on from %4 % on %2, with the state saved at %3.</source>

@@ -36,6 +36,7 @@ public:
 
     // Owners are numbered from 0 in the order they join.
     OwnerId join();
+    [[nodiscard]] bool isShared() const { return shared_; }
 
     [[nodiscard]] std::uint32_t laneCount(NodeId node) const { return nodes_[node.index()].lanes; }
     [[nodiscard]] std::uint32_t freeLanes(NodeId node) const { return nodes_[node.index()].free; }

@@ -77,7 +77,7 @@ void FairShare::endTurn(OwnerId who, Wants wants) {
     Graph& graph = graphs_[who];
     bookings_->unhide(graph.hidden);
     const std::uint32_t room = graph.terms.most - bookings_->held(who);
-    if (sumOf(wants.gathered) > room) wants.gathered.clear();
+    if (wants.needed > room) wants.gathered.clear();
     std::uint32_t left = std::min(room, std::max(allowance(who), sumOf(graph.wants.unheard)));
     for (NodeLanes& each : wants.unheard) {
         each.lanes = std::min(each.lanes, left);

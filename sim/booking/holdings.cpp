@@ -16,6 +16,8 @@ Holdings::Holdings(const TaskGraph& graph, const Platform& platform, Bookings& b
         if (!terms.apart.empty()) apart_.resize(platform.nodeCount());
     limited_ = !apart_.empty();
     for (std::size_t n = 0; n < platform.nodeCount(); ++n) limited_ = limited_ || bookings.stock(NodeId(n)).limited;
+    for (std::size_t n = 0; limited_ && bookings.isShared() && n < platform.nodeCount(); ++n)
+        own_.push_back(bookings.stock(NodeId(n)));
 }
 
 std::optional<std::size_t> Holdings::deviceOf(TaskId task, NodeId node) const {
@@ -56,27 +58,47 @@ bool Holdings::fitsLimited(TaskId task, Seat seat) const {
     return fits;
 }
 
+std::vector<NodeView> Holdings::nodesWithoutOthers() const {
+    std::vector<NodeView> nodes(platform_->nodeCount());
+    for (std::size_t n = 0; n < nodes.size(); ++n) {
+        nodes[n] = viewOf(NodeId(n));
+        nodes[n].freeCores = bookings_->laneCount(NodeId(n)) - bookings_->held(owner_, NodeId(n));
+        if (!limited_) continue;
+        nodes[n].freeMemory = own_[n].freeMemory;
+        nodes[n].freeDevices = own_[n].freeDevices;
+    }
+    return nodes;
+}
+
+void Holdings::take(Bookings::Stock& stock, TaskId task, NodeId node, std::uint32_t parts) const {
+    ++stock.holders;
+    stock.freeMemory -= graph_->memory(task) * parts;
+    if (const auto device = deviceOf(task, node)) stock.freeDevices[*device] -= parts;
+}
+
+void Holdings::give(Bookings::Stock& stock, TaskId task, NodeId node, std::uint32_t parts) const {
+    stock.freeMemory += graph_->memory(task) * parts;
+    // Rounding must not keep a task that needs all the memory off an idle node.
+    if (--stock.holders == 0) stock.freeMemory = std::max(stock.freeMemory, platform_->node(node).memory);
+    if (const auto device = deviceOf(task, node)) stock.freeDevices[*device] += parts;
+}
+
 void Holdings::reserveLimited(TaskId task, Seat seat) {
     forEachNode(task, seat, [&](NodeId node, std::uint32_t parts) {
         if (!apartOf(task).empty()) apart_[node.index()].push_back(apartOf(task));
-        Bookings::Stock& stock = bookings_->stock(node);
-        ++stock.holders;
-        stock.freeMemory -= graph_->memory(task) * parts;
-        if (const auto device = deviceOf(task, node)) stock.freeDevices[*device] -= parts;
+        take(bookings_->stock(node), task, node, parts);
+        if (!own_.empty()) take(own_[node.index()], task, node, parts);
     });
 }
 
 void Holdings::releaseLimited(TaskId task, Seat seat, bool ran) {
     forEachNode(task, seat, [&](NodeId node, std::uint32_t parts) {
         if (!apartOf(task).empty()) std::erase(apart_[node.index()], apartOf(task));
-        Bookings::Stock& stock = bookings_->stock(node);
-        stock.freeMemory += graph_->memory(task) * parts;
-        // Rounding must not keep a task that needs all the memory off an idle node.
-        if (--stock.holders == 0) stock.freeMemory = std::max(stock.freeMemory, platform_->node(node).memory);
+        give(bookings_->stock(node), task, node, parts);
+        if (!own_.empty()) give(own_[node.index()], task, node, parts);
         const auto device = deviceOf(task, node);
-        if (!device) return;
-        stock.freeDevices[*device] += parts;
-        for (std::uint32_t part = 0; ran && part < parts; ++part) stock.devices[*device].giveBack({owner_, graph_->kind(task)});
+        for (std::uint32_t part = 0; device && ran && part < parts; ++part)
+            bookings_->stock(node).devices[*device].giveBack({owner_, graph_->kind(task)});
     });
 }
 

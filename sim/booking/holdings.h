@@ -26,6 +26,7 @@ public:
     [[nodiscard]] bool isLight() const { return light_; }
     // Something else than lanes can run out on the node.
     [[nodiscard]] bool limited(NodeId node) const { return limited_ && (!apart_.empty() || bookings_->stock(node).limited); }
+    [[nodiscard]] bool anyLimited() const { return limited_; }
     [[nodiscard]] std::uint32_t lanesOfPart(TaskId task, NodeId node) const {
         if (light_) return 1;
         return graph_->terms(task).wholeNodes ? bookings_->laneCount(node) : graph_->cores(task);
@@ -42,6 +43,8 @@ public:
     }
     // What the node has free now. The spans are valid until that changes.
     [[nodiscard]] NodeView viewOf(NodeId node) const;
+    // What all would have free if this graph were alone. Only where the bookings are shared.
+    [[nodiscard]] std::vector<NodeView> nodesWithoutOthers() const;
 
     void takeLanes(TaskId task, Seat seat) {
         for (const LaneRun& run : seat) bookings_->take(owner_, task, run);
@@ -68,6 +71,8 @@ private:
     [[nodiscard]] std::optional<std::size_t> deviceOf(TaskId task, NodeId node) const;
     [[nodiscard]] std::string_view apartOf(TaskId task) const;
     [[nodiscard]] bool fitsLimited(TaskId task, Seat seat) const;
+    void take(Bookings::Stock& stock, TaskId task, NodeId node, std::uint32_t parts) const;
+    void give(Bookings::Stock& stock, TaskId task, NodeId node, std::uint32_t parts) const;
     void reserveLimited(TaskId task, Seat seat);
     void releaseLimited(TaskId task, Seat seat, bool ran);
     [[nodiscard]] Time setUpDevices(TaskId task, Seat seat);
@@ -78,6 +83,7 @@ private:
     OwnerId owner_;
     bool light_;
     bool limited_ = false;                              // some node is
+    std::vector<Bookings::Stock> own_;                  // by node, where the bookings are shared: what this graph leaves
     std::vector<std::vector<std::string_view>> apart_;  // by node: the groups of the tasks there; empty where no task has one
 };
 

@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/booking/lane_run.h"
 #include "sim/seam/logic.h"
 
 namespace loom {
@@ -47,18 +46,14 @@ public:
         stopped_.clear();
     }
     // For Compute::nodes; valid while the activity is under way.
-    const std::vector<NodeId>* keepNodes(ActivityId id, Seat seat) {
-        std::vector<NodeId>& nodes = nodes_[id];
-        nodes.clear();
-        for (const LaneRun& run : seat)
-            if (nodes.empty() || nodes.back() != run.node) nodes.push_back(run.node);
-        return &nodes;
+    const std::vector<ComputeNode>* keep(ActivityId id, std::vector<ComputeNode> nodes) {
+        return &(nodes_[id] = std::move(nodes));
     }
 
 private:
     std::vector<ActivityRow> rows_;
     std::vector<ActivityId> free_, stopped_;
-    std::map<ActivityId, std::vector<NodeId>> nodes_;
+    std::map<ActivityId, std::vector<ComputeNode>> nodes_;
 };
 
 }  // namespace loom

@@ -8,6 +8,14 @@
 
 namespace loom {
 
+namespace {
+
+void noteUnreachable(const Compute& compute, NodeId keeper, Context& context) {
+    context.note(RecordKind::stateUnreachable, compute.task.value, compute.node.value, keeper.value, compute.attempt);
+}
+
+}  // namespace
+
 const Checkpointer::State* Checkpointer::readable(TaskId task) const {
     const auto found = states_.find(task);
     if (found == states_.end()) return nullptr;
@@ -41,7 +49,11 @@ Time Checkpointer::expected(TaskId task, NodeId node, Time work) const {
 void Checkpointer::begin(const Compute& compute, Time work, Context& context) {
     Attempt& attempt = attempts_[compute.id] = Attempt{compute, work};
     const State* state = readable(compute.task);
-    if (state == nullptr) return computeOn(attempt, context);
+    if (state == nullptr) {
+        computeOn(attempt, context);
+        if (states_.contains(compute.task)) noteUnreachable(compute, states_.at(compute.task).keeper, context);
+        return;
+    }
     attempt.moving = *state;
     attempt.next = Attempt::Step::read;
     attempt.compute.pauses = true;
@@ -84,7 +96,8 @@ bool Checkpointer::pause(ActivityId id, Context& context) {
 void Checkpointer::goOn(Context& context) {
     for (const ActivityId id : std::exchange(due_, {})) {
         Attempt& attempt = attempts_.at(id);
-        if (attempt.next == Attempt::Step::compute)
+        if (attempt.next == Attempt::Step::giveUp) noteUnreachable(attempt.compute, attempt.moving.keeper, context);
+        if (attempt.next == Attempt::Step::compute || attempt.next == Attempt::Step::giveUp)
             computeOn(attempt, context);
         else
             moveState(attempt, context);
@@ -106,8 +119,10 @@ void Checkpointer::transferEnded(ActivityId transfer, bool arrived, Context& con
     if (own.empty()) return;
     Attempt& attempt = attempts_.at(own.mapped());
     activities_->end(std::exchange(attempt.transfer, {}));
-    if (arrived) stateMoved(attempt, context);
-    attempt.next = Attempt::Step::compute;
+    if (arrived)
+        stateMoved(attempt, context);
+    else
+        attempt.next = Attempt::Step::giveUp;
     due_.push_back(own.mapped());
 }
 
@@ -136,8 +151,9 @@ std::vector<ActivityId> Checkpointer::pausedOn(NodeId node) const {
     std::vector<ActivityId> paused;
     for (const auto& [id, attempt] : attempts_) {
         if (!attempt.paused) continue;
-        const std::vector<NodeId>* nodes = attempt.compute.nodes;
-        if (attempt.compute.node == node || (nodes != nullptr && std::find(nodes->begin(), nodes->end(), node) != nodes->end()))
+        const std::vector<ComputeNode>* nodes = attempt.compute.nodes;
+        const auto isThere = [node](const ComputeNode& each) { return each.node == node; };
+        if (attempt.compute.node == node || (nodes != nullptr && std::any_of(nodes->begin(), nodes->end(), isThere)))
             paused.push_back(id);
     }
     return paused;

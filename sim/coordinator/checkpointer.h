@@ -43,7 +43,7 @@ private:
         NodeId keeper;     // none(): it has no bytes, and is always at hand
     };
     struct Attempt {
-        enum class Step : std::uint8_t { read, compute, write };
+        enum class Step : std::uint8_t { read, compute, write, giveUp };  // giveUp: reading or writing
         Compute compute;
         Time work, done = {};
         Step next = Step::compute;

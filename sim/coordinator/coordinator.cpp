@@ -271,9 +271,13 @@ bool Coordinator::canRunSomewhere(TaskId task) const {
         return packGroup(estimate_, idleNodes(), members);
     }
     std::uint64_t parts = 0;
-    for (const NodeId node : estimate_.workers())
-        if (isUp(node) && !duration(task, node).isNever()) parts += partsOnIdle(estimate_, task, node);
-    return parts >= graph_.terms(task).parts;
+    bool anyNear = false;
+    for (const NodeId node : estimate_.workers()) {
+        if (!isUp(node) || duration(task, node).isNever()) continue;
+        parts += partsOnIdle(estimate_, task, node);
+        anyNear = anyNear || isNearEnough(task, node);
+    }
+    return anyNear && parts >= graph_.terms(task).parts;
 }
 
 std::string Coordinator::failure() const {
@@ -291,7 +295,7 @@ std::string Coordinator::failure() const {
             return rest + (gangs_.has(task) ? " and the tasks it begins with need" : " needs") + " more than the live nodes have";
         if (gangs_.has(task) && waiting.stage != Stage::ready) return rest + " waits for the tasks it begins with";
         if (waiting.stage == Stage::placed)
-            return rest + " waits on node " + platform_.node(waiting.node).name + " for inputs that never come";
+            return rest + " waits on node " + platform_.node(waiting.node).name + (waiting.told ? " for inputs that never come" : " for an order that never comes");
         if (waiting.stage == Stage::ready && canRunSomewhere(task)) return rest + " was never placed by the scheduler";
         return rest + " has no live node to run on";
     }

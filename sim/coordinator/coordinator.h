@@ -76,6 +76,8 @@ public:
     [[nodiscard]] std::uint64_t done() const override { return committed_; }
 
 private:
+    // So many waiting gangs, or tasks with terms, are passed over in search of one that fits: long queues must not cost their square.
+    static constexpr std::size_t kLookAhead = 32;
     // Up to `backoff` a task waits; an absent one has not been added yet.
     enum class Stage : std::uint8_t { blocked, ready, placed, backoff, running, committed, absent };
     struct TaskRow {
@@ -174,10 +176,12 @@ private:
     void retryHeldBack(Context& context);
     void begin(TaskId task, Seat seat, Context& context);
     ActivityId launch(TaskId task, Seat seat, Context& context);
+    [[nodiscard]] std::vector<ComputeNode> pacesOf(TaskId task, Seat seat, Time longest) const;
     void stop(ActivityId attempt, Reason reason, Context& context);
 
     // gangs.cpp: tasks that begin together
     [[nodiscard]] std::vector<GroupMember> waitingOf(GangId gang) const;
+    [[nodiscard]] std::uint32_t lanesOf(std::span<const GroupMember> members) const;
     [[nodiscard]] bool mayTake(std::span<const GroupMember> members) const;
     void readyGangs();
     Reason placeGang(GangId gang, Context& context);
@@ -202,9 +206,10 @@ private:
     void dropWaitingSeconds(Context& context);
 
     // turns.cpp: a graph beside others
-    void noteCrowdedOut(TaskId task, std::uint32_t lanes);
+    [[nodiscard]] bool isLarge(TaskId task) const;
+    void noteCrowdedOut(TaskId task);
     [[nodiscard]] TaskId firstWithoutRoom();
-    [[nodiscard]] std::vector<NodeLanes> lanesToGather();
+    void gatherFor(TaskId task, Wants& wants) const;
     [[nodiscard]] std::vector<NodeLanes> lanesUnheardOf();
 
     // hosting.cpp: a scheduler that lives on a node, or takes time

@@ -16,12 +16,15 @@ std::vector<GroupMember> Coordinator::waitingOf(GangId gang) const {
     return members;
 }
 
-bool Coordinator::mayTake(std::span<const GroupMember> members) const {
-    if (share_ == nullptr) return true;
+std::uint32_t Coordinator::lanesOf(std::span<const GroupMember> members) const {
     std::uint32_t lanes = 0;
     for (const GroupMember& member : members)
         for (const NodeParts& each : member.nodes) lanes += each.parts * holdings_.lanesOfPart(member.task, each.node);
-    return share_->allows(holdings_.owner(), lanes);
+    return lanes;
+}
+
+bool Coordinator::mayTake(std::span<const GroupMember> members) const {
+    return share_ == nullptr || share_->allows(holdings_.owner(), lanesOf(members));
 }
 
 void Coordinator::readyGangs() {
@@ -84,7 +87,7 @@ void Coordinator::replanGang(GangId gang, Context& context) {
 // A gang that lacks nothing but room stays in starting_.
 void Coordinator::beginGangs(Context& context) {
     const auto isDue = [this](TaskId task) { return !waits(task) || isPrepared(task); };
-    std::erase_if(starting_, [&](GangId gang) {
+    const auto leaves = [&](GangId gang) {
         if (!gangs_.all(gang, isDue)) return true;
         std::vector<GroupMember> members = waitingOf(gang);
         if (members.empty()) return true;
@@ -92,7 +95,15 @@ void Coordinator::beginGangs(Context& context) {
         if (queues_) return beginQueuedGang(members, context);
         for (const GroupMember& member : members) begin(member.task, seats_.of(member.task), context);
         return true;
-    });
+    };
+    std::size_t passed = 0;
+    for (auto next = starting_.begin(); next != starting_.end() && (!queues_ || passed < kLookAhead);) {
+        const auto gang = next++;
+        if (leaves(*gang))
+            starting_.erase(gang);
+        else
+            ++passed;
+    }
 }
 
 bool Coordinator::beginPlannedGang(std::span<GroupMember> members, Context& context) {

@@ -6,6 +6,7 @@
 namespace loom {
 
 void Coordinator::readLetters(Context& context) {
+    if (share_ != nullptr && link_->takeChanged()) share_->ask(holdings_.owner());  // lanes may be kept for what was under way
     for (const SchedulerLink::Letter& letter : link_->takeArrived()) {
         if (const Order* order = std::get_if<Order>(&letter)) {
             if (order->number == orders_[order->task.index()]) hearOrder(order->task, context);

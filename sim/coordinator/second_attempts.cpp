@@ -8,11 +8,20 @@
 
 namespace loom {
 
+namespace {
+
+Time longestEstimate(const Estimator& estimate, TaskId task, Seat seat) {
+    Time longest = Time::zero();
+    for (const LaneRun& run : seat) longest = std::max(longest, estimate.computeTime(task, run.node));
+    return longest;
+}
+
+}  // namespace
+
 // The task's attempt is looked at again when it should long have ended. A member of a gang cannot begin again by itself.
 void Coordinator::watch(TaskId task, Context& context) {
     if (gangs_.has(task)) return;
-    Time work = Time::zero();
-    for (const LaneRun& run : seatOf(task)) work = std::max(work, estimate_.computeTime(task, run.node));
+    const Time work = longestEstimate(estimate_, task, seatOf(task));
     const Time expected = options_.host.start + checkpointer_.expected(task, row(task).node, work);
     deadlines_.add(context.now() + Time::fromSeconds(expected.seconds() * options_.secondAttempts), {task, row(task).attempts});
     deadlines_.arm(context);
@@ -48,7 +57,7 @@ bool Coordinator::placeSecond(TaskId task, Context& context) {
         const Seat seat = finder_.free(task, node, running);
         if (seat.empty() || !mayTake(seat)) continue;
         const Time start = inputsThere(view, task, node);
-        const Time finish = start + estimate_.computeTime(task, node);
+        const Time finish = start + longestEstimate(estimate_, task, seat);
         if (!finish.isNever()) options.push_back({node, start, start, finish, finish.seconds()});
     }
     if (options.empty()) return false;

@@ -50,10 +50,11 @@ void Coordinator::tryBegin(TaskId task, Context& context) {
 // A task that is first in its lanes begins if there is room.
 void Coordinator::beginLined(TaskId task, Context& context) {
     const Seat line = seats_.of(task);
-    if (static_ && !(turns_.isNext(task, line, laneKey(task)) && holdings_.fits(task, line))) return;
+    if (static_ && !turns_.isNext(task, line, laneKey(task))) return;
+    if (static_ && !holdings_.fits(task, line)) return noteCrowdedOut(task);
     const Seat seat = contested_ ? finder_.freeLike(task, line) : line;
     if (seat.empty())
-        noteCrowdedOut(task, laneCount(line));
+        noteCrowdedOut(task);
     else if (mayTake(seat))
         occupy(task, line, seat, context);
     else
@@ -76,20 +77,24 @@ void Coordinator::occupy(TaskId task, Seat line, Seat seat, Context& context) {
 void Coordinator::serve(NodeId node, Context& context) {
     if (!isUp(node)) return;
     Seat seat;
-    const auto fits = [&](TaskId task) {
+    std::size_t passed = 0;  // tasks with terms
+    const auto endsSearch = [&](TaskId task) {
         seat = finder_.free(task, node);
         if (!seat.empty() && mayTake(seat)) return true;
-        if (seat.empty()) noteCrowdedOut(task, holdings_.lanesOfPart(task, node) * graph_.terms(task).parts);
+        if (plain_) return false;
+        if (seat.empty()) noteCrowdedOut(task);
         if (!seat.empty() || graph_.terms(task).parts > 1) heldBackAt_.insert(node);
-        return false;
+        seat = {};
+        return graph_.termsNumber(task) != 0 && ++passed == kLookAhead;
     };
     while (bookings_.freeLanes(node) > 0 && waiting_.hasReady(node)) {
         if (!mayTakeMore()) {
             heldBackAt_.insert(node);
             return;
         }
-        const TaskId task = waiting_.first(node, fits);
-        if (!task.valid()) return;
+        passed = 0;
+        const TaskId task = waiting_.first(node, endsSearch);
+        if (seat.empty()) return;
         beginQueued(task, seat, context);
     }
 }
@@ -120,8 +125,8 @@ ActivityId Coordinator::launch(TaskId task, Seat seat, Context& context) {
     Time work = duration(task, first.node);
     if (seat.size() > 1) {
         compute.cores = laneCount(seat);
-        compute.nodes = activities_.keepNodes(compute.id, seat);
-        for (const NodeId node : *compute.nodes) work = std::max(work, duration(task, node));
+        for (const LaneRun& run : seat) work = std::max(work, duration(task, run.node));
+        compute.nodes = activities_.keep(compute.id, pacesOf(task, seat, work));
         noteLanes(RecordKind::partHeld, task.value, seat, context);
     }
     if (!plain_) {
@@ -135,6 +140,14 @@ ActivityId Coordinator::launch(TaskId task, Seat seat, Context& context) {
     compute.duration += work;
     context.request(compute);
     return compute.id;
+}
+
+std::vector<ComputeNode> Coordinator::pacesOf(TaskId task, Seat seat, Time longest) const {
+    std::vector<ComputeNode> nodes;
+    holdings_.forEachNode(task, seat, [&](NodeId node, std::uint32_t) {
+        nodes.push_back({node, std::max(1.0, longest.seconds() / std::max(1e-9, duration(task, node).seconds()))});
+    });
+    return nodes;
 }
 
 void Coordinator::stop(ActivityId attempt, Reason reason, Context& context) {

@@ -20,63 +20,74 @@ void Coordinator::takeTurn(Context& context) {
     const bool placesAtOnce = !lined_ && !queues_ && !view_->isLate();
     wants.more = !failed_ && committed_ < knownTasks_ && !(placesAtOnce && view_->ready().empty() && slow_.empty());
     if (wants.more && hasScheduler()) {
-        wants.gathered = lanesToGather();
-        if (!lined_ && !queues_ && view_->isLate()) wants.unheard = lanesUnheardOf();
+        if (const TaskId task = firstWithoutRoom(); task.valid()) gatherFor(task, wants);
+        if (!lined_ && view_->isLate()) wants.unheard = lanesUnheardOf();
     }
     share_->endTurn(self, std::move(wants));
 }
 
-void Coordinator::noteCrowdedOut(TaskId task, std::uint32_t lanes) {
-    if (share_ != nullptr && lanes > 1) crowdedOut_.insert(task);
+// What a single small task of another graph leaves may not be enough for it.
+bool Coordinator::isLarge(TaskId task) const {
+    const TaskTerms& terms = graph_.terms(task);
+    return gangs_.has(task) || terms.wholeNodes || terms.parts > 1 || graph_.cores(task) > 1 ||
+           (graph_.memory(task) > 0 && !estimate_.isPlain(task));
 }
 
-// The first task that has all it needs but lanes; none() where there is none.
+void Coordinator::noteCrowdedOut(TaskId task) {
+    if (share_ != nullptr && isLarge(task)) crowdedOut_.insert(task);
+}
+
+// The first large task that has all it needs but room; none() where there is none.
 TaskId Coordinator::firstWithoutRoom() {
-    if (!lined_ && !queues_) return view_->ready().empty() ? TaskId::none() : view_->ready().tasks().front();
+    if (holdings_.isLight() && !holdings_.anyLimited()) return TaskId::none();
+    if (!lined_ && !queues_) {
+        const std::span<const TaskId> ready = view_->ready().tasks();
+        for (const TaskId task : ready.first(std::min(ready.size(), kLookAhead)))
+            if (isLarge(task)) return task;
+        return TaskId::none();
+    }
     if (!starting_.empty()) return waitingOf(*starting_.begin()).front().task;
     while (!crowdedOut_.empty() && !isPrepared(*crowdedOut_.begin())) crowdedOut_.erase(crowdedOut_.begin());
     return crowdedOut_.empty() ? TaskId::none() : *crowdedOut_.begin();
 }
 
-// Where that task, or its gang, would fit if the other graphs left. Nothing for a task of one lane, which takes any that comes
-// free.
-std::vector<NodeLanes> Coordinator::lanesToGather() {
-    const TaskId task = holdings_.isLight() ? TaskId::none() : firstWithoutRoom();
-    if (!task.valid()) return {};
-    const TaskTerms& terms = graph_.terms(task);
-    if (!gangs_.has(task) && !terms.wholeNodes && terms.parts == 1 && graph_.cores(task) == 1) return {};
+// If the task, or its gang, would fit once the other graphs left, they are to begin nothing in the room that it could use.
+void Coordinator::gatherFor(TaskId task, Wants& wants) const {
     std::vector<GroupMember> members =
         gangs_.has(task) ? waitingOf(gangs_.of(task)) : std::vector<GroupMember>{{task, row(task).node}};
-    std::vector<NodeLanes> lanes;
-    if (lined_) {
+    std::vector<NodeView> nodes = holdings_.nodesWithoutOthers();
+    if (lined_ || (queues_ && !gangs_.has(task) && graph_.terms(task).parts == 1)) {
+        for (NodeView& node : nodes) node.up = false;
+        nodes[row(task).node.index()].up = true;
         for (const GroupMember& member : members)
-            for (const LaneRun& run : seats_.of(member.task)) lanes.push_back({run.node, run.lanes});
-        return lanes;
+            for (const LaneRun& run : lined_ ? seats_.of(member.task) : Seat()) nodes[run.node.index()].up = true;
     }
-    std::vector<NodeView> nodes = idleNodes();
-    for (std::size_t n = 0; n < nodes.size(); ++n) {
-        nodes[n].freeCores -= bookings_.held(holdings_.owner(), NodeId(n));
-        nodes[n].apart = holdings_.viewOf(NodeId(n)).apart;
+    if (!packGroup(estimate_, nodes, members)) return;
+    wants.needed = lanesOf(members);
+    const bool lanesAlone = graph_.memory(task) == 0 && graph_.accelerator(task).empty() && !graph_.terms(task).wholeNodes;
+    for (const NodeId node : estimate_.workers()) {
+        const NodeView& view = nodes[node.index()];
+        const auto couldUse = [&](const GroupMember& member) {
+            return view.freeCores >= holdings_.lanesOfPart(member.task, node) && view.freeMemory >= graph_.memory(member.task) &&
+                   estimate_.canRun(member.task, node);
+        };
+        if (view.up && std::any_of(members.begin(), members.end(), couldUse))
+            wants.gathered.push_back({node, lanesAlone ? wants.needed : view.freeCores});
     }
-    if (!packGroup(estimate_, nodes, members)) return {};
-    if (queues_ && !gangs_.has(task) && members.front().nodes.front().node != row(task).node) return {};
-    for (const GroupMember& member : members)
-        for (const NodeParts& each : member.nodes)
-            lanes.push_back({each.node, each.parts * holdings_.lanesOfPart(member.task, each.node)});
-    return lanes;
 }
 
-// Free lanes that the scheduler would use if it knew of them.
+// Free lanes that the graph would use if its scheduler knew of them and of its ready tasks, or their node of its orders.
 std::vector<NodeLanes> Coordinator::lanesUnheardOf() {
     std::vector<NodeLanes> lanes;
-    std::size_t wanted = view_->ready().tasks().size();
+    std::size_t unplaced = view_->readyCount();
     for (const NodeId node : estimate_.workers()) {
-        if (wanted == 0) break;
-        const std::uint32_t free = isUp(node) ? bookings_.freeLanes(node) : 0;
-        const std::uint32_t shown = view_->open().contains(node) ? view_->nodes()[node.index()].freeCores : 0;
-        if (free <= shown) continue;
-        lanes.push_back({node, static_cast<std::uint32_t>(std::min<std::size_t>(wanted, free - shown))});
-        wanted -= lanes.back().lanes;
+        const std::size_t free = isUp(node) ? bookings_.freeLanes(node) : 0;
+        if (free == 0 || (link_ && link_->losesMessages(node))) continue;
+        const std::size_t ordered = std::min(free, queues_ && link_ ? link_->ordersUnderWay(node) : 0);
+        const std::size_t shown = view_->open().contains(node) ? view_->nodes()[node.index()].freeCores : 0;
+        const std::size_t unheard = std::min(unplaced, free - std::min(free, std::max(shown, ordered)));
+        unplaced -= unheard;
+        if (ordered + unheard > 0) lanes.push_back({node, static_cast<std::uint32_t>(ordered + unheard)});
     }
     return lanes;
 }

@@ -120,6 +120,7 @@ void SchedulerLink::lose(Key key, Reason reason, Context& context) {
     context.note(isReport(key) ? RecordKind::reportLost : RecordKind::orderLost, options_.workload, nodeOf(key).value,
                  static_cast<std::uint32_t>(reason));
     Connection& connection = connections_[key];
+    changed_ = true;
     if (!connection.retryAt.isNever() || connection.losses == kMostMessageLosses) return;
     const Time wait = Time::fromSeconds(std::min(std::ldexp(kLeastResend, static_cast<int>(connection.losses++)), kMostResend));
     connection.retryAt = context.now() + wait;
@@ -132,8 +133,19 @@ void SchedulerLink::deliver(Key key, std::uint32_t upTo) {
         arrived_.push_back(std::move(connection.letters.front()));
         connection.letters.pop_front();
         connection.losses = 0;
+        changed_ = true;
     }
     if (connection.arrived == connection.left) connection.retryAt = Time::never();
+}
+
+std::size_t SchedulerLink::ordersUnderWay(NodeId node) const {
+    const auto found = connections_.find(2 * node.value);
+    return found != connections_.end() ? found->second.letters.size() : 0;
+}
+
+bool SchedulerLink::losesMessages(NodeId node) const {
+    return std::any_of(connections_.lower_bound(2 * node.value), connections_.upper_bound(2 * node.value + 1),
+                       [](const auto& each) { return each.second.losses > 0; });
 }
 
 std::string SchedulerLink::trouble() const {

@@ -5,6 +5,7 @@
 #include <deque>
 #include <map>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -58,6 +59,11 @@ public:
     void hear(const Unreceived& message, Context& context);
     // What has arrived since the last call, in that order.
     std::vector<Letter> takeArrived();
+    // Whether anything has arrived or was lost since the last call.
+    bool takeChanged() { return std::exchange(changed_, false); }
+    [[nodiscard]] std::size_t ordersUnderWay(NodeId node) const;
+    // The last message to the node, or from it, was lost.
+    [[nodiscard]] bool losesMessages(NodeId node) const;
     // One sentence while messages of some connection are lost; else empty.
     [[nodiscard]] std::string trouble() const;
 
@@ -83,6 +89,7 @@ private:
     const Bookings* bookings_;
     MessageFaults faults_;
     bool up_ = true;
+    bool changed_ = false;
     Time busyUntil_;
     std::map<Key, Connection> connections_;
     std::vector<Letter> arrived_;

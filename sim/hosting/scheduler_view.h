@@ -53,6 +53,10 @@ public:
     [[nodiscard]] const NodeSet& open() const { return open_; }
     [[nodiscard]] ReadyLine& ready() { return ready_; }
     [[nodiscard]] std::vector<TaskNews>& news() { return news_; }
+    // With those that wait for a report.
+    [[nodiscard]] std::size_t readyCount() const {
+        return ready_.tasks().size() + (unreported_ ? unreported_->unknownReady() : 0);
+    }
     // Of a task that is ready.
     [[nodiscard]] bool knowsReady(TaskId task) const { return !late_ || heard_[task.index()]; }
 

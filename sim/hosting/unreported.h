@@ -28,6 +28,7 @@ public:
     void add(const TaskNews& news);
     // The task is ready. True when the scheduler knows; else a later hear() names it.
     bool isKnownReady(TaskId task) { return !await({task, 0}); }
+    [[nodiscard]] std::size_t unknownReady() const { return waiting_.size(); }
     void forgetReady(const std::function<bool(TaskId)>& stale);
 
     // One for each node on which something happened since the last call.

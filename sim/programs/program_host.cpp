@@ -94,7 +94,8 @@ void ProgramHost::end(ProcessId process, Reason reason, Context& context) {
     for (const Waiting& waiting : here.inbox)
         if (waiting.kind == Waiting::Kind::letter) freeMail_.push_back(waiting.letter);
     here.inbox.clear();
-    if (std::exchange(here.finished, false)) ++unfinished_;
+    const bool excused = population_.programOf(process).program->background && scenario_.graph->taskCount() > 0;
+    if (std::exchange(here.finished, excused) != excused) unfinished_ += excused ? std::size_t(-1) : 1;
     note(context, RecordKind::processDown, process.value, static_cast<std::uint32_t>(reason), Record::kNone);
 }
 

@@ -10,6 +10,7 @@
 #include "core/graph/graph_builder.h"
 #include "core/graph/graph_measures.h"
 #include "core/scenario/check_terms.h"
+#include "core/scenario/fold_cores.h"
 #include "core/scenario/shapes_in_use.h"
 
 namespace loom {
@@ -47,6 +48,16 @@ Result<TaskGraph> rebuilt(const TaskGraph& graph, Change change) {
         }
     }
     return builder.build();
+}
+
+// For the wide jobs of a batch log: a thread cannot compute on several nodes.
+Result<TaskGraph> onOneNodeEach(const TaskGraph& graph, const Platform& platform) {
+    const std::uint32_t widest = widestNode(platform);
+    return rebuilt(graph, [widest](TaskId, TaskAttributes& task) {
+        const std::uint32_t parts = std::min(std::exchange(task.terms.parts, 1), std::max(1u, widest / task.cores));
+        task.cores *= parts;
+        task.memory *= parts;
+    });
 }
 
 // Worker i stands for node `standsFor[i]`; the storage node, if it has no cores, comes last.
@@ -166,7 +177,7 @@ Status checkRunsForReal(const Scenario& scenario) {
     const ShapesInUse has = shapesInUse(scenario);
     for (const auto& [used, what] : {std::pair(has.workloads, "several workloads"), {has.hostedScheduler, "a scheduler that lives on a node or takes time"},
                                      {has.saves > 0, "save points"}, {has.secondAttempts, "second attempts"},
-                                     {has.parts > 0, "tasks of several parts"}, {has.programCores, "programs that take cores"}})
+                                     {has.parts > 0 && !std::holds_alternative<FileReference>(scenario.file.workload), "tasks of several parts"}, {has.programCores, "programs that take cores"}})
         if (used) return failure(std::string("a real run cannot have ") + what + "; this scenario can only be simulated");
     return Done{};
 }
@@ -187,6 +198,12 @@ Result<RealScenario> realScenario(const Scenario& scenario) {
     }
     if (!real.shaped) derived->file.network = Spec{"unshared", {}};
     derived->file.compute = Spec{"slots", {}};
+    if (shapesInUse(scenario).parts > 0) {
+        Result<TaskGraph> folded = onOneNodeEach(*scenario.graph, platform);
+        if (!folded) return folded.error();
+        derived->graph = std::make_shared<const TaskGraph>(std::move(*folded));
+        out.notes.emplace_back("Jobs over several nodes take one whole node each.");
+    }
     if (!real.shaped || platform.totalCores() != workers) {
         std::size_t freed = 0;
         InlinePlatform description = linkWorkers(platform, nameWorkers(platform, workers, !scenario.graph->distinctTerms().empty()), real.shaped);
@@ -194,7 +211,7 @@ Result<RealScenario> realScenario(const Scenario& scenario) {
         if (!built) return built.error();
         derived->platform = std::make_shared<const Platform>(std::move(*built));
         derived->file.platform = std::move(description);
-        Result<std::shared_ptr<const TaskGraph>> graph = graphForThreads(scenario.graph, *derived->platform, freed);
+        Result<std::shared_ptr<const TaskGraph>> graph = graphForThreads(derived->graph, *derived->platform, freed);
         if (!graph) return graph.error();
         derived->graph = std::move(*graph);
         if (freed > 0)

@@ -10,6 +10,12 @@
 
 namespace loom {
 
+// One of the nodes of an attempt. All go at the pace of the slowest.
+struct ComputeNode {
+    NodeId node;
+    double pace = 1;  // how many times as fast as the slowest it is while none is slowed down
+};
+
 // Run a task on a node. The process has checked that the slots are free; `duration` is what the attempt takes on an
 // undisturbed node (simulated world), a real world runs the task's kernel instead.
 struct Compute {
@@ -20,7 +26,7 @@ struct Compute {
     std::uint16_t attempt = 0;
     std::uint32_t cores = 1;  // lanes, of all nodes
     Time duration;
-    const std::vector<NodeId>* nodes = nullptr;  // all of them, or null: `node` alone; outlives the attempt
+    const std::vector<ComputeNode>* nodes = nullptr;  // all of them, or null: `node` alone; outlives the attempt
     bool goesOn = false;  // the attempt with this id goes on after a pause
     bool pauses = false;  // the attempt is not over when this is: it reads or writes its state then
 };

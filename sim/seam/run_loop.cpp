@@ -105,10 +105,9 @@ private:
     }
 
     LoopResult endUnfinished() {
-        std::string why = "nothing can happen any more, but work remains";
         for (const Logic* logic : logics_)
-            if (!logic->finished() && !logic->failure().empty()) why = logic->failure();
-        return end(Outcome::stuck, why);
+            if (!logic->finished() && !logic->failure().empty()) return end(Outcome::stuck, logic->failure());
+        return end(Outcome::stuck, "nothing can happen any more, but work remains");
     }
 
     LoopResult end(Outcome outcome, std::string failure) {

@@ -1,5 +1,6 @@
 // The simulated world's tasks: on which nodes they compute and how fast, and those that share the cores of their node.
 #include <algorithm>
+#include <limits>
 
 #include "sim/virtual/sim_world.h"
 
@@ -7,14 +8,14 @@ namespace loom {
 
 bool SimWorld::isOn(const Activity& activity, NodeId node) {
     if (activity.kind != Kind::compute || activity.nodes == nullptr) return activity.node == node;
-    return std::find(activity.nodes->begin(), activity.nodes->end(), node) != activity.nodes->end();
+    return std::any_of(activity.nodes->begin(), activity.nodes->end(), [node](const ComputeNode& each) { return each.node == node; });
 }
 
 // All parts wait for the slowest.
 double SimWorld::speedOf(const Activity& activity) const {
-    double factor = nodes_[activity.node.index()].speedFactor;
-    if (activity.nodes == nullptr) return factor;
-    for (const NodeId node : *activity.nodes) factor = std::min(factor, nodes_[node.index()].speedFactor);
+    if (activity.nodes == nullptr) return nodes_[activity.node.index()].speedFactor;
+    double factor = std::numeric_limits<double>::infinity();
+    for (const ComputeNode& each : *activity.nodes) factor = std::min(factor, each.pace * nodes_[each.node.index()].speedFactor);
     return factor;
 }
 

@@ -60,7 +60,7 @@ void SimWorld::scheduleCompute(ActivityId id) {
     Activity& a = activities_[id.index()];
     const double factor = speedOf(a);
     ++a.generation;
-    if (factor == 0) return;  // until the node's profile says more
+    if (factor == 0 || a.remaining >= 0x1p63) return;  // until the node's profile says more; beyond the end of time
     const Time left = factor == 1 ? Time::fromNanoseconds(static_cast<std::int64_t>(a.remaining))
                                   : Time::fromSeconds(a.remaining / factor / 1e9);
     calendar_.push(now_ + left, Phase::completion, Entry{id.value, a.generation});

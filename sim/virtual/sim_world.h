@@ -56,7 +56,7 @@ private:
         double remaining = 0;     // compute: nominal ns left at `since`
         Time since;
         Time delay;               // transfer: before it begins to move
-        const std::vector<NodeId>* nodes = nullptr;  // compute on several nodes: all of them
+        const std::vector<ComputeNode>* nodes = nullptr;  // compute on several nodes: all of them
     };
     // What an entry of the calendar is about. Completions: an activity, void if that has another generation by now; faults
     // and messages: a row; timers: the process's number for it, and (as generation) the process.

@@ -132,6 +132,7 @@ void LogPanel::rowChosen(const QModelIndex& index) {
         case RecordKind::partHeld:
         case RecordKind::stateSaved:
         case RecordKind::stateRestored:
+        case RecordKind::stateUnreachable:
         case RecordKind::workAdded:
         case RecordKind::taskRetry:
         case RecordKind::placementRefused:

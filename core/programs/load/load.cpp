@@ -90,6 +90,7 @@ Program loadProgram() {
     program.words.detail = "round";
     program.ends = true;
     program.cores = 1;
+    program.background = true;
     program.make = [](const Population&, const ProgramInstance& instance, std::size_t) -> std::unique_ptr<Process> {
         return std::make_unique<LoadProcess>(instance.params);
     };

@@ -21,6 +21,14 @@ TEST(WideTasks, FeelEachOfTheirNodes) {
     }
 }
 
+TEST(WideTasks, AFastNodeMayBeSlowedDownToThePaceOfTheSlowest) {
+    const std::string unequal =
+        "'platform': {'nodes': [{'id': 'n0', 'speed': 10}, {'id': 'n1', 'speed': 1}], 'links': {'full': {'bandwidth': 1}}}," +
+        kTwoWholeNodes + ", 'failures': {'slowdowns': [{'node': 'n0', 'at': 0, 'factor': ";
+    EXPECT_EQ(lastEndOf(*judgedRun(unequal + "5}]}")), 10);
+    EXPECT_EQ(lastEndOf(*judgedRun(unequal + "20}]}")), 20);
+}
+
 TEST(Places, APlannedTaskThatMustMoveKeepsToItsNodes) {
     const RunPtr run = judgedRun(onNodes(3, 1, "'heft'") + R"('workload': {'tasks': [{'id': 'a', 'work': 5, 'on': ['n1', 'n2']}]},
         'failures': {'crashes': [{'node': 'n1', 'at': 1}]})");
@@ -103,10 +111,15 @@ TEST(SavePoints, WritersShareADisk) {
     EXPECT_EQ(lastEndOf(*run), 13);  // written from 4 to 8 s, read from 10 to 11 s
 }
 
-TEST(SavePoints, AStateOnANodeThatIsDownIsOfNoUse) {
-    EXPECT_EQ(
-        lastEndOf(*judgedRun(onNodes(2, 1) + savingTask("'bytes': 2") + ", 'failures': {'crashes': [{'node': 'n0', 'at': 7}]}")),
-        17);
+TEST(SavePoints, ANodeThatIsDownNeitherGivesNorTakesAState) {
+    EXPECT_EQ(tell(*judgedRun(onNodes(2, 1) + savingTask("'bytes': 2, 'to': 'n0'") +
+                              ", 'failures': {'crashes': [{'node': 'n0', 'at': 7}]}"),
+                   "stateUnreachable end"),
+              "7 stateUnreachable\n11 stateUnreachable\n15 stateUnreachable\n17 end a n1:0 #1\n");
+}
+
+TEST(SavePoints, ACostBeyondTheEndOfTimeIsSaid) {
+    EXPECT_THAT(judgedRun(onNodes(1, 1) + savingTask("'cost': 1e10"))->failure, testing::HasSubstr("292 years"));
 }
 
 // With exponential failures M apart, a stretch t and its save d take M (e^((t + d) / M) - 1), and each failure a repair.

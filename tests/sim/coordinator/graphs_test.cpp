@@ -60,6 +60,16 @@ TEST(SeveralGraphs, ASchedulerThatHearsLateGetsItsShare) {
     EXPECT_NEAR(endsOfTwo(onNodes(2, 2), kStream, bagOf("b", 40, late))[1], 5 + 40 / 2.0, 1.7);
 }
 
+TEST(SeveralGraphs, AnUrgentTaskGetsTheMemoryThatComesFree) {
+    const std::string small =
+        R"({'name': 'a', 'scheduler': 'fifo', 'workload': {'tasks': [{'id': 'a', 'work': 2, 'memory': 5}, {'id': 'b', 'work': 3, 'memory': 5}, {'id': 'c', 'work': 9, 'memory': 5}]}})";
+    for (const std::string scheduler : kEachKind)
+        EXPECT_THAT(
+            endsOfTwo("'platform': 'full[nodes=1,cores=4,speed=1,memory=10]', 'scheduler': " + scheduler + ",", small,
+                      "{'name': 'b', 'submit': 1, 'priority': 1, 'workload': {'tasks': [{'id': 't', 'work': 1, 'memory': 8}]}}"),
+            testing::ElementsAre(13, 4));
+}
+
 TEST(SeveralGraphs, ShareMemory) {
     const std::string large = "'workload': {'tasks': [{'id': 't', 'work': 5, 'memory': 6}]}}";
     EXPECT_THAT(endsOfTwo("'platform': 'full[nodes=1,cores=4,speed=1,memory=10]',", "{'name': 'a', 'scheduler': 'fifo', " + large,
@@ -81,6 +91,13 @@ TEST(ProcessWork, IsSlowedAndLostWithItsNode) {
     const RunPtr run = judgedRun(onNodes(1, 1) + R"('programs': [{'name': 'p', 'run': 'load[work=2,every=0,times=2]'}],
         'failures': {'slowdowns': [{'node': 'n0', 'at': 0, 'factor': 2}], 'crashes': [{'node': 'n0', 'at': 5, 'repair': 1}]})");
     EXPECT_EQ(tell(*run, "workEnd over"), "4 workEnd\n5 workEnd\n10 workEnd\n10 over finished\n");
+}
+
+TEST(ProcessWork, LoadOnADeadNodeDoesNotFailTheRun) {
+    EXPECT_EQ(judgedRun(onNodes(2, 1) + "'workloads': [" + bagOf("a", 8) +
+                        "], 'programs': [{'name': 'p', 'run': 'load'}], 'failures': {'crashes': [{'node': 'n1', 'at': 2}]}")
+                  ->outcome,
+              Outcome::finished);
 }
 
 const std::string kGrowsTwice =
