@@ -137,8 +137,12 @@ int explain(const ExplainOptions& options) {
     }();
     if (!explained) return reportError(explained.error().in(options.input), kRunFailed);
     const TaskReasons& reasons = explained->reasons;
-    if (reasons.decisions.empty())
-        return reportError(Error{options.input, {}, schedulerOf(**scenario, *task).text() + " was not asked about task '" + options.task + "'"}, kRunFailed);
+    if (reasons.decisions.empty()) {
+        std::string why = schedulerOf(**scenario, *task).text() + " was not asked about task '" + options.task + "'";
+        const std::vector<std::string> account = accountOf(**scenario, *task, reasons);
+        for (std::size_t i = 0; i < account.size(); ++i) why += (i == 0 ? ". " : " ") + account[i];
+        return reportError(Error{options.input, {}, why}, kRunFailed);
+    }
     // Where it was at the end of the run; what a lost node left without a place was last decided about before.
     const MadeDecision* const inForce = reasons.inForce(Time::never());
     const MadeDecision& last = inForce != nullptr ? *inForce : reasons.decisions.back();

@@ -17,6 +17,9 @@ namespace loom::cli {
 
 namespace {
 
+// The last state, not added yet, is listed only for graphs that grow.
+std::size_t statesOf(const Run& run) { return kTaskStates - (run.scenario->graph->additions().empty() ? 1 : 0); }
+
 using Json = nlohmann::ordered_json;
 
 Json stateJson(const Run& run, const Replay& replay) {
@@ -24,7 +27,7 @@ Json stateJson(const Run& run, const Replay& replay) {
     json["time"] = replay.time().seconds();
     json["record"] = replay.position();
     json["states"] = Json::object();
-    for (std::size_t s = 0; s < kTaskStates; ++s)
+    for (std::size_t s = 0; s < statesOf(run); ++s)
         json["states"][stateWord(static_cast<TaskState>(s))] = replay.countOf(static_cast<TaskState>(s));
     json["transfers"] = replay.transfers().size();
     json["nodes"] = Json::array();
@@ -44,7 +47,7 @@ void printState(const Run& run, const Replay& replay) {
     std::printf("\nat %s, after %zu of %zu records:\n\n", seconds(replay.time().seconds()).c_str(), replay.position(),
                 run.trace->size());
     Table states({"tasks", "number"});
-    for (std::size_t s = 0; s < kTaskStates; ++s)
+    for (std::size_t s = 0; s < statesOf(run); ++s)
         states.add({stateWord(static_cast<TaskState>(s)), std::to_string(replay.countOf(static_cast<TaskState>(s)))});
     states.print();
     std::printf("\n%zu transfers under way\n\n", replay.transfers().size());

@@ -24,9 +24,9 @@ public:
     [[nodiscard]] const loom::View& view() const { return *view_; }
     [[nodiscard]] const loom::TaskGraph& graph() const { return view_->estimate.graph(); }
     [[nodiscard]] const loom::Platform& platform() const { return view_->estimate.platform(); }
-    [[nodiscard]] loom::PartialSchedule* schedule() const { return schedule_; }  // null in a moment
+    [[nodiscard]] loom::PartialSchedule* schedule() const { return schedule_; }                      // null in a moment
     [[nodiscard]] const loom::PlacingRound* round() const { return inMoment_ ? &round_ : nullptr; }  // null outside a moment
-    [[nodiscard]] bool isReady(loom::TaskId task) const { return ready_[task.index()]; }                        // and not placed
+    [[nodiscard]] bool isReady(loom::TaskId task) const { return ready_[task.index()]; }             // and not placed
     // In a moment: the task must be ready and fit.
     void place(loom::TaskId task, loom::NodeId node);
 

@@ -8,8 +8,8 @@
 
 namespace loom {
 
-// Its tasks and data objects are numbered behind those of earlier pieces, and only new tasks wait for old ones, so nothing that is
-// known changes. It is added when `at` has come, `after` has committed, and the piece before it has been added.
+// Its tasks and data objects are numbered behind those of earlier pieces, and only new tasks wait for old ones, so nothing that
+// is known changes. It is added when `at` has come, `after` has committed, and the piece before it has been added.
 struct Addition {
     std::string name;
     TaskId firstTask;

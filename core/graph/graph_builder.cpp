@@ -108,9 +108,11 @@ void GraphBuilder::Draft::check(const TaskAttributes& task) {
     if (refused(task.release)) complain(complaint("release time", task.release));
     if (!std::isfinite(task.priority)) complain("its priority is not a finite number");
     if (task.cores == 0) complain("needs 0 cores");
-    if (task.terms.parts == 0) complain("has 0 parts");
-    for (const double value : {task.terms.save.every, task.terms.save.cost, task.terms.save.bytes})
-        if (refused(value)) complain(complaint("what it says of its save points", value));
+    if (!columns.terms.empty()) {
+        if (task.terms.parts == 0) complain("has 0 parts");
+        for (const double value : {task.terms.save.every, task.terms.save.cost, task.terms.save.bytes})
+            if (refused(value)) complain(complaint("what it says of its save points", value));
+    }
     for (double runtime : task.runtimes) {
         if (refused(runtime)) complain(complaint("runtime", runtime));
     }
@@ -186,7 +188,7 @@ void GraphBuilder::reserve(std::size_t tasks, std::size_t edges) {
     draft_->columns.work.reserve(tasks);
 }
 
-TaskId GraphBuilder::addTask(TaskAttributes task) {
+TaskId GraphBuilder::addTask(const TaskAttributes& task) {
     GraphColumns& columns = draft_->columns;
     const std::size_t id = columns.work.size();
     draft_->addName(task.name);

@@ -45,7 +45,7 @@ public:
     GraphBuilder& operator=(GraphBuilder&&) noexcept;
 
     void reserve(std::size_t tasks, std::size_t edges);
-    TaskId addTask(TaskAttributes attributes);
+    TaskId addTask(const TaskAttributes& task);
     // A file. `producer` none() = workflow input. The producing task need not read or write it elsewhere.
     DataId addData(std::string name, double bytes, TaskId producer = TaskId::none());
     // `task` reads `data`; makes the edge producer -> task if there is a producer. Repetition is harmless.

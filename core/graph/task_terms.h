@@ -9,9 +9,9 @@ namespace loom {
 
 // A task with a save point goes on from its last one after a failure, on whatever node.
 struct SavePoints {
-    double every = 0;  // s of computing between two; 0: none
-    double cost = 0;   // s during which the task does not get on
-    double bytes = 0;  // of the state, which the attempt writes and the next one reads
+    double every = 0;     // s of computing between two; 0: none
+    double cost = 0;      // s during which the task does not get on
+    double bytes = 0;     // of the state, which the attempt writes and the next one reads
     std::string to = {};  // the node that keeps them; empty: the storage node, or the task's own where there is none
     friend bool operator==(const SavePoints&, const SavePoints&) = default;
 };
@@ -20,9 +20,9 @@ struct TaskTerms {
     std::uint32_t parts = 1;      // so many times its cores, memory and device, on one node or several, for one attempt
     bool wholeNodes = false;      // every part has a node to itself
     std::vector<std::string> on;  // names or labels of nodes, or their groups, any of which will do; empty: anywhere
-    std::string near;   // a data object: the task runs on the node that made it, or in that node's group
-    std::string apart;  // no two tasks that name the same word run on one node at a time
-    std::string together;  // tasks that name the same word begin in one instant
+    std::string near;             // a data object: the task runs on the node that made it, or in that node's group
+    std::string apart;            // no two tasks that name the same word run on one node at a time
+    std::string together;         // tasks that name the same word begin in one instant
     SavePoints save;
 
     // It runs on one node and may take any.

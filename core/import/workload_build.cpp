@@ -98,7 +98,7 @@ void WorkloadDraft::addTasks() {
         attributes.memory = memory_.empty() ? 0 : memory_[t];
         if (t < deviceOf_.size()) attributes.accelerator = devices_.text(deviceOf_[t]);
         if (!releases_.empty() && !std::isnan(releases_[t])) attributes.release = releases_[t] - first;
-        builder_.addTask(std::move(attributes));
+        builder_.addTask(attributes);
     }
 }
 

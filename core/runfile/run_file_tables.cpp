@@ -51,10 +51,14 @@ private:
         return Done{};
     }
     void bind(SqliteStatement& statement, const Cell& cell) const {
-        if (const auto* integer = std::get_if<std::int64_t>(&cell)) statement.integer(*integer);
-        else if (const auto* real = std::get_if<double>(&cell)) statement.real(*real);
-        else if (const auto* text = std::get_if<Letters>(&cell)) statement.text(std::string_view(letters_).substr(text->begin, text->size));
-        else statement.null();
+        if (const auto* integer = std::get_if<std::int64_t>(&cell))
+            statement.integer(*integer);
+        else if (const auto* real = std::get_if<double>(&cell))
+            statement.real(*real);
+        else if (const auto* text = std::get_if<Letters>(&cell))
+            statement.text(std::string_view(letters_).substr(text->begin, text->size));
+        else
+            statement.null();
     }
 
     SqliteStatement &one_, &many_;

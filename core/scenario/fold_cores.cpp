@@ -49,7 +49,7 @@ std::shared_ptr<const TaskGraph> foldCores(const TaskGraph& graph, const Platfor
             takeOneByOne(attributes, most);
         else
             attributes.cores = std::min(attributes.cores, widest);
-        builder.addTask(std::move(attributes));
+        builder.addTask(attributes);
     }
     for (std::size_t i = 0; i < graph.dataCount(); ++i) {
         const DataId data(i);

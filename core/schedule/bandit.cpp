@@ -49,7 +49,7 @@ TaskGraph resampled(const Estimator& estimate, double sigma, RandomStream& rando
             const double seconds = can ? estimate.computeTime(TaskId(t), NodeId(n)).seconds() * factor : 0;
             task.runtimes.push_back(std::max(seconds - copySeconds(estimate, TaskId(t), NodeId(n)), 0.0));
         }
-        builder.addTask(std::move(task));
+        builder.addTask(task);
     }
     for (std::size_t d = 0; d < graph.dataCount(); ++d) {
         const DataId data = builder.addData(std::string(graph.dataName(DataId(d))), graph.dataBytes(DataId(d)), graph.producer(DataId(d)));

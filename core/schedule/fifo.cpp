@@ -1,3 +1,4 @@
+#include <bit>
 #include <limits>
 
 #include "core/schedule/idle_nodes.h"
@@ -29,10 +30,12 @@ private:
     enum class Offered : std::uint8_t { placed, passedOver, noMore };
 
     void serveInTurn(const View& view, std::vector<Placement>& placements, DecisionLog* log) {
-        for (std::size_t next = 0; next < view.ready.size();) {
+        for (std::size_t next = 0, passed = 0; next < view.ready.size();) {
             const Offered offered = offer(view, view.ready[next++], placements, log);
             if (offered == Offered::noMore) return;
-            if (offered == Offered::passedOver && !blocking_) next = idle_.skipWide(view.ready, next);
+            if (offered != Offered::passedOver || blocking_) continue;
+            if (std::has_single_bit(++passed) && idle_.nothingFits(passed)) return;
+            next = idle_.skipWide(view.ready, next);
         }
     }
 

@@ -32,6 +32,8 @@ public:
     }
     // A quick answer; false: it fits no node.
     [[nodiscard]] bool mayFit(TaskId task) const { return !terms_ || terms_->mayFit(task); }
+    // The same for all tasks of the graph, where that takes no more than looking at `effort` of them.
+    [[nodiscard]] bool nothingFits(std::size_t effort) const { return terms_ && terms_->nothingFits(effort); }
     [[nodiscard]] std::uint32_t freeCores(NodeId id) const { return has(id) ? left_[id].freeCores : 0; }
     [[nodiscard]] double freeMemory(NodeId id) const { return left_[id].freeMemory; }  // B
     [[nodiscard]] std::uint32_t allowance() const { return allowance_; }               // what is left of View::allowance

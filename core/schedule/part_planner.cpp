@@ -1,6 +1,7 @@
 #include "core/schedule/part_planner.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/schedule/partial_schedule.h"
 
@@ -92,7 +93,11 @@ void PartPlanner::findBehind(NodeId first, Time ready) {
 
 void PartPlanner::findGap(const PartialSchedule& schedule, NodeId first, Time ready) {
     const Time own = lasts_[first.index()];
-    Time start = ready;
+    // The search through the slots of all nodes is the long one, and the same for nodes that are alike.
+    const Search search{placed_, task_, ready, own};
+    if (std::exchange(searched_, search) != search)
+        firstGap_ = own > Time::zero() ? slots_.earliest(ready, own, std::uint64_t{parts_} * leastCores_) : ready;
+    Time start = firstGap_;
     while (true) {
         // Of what is free for a moment the sum over all nodes does not tell.
         if (own > Time::zero()) start = slots_.earliest(start, own, std::uint64_t{parts_} * leastCores_);
@@ -108,7 +113,7 @@ void PartPlanner::findGap(const PartialSchedule& schedule, NodeId first, Time re
         start = next;
     }
     found_.start = start;
-    beginSooner(schedule, ready);
+    beginSooner(schedule, firstGap_);
 }
 
 // A slower node among those taken may leave less room elsewhere, as all are held for longer.

@@ -1,6 +1,7 @@
 // When and where the parts of one task begin together in a plan under construction.
 #pragma once
 
+#include <tuple>
 #include <vector>
 
 #include "core/platform/platform.h"
@@ -57,6 +58,9 @@ private:
     std::vector<std::size_t> firstStart_;  // by node, and the end
     Time enough_;                          // when there is room for all parts somewhere
     Found found_;
+    using Search = std::tuple<std::uint64_t, TaskId, Time, Time>;  // placed_, task, ready, duration
+    Search searched_;
+    Time firstGap_;  // of that search: the slots of all nodes are too few before
 };
 
 }  // namespace loom

@@ -30,6 +30,8 @@ public:
     [[nodiscard]] std::uint32_t freeCores() const { return freeCores_; }  // of all nodes
 
     [[nodiscard]] bool mayFit(TaskId task);  // false: it fits no node
+    // True when no task of the graph fits. Says false without looking where it has gangs or more shapes than `effort`.
+    [[nodiscard]] bool nothingFits(std::size_t effort);
     [[nodiscard]] bool fits(TaskId task, NodeId node);
     // The node that is set aside for a member of a gang that was placed in this instant; else none().
     [[nodiscard]] NodeId booked(TaskId task) const;
@@ -65,6 +67,7 @@ private:
     NodesLeft* nodes_;
     TaskShapes shapes_;
     std::vector<Verdict> verdicts_;  // by shape
+    std::vector<TaskId> samples_;    // by shape: one of its tasks; empty until nothingFits() needs them
     std::vector<Gang> gangs_;
     std::uint64_t clock_ = 0, instant_ = 0;  // counts looks and takes; its value at the last look
     std::size_t readyRead_ = 0;              // of View::ready, into `gangs_`

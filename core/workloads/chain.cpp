@@ -14,7 +14,7 @@ Result<TaskGraph> build(const Params& params, std::uint64_t) {
         step.kind = "step";
         step.work = params.number("work");
         step.terms.parts = static_cast<std::uint32_t>(params.integer("parts"));
-        const TaskId task = builder.addTask(std::move(step));
+        const TaskId task = builder.addTask(step);
         if (i > 0) builder.addEdge(TaskId(task.index() - 1), task, params.number("bytes"));
     }
     return builder.build();

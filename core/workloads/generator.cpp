@@ -38,7 +38,7 @@ TaskId addTask(GraphBuilder& builder, std::string name, std::string kind, double
     task.name = std::move(name);
     task.kind = std::move(kind);
     task.work = work;
-    return builder.addTask(std::move(task));
+    return builder.addTask(task);
 }
 
 }  // namespace loom

@@ -20,7 +20,7 @@ TaskId addPart(GraphBuilder& builder, const char* kind, std::int64_t index, Part
     task.work = workPerImage * part.count;
     task.firstItem = part.first;
     task.itemCount = part.count;
-    return builder.addTask(std::move(task));
+    return builder.addTask(task);
 }
 
 Result<TaskGraph> build(const Params& params, std::uint64_t) {

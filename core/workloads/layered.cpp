@@ -55,7 +55,7 @@ Result<TaskGraph> build(const Params& params, std::uint64_t seed) {
         TaskAttributes attributes;
         attributes.work = std::floor(random.uniform(shape.lowWork, shape.highWork));
         attributes.terms.parts = shape.parts;
-        const TaskId task = builder.addTask(std::move(attributes));
+        const TaskId task = builder.addTask(attributes);
         if (t < shape.width) continue;
         const std::uint32_t layerAbove = (t / shape.width - 1) * shape.width;
         drawDistinct(random, shape.deps, shape.width, parents);

@@ -32,10 +32,10 @@ public:
     [[nodiscard]] std::string_view kind(TaskId task) const;       // its function or program
     [[nodiscard]] std::optional<double> work(TaskId task) const;  // flop; nothing unless the scenario's `information` is exact
     [[nodiscard]] std::uint32_t cores(TaskId task) const;
-    [[nodiscard]] double memory(TaskId task) const;    // B
-    [[nodiscard]] double release(TaskId task) const;   // s; it may not start before
-    [[nodiscard]] double priority(TaskId task) const;  // the user's; greater goes first
-    [[nodiscard]] std::uint32_t parts(TaskId task) const;             // it takes its cores, memory and device so many times
+    [[nodiscard]] double memory(TaskId task) const;                    // B
+    [[nodiscard]] double release(TaskId task) const;                   // s; it may not start before
+    [[nodiscard]] double priority(TaskId task) const;                  // the user's; greater goes first
+    [[nodiscard]] std::uint32_t parts(TaskId task) const;              // it takes its cores, memory and device so many times
     [[nodiscard]] std::span<const std::string> on(TaskId task) const;  // the places it asks for; empty: anywhere
     [[nodiscard]] std::string_view apart(TaskId task) const;           // of its group, no two run on one node at a time
     [[nodiscard]] std::string_view together(TaskId task) const;        // its group begins in one instant
@@ -47,7 +47,8 @@ public:
     [[nodiscard]] IdList<DataId> inputs(TaskId task) const;
     [[nodiscard]] IdList<DataId> outputs(TaskId task) const;
 
-    // By task its longest way to the end of the workload, or of its piece of one that grows, in mean times, s: HEFT's upward rank.
+    // By task its longest way to the end of the workload, or of its piece of one that grows, in mean times, s: HEFT's upward
+    // rank.
     [[nodiscard]] std::vector<double> ranks() const;
     // All tasks, the largest key first, but none before its parents; ties go to the lowest number. One key a task.
     [[nodiscard]] std::vector<TaskId> by(std::span<const double> keys) const;

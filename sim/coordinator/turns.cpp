@@ -53,6 +53,9 @@ TaskId Coordinator::firstWithoutRoom() {
 
 // If the task, or its gang, would fit once the other graphs left, they are to begin nothing in the room that it could use.
 void Coordinator::gatherFor(TaskId task, Wants& wants) const {
+    const bool needsStock = graph_.memory(task) > 0 || !graph_.accelerator(task).empty();
+    // Tasks that fetch ahead hold memory and devices before they have lanes: kept from these, they would never give them back.
+    if (needsStock && options_.fetchAhead) return;
     std::vector<GroupMember> members =
         gangs_.has(task) ? waitingOf(gangs_.of(task)) : std::vector<GroupMember>{{task, row(task).node}};
     std::vector<NodeView> nodes = holdings_.nodesWithoutOthers();
@@ -64,7 +67,7 @@ void Coordinator::gatherFor(TaskId task, Wants& wants) const {
     }
     if (!packGroup(estimate_, nodes, members)) return;
     wants.needed = lanesOf(members);
-    const bool lanesAlone = graph_.memory(task) == 0 && graph_.accelerator(task).empty() && !graph_.terms(task).wholeNodes;
+    const bool lanesAlone = !needsStock && !graph_.terms(task).wholeNodes;
     for (const NodeId node : estimate_.workers()) {
         const NodeView& view = nodes[node.index()];
         const auto couldUse = [&](const GroupMember& member) {

@@ -34,7 +34,7 @@ Result<TaskGraph> rebuilt(const TaskGraph& graph, Change change) {
         attributes.serialFraction = -1;
         attributes.efficiency.clear();
         change(task, attributes);
-        builder.addTask(std::move(attributes));
+        builder.addTask(attributes);
     }
     for (std::size_t d = 0; d < graph.dataCount(); ++d) {
         const DataId data(d);

@@ -31,7 +31,7 @@ TaskGraph layers(std::size_t tasks, double bytes) {
     for (std::size_t t = 0; t < tasks; ++t) {
         TaskAttributes task;
         task.work = random.uniform(1e9, 10e9);
-        builder.addTask(std::move(task));
+        builder.addTask(task);
         const std::size_t layer = t / width;
         if (layer == 0) continue;
         std::size_t last = tasks;

@@ -24,7 +24,7 @@ TaskGraph bag() {
     for (std::uint32_t i = 0; i < kTasks; ++i) {
         TaskAttributes task;
         task.work = 256;
-        const TaskId id = builder.addTask(std::move(task));
+        const TaskId id = builder.addTask(task);
         builder.addInput(id, builder.addData({}, 1.0));
     }
     return std::move(builder.build()).value();

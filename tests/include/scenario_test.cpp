@@ -72,7 +72,8 @@ TEST(PublicScenario, TasksAskForNodes) {
     Scenario scenario = Scenario().setWorkload(workload).setPlatform(platform);
     EXPECT_EQ(simulate(scenario)->makespan(), 1);
     workload.tasks[0].on = {"sdd"};
-    EXPECT_EQ(faultOf(scenario.setWorkload(workload)), "task 't0', on: no node, label or group is called 'sdd'; did you mean 'ssd'?");
+    EXPECT_EQ(faultOf(scenario.setWorkload(workload)),
+              "task 't0', on: no node, label or group is called 'sdd'; did you mean 'ssd'?");
     workload.tasks[0] = {.work = 1e9, .parts = 0};
     EXPECT_EQ(faultOf(scenario.setWorkload(workload)), "workload.tasks[0]: parts must be 1 to 1000000");
 }

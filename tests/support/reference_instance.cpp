@@ -15,7 +15,7 @@ namespace {
 std::unique_ptr<Instance> make(std::vector<TaskAttributes> tasks, const std::vector<double>& speed,
                                const std::vector<EdgeOf>& edges, std::vector<double> bandwidth) {
     GraphBuilder builder;
-    for (TaskAttributes& task : tasks) builder.addTask(std::move(task));
+    for (TaskAttributes& task : tasks) builder.addTask(task);
     for (const EdgeOf& edge : edges) builder.addEdge(TaskId(edge.from), TaskId(edge.to), edge.bytes);
     std::vector<NodeInfo> nodes(speed.size());
     for (std::size_t i = 0; i < speed.size(); ++i) {

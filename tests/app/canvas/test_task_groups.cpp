@@ -42,7 +42,7 @@ class TestTaskGroups : public QObject {
                 task.name = "t" + std::to_string(k) + "_" + std::to_string(i);
                 task.kind = "k" + std::to_string(k);
                 task.work = 1e9;
-                builder.addTask(std::move(task));
+                builder.addTask(task);
             }
         }
         return std::make_shared<const TaskGraph>(std::move(builder.build()).value());

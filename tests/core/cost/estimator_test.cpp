@@ -266,7 +266,7 @@ TEST(ComputeTime, FollowsFromHowTheTaskScales) {
         task.cores = cores;
         task.serialFraction = serial;
         task.efficiency = std::move(efficiency);
-        return builder.addTask(std::move(task));
+        return builder.addTask(task);
     };
     const TaskId perCore = add("a", 4, -1, {});
     const TaskId amdahl = add("b", 4, 0.2, {});

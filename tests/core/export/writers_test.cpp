@@ -52,7 +52,7 @@ TaskGraph anyGraph(std::uint64_t seed, bool ordered, bool files) {
             attributes.cores = static_cast<std::uint32_t>(1 + below(random, 4));
             attributes.memory = below(random, 2) == 0 ? 0 : anyNumber(random);
         }
-        builder.addTask(std::move(attributes));
+        builder.addTask(attributes);
     }
     std::vector<std::size_t> rank(tasks);
     for (std::size_t t = 0; t < tasks; ++t) rank[t] = t;

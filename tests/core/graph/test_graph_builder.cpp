@@ -247,7 +247,7 @@ TEST(GraphBuilder, RefusesAScalingThatSaysNothingOfTheTasksCores) {
         task.serialFraction = serial;
         task.efficiency = std::move(efficiency);
         task.accelerator = device;
-        builder.addTask(std::move(task));
+        builder.addTask(task);
         return causeOf(builder);
     };
     EXPECT_EQ(causeWith(2, 1, {}, ""), "built");

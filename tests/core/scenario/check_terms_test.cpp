@@ -8,8 +8,10 @@ namespace {
 
 // Tasks on two racks of two nodes with four cores each; files as well.
 std::string verdictOn(const std::string& tasks, const std::string& rest = "") {
-    const Result<ScenarioFile> file = parseScenario(
-        R"({"clusterloom": 1, "platform": "two-tier[racks=2,nodes=2,cores=4]", "workload": {"tasks": [)" + tasks + "]" + rest + "}}", "");
+    const Result<ScenarioFile> file =
+        parseScenario(R"({"clusterloom": 1, "platform": "two-tier[racks=2,nodes=2,cores=4]", "workload": {"tasks": [)" + tasks +
+                          "]" + rest + "}}",
+                      "");
     if (!file) return file.error().text();
     const Result<ScenarioPtr> scenario = resolveScenario(*file);
     return scenario.ok() ? "" : scenario.error().text();
@@ -37,14 +39,17 @@ TEST(CheckTerms, NearbyDataIsThereBeforeTheTask) {
 
 TEST(CheckTerms, AllPartsHaveRoomAtOnce) {
     EXPECT_EQ(verdictOn(R"({"id": "a", "work": 1, "parts": 16})"), "");
-    EXPECT_EQ(verdictOn(R"({"id": "a", "work": 1, "parts": 17})"), "task 'a': has 17 parts, but the nodes have room for 16 at once");
-    EXPECT_EQ(verdictOn(R"({"id": "a", "work": 1, "parts": 5, "cores": 3})"), "task 'a': has 5 parts, but the nodes have room for 4 at once");
+    EXPECT_EQ(verdictOn(R"({"id": "a", "work": 1, "parts": 17})"),
+              "task 'a': has 17 parts, but the nodes have room for 16 at once");
+    EXPECT_EQ(verdictOn(R"({"id": "a", "work": 1, "parts": 5, "cores": 3})"),
+              "task 'a': has 5 parts, but the nodes have room for 4 at once");
     EXPECT_EQ(verdictOn(R"({"id": "a", "work": 1, "parts": 3, "wholeNodes": true, "on": "rack1"})"),
               "task 'a': has 3 parts, but the nodes have room for 2 at once");
 }
 
 TEST(CheckTerms, TasksThatBeginTogetherDoNotWaitForEachOther) {
-    const std::string ring = R"({"id": "a", "work": 1, "together": "ring"}, {"id": "b", "work": 1}, {"id": "c", "work": 1, "together": "ring"})";
+    const std::string ring =
+        R"({"id": "a", "work": 1, "together": "ring"}, {"id": "b", "work": 1}, {"id": "c", "work": 1, "together": "ring"})";
     EXPECT_EQ(verdictOn(ring), "");
     EXPECT_EQ(verdictOn(ring, R"(, "edges": [{"from": "a", "to": "b"}])"), "");
     const std::string never = "task 'a', together: the tasks of 'ring' can never begin together: one of them waits for another";

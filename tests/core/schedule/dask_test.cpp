@@ -197,7 +197,7 @@ TEST(DaskOrder, PutsTheUsersPriorityFirst) {
     for (const double priority : {0.0, 1.0, 0.0, 1.0}) {
         TaskAttributes task;
         task.priority = priority;
-        builder.addTask(std::move(task));
+        builder.addTask(task);
     }
     EXPECT_EQ(daskOrder(*builder.build()), (std::vector<std::uint32_t>{2, 0, 3, 1}));
 }

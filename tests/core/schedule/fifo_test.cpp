@@ -53,7 +53,7 @@ std::unique_ptr<Instance> wideInTheMiddle() {
         TaskAttributes task;
         task.work = 1;
         task.cores = cores;
-        builder.addTask(std::move(task));
+        builder.addTask(task);
     }
     NodeInfo node;
     node.name = "n";

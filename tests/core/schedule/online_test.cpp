@@ -100,7 +100,7 @@ TEST(PriorityQueue, MayTakeTheUsersPriorities) {
         TaskAttributes task;
         task.work = 1;
         task.priority = priority;
-        builder.addTask(std::move(task));
+        builder.addTask(task);
     }
     const TaskGraph graph = std::move(*builder.build());
     const Platform platform = std::move(*buildPlatform(*parseSpec("star[nodes=1]"), 1));
@@ -135,7 +135,7 @@ TEST(PowerOfD, TwoChoicesBalanceBetterThanOne) {
     for (int i = 0; i < 256; ++i) {
         TaskAttributes task;
         task.work = 1;
-        builder.addTask(std::move(task));
+        builder.addTask(task);
     }
     std::vector<NodeInfo> nodes(32);
     for (std::size_t i = 0; i < nodes.size(); ++i) {
@@ -198,7 +198,7 @@ protected:
         for (int i = 0; i < 3; ++i) {
             TaskAttributes task;
             task.work = 1;
-            const TaskId id = builder.addTask(std::move(task));
+            const TaskId id = builder.addTask(task);
             builder.addInput(id, builder.addData("d" + std::to_string(i), 100));
         }
         std::vector<NodeInfo> nodes(2);

@@ -33,7 +33,7 @@ std::unique_ptr<Instance> problemOf(const std::vector<Task>& tasks, const std::v
         attributes.work = task.work;
         attributes.cores = task.cores;
         attributes.terms = task.terms;
-        builder.addTask(std::move(attributes));
+        builder.addTask(attributes);
     }
     for (const auto& [from, to] : edges) builder.addEdge(TaskId(from), TaskId(to));
     std::vector<NodeInfo> nodes(cores.size());
@@ -277,7 +277,7 @@ TEST(Near, RunsWhereItsDataIs) {
             task.terms.near = "table";
         else
             task.memory = 2;
-        builder.addTask(std::move(task));
+        builder.addTask(task);
     }
     builder.addInput(TaskId(2), builder.addData("table", 1, TaskId(0)));
     std::vector<NodeInfo> nodes(4);
@@ -302,7 +302,7 @@ TEST(Near, IdleNodesAreThoseOfTheGroupThatMadeTheData) {
     builder.addTask({});
     TaskAttributes reader;
     reader.terms.near = "table";
-    builder.addTask(std::move(reader));
+    builder.addTask(reader);
     builder.addInput(TaskId(1), builder.addData("table", 1, TaskId(0)));
     std::vector<NodeInfo> nodes(4);
     for (std::size_t i = 0; i < nodes.size(); ++i) {

@@ -26,13 +26,13 @@ class Growing {
 public:
     explicit Growing(TaskAttributes first) {
         GraphBuilder builder;
-        builder.addData("file", 3, builder.addTask(std::move(first)));
+        builder.addData("file", 3, builder.addTask(first));
         EXPECT_TRUE(joiner_.append(*builder.build(), {}));
     }
     Growing& add(TaskAttributes task, Joint joint = {}) {
         GraphBuilder builder;
         task.name = "t" + std::to_string(++added_);
-        builder.addTask(std::move(task));
+        builder.addTask(task);
         joint.addition = "more";
         EXPECT_TRUE(joiner_.append(*builder.build(), std::move(joint)));
         return *this;

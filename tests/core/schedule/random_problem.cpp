@@ -66,7 +66,7 @@ std::unique_ptr<Instance> randomProblem(std::uint64_t seed, ProblemKind kind) {
     for (std::size_t i = 0; i < n; ++i) {
         TaskAttributes attributes = randomTask(random, kind);
         if (const std::size_t first = place[i] / 2 * 2; withNext[first]) attributes.terms.together = "pair" + std::to_string(first);
-        const TaskId task = builder.addTask(std::move(attributes));
+        const TaskId task = builder.addTask(attributes);
         if (kind.storage && random.below(3) == 0)
             builder.addInput(task, builder.addData("", static_cast<double>(random.below(20))));
     }

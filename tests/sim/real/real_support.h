@@ -22,7 +22,7 @@ inline std::shared_ptr<const TaskGraph> inferenceGraph(std::uint32_t items, std:
         task.work = work;
         task.firstItem = first;
         task.itemCount = count;
-        return builder.addTask(std::move(task));
+        return builder.addTask(task);
     };
     for (std::uint32_t p = 0; p < parts; ++p) {
         const std::uint32_t first = static_cast<std::uint32_t>(std::uint64_t{items} * p / parts);

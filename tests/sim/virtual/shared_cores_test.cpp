@@ -34,7 +34,7 @@ TaskGraph tasksOf(const std::vector<std::uint32_t>& widths) {
         task.work = 1;
         task.cores = std::max(1u, width);
         if (width == 0) task.accelerator = "gpu";
-        builder.addTask(std::move(task));
+        builder.addTask(task);
     }
     return *builder.build();
 }
