@@ -17,7 +17,6 @@
 #include <limits>
 #include <map>
 #include <optional>
-#include <set>
 #include <string_view>
 #include <tuple>
 
@@ -93,9 +92,9 @@ private:
     }
     // In the order the tasks became ready; a shape one of which stays with the owner is not asked for again. True when any stays.
     bool askForKept(const View& view) {
-        std::set<std::pair<std::uint64_t, std::deque<Kept>*>> fronts;
+        std::map<std::pair<std::uint64_t, TaskId>, std::deque<Kept>*> fronts;  // all that were turned away have order 0
         for (auto& [shape, tasks] : kept_)
-            if (!tasks.empty()) fronts.emplace(tasks.front().order, &tasks);
+            if (!tasks.empty()) fronts[{tasks.front().order, tasks.front().task}] = &tasks;
         bool anyStays = false;
         while (!fronts.empty()) {
             std::deque<Kept>& tasks = *fronts.begin()->second;
@@ -105,7 +104,7 @@ private:
                 continue;
             }
             tasks.pop_front();
-            if (!tasks.empty()) fronts.emplace(tasks.front().order, &tasks);
+            if (!tasks.empty()) fronts[{tasks.front().order, tasks.front().task}] = &tasks;
         }
         return anyStays;
     }

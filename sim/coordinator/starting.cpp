@@ -79,7 +79,8 @@ void Coordinator::serve(NodeId node, Context& context) {
     Seat seat;
     std::size_t passed = 0;  // tasks with terms
     const auto endsSearch = [&](TaskId task) {
-        seat = finder_.free(task, node);
+        // A node that went down and came back in one instant has lost the inputs of its queue.
+        seat = row(task).missing == 0 ? finder_.free(task, node) : Seat();
         if (!seat.empty() && mayTake(seat)) return true;
         if (plain_) return false;
         if (seat.empty()) noteCrowdedOut(task);

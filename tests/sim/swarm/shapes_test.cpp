@@ -37,6 +37,15 @@ std::string faultsOfShapes(const Run& run) {
     return faults;
 }
 
+// Lanes kept from a task that fetched ahead (680), kept for ever (3482, 4059), ties of `ray` broken by addresses (17644), and a
+// queue whose node came back at once (19542).
+TEST(ShapesSwarm, RareCasesEndWellToo) {
+    for (const std::uint64_t seed : {680, 3482, 4059, 17644, 17644, 17644, 19542}) {
+        RunControl control;
+        EXPECT_EQ(faultsOfShapes(*simulate(randomShapes(seed).value(), control).value()), "") << seed;
+    }
+}
+
 TEST(ShapesSwarm, RunsEndSatisfyTheCheckerAndAreTheSameAgain) {
     const std::uint64_t first = shapesSetting("LOOM_SWARM_FIRST", 0);
     const std::uint64_t count = shapesSetting("LOOM_SWARM_COUNT", 200);
