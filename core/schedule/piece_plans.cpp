@@ -64,7 +64,16 @@ public:
     }
 
     [[nodiscard]] Time ready(TaskId own, NodeId node) const override {
-        const TaskId task(own.value + piece_.first);
+        return tied_[own.index()] != 0 ? readyAfterEarlier(TaskId(own.value + piece_.first), node) : added_;
+    }
+
+    [[nodiscard]] NodeId origin(DataId own) const override {
+        const TaskId producer = graph_.producer(objects_[own.index()]);
+        return producer.valid() ? planned_[producer.index()].node : NodeId::none();
+    }
+
+private:
+    [[nodiscard]] Time readyAfterEarlier(TaskId task, NodeId node) const {
         Time there = std::max(added_, earlier_.deviceTurn(task, node));
         for (const EdgeId edge : graph_.inEdges(task)) {
             if (piece_.has(graph_.source(edge))) continue;
@@ -77,13 +86,15 @@ public:
         return std::max(there, allThere(graph_.inputs(task), TaskId::none(), node, added_ + whole_.stagingTime(task, node)));
     }
 
-    [[nodiscard]] NodeId origin(DataId own) const override {
-        const TaskId producer = graph_.producer(objects_[own.index()]);
-        return producer.valid() ? planned_[producer.index()].node : NodeId::none();
+    [[nodiscard]] bool isTied(TaskId task) const {
+        const TaskSpan parents = graph_.predecessors(task);  // ascending
+        return (!parents.empty() && !piece_.has(parents[0])) || !graph_.accelerator(task).empty() ||
+               whole_.platform().storage().valid();
     }
 
-private:
     std::vector<Placement> planPiece() {
+        tied_.clear();
+        for (const TaskId task : piece_.tasks()) tied_.push_back(isTied(task) ? 1 : 0);
         PieceGraph own(whole_, piece_);
         objects_ = std::move(own.objects);
         const Estimator estimate = whole_.ofPiece(own.graph, TaskId(piece_.first), piece_.addition != nullptr ? this : nullptr);
@@ -162,6 +173,7 @@ private:
     GraphPiece piece_;
     Time added_ = Time::zero();
     std::vector<DataId> objects_;
+    std::vector<std::uint8_t> tied_;  // by its own task: it may wait for earlier pieces or for the storage
     mutable std::map<std::pair<DataId, NodeId>, Time> nearestCopy_;  // arrivals of objects with many copies
 };
 
