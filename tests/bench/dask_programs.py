@@ -2,9 +2,9 @@
 
     python3 tests/bench/dask_programs.py PROGRAM RECORDINGS
 
-PROGRAM is clusterloom, RECORDINGS a folder of files as Dask's own plugins and a client measured them: tasks with their sleeping or
-computing time, workers, settings of the scheduler, and several repeats. A prediction hits when it is within 15 % of the range of the
-repeats.
+PROGRAM is clusterloom, RECORDINGS a folder of files as Dask's own plugins and a client measured them: tasks with their sleeping
+or computing time, workers, settings of the scheduler, and several repeats. A prediction hits when it is within 15 % of the
+range of the repeats.
 """
 
 import argparse
@@ -16,8 +16,8 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-# Measured beside the recordings, s: a worker's report until the scheduler has it; an order until the task starts; the scheduler's own
-# time for a task; a transfer's request.
+# Measured beside the recordings, s: a worker's report until the scheduler has it; an order until the task starts; the
+# scheduler's own time for a task; a transfer's request.
 HEAR = 0.0019
 TELL = 0.0046
 PER_TASK = 0.00035
