@@ -8,6 +8,8 @@
 #include "app/cli/commands.h"
 #include "app/cli/output.h"
 #include "app/cli/watched.h"
+#include "core/archive/run_file_open.h"
+#include "core/runfile/run_file.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/decision_words.h"
 #include "sim/divergence.h"
@@ -122,6 +124,14 @@ void printSide(const Scenario& scenario, const std::optional<Decision>& decision
     std::printf("%s: has nothing left to decide\n", scenario.file.scheduler.text().c_str());
 }
 
+// Reasons come from running a saved run's scenario again, which another version or an option may make another run.
+void warnIfNotAsSaved(const std::string& input, const Run& explained) {
+    if (!looksLikeRun(input)) return;
+    const Result<RunPtr> saved = loadRun(input);
+    if (saved && (*saved)->detail == explained.detail && fingerprint(*(*saved)->trace) != fingerprint(*explained.trace))
+        reportWarning(input + ": this explains a new run of its scenario, which differs from the saved one");
+}
+
 }  // namespace
 
 int explain(const ExplainOptions& options) {
@@ -136,6 +146,7 @@ int explain(const ExplainOptions& options) {
         return explainScenario(*scenario, *task, control);
     }();
     if (!explained) return reportError(explained.error().in(options.input), kRunFailed);
+    warnIfNotAsSaved(options.input, *explained->run);
     const TaskReasons& reasons = explained->reasons;
     if (reasons.decisions.empty()) {
         std::string why = schedulerOf(**scenario, *task).text() + " was not asked about task '" + options.task + "'";

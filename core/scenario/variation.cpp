@@ -65,6 +65,7 @@ Result<Json*> element(Json& array, const std::string& owner, const std::string& 
     if (!index) {
         std::vector<std::string> names;
         for (Json& each : array) {
+            if (owner.ends_with("additions") && !each.contains("name") && part == "add" + std::to_string(&each - &array[0] + 1)) return &each;
             const auto name = each.find(each.contains("id") ? "id" : "name");
             if (name == each.end() || !name->is_string()) continue;
             if (*name == part) return &each;

@@ -114,6 +114,15 @@ bool fasterIsBetter(const TaskGraph& graph) {
     return true;
 }
 
+// The fewest cores that all parts of the task take together: a whole node is the narrowest that has enough.
+std::uint64_t leastWidth(const TaskGraph& graph, const Platform& platform, TaskId task) {
+    const TaskTerms& terms = graph.terms(task);
+    std::uint32_t cores = terms.wholeNodes ? Record::kNone : graph.cores(task);
+    for (std::size_t n = 0; terms.wholeNodes && n < platform.nodeCount(); ++n)
+        if (const std::uint32_t has = platform.node(NodeId(n)).cores; has >= graph.cores(task)) cores = std::min(cores, has);
+    return std::uint64_t{cores} * terms.parts;
+}
+
 }  // namespace
 
 double highestFactor(const Profile& speed) {
@@ -155,7 +164,7 @@ Time areaTime(const TaskGraph& graph, const Platform& platform) {
         const Time time = fastest.timeOf(TaskId(i));
         if (time.isNever()) return Time::never();
         if (platform.sharesCores() && !graph.accelerator(TaskId(i)).empty()) continue;
-        const std::uint64_t width = graph.cores(TaskId(i)) * std::uint64_t{plain ? 1 : graph.terms(TaskId(i)).parts};
+        const std::uint64_t width = plain ? graph.cores(TaskId(i)) : leastWidth(graph, platform, TaskId(i));
         if (width > (platform.sharesCores() ? Record::kNone : cores)) return Time::never();
         const std::uint64_t ns = static_cast<std::uint64_t>(time.nanoseconds());
         const std::uint64_t remainder = ns % cores * width + rest;

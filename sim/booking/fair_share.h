@@ -48,7 +48,9 @@ public:
     void endTurn(OwnerId who, Wants wants);
 
     // During its turn: how many lanes the graph may still take. Its last task may go beyond that, but never beyond `most`.
-    [[nodiscard]] std::uint32_t allowance(OwnerId who) const { return ceiling_ - std::min(ceiling_, bookings_->held(who)); }
+    [[nodiscard]] std::uint32_t allowance(OwnerId who) const {
+        return ceiling_ == ShareTerms().most ? ceiling_ : ceiling_ - std::min(ceiling_, bookings_->held(who));
+    }
     [[nodiscard]] bool allows(OwnerId who, std::uint32_t lanes) const {
         return allowance(who) > 0 && lanes <= graphs_[who].terms.most - bookings_->held(who);
     }

@@ -21,7 +21,7 @@ void Coordinator::takeTurn(Context& context) {
     wants.more = !failed_ && committed_ < knownTasks_ && !(placesAtOnce && view_->ready().empty() && slow_.empty());
     if (wants.more && hasScheduler()) {
         if (const TaskId task = firstWithoutRoom(); task.valid()) gatherFor(task, wants);
-        if (!lined_ && view_->isLate()) wants.unheard = lanesUnheardOf();
+        if (lined_ ? link_.has_value() : view_->isLate()) wants.unheard = lanesUnheardOf();
     }
     share_->endTurn(self, std::move(wants));
 }
@@ -82,12 +82,12 @@ void Coordinator::gatherFor(TaskId task, Wants& wants) const {
 // Free lanes that the graph would use if its scheduler knew of them and of its ready tasks, or their node of its orders.
 std::vector<NodeLanes> Coordinator::lanesUnheardOf() {
     std::vector<NodeLanes> lanes;
-    std::size_t unplaced = view_->readyCount();
+    std::size_t unplaced = lined_ ? 0 : view_->readyCount();
     for (const NodeId node : estimate_.workers()) {
         const std::size_t free = isUp(node) ? bookings_.freeLanes(node) : 0;
         if (free == 0 || (link_ && link_->losesMessages(node))) continue;
-        const std::size_t ordered = std::min(free, queues_ && link_ ? link_->ordersUnderWay(node) : 0);
-        const std::size_t shown = view_->open().contains(node) ? view_->nodes()[node.index()].freeCores : 0;
+        const std::size_t ordered = std::min(free, (queues_ || lined_) && link_ ? link_->ordersUnderWay(node) : 0);
+        const std::size_t shown = unplaced > 0 && view_->open().contains(node) ? view_->nodes()[node.index()].freeCores : 0;
         const std::size_t unheard = std::min(unplaced, free - std::min(free, std::max(shown, ordered)));
         unplaced -= unheard;
         if (ordered + unheard > 0) lanes.push_back({node, static_cast<std::uint32_t>(ordered + unheard)});

@@ -1,5 +1,6 @@
 // What a script decides with: schedule.* while it plans, place and can_place while it reacts.
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "sim/script/script_values.h"
@@ -130,6 +131,8 @@ void explain(lua_State* state, TaskId task, NodeId node) {
             option.score = lua_tonumber(state, -1);
             lua_pop(state, 1);
         }
+        if (view.estimate.graph().termsNumber(task) != 0 && !context.round->fits(task, candidate))
+            option = {candidate, view.now, Time::never(), Time::never(), std::numeric_limits<double>::infinity()};
         decision.candidates.push_back(option);
     }
 }

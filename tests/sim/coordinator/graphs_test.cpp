@@ -70,6 +70,14 @@ TEST(SeveralGraphs, AnUrgentTaskGetsTheMemoryThatComesFree) {
             testing::ElementsAre(13, 4));
 }
 
+TEST(SeveralGraphs, ACoreIsKeptWhileItsOrderIsUnderWay) {
+    for (const std::string use : kEachKind)
+        EXPECT_THAT(endsOfTwo(onNodes(1, 1), bagOf("a", 5),
+                              bagOf("b", 1, "'priority': 1, 'scheduler': {'tell': 0.5, 'use': " + use + "},")),
+                    testing::ElementsAre(6.5, 1.5))
+            << use;
+}
+
 TEST(SeveralGraphs, ShareMemory) {
     const std::string large = "'workload': {'tasks': [{'id': 't', 'work': 5, 'memory': 6}]}}";
     EXPECT_THAT(endsOfTwo("'platform': 'full[nodes=1,cores=4,speed=1,memory=10]',", "{'name': 'a', 'scheduler': 'fifo', " + large,
