@@ -267,7 +267,7 @@ void ProgramHost::giveInput(const ScheduledInput& input, Context& context) {
 
 // --- messages ---
 
-std::uint32_t ProgramHost::newLetter(Mail like, Words words) {
+std::uint32_t ProgramHost::newLetter(const Mail& like, Words words) {
     if (freeMail_.empty()) {
         freeMail_.push_back(static_cast<std::uint32_t>(mail_.size()));
         mail_.emplace_back();

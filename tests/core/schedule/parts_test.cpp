@@ -138,6 +138,7 @@ TEST(Together, AreLeftOutWithWhatFollowsWhereTheyNeverFit) {
 
 std::vector<Task> gangOf(const std::vector<std::uint32_t>& cores) {
     std::vector<Task> tasks;
+    tasks.reserve(cores.size());
     for (const std::uint32_t each : cores) tasks.push_back({1, each, inGroup("all")});
     return tasks;
 }
@@ -197,6 +198,7 @@ TEST(PackGroup, GivesItsAnswerAgainWhenItIsWishedFor) {
         if (!packGroup(problem->estimate, idleOf(*problem), members)) continue;
         ++fitted;
         std::vector<GroupMember> again;
+        again.reserve(members.size());
         for (const GroupMember& member : members) again.push_back({member.task, member.nodes.front().node});
         ASSERT_TRUE(packGroup(problem->estimate, idleOf(*problem), again));
         for (std::size_t i = 0; i < members.size(); ++i) EXPECT_EQ(again[i].nodes, members[i].nodes) << seed;
@@ -214,6 +216,7 @@ TEST(PackGroup, GivesUpOnALargeGroupThatAlmostFits) {
 
 TEST(Together, ManyGangsFillTheNodes) {
     std::vector<Task> tasks;
+    tasks.reserve(2000);
     for (int t = 0; t < 2000; ++t) tasks.push_back({1, 1, inGroup(std::to_string(t % 500).c_str())});
     EXPECT_EQ(planWith("heft", problemOf(tasks, {2, 2, 2, 2})->estimate).makespan, 250);
 }

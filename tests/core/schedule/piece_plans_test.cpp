@@ -24,7 +24,7 @@ TaskAttributes lasting(double seconds, const std::string& on = "") {
 // Pieces of one task on two nodes of two cores and 10 B, with 1 B/s between them. The first task writes a file of 3 B.
 class Growing {
 public:
-    explicit Growing(TaskAttributes first) {
+    explicit Growing(const TaskAttributes& first) {
         GraphBuilder builder;
         builder.addData("file", 3, builder.addTask(first));
         EXPECT_TRUE(joiner_.append(*builder.build(), {}));
