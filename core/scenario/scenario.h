@@ -237,6 +237,7 @@ struct ScenarioFile {
     bool fetchAhead = false;  // "fetch": "ahead": online schedulers' inputs are pulled when a task is ready
     DiskModel disks;
     RealSpec real;
+    std::map<std::string, std::string> plan{};  // the capacity question (deadline, price ...) by key; no run depends on it
     std::string baseFolder;  // where file references start; not saved
     friend bool operator==(const ScenarioFile&, const ScenarioFile&) = default;
 };
