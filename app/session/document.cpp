@@ -109,7 +109,10 @@ QString Document::title() const {
 
 void Document::edit(Model after, const QString& text, int mergeKey) {
     if (after == model_) return;
-    undo_.push(new ModelCommand(this, std::move(after), text, mergeKey));
+    if (locked_)
+        emit editRefused();
+    else
+        undo_.push(new ModelCommand(this, std::move(after), text, mergeKey));
 }
 
 std::vector<DocumentChange> Document::changes() const {

@@ -101,6 +101,9 @@ public:
 
     // One undoable edit. Edits in a row with the same `mergeKey` (>= 0) are one step: a slider's drag.
     void edit(Model after, const QString& text, int mergeKey = -1);
+    // A locked document answers every edit with `editRefused`.
+    void setLocked(bool locked) { locked_ = locked; }
+    [[nodiscard]] bool locked() const { return locked_; }
     // What the edit that made the model is called; empty after an undo.
     [[nodiscard]] const QString& lastEdit() const { return lastEdit_; }
     // The edits that led to the model, the oldest first.
@@ -124,6 +127,7 @@ public:
 
 signals:
     void modelChanged();
+    void editRefused();
     void historyChanged();
     void slidersChanged();
     void pathChanged();
@@ -141,6 +145,7 @@ private:
     std::optional<Error> problem_;
     std::optional<TypedScenario> typed_;
     std::vector<ChosenSlider> sliders_ = suggestedSliders();
+    bool locked_ = false;
     QUndoStack undo_;
 };
 

@@ -5,6 +5,7 @@
 #include <QDir>
 #include <QFileInfo>
 
+#include "app/session/lesson/lesson_player.h"
 #include "app/session/marks.h"
 #include "app/session/recent_files.h"
 #include "app/session/scheduler_text.h"
@@ -97,6 +98,11 @@ Studio::~Studio() {
     view_.disconnect(this);
 }
 
+LessonPlayer& Studio::lesson() {
+    if (!lesson_) lesson_ = std::make_unique<LessonPlayer>();
+    return *lesson_;
+}
+
 void Studio::forgetDocument() {
     comparison_.clear();
     runs_.clear();
@@ -107,7 +113,7 @@ void Studio::forgetDocument() {
     view_.setBookmarks({});
     digest_ = ghostDigest_ = nullptr;
     draft_ = {};
-    cameOfARun_ = false;
+    cameOfARun_ = playOn_ = false;
     remakeRequest_ = 0;
     resumeAt_.reset();
 }

@@ -21,6 +21,7 @@
 
 namespace loom {
 
+class LessonPlayer;
 class Planner;
 class RecentFiles;
 class TournamentStudy;
@@ -42,6 +43,8 @@ public:
     [[nodiscard]] NetworkWatch& network() { return network_; }
     [[nodiscard]] Comparison& comparison() { return comparison_; }
     [[nodiscard]] ScriptFile& script() { return script_; }
+    // Lessons are played on a studio of their own, so they leave this one as it is.
+    [[nodiscard]] LessonPlayer& lesson();
     [[nodiscard]] Planner& planner();
     [[nodiscard]] TournamentStudy& tournament();
     // Shows `file` in Watch: as one undoable edit where it is a variant `of` original(), else as a new document.
@@ -205,7 +208,8 @@ private:
     Trial trial_;      // of the check under way
     std::function<bool()> mayReplace_;
     std::unique_ptr<RecentFiles> recent_;
-    std::unique_ptr<Planner> planner_;  // made on first use, as is the next
+    std::unique_ptr<Planner> planner_;  // made on first use, as are the next two
+    std::unique_ptr<LessonPlayer> lesson_;
     std::unique_ptr<TournamentStudy> tournament_;
     FilePtr original_;
     std::vector<std::weak_ptr<const ScenarioFile>> variants_;
