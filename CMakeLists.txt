@@ -103,6 +103,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
   return()
 endif()
 
+add_subdirectory(course)
 add_subdirectory(include)
 add_subdirectory(app)
 if(NOT LOOM_SANITIZE AND NOT LOOM_FUZZ)

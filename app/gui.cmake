@@ -7,7 +7,7 @@ list(FILTER LOOM_GUI_SOURCES EXCLUDE REGEX "/app/(main\\.cpp|cli/[^/]*)$")
 file(GLOB LOOM_RESOURCE_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
 
 add_library(loom_gui STATIC ${LOOM_GUI_SOURCES})
-target_link_libraries(loom_gui PUBLIC loom_real loom_options Qt6::Widgets Qt6::Svg Qt6::Concurrent QCustomPlotQt6::QCustomPlotQt6)
+target_link_libraries(loom_gui PUBLIC loom_course loom_options Qt6::Widgets Qt6::Svg Qt6::Concurrent QCustomPlotQt6::QCustomPlotQt6)
 target_precompile_headers(loom_gui PRIVATE <QtWidgets>)
 loom_unite(loom_gui)
 if(LOOM_UNITY)

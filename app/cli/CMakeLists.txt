@@ -3,7 +3,7 @@ file(GLOB LOOM_CLI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 add_executable(clusterloom ${LOOM_CLI_SOURCES})
-target_link_libraries(clusterloom PRIVATE loom_real loom_version loom_options CLI11::CLI11 nlohmann_json::nlohmann_json)
+target_link_libraries(clusterloom PRIVATE loom_course loom_version loom_options CLI11::CLI11 nlohmann_json::nlohmann_json)
 loom_unite(clusterloom)
 if(LOOM_SANITIZE)
   # Built only where tests run it, and these spend their time in the libraries.

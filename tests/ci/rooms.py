@@ -11,8 +11,8 @@ import sys
 
 from changes import ROOT, changed_since, day_before
 
-HOUSES = ("include", "core", "sim", "app", "tests")
-INCLUDE = re.compile(r'^#include "((?:include|core|sim|app|tests)/[^"]+)"', re.MULTILINE)
+HOUSES = ("include", "core", "sim", "course", "app", "tests")
+INCLUDE = re.compile(r'^#include "((?:include|core|sim|course|app|tests)/[^"]+)"', re.MULTILINE)
 
 
 def room_of(path: str) -> str:

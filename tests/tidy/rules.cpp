@@ -41,8 +41,9 @@ struct IncludeRule {
 const std::vector<IncludeRule>& includeRules() {
     static const std::vector<IncludeRule> rules{
         {"include/", {"core/api/", "sim/api/", "tests/"}},
-        {"core/", {"core/", "sim/", "app/", "tests/"}},
-        {"sim/", {"sim/", "app/session/", "app/cli/", "tests/"}},
+        {"core/", {"core/", "sim/", "course/", "app/", "tests/"}},
+        {"sim/", {"sim/", "course/play/", "app/session/", "app/cli/", "tests/"}},
+        {"course/", {"course/", "app/", "tests/"}},
         {"app/", {"app/", "tests/"}},
         {"tests/", {"tests/"}},
         {"boost/", {"core/graph/", "tests/"}},
@@ -127,7 +128,7 @@ Findings checkLength(const std::string& path, const std::string& text) {
 
 Findings checkBans(const std::string& path, const std::string& text) {
     Findings out;
-    const bool pure = startsWithAny(path, {"core/", "sim/"});
+    const bool pure = startsWithAny(path, {"core/", "sim/", "course/"});
     for (const Line& line : linesOf(text)) {
         const auto report = [&](const std::vector<Ban>& bans) {
             for (const Ban& ban : bans)
@@ -141,7 +142,7 @@ Findings checkBans(const std::string& path, const std::string& text) {
 }
 
 Findings checkUnorderedIteration(const std::string& path, const std::string& text) {
-    if (!startsWithAny(path, {"core/", "sim/"})) return {};
+    if (!startsWithAny(path, {"core/", "sim/", "course/"})) return {};
     static const std::regex declaration("unordered_(map|set|multimap|multiset)<.*>\\s*&?\\s*([A-Za-z_]+)\\s*[;={(,)]");
     std::vector<std::string> names;
     for (std::sregex_iterator it(text.begin(), text.end(), declaration), end; it != end; ++it) names.push_back((*it)[2]);

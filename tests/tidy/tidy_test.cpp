@@ -23,7 +23,7 @@ std::string contentOf(const fs::path& path) {
 
 std::vector<fs::path> sources() {
     std::vector<fs::path> out;
-    for (const char* room : {"include", "core", "sim", "app", "tests", "resources"})
+    for (const char* room : {"include", "core", "sim", "course", "app", "tests", "resources"})
         for (const auto& entry : fs::recursive_directory_iterator(sourceFolder() / room)) {
             const std::string extension = entry.path().extension();
             if (extension == ".cpp" || extension == ".h" || extension == ".py" || extension == ".sh") out.push_back(entry.path());
@@ -93,7 +93,7 @@ TEST(Tidy, TypesAreKnownByTheirNamespace) {
 }
 
 TEST(Tidy, EveryRoomSaysWhatItIs) {
-    for (const char* house : {"core", "sim", "app"})
+    for (const char* house : {"core", "sim", "course", "app"})
         for (const auto& room : fs::directory_iterator(sourceFolder() / house)) {
             if (!room.is_directory()) continue;
             const fs::path readme = room.path() / "README.md";
