@@ -4,11 +4,8 @@ include(stock_platforms.cmake)
 loom_stock_platforms(${CMAKE_CURRENT_BINARY_DIR}/stock_platforms_table.cpp ${PROJECT_SOURCE_DIR}/resources/platforms)
 file(GLOB LOOM_PLAYER_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/player/*.js ${PROJECT_SOURCE_DIR}/resources/player/*.css
      ${PROJECT_SOURCE_DIR}/resources/player/*.html ${PROJECT_SOURCE_DIR}/resources/translations/registry_zh_CN.ts)
-add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/player_files.cpp
-                   COMMAND ${CMAKE_COMMAND} -DOUT=player_files.cpp "-DFILES=${LOOM_PLAYER_FILES}"
-                           -P ${CMAKE_CURRENT_SOURCE_DIR}/export/player/embed.cmake
-                   DEPENDS ${LOOM_PLAYER_FILES} export/player/embed.cmake VERBATIM)
-list(APPEND LOOM_CORE_SOURCES ${CMAKE_CURRENT_BINARY_DIR}/player_files.cpp)
+include(embed.cmake)
+loom_embed(LOOM_CORE_SOURCES playerFiles ${LOOM_PLAYER_FILES})
 find_package(Boost REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(SQLite3 REQUIRED)
@@ -28,4 +25,4 @@ target_link_libraries(loom_core PRIVATE $<BUILD_INTERFACE:loom_options> $<BUILD_
                       $<BUILD_INTERFACE:nlohmann_json::nlohmann_json> SQLite::SQLite3 ZLIB::ZLIB pugixml::pugixml
                       $<BUILD_INTERFACE:${LOOM_ZSTD}> $<INSTALL_INTERFACE:clusterloom::zstd>)
 loom_precompile(loom_core)
-loom_unite(loom_core "/workloads/" "/platform/builders/" "/player_files\\.cpp$" "/text/json_fault\\.cpp$")
+loom_unite(loom_core "/workloads/" "/platform/builders/" "/text/json_fault\\.cpp$")

@@ -17,7 +17,7 @@ mv "$scratch/first" "$scratch/any where"  # what is found must not hang on the p
 top="$scratch/any where"
 cd /
 for file in bin/clusterloom share/man/man1/clusterloom.1.gz share/bash-completion/completions/clusterloom share/zsh/site-functions/_clusterloom \
-            share/fish/vendor_completions.d/clusterloom.fish share/clusterloom/{platforms/torus.json,schema/scenario.schema.json}; do
+            share/fish/vendor_completions.d/clusterloom.fish share/clusterloom/{platforms/torus.json,schema/scenario.schema.json,lessons/01-fifth-computer.zh.md}; do
   [ -s "$top/$file" ] || fail "$file is not installed"
 done
 "$top/bin/clusterloom" run "$top/share/clusterloom/examples/06-cholesky-four-schedulers/scenario.json" --platform stock:torus --save "$scratch/run.loom" >/dev/null

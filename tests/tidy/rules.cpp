@@ -54,6 +54,7 @@ const std::vector<IncludeRule>& includeRules() {
         {"zlib", {"core/import/", "tests/"}},
         {"zstd", {"core/archive/", "core/import/", "tests/"}},
         {"lua", {"sim/script/"}},
+        {"md4c", {"course/pages/"}},
         {"opencv2/", {"sim/real/", "tests/sim/real/"}},
         {"stb_", {"sim/real/", "tests/sim/real/"}},
         {"mpi", {"sim/real/", "sim/sweep/"}},

@@ -1,11 +1,15 @@
-// The files of resources/player and the registry's Chinese, embedded by embed.cmake.
+// The files of resources/player and the registry's Chinese.
 #pragma once
 
+#include <span>
 #include <string_view>
+
+#include "core/base/embedded_file.h"
 
 namespace loom {
 
+std::span<const EmbeddedFile> playerFiles();
 // By file name without folder; empty for an unknown one.
-std::string_view playerFile(std::string_view name);
+inline std::string_view playerFile(std::string_view name) { return embeddedText(playerFiles(), name); }
 
 }  // namespace loom

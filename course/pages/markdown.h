@@ -1,0 +1,16 @@
+// Markdown from any author as HTML that a browser or a QLabel may show.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace loom {
+
+// CommonMark with tables and strike-through. Raw HTML stays text and comments are dropped. Only http, https and mailto links keep
+// their target. A picture that is not a data: address becomes its description, so nothing is fetched. Stars beside Chinese
+// punctuation emphasise, and a line break inside Chinese text adds no space.
+std::string markdownHtml(std::string_view markdown);
+// The same without paragraphs or other blocks: for a choice, a hint, a title.
+std::string markdownInlineHtml(std::string_view markdown);
+
+}  // namespace loom
