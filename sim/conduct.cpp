@@ -64,7 +64,7 @@ Conduct::Conduct(Run& run, const std::vector<ScheduledGraph>& graphs)
     programs_ = std::make_unique<ProgramHost>(scenario, bookings_, run.messages.get());
 }
 
-void Conduct::play(World& world, RunControl& control) {
+void Conduct::play(World& world, RunControl& control, ResponseTally* responses) {
     const ScenarioFile& file = run_.scenario->file;
     std::vector<Logic*> logics;
     for (MemberLogic& member : members_) logics.push_back(&member);
@@ -72,7 +72,7 @@ void Conduct::play(World& world, RunControl& control) {
     if (programs_) logics.push_back(programs_.get());
     const LoopResult result =
         runLoop(world, logics, *run_.trace, control,
-                LoopOptions{file.seed, run_.detail, file.until, programs_ != nullptr, share_ ? &*share_ : nullptr});
+                LoopOptions{file.seed, run_.detail, file.until, programs_ != nullptr, share_ ? &*share_ : nullptr, responses});
     run_.outcome = result.outcome;
     run_.failure = result.failure;
     const auto finished = [](const std::unique_ptr<Coordinator>& coordinator) { return coordinator->finished(); };

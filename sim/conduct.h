@@ -16,6 +16,8 @@
 
 namespace loom {
 
+class ResponseTally;
+
 // What the scenario says of how its tasks are coordinated, those of workloads[workload] where it has several graphs.
 CoordinatorOptions coordinatorOptions(const Scenario& scenario, std::size_t workload = 0);
 
@@ -33,8 +35,8 @@ public:
     // scenario's members, or its one graph.
     Conduct(Run& run, const std::vector<ScheduledGraph>& graphs);
 
-    // From the first event to the last. Used once.
-    void play(World& world, RunControl& control);
+    // From the first event to the last. Used once. `responses`, if given, is told every commit.
+    void play(World& world, RunControl& control, ResponseTally* responses = nullptr);
 
 private:
     Run& run_;

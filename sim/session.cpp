@@ -1,9 +1,11 @@
 #include "sim/session.h"
 
 #include <chrono>
+#include <optional>
 #include <utility>
 
 #include "sim/logged_run.h"
+#include "sim/measured_run.h"
 #include "sim/scheduled_graphs.h"
 #include "sim/thread_seconds.h"
 #include "sim/virtual/sim_world.h"
@@ -31,9 +33,17 @@ DiskModel disksOf(const Scenario& scenario) {
     return disks;
 }
 
+// Only after a failure does a task that has committed run again.
+bool mayFail(const Scenario& scenario) {
+    const Platform& platform = *scenario.platform;
+    for (std::size_t n = 0; n < platform.nodeCount(); ++n)
+        if (!platform.node(NodeId(n)).stateProfile.empty()) return true;
+    return !scenario.file.failures.empty();
+}
+
 // `own` may be null.
 Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunControl& control, const RunStarted& started,
-                            RecordDetail detail, RunLog* log) {
+                            RecordDetail detail, RunLog* log, ResponseTally* responses = nullptr) {
     const auto begun = std::chrono::steady_clock::now();
     const double cpuBegun = threadSeconds();
     const ScenarioFile& file = scenario->file;
@@ -57,7 +67,7 @@ Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunCont
     if (started) started(run);
     SimWorld world(platform, std::move(*network), file.failures, file.seed, Disks(platform, disks, file.network.name != "unshared"),
                    platform.sharesCores() ? std::make_unique<SharedCores>(platform, *scenario->graph) : nullptr);
-    conduct.play(world, control);
+    conduct.play(world, control, responses);
     if (const SharedCores* shared = world.sharedCores()) run->totals.busySeconds = shared->busySeconds();
     run->cpuSeconds = threadSeconds() - cpuBegun;
     run->wallSeconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begun).count();
@@ -77,6 +87,14 @@ Result<RunPtr> simulateUnder(Scheduler& scheduler, const ScenarioPtr& scenario, 
 
 Result<RunPtr> simulate(ScenarioPtr scenario, RunControl& control, const RunStarted& started, RecordDetail detail) {
     return simulateLogged(scenario, control, started, detail, nullptr);
+}
+
+Result<MeasuredRun> simulateMeasured(const ScenarioPtr& scenario, RunControl& control, RecordDetail detail) {
+    std::optional<ResponseTally> tally;
+    if (detail == RecordDetail::none) tally.emplace(*scenario->graph, mayFail(*scenario));
+    const Result<RunPtr> run = simulateWith(nullptr, scenario, control, {}, detail, nullptr, tally ? &*tally : nullptr);
+    if (!run) return run.error();
+    return MeasuredRun{*run, RunMeasures(**run, tally ? tally->finish() : std::nullopt)};
 }
 
 Result<double> makespanOf(const ScenarioPtr& scenario, RunControl& control) {

@@ -29,15 +29,17 @@ Result<double> timeAlone(const Platform& platform, NodeId from, NodeId to, doubl
 }
 
 // What `validate` says of one file; warnings go to standard error.
-Result<nlohmann::ordered_json> checkPlatform(const std::string& path) {
+Result<nlohmann::ordered_json> checkPlatform(const std::string& path, const Overrides& overrides) {
+    if (const Status plain = checkNoSettings(overrides, "a platform"); !plain) return plain.error();
     const Result<Platform> platform = loadPlatform(path);
     if (!platform) return platform.error();
     return nlohmann::ordered_json{{"nodes", platform->nodeCount()}, {"links", platform->linkCount()}, {"warnings", platform->warnings()}};
 }
 
-Result<nlohmann::ordered_json> checkScenario(const std::string& path) {
-    const Result<ScenarioFile> file = loadScenarioFile(path);
+Result<nlohmann::ordered_json> checkScenario(const std::string& path, const Overrides& overrides) {
+    Result<ScenarioFile> file = loadScenarioFile(path);
     if (!file) return file.error();
+    if (const Status set = applySettings(overrides, *file); !set) return failure(set.error().text());
     const Result<ScenarioPtr> scenario = resolveScenario(*file);
     if (!scenario) return scenario.error();
     for (const Spec& spec : schedulersInUse(*file))
@@ -52,11 +54,11 @@ std::string counted(const nlohmann::ordered_json& count, const std::string& what
 
 }  // namespace
 
-int validate(const std::vector<std::string>& paths, bool json) {
+int validate(const std::vector<std::string>& paths, const Overrides& overrides, bool json) {
     int status = kDone;
     nlohmann::ordered_json rows = nlohmann::ordered_json::array();
     for (const std::string& path : paths) {
-        const Result<nlohmann::ordered_json> facts = platformFormat(path).empty() ? checkScenario(path) : checkPlatform(path);
+        const Result<nlohmann::ordered_json> facts = platformFormat(path).empty() ? checkScenario(path, overrides) : checkPlatform(path, overrides);
         nlohmann::ordered_json row{{"file", path}, {"valid", facts.ok()}};
         if (facts) {
             row.update(*facts);

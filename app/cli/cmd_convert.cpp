@@ -23,11 +23,12 @@ namespace {
 namespace fs = std::filesystem;
 
 // `read` becomes the files that must outlive the command.
-Result<ExportSource> sourceOf(const std::string& input, std::vector<NamedFile>& read) {
+Result<ExportSource> sourceOf(const std::string& input, const Overrides& overrides, std::vector<NamedFile>& read) {
     ExportSource source;
     read = filesRead(input, {});
     source.name = fs::path(input).stem().string();
     if (looksLikeRun(input)) {
+        if (const Status plain = checkNoSettings(overrides, "a saved run; 'run' takes it with --set and --save"); !plain) return plain.error();
         Result<RunPtr> run = loadRun(input);
         if (!run) return run.error();
         if (const std::string restored = restoredWarning(**run); !restored.empty()) reportWarning(input + ": " + restored);
@@ -36,6 +37,7 @@ Result<ExportSource> sourceOf(const std::string& input, std::vector<NamedFile>& 
         return source;
     }
     if (!platformFormat(input).empty()) {
+        if (const Status plain = checkNoSettings(overrides, "a platform"); !plain) return plain.error();
         Result<Platform> platform = loadPlatform(input);
         if (!platform) return platform.error();
         for (const std::string& warning : platform->warnings()) reportWarning(input + ": " + warning);
@@ -47,12 +49,12 @@ Result<ExportSource> sourceOf(const std::string& input, std::vector<NamedFile>& 
         read = filesRead(input, file);
         return source;
     }
-    const Result<ScenarioPtr> scenario = loadScenario(input, {});
+    const Result<ScenarioPtr> scenario = loadScenario(input, overrides);
     if (!scenario) return scenario.error();
     read = filesRead(input, (*scenario)->file);
     const std::string name = std::exchange(source, exportSource(**scenario)).name;
     if (source.name.empty()) source.name = name;
-    if (isWorkloadAlone((*scenario)->file, input)) source.platform = nullptr;
+    if (overrides.settings.empty() && isWorkloadAlone((*scenario)->file, input)) source.platform = nullptr;
     return source;
 }
 
@@ -101,7 +103,7 @@ std::string formatsHelp() {
 int convert(const ConvertOptions& options) {
     if (const Status alone = checkOutput(options.output, options.json); !alone) return reportError(alone.error());
     std::vector<NamedFile> read;
-    Result<ExportSource> source = sourceOf(options.input, read);
+    Result<ExportSource> source = sourceOf(options.input, options.overrides, read);
     if (!source) return reportError(source.error().in(options.input));
     source->table = options.table;
     source->background = backgroundOf;

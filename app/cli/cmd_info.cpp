@@ -56,11 +56,12 @@ Result<WorkloadFacts> gatherWorkload(const std::string& path, const Assumptions&
     return facts;
 }
 
-Result<WorkloadFacts> gather(const std::string& path, const std::vector<std::string>& assume) {
+Result<WorkloadFacts> gather(const std::string& path, const Overrides& overrides) {
     Result<ScenarioFile> file = loadScenarioFile(path);
     if (!file) return file.error().in(path);
-    if (const Status assumed = applyAssumptions(assume, *file); !assumed) return assumed.error();
-    if (isWorkloadAlone(*file, path)) return gatherWorkload(path, std::get<FileReference>(file->workload).assume);
+    if (const Status assumed = applyAssumptions(overrides.assume, *file); !assumed) return assumed.error();
+    if (const Status set = applySettings(overrides, *file); !set) return set.error();
+    if (overrides.settings.empty() && isWorkloadAlone(*file, path)) return gatherWorkload(path, std::get<FileReference>(file->workload).assume);
     const Result<ScenarioPtr> scenario = resolveScenario(*file);
     if (!scenario) return scenario.error().in(path);
     WorkloadFacts facts;
@@ -163,9 +164,12 @@ int infoOfPlatform(const std::string& word, const std::string& format, bool json
 
 }  // namespace
 
-int info(const std::string& path, const std::vector<std::string>& assume, bool json) {
-    if (const std::string format = platformFormat(path); !format.empty()) return infoOfPlatform(path, format, json);
-    const Result<WorkloadFacts> facts = gather(path, assume);
+int info(const std::string& path, const Overrides& overrides, bool json) {
+    if (const std::string format = platformFormat(path); !format.empty()) {
+        const Status plain = checkNoSettings(overrides, "a platform");
+        return plain ? infoOfPlatform(path, format, json) : reportError(plain.error().in(path));
+    }
+    const Result<WorkloadFacts> facts = gather(path, overrides);
     if (!facts) return reportError(facts.error());
     for (const std::string& warning : facts->warnings) reportWarning(path + ": " + warning);
     if (json) {

@@ -8,7 +8,7 @@
 #include "app/cli/report.h"
 #include "app/cli/run_report.h"
 #include "app/cli/watched.h"
-#include "sim/session.h"
+#include "sim/measured_run.h"
 
 namespace loom::cli {
 
@@ -28,9 +28,9 @@ Result<ScenarioPtr> realScenario(const RealOptions& options) {
     return resolveScenario(std::move(file));
 }
 
-nlohmann::ordered_json reportJson(const RealReport& report, const Metrics& metrics, bool answers) {
+nlohmann::ordered_json reportJson(const RealReport& report, const RunMeasures& measures, bool answers) {
     const Scenario& scenario = *report.run->scenario;
-    nlohmann::ordered_json json = runJson(*report.run, metrics);
+    nlohmann::ordered_json json = runJson(measures);
     json["kernel"] = scenario.file.real.kernel.text();
     json["workers"] = scenario.platform->totalCores();
     json["makespan"] = report.measuredMakespan;
@@ -39,6 +39,14 @@ nlohmann::ordered_json reportJson(const RealReport& report, const Metrics& metri
     json["overhead"] = report.overheadSeconds;
     json["items"] = report.results.answers.size();
     json["itemsPerSecond"] = report.measuredMakespan > 0 ? static_cast<double>(report.results.answers.size()) / report.measuredMakespan : 0.0;
+    if (const std::optional<AnswerCounts>& counts = measures.answers()) {
+        json["right"] = counts->right;
+        json["wrong"] = counts->wrong;
+    }
+    if (report.run->cpuSeconds > 0) {
+        json["oneWorker"] = report.run->cpuSeconds;
+        json["speedup"] = measures.metrics().speedup;
+    }
     json["duplicates"] = report.results.duplicates;
     json["summary"] = report.results.summary;
     json["labels"] = nlohmann::ordered_json::object();
@@ -56,7 +64,7 @@ nlohmann::ordered_json reportJson(const RealReport& report, const Metrics& metri
     return json;
 }
 
-void printReport(const RealReport& report, const Metrics& metrics) {
+void printReport(const RealReport& report, const RunMeasures& measures) {
     for (const std::string& text : report.notes) std::printf("%s\n", text.c_str());
     std::printf("\n");
     Table table({"answer", "makespan", "difference"});
@@ -64,7 +72,7 @@ void printReport(const RealReport& report, const Metrics& metrics) {
     table.add({"predicted from measured task times", seconds(report.predictedMakespan), percentDifference(report.predictedMakespan, report.measuredMakespan)});
     table.print();
     std::printf("\n");
-    printMetrics(*report.run, metrics);
+    printMetrics(measures);
     std::printf("overhead per task: %s\n", seconds(report.overheadSeconds).c_str());
     if (report.results.answers.empty()) return;
     std::printf("%s: %s items/s\n", report.results.summary.c_str(),
@@ -84,10 +92,10 @@ int real(const RealOptions& options) {
         return runReal(*scenario, control);
     }();
     if (!report) return reportError(report.error().in(options.input));
-    const Metrics metrics = computeMetrics(*report->run);
+    const RunMeasures measures = measuredRun(*report).measures;
     const Status kept = keep(*report->run, options.kept);
-    if (options.json) printJson(reportJson(*report, metrics, options.answers));
-    else printReport(*report, metrics);
+    if (options.json) printJson(reportJson(*report, measures, options.answers));
+    else printReport(*report, measures);
     if (!kept) return reportError(kept.error());
     return runStatus(*report->run, options.input);
 }

@@ -87,12 +87,12 @@ int replay(const ReplayOptions& options) {
     if (!loaded) return reportError(loaded.error());
     const Run& run = **loaded;
     if (const std::string restored = restoredWarning(run); !restored.empty()) reportWarning(options.input + ": " + restored);
-    const Metrics metrics = computeMetrics(run);
+    const RunMeasures measures(run);
     const std::vector<Violation> violations = options.check ? checkTrace(run) : std::vector<Violation>{};
     Replay cursor(*run.scenario->graph, *run.scenario->platform, *run.trace);
     if (at) cursor.seekTime(*at);
     if (options.json) {
-        Json json = runJson(run, metrics);
+        Json json = runJson(measures);
         json["world"] = run.world == WorldKind::real ? "real" : "simulated";
         if (!run.failure.empty()) json["failure"] = run.failure;
         if (!run.savedBy.empty()) json["savedBy"] = run.savedBy;
@@ -100,7 +100,7 @@ int replay(const ReplayOptions& options) {
         if (options.check) json["violations"] = violationsJson(violations);
         printJson(json);
     } else {
-        printRun(run, metrics);
+        printRun(measures);
         if (!run.savedBy.empty()) std::printf("saved by clusterloom %s\n", run.savedBy.c_str());
         if (!run.complete())
             std::printf("the run %s%s%s\n", outcomeName(run.outcome), run.failure.empty() ? "" : ": ", run.failure.c_str());

@@ -10,7 +10,7 @@
 #include "app/cli/sharing_advice.h"
 #include "app/cli/watched.h"
 #include "core/scenario/scheduler_choice.h"
-#include "sim/session.h"
+#include "sim/measured_run.h"
 
 namespace loom::cli {
 
@@ -22,9 +22,24 @@ RecordDetail detailOf(const std::string& word) {
     return RecordDetail::full;
 }
 
+// The values alone, in base units: a line each, or one JSON object.
+Status printChosen(const RunMeasures& measures, const RunOptions& options) {
+    nlohmann::ordered_json json;
+    for (const std::string& name : options.measures) {
+        const Result<MeasureValue> value = measures.value(name);
+        if (!value) return value.error().in("--measure");
+        json[name] = measureJson(*value);
+    }
+    if (options.json) printJson(json);
+    else
+        for (const std::string& name : options.measures) std::printf("%s\n", json[name].dump().c_str());
+    return Done{};
+}
+
 }  // namespace
 
 int run(const RunOptions& options) {
+    if (options.overrides.network == "all" && !options.measures.empty()) return reportError(failure("--measure needs one network, not all"));
     if (options.overrides.network == "all") return runAllNetworks(options);
     if (options.record != "full" && options.kept.any())
         return reportError(failure("--trace, --save, --report and --player need --record full"));
@@ -33,20 +48,22 @@ int run(const RunOptions& options) {
     if (!scenario) return reportError(scenario.error());
     if (const Status free = checkKept(options.kept, options.input, (*scenario)->file); !free) return reportError(free.error());
     RunControl control;
-    Result<RunPtr> result = [&] {
+    const Result<MeasuredRun> result = [&] {
         const Watched watched(control.progress, "simulating");
-        return simulate(*scenario, control, {}, detailOf(options.record));
+        return simulateMeasured(*scenario, control, detailOf(options.record));
     }();
     if (!result) return reportError(result.error().in(options.input));
-    const Run& finished = **result;
+    const Run& finished = *result->run;
     // First the files, as who reads may have enough early; what was simulated is said even where one could not be written.
     const Status kept = keep(finished, options.kept);
     adviseOnSharing(options.input, options.overrides, finished);
-    const Metrics metrics = computeMetrics(finished);
-    if (options.json) printJson(runJson(finished, metrics));
-    else printRun(finished, metrics);
+    Status printed = Done{};
+    if (!options.measures.empty()) printed = printChosen(result->measures, options);
+    else if (options.json) printJson(runJson(result->measures));
+    else printRun(result->measures);
     if (!kept) return reportError(kept.error());
-    return runStatus(finished, options.input);
+    const int status = runStatus(finished, options.input);
+    return printed ? status : reportError(printed.error());
 }
 
 int schedule(const RunOptions& options) {

@@ -5,6 +5,7 @@
 
 #include "app/desktop_options.h"
 #include "core/export/exporter.h"
+#include "core/measures/measures.h"
 #include "core/platform/topologies.h"
 #include "core/scenario/compute_models.h"
 #include "core/scenario/network_models.h"
@@ -54,6 +55,7 @@ std::vector<std::string> wordsOf(const std::string& name, const std::string& com
     if (name == "--compute" || command == "compute") return namesOf(computeRegistry());
     if (name == "--kernel" || command == "kernels") return namesOf(kernelRegistry());
     if (name == "WORKLOAD" || command == "workloads") return namesOf(workloadRegistry());
+    if (name == "--measure" || command == "measures") return measureNames();
     if (name == "--to") return exportNames();
     return {};
 }

@@ -26,6 +26,7 @@ struct RunOptions {
     bool json = false;
     KeptFiles kept;
     std::string record = "full";  // or tasks, none
+    std::vector<std::string> measures{};  // printed instead of the summary
 };
 struct SweepOptions {
     std::string input;
@@ -91,6 +92,7 @@ struct RealOptions {
 };
 struct ConvertOptions {
     std::string input, output;
+    Overrides overrides{};
     std::string format;           // of exporters(); empty = by the output's extension
     std::string table;            // of a run, for CSV; empty = all of them, into a folder
     std::string language = "en";  // of the HTML report: en or zh
@@ -110,7 +112,7 @@ struct RouteOptions {
     bool json = false;
 };
 
-int info(const std::string& path, const std::vector<std::string>& assume, bool json);
+int info(const std::string& path, const Overrides& overrides, bool json);
 int run(const RunOptions& options);
 int runAllNetworks(RunOptions options);  // run with --network all
 int schedule(const RunOptions& options);
@@ -125,7 +127,7 @@ int replay(const ReplayOptions& options);
 int laws(const RunOptions& options);
 int answers(const RunOptions& options);
 int route(const RouteOptions& options);
-int validate(const std::vector<std::string>& paths, bool json);
+int validate(const std::vector<std::string>& paths, const Overrides& overrides, bool json);
 int convert(const ConvertOptions& options);
 std::string formatsHelp();  // every format convert writes, a line each
 int generate(const std::string& workload, const std::string& output, std::uint64_t seed, bool json);

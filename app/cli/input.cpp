@@ -10,6 +10,7 @@
 #include "core/runfile/load_scenario.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/scheduler_choice.h"
+#include "core/scenario/setting_text.h"
 #include "core/scenario/stock_platforms.h"
 #include "core/scenario/workload_sources.h"
 #include "core/schedule/scheduler.h"
@@ -75,6 +76,35 @@ Status applyAssumptions(const std::vector<std::string>& words, ScenarioFile& fil
     return Done{};
 }
 
+bool Overrides::sets(std::string_view key) const {
+    return std::ranges::any_of(settings, [key](const std::string& word) {
+        const Result<Setting> setting = parseSetting(word);
+        return setting && topKeyOf(setting->path) == key;
+    });
+}
+
+Status applySettings(const Overrides& overrides, ScenarioFile& file) {
+    if (overrides.settings.empty()) return Done{};
+    std::vector<Setting> settings;
+    for (const std::string& word : overrides.settings) {
+        Result<Setting> setting = parseSetting(word);
+        if (!setting) return Error{"--set", {}, setting.error().text()};
+        for (const auto& [key, given] : {std::pair("scheduler", !overrides.scheduler.empty()), {"platform", !overrides.platform.empty()},
+                                         {"network", !overrides.network.empty()}, {"compute", !overrides.compute.empty()}, {"seed", overrides.seed.has_value()}})
+            if (given && setting->path == key) return Error{"--set", {}, "'" + setting->path + "' is already given on the command line"};
+        settings.push_back(std::move(*setting));
+    }
+    Result<ScenarioFile> changed = ScenarioVariation(file).with(settings);
+    if (!changed) return Error{"--set", {}, changed.error().text()};
+    file = std::move(*changed);
+    return Done{};
+}
+
+Status checkNoSettings(const Overrides& overrides, const std::string& what) {
+    if (overrides.settings.empty()) return Done{};
+    return failure("--set changes a scenario, and this is " + what);
+}
+
 namespace {
 
 bool isThere(const std::filesystem::path& file) {
@@ -84,6 +114,7 @@ bool isThere(const std::filesystem::path& file) {
 
 // What the command line replaced is not the file's fault.
 Error saidBy(const Overrides& overrides, const Error& error) {
+    if (error.file.empty() && overrides.sets(topKeyOf(error.place))) return Error{"--set", {}, error.text()};
     for (const auto& [key, word] : {std::pair("scheduler", &overrides.scheduler), {"platform", &overrides.platform},
                                     {"network", &overrides.network}, {"compute", &overrides.compute}})
         if (!word->empty() && error.file.empty() && error.place == key) return Error{std::string("--") + key, {}, error.cause};
@@ -153,6 +184,10 @@ Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overr
     }
     if (overrides.seed) file->seed = *overrides.seed;
     if (const Status assumed = applyAssumptions(overrides.assume, *file); !assumed) return assumed.error();
+    const std::vector<Spec> before = schedulersInUse(*file);
+    if (const Status set = applySettings(overrides, *file); !set) return set.error();
+    if (!schedulers.empty() && overrides.sets("scheduler") && schedulersInUse(*file) != before)
+        reportWarning("--set: --schedulers replaces the scheduler and its parameters; write them there");
     Result<ScenarioPtr> scenario = resolveScenario(std::move(*file));
     if (!scenario) return saidBy(overrides, scenario.error()).in(path);
     for (const Spec& scheduler : schedulersInUse((*scenario)->file))

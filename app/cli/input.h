@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/scenario/named_files.h"
@@ -18,6 +19,10 @@ struct Overrides {
     std::string compute;
     std::optional<std::uint64_t> seed;
     std::vector<std::string> assume;  // KEY=VALUE: what stands in for what a workload's file leaves out
+    std::vector<std::string> settings{};  // PATH=VALUE, applied in order after the others
+
+    // Some setting's path begins with this key of the scenario file.
+    [[nodiscard]] bool sets(std::string_view key) const;
 };
 
 // Loads a scenario or workload file, applies the overrides and resolves it; warnings go to standard error. A scheduler's script on
@@ -31,6 +36,11 @@ std::vector<NamedFile> filesRead(const std::string& input, const ScenarioFile& f
 
 // Words of --assume into a file's reference to a workload; an error when the workload stands in no file of its own.
 Status applyAssumptions(const std::vector<std::string>& words, ScenarioFile& file);
+
+// The words of --set.
+Status applySettings(const Overrides& overrides, ScenarioFile& file);
+// An error if --set was given for an input that is `what` ("a platform").
+Status checkNoSettings(const Overrides& overrides, const std::string& what);
 
 // A spec given as a word on the command line; errors name the option.
 Result<Spec> parseOption(const std::string& option, const std::string& text);

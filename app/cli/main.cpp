@@ -6,6 +6,7 @@
 #include <CLI/CLI.hpp>
 
 #include "app/cli/arguments.h"
+#include "app/cli/cmd_measures.h"
 #include "app/cli/commands.h"
 #include "app/cli/completion.h"
 #include "app/cli/manual_page.h"
@@ -34,11 +35,17 @@ void addAssume(CLI::App& command, std::vector<std::string>& assume) {
         ->take_all()->allow_extra_args(false);
 }
 
+void addSettings(CLI::App& command, Overrides& overrides) {
+    command.add_option("--set", overrides.settings, "PATH=VALUE changes the scenario, e.g. platform.nodes=5; VALUE may be JSON; repeatable")
+        ->take_all()->allow_extra_args(false);
+}
+
 // What every command that resolves a scenario can replace in it.
 void addConditions(CLI::App& command, Overrides& overrides) {
     command.add_option("--compute", overrides.compute, "slots or sharing[degree=4]; see 'clusterloom compute'")->check(notEmpty());
     command.add_option("--seed", overrides.seed, "seed of every random stream")->transform(wholeNumber(0, UINT64_MAX));
     addAssume(command, overrides.assume);
+    addSettings(command, overrides);
 }
 
 void addSurroundings(CLI::App& command, Overrides& overrides) {
@@ -69,8 +76,11 @@ void addRunCommands(CLI::App& app, int& status) {
     addKeptFiles(*runCommand, runOptions.kept);
     runCommand->add_option("--record", runOptions.record, "full, tasks (without data and transfers) or none (totals alone)")
         ->transform(CLI::IsMember({"full", "tasks", "none"}, CLI::ignore_case));
+    runCommand->add_option("--measure", runOptions.measures, "print only this value, in base units; repeatable; see 'clusterloom measures'")
+        ->take_all()->allow_extra_args(false);
     runCommand->footer(
         "Examples:\n  clusterloom run WORKFLOW.json --platform 'star[nodes=16,bandwidth=10Gbps]' --scheduler min-min --json\n"
+        "  clusterloom run SCENARIO --set platform.nodes=5 --set retry.attempts=2 --measure p95Wait\n"
         "  clusterloom run SCENARIO --network all\n  clusterloom run SCENARIO --save run.loom && clusterloom replay run.loom --at '25 s'");
     runCommand->add_flag("--json", runOptions.json, "one JSON object");
     runCommand->callback([&status] { status = run(runOptions); });
@@ -222,21 +232,23 @@ void addReplayCommand(CLI::App& app, int& status) {
 
 void addFileCommands(CLI::App& app, int& status) {
     static std::string infoPath;
-    static std::vector<std::string> infoAssume;
+    static Overrides overrides;
     static bool infoJson = false, validateJson = false;
     static std::vector<std::string> validatePaths;
     CLI::App* infoCommand = app.add_subcommand("info", "Say what a workload, platform or scenario holds");
     infoCommand->add_option("FILE", infoPath, "a file, or a platform's text form; - is standard input")->required()->transform(inputFile());
     infoCommand->add_flag("--json", infoJson, "one JSON object");
-    addAssume(*infoCommand, infoAssume);
+    addAssume(*infoCommand, overrides.assume);
+    addSettings(*infoCommand, overrides);
     addExample(*infoCommand, "'fat-tree[k=4]' --json");
-    infoCommand->callback([&status] { status = info(infoPath, infoAssume, infoJson); });
+    infoCommand->callback([&status] { status = info(infoPath, overrides, infoJson); });
 
     CLI::App* validateCommand = app.add_subcommand("validate", "Check scenario, workload and platform files");
     validateCommand->add_option("FILE", validatePaths, "files; every one is checked")->required()->transform(inputFile());
     validateCommand->add_flag("--json", validateJson, "one JSON object");
+    addSettings(*validateCommand, overrides);
     addExample(*validateCommand, "*.json");
-    validateCommand->callback([&status] { status = validate(validatePaths, validateJson); });
+    validateCommand->callback([&status] { status = validate(validatePaths, overrides, validateJson); });
 
     static std::string workload, output;
     static std::uint64_t seed = 1;
@@ -257,6 +269,7 @@ void addConvertCommand(CLI::App& app, int& status) {
     command->add_option("IN", options.input, "workload, scenario, platform (file or text form) or saved run (.loom); - is standard input")->required()->transform(inputFile());
     command->add_option("OUT", options.output, "file to write; a folder for all CSV tables; - is standard output, with --to")->required()->transform(outputFile());
     command->add_option("--to", options.format, "format; without it the extension of OUT says");
+    addSettings(*command, options.overrides);
     command->add_option("--table", options.table, "the table of a saved run to write as CSV");
     command->add_option("--language", options.language, "of the HTML report and player")->transform(CLI::IsMember({"en", "zh"}, CLI::ignore_case))->capture_default_str();
     command->add_flag("--json", options.json, "one JSON object");
@@ -291,6 +304,10 @@ void addRegistryCommands(CLI::App& app, int& status) {
         command->add_flag("--json", json, "one JSON object");
         command->callback([&status, which = which] { status = registry(which, name, json); });
     }
+    CLI::App* command = app.add_subcommand("measures", "List the named measures of a run");
+    command->add_option("NAME", name, "only this one");
+    command->add_flag("--json", json, "one JSON object");
+    command->callback([&status] { status = listMeasures(name, json); });
 }
 
 // What installing writes beside the programs.

@@ -1,12 +1,12 @@
 #include "app/cli/programs_report.h"
 
 #include <algorithm>
-#include <cctype>
 #include <cstdio>
 
 #include <nlohmann/json.hpp>
 
 #include "app/cli/output.h"
+#include "core/measures/measures.h"
 
 namespace loom::cli {
 
@@ -23,20 +23,6 @@ std::string valueText(const Figure& value) {
 }
 
 }  // namespace
-
-std::string figureKey(const std::string& name) {
-    std::string key;
-    bool begins = false;
-    for (const char c : name) {
-        if (std::isalnum(static_cast<unsigned char>(c)) == 0) {
-            begins = !key.empty();
-            continue;
-        }
-        key += begins ? static_cast<char>(std::toupper(static_cast<unsigned char>(c))) : c;
-        begins = false;
-    }
-    return key;
-}
 
 nlohmann::ordered_json programsJson(const Run& run) {
     nlohmann::ordered_json all = nlohmann::ordered_json::array();

@@ -10,8 +10,6 @@
 
 namespace loom::cli {
 
-// "messages a member" as a key: messagesAMember.
-std::string figureKey(const std::string& name);
 // An object a program; empty without programs.
 nlohmann::ordered_json programsJson(const Run& run);
 void printPrograms(const Run& run);

@@ -8,40 +8,18 @@
 
 namespace loom::cli {
 
-nlohmann::ordered_json metricsJson(const Run& run, const Metrics& m) {
-    const Platform& platform = *run.scenario->platform;
+nlohmann::ordered_json measureJson(const MeasureValue& measure) {
+    if (measure.unit == MeasureUnit::count) return static_cast<std::uint64_t>(measure.value);
+    return measure.value;
+}
+
+nlohmann::ordered_json metricsJson(const RunMeasures& measures) {
+    const Metrics& m = measures.metrics();
+    const Platform& platform = *measures.run().scenario->platform;
     nlohmann::ordered_json json;
-    json["committed"] = m.committed;
-    json["attempts"] = m.attempts;
-    json["failedAttempts"] = m.failedAttempts;
-    json["stoppedAttempts"] = m.stoppedAttempts;
-    json["bytesMoved"] = m.bytesMoved;
-    json["transfers"] = m.transfers;
-    json["busySeconds"] = m.busySeconds;
-    json["wastedSeconds"] = m.wastedSeconds;
-    json["stoppedSeconds"] = m.stoppedSeconds;
-    json["savePoints"] = m.savePoints;
-    json["savedBytes"] = m.savedBytes;
-    json["restores"] = m.restores;
-    json["restoredSeconds"] = m.restoredSeconds;
-    json["schedulerFailures"] = m.schedulerFailures;
-    json["lostSchedulerMessages"] = m.lostSchedulerMessages;
-    json["downSeconds"] = m.downSeconds;
-    json["utilisation"] = m.utilisation;
-    json["throughput"] = m.throughput;
-    json["meanReady"] = m.meanReady;
-    json["peakReady"] = m.peakReady;
-    json["serialSeconds"] = m.serialSeconds;
-    json["speedup"] = m.speedup;
-    json["efficiency"] = m.efficiency;
-    json["criticalPath"] = m.criticalPathSeconds;
-    json["areaBound"] = m.areaBound;
-    json["slr"] = m.slr;
-    if (const std::optional<JobTimes> jobs = jobTimes(run)) {
-        json["meanWait"] = jobs->wait;
-        json["meanResponse"] = jobs->response;
-        json["meanSlowdown"] = jobs->slowdown;
-        json["meanBoundedSlowdown"] = jobs->boundedSlowdown;
+    for (const MeasureDef& measure : measureTable()) {
+        if (measure.listing == MeasureListing::heading) continue;
+        if (const std::optional<double> value = measures.listed(measure)) json[measure.name] = measureJson({*value, measure.unit});
     }
     nlohmann::ordered_json nodes = nlohmann::ordered_json::object();
     auto& members = nodes.get_ref<nlohmann::ordered_json::object_t&>();  // names differ: no search for each
@@ -59,7 +37,9 @@ int runStatus(const Run& run, const std::string& path) {
                        kRunFailed);
 }
 
-void printMetrics(const Run& run, const Metrics& m) {
+void printMetrics(const RunMeasures& measures) {
+    const Run& run = measures.run();
+    const Metrics& m = measures.metrics();
     const auto ratio = [](double value) { return figure(value, 4); };
     Table table({"measure", "value"});
     table.add({"makespan", seconds(m.makespan)});
@@ -85,10 +65,14 @@ void printMetrics(const Run& run, const Metrics& m) {
     table.add({"critical path (lower bound)", seconds(m.criticalPathSeconds)});
     table.add({"area bound (lower bound)", seconds(m.areaBound)});
     table.add({"schedule length ratio", ratio(m.slr)});
-    if (const std::optional<JobTimes> jobs = jobTimes(run)) {
-        table.add({"mean wait after release", seconds(jobs->wait)});
-        table.add({"mean response time", seconds(jobs->response)});
-        table.add({"mean slowdown (bounded)", ratio(jobs->slowdown) + " (" + ratio(jobs->boundedSlowdown) + ")"});
+    if (const std::optional<ResponseTimes>& responses = measures.responses()) {
+        table.add({run.complete() ? "mean response time" : "mean response time of finished tasks", seconds(responses->mean)});
+        table.add({"response time, 99th percentile", seconds(responses->p99)});
+    }
+    if (statesReleases(*run.scenario->graph) && !measures.jobs().empty()) {
+        const auto of = [&](const char* name) { return measures.value(name)->value; };
+        table.add({"mean wait after release", seconds(of("meanWait"))});
+        table.add({"mean slowdown (bounded)", ratio(of("meanSlowdown")) + " (" + ratio(of("meanBoundedSlowdown")) + ")"});
     }
     table.add({"queue: mean, peak ready tasks", ratio(m.meanReady) + ", " + std::to_string(m.peakReady)});
     table.add({"records", std::to_string(run.trace->size())});

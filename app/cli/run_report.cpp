@@ -60,7 +60,9 @@ void printSearch(const SearchReport& search) {
     if (shown < all) std::printf("(the last %zu of %zu; --json has all)\n", shown, all);
 }
 
-nlohmann::ordered_json runJson(const Run& run, const Metrics& metrics) {
+nlohmann::ordered_json runJson(const RunMeasures& measures) {
+    const Run& run = measures.run();
+    const Metrics& metrics = measures.metrics();
     const Scenario& scenario = *run.scenario;
     nlohmann::ordered_json json;
     json["scenario"] = scenario.file.name;
@@ -85,14 +87,16 @@ nlohmann::ordered_json runJson(const Run& run, const Metrics& metrics) {
     if (run.cpuSeconds > 0 && run.world == WorldKind::simulated) json["cpu"] = run.cpuSeconds;  // saved runs do not keep it
     json["peakMemory"] = peakMemoryBytes();
     if (run.search) json["search"] = searchJson(*run.search);
-    json["metrics"] = metricsJson(run, metrics);
+    json["metrics"] = metricsJson(measures);
     addWorkloadsJson(scenario, &run, json);
     json["laws"] = lawsJson(scenario);
     if (scenario.population != nullptr) json["programs"] = programsJson(run);
     return json;
 }
 
-void printRun(const Run& run, const Metrics& metrics) {
+void printRun(const RunMeasures& measures) {
+    const Run& run = measures.run();
+    const Metrics& metrics = measures.metrics();
     const Scenario& scenario = *run.scenario;
     const bool real = run.world == WorldKind::real;
     const std::string scheduler = scenario.graph->taskCount() > 0 ? schedulersText(scenario.file) : "programs";
@@ -103,7 +107,9 @@ void printRun(const Run& run, const Metrics& metrics) {
     std::printf("\n");
     printPrograms(run);
     if (scenario.graph->taskCount() > 0) {
-        printMetrics(run, metrics);
+        printMetrics(measures);
+        if (const std::optional<double> planned = plannedSeconds(run))
+            std::printf("\nplanned %s, %s\n", seconds(*planned).c_str(), (run.complete() ? "took " + seconds(metrics.makespan) : "did not finish").c_str());
         printWorkloads(scenario, &run);
         std::printf("\n");
         printFormulas(scenario, metrics.makespan);

@@ -3,18 +3,18 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "core/trace/metrics.h"
+#include "core/measures/measures.h"
 #include "core/trace/run.h"
 
 namespace loom::cli {
 
 // The keys of `run --json` (contract 7.2).
-nlohmann::ordered_json runJson(const Run& run, const Metrics& metrics);
+nlohmann::ordered_json runJson(const RunMeasures& measures);
 // What schedulers are allowed to know: how exact task times are, and how old what they see of the nodes is (s).
 nlohmann::ordered_json informationJson(const ScenarioFile& file);
 // How a searching scheduler came to its plan: incumbents over evaluations, bound, gap.
 nlohmann::ordered_json searchJson(const SearchReport& search);
 void printSearch(const SearchReport& search);
-void printRun(const Run& run, const Metrics& metrics);
+void printRun(const RunMeasures& measures);
 
 }  // namespace loom::cli

@@ -37,7 +37,9 @@ bool shareLinks(const Run& run) {
 
 void adviseOnSharing(const std::string& path, const Overrides& overrides, const Run& run) {
     const ScenarioFile& file = run.scenario->file;
-    if (!overrides.network.empty() || file.network.name != "unshared" || !isWorkloadAlone(file, path) || !shareLinks(run)) return;
+    if (!overrides.network.empty() || overrides.sets("network") || file.network.name != "unshared" ||
+        !isWorkloadAlone(file, path) || !shareLinks(run))
+        return;
     reportWarning(
         path +
         ": transfers were on the same link at the same time and did not slow each other; --network max-min lets them share it");

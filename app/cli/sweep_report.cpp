@@ -10,8 +10,8 @@
 
 #include "app/cli/input.h"
 #include "app/cli/output.h"
-#include "app/cli/programs_report.h"
 #include "app/cli/watched.h"
+#include "core/measures/measures.h"
 #include "core/scenario/network_models.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload_sources.h"
@@ -23,6 +23,16 @@ namespace loom::cli {
 namespace {
 
 using Json = nlohmann::ordered_json;
+
+// The last columns of CSV and of the table.
+struct TimeColumn {
+    const char* key;
+    const char* title;
+    double SweepRow::* value;
+};
+constexpr TimeColumn kTimeColumns[] = {{"meanResponse", "mean response", &SweepRow::meanResponse},
+                                       {"p99Response", "p99", &SweepRow::p99Response},
+                                       {"planned", "planned", &SweepRow::planned}};
 
 // A value as a number in its base unit. Units are unambiguous across dimensions, so the first that reads the text gives it; only "Gb"
 // of memory are bytes.
@@ -59,6 +69,7 @@ Json rowJson(const SweepRow& row, bool times) {
     json["fingerprint"] = row.fingerprint;
     if (times) json["cpu"] = row.cpuSeconds;
     if (!row.failure.empty()) json["failure"] = row.failure;
+    for (const TimeColumn& column : kTimeColumns) json[column.key] = row.*column.value;
     return json;
 }
 
@@ -187,6 +198,12 @@ void printRows(const SweepPlan& plan, const SweepResult& result) {
     for (const char* title : {"makespan", "± 95 %", "vs best", "speed-up", "efficiency", "SLR", "utilisation", "moved"}) heading.push_back(title);
     const std::vector<std::string> shapes = shapeTitles(result);
     heading.insert(heading.end(), shapes.begin(), shapes.end());
+    std::vector<double SweepRow::*> times;
+    for (const TimeColumn& column : kTimeColumns) {
+        if (std::ranges::all_of(result.rows, [&](const SweepRow& row) { return std::isnan(row.*column.value); })) continue;
+        heading.push_back(column.title);
+        times.push_back(column.value);
+    }
     Table table(heading);
     for (const SweepRow& row : result.rows) {
         std::vector<std::string> cells;
@@ -200,6 +217,7 @@ void printRows(const SweepPlan& plan, const SweepResult& result) {
                                         figure(row.metrics.utilisation * 100, 3) + " %", formatQuantity(row.metrics.bytesMoved, Dimension::bytes)})
             cells.push_back(cell);
         for (const std::string& title : shapes) cells.push_back(shapeCell(row, title));
+        for (const auto time : times) cells.push_back(std::isnan(row.*time) ? kNoFigure : seconds(row.*time));
         table.add(std::move(cells));
     }
     table.print();
@@ -209,10 +227,13 @@ void printCsv(const Json& rows) {
     if (rows.empty()) return;
     std::vector<std::string> columns, heading;
     std::set<std::string> seen{"failure"};
+    for (const TimeColumn& column : kTimeColumns) seen.insert(column.key);
     for (const Json& row : rows)
         for (const auto& [key, value] : row.items())
             if (seen.insert(key).second) columns.push_back(key);
     columns.push_back("failure");
+    for (const TimeColumn& column : kTimeColumns)
+        if (rows.front().contains(column.key)) columns.push_back(column.key);
     for (const std::string& column : columns) heading.push_back(csvCell(column));
     printCsvLine(heading);
     for (const Json& row : rows) {

@@ -1,61 +1,19 @@
 // The tables of single facts: the metrics, what a search found, and the records as they are.
+#include "core/measures/measures.h"
 #include "core/runfile/run_table_writers.h"
-#include "core/trace/metrics.h"
 #include "core/trace/words.h"
 
 namespace loom {
 
 Status writeMetricRows(const Run& run, RowSink& sink) {
-    const Metrics m = computeMetrics(run);
-    struct Line {
-        const char* name;
-        double value;
-        const char* unit;
-    };
-    const auto count = [](std::size_t n) { return static_cast<double>(n); };
-    const Line lines[] = {
-        {"makespan", m.makespan, "s"},
-        {"tasks", count(m.tasks), ""},
-        {"committed", count(m.committed), ""},
-        {"attempts", count(m.attempts), ""},
-        {"failedAttempts", count(m.failedAttempts), ""},
-        {"bytesMoved", m.bytesMoved, "B"},
-        {"transfers", count(m.transfers), ""},
-        {"busySeconds", m.busySeconds, "core s"},
-        {"wastedSeconds", m.wastedSeconds, "core s"},
-        {"downSeconds", m.downSeconds, "node s"},
-        {"utilisation", m.utilisation, ""},
-        {"throughput", m.throughput, "1/s"},
-        {"meanReady", m.meanReady, ""},
-        {"peakReady", count(m.peakReady), ""},
-        {"serialSeconds", m.serialSeconds, "s"},
-        {"speedup", m.speedup, ""},
-        {"efficiency", m.efficiency, ""},
-        {"criticalPath", m.criticalPathSeconds, "s"},
-        {"areaBound", m.areaBound, "s"},
-        {"slr", m.slr, ""},
-    };
-    const auto write = [&](const Line& line) {
-        sink.text(line.name);
-        sink.real(line.value);
-        sink.text(line.unit);
-        return sink.endRow();
-    };
-    for (const Line& line : lines)
-        if (Status status = write(line); !status) return status;
-    const Line unlessZero[] = {
-        {"stoppedAttempts", count(m.stoppedAttempts), ""},
-        {"stoppedSeconds", m.stoppedSeconds, "core s"},
-        {"savePoints", count(m.savePoints), ""},
-        {"savedBytes", m.savedBytes, "B"},
-        {"restores", count(m.restores), ""},
-        {"restoredSeconds", m.restoredSeconds, "core s"},
-        {"schedulerFailures", count(m.schedulerFailures), ""},
-        {"lostSchedulerMessages", count(m.lostSchedulerMessages), ""},
-    };
-    for (const Line& line : unlessZero) {
-        if (line.value == 0) continue;
-        if (Status status = write(line); !status) return status;
+    const RunMeasures measures(run);
+    for (const MeasureDef& measure : measureTable()) {
+        const std::optional<double> value = measures.listed(measure);
+        if (!value || (*value == 0 && measure.listing == MeasureListing::unlessZero)) continue;
+        sink.text(measure.name);
+        sink.real(*value);
+        sink.text(unitSymbol(measure.unit));
+        if (Status status = sink.endRow(); !status) return status;
     }
     return Done{};
 }

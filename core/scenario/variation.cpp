@@ -15,6 +15,7 @@
 #include "core/scenario/network_models.h"
 #include "core/scenario/scenario_keys.h"
 #include "core/scenario/scheduler_choice.h"
+#include "core/scenario/setting_text.h"
 #include "core/schedule/scheduler.h"
 #include "core/workloads/registry.h"
 
@@ -44,17 +45,23 @@ std::optional<std::size_t> subscript(const std::string& part) {
     return problem == std::errc{} && rest == part.data() + part.size() ? std::optional(index) : std::nullopt;
 }
 
-// Text as it would stand in the file: numbers and truth bare, everything else in quotes.
-Json leaf(const std::string& value) {
-    const Result<Json> bare = parseJson(value);
-    return bare.ok() && (bare->is_number() || bare->is_boolean()) ? *bare : Json(value);
+// What begins like JSON must be JSON; other text stands for itself unless it is a number, true, false or null.
+Result<Json> leaf(const std::string& value) {
+    Result<Json> json = parseJson(value);
+    if (json) return json;
+    const std::string plain = plainTyped(value);
+    if (Result<Json> typed = parseJson(plain)) return typed;
+    if (plain.find_first_of("{[\"") != 0) return Json(value);
+    const bool unquoted = plain.find('"') == std::string::npos;
+    return failure("the value is not JSON: " + json.error().text() + (unquoted ? "; keys and words need double quotes, which a shell may have removed" : ""));
 }
 
-// Sets parameter `key` of a registry text.
+// Sets parameter `key` of a registry text; null gives it its default.
 Status setParameter(Json& text, const std::string& owner, const std::string& key, const std::string& value) {
     Result<Spec> spec = parseSpec(text.get<std::string>());
     if (!spec) return failure("'" + owner + "' is a text and has no part '" + key + "'");
-    spec->set(key, value);
+    if (value == "null") std::erase_if(spec->arguments, [&](const auto& argument) { return sameWord(argument.first, key); });
+    else spec->set(key, plainTyped(withoutQuotes(value)));
     const Result<Spec> back = parseSpec(spec->text());
     if (!back || *back != *spec) return failure("'" + value + "' cannot be a parameter's value");
     text = spec->text();
@@ -114,45 +121,88 @@ Json& schedulerPart(Json& scheduler, const std::string& next) {
     return scheduler;
 }
 
-Status apply(Json& root, const Setting& setting) {
-    const Result<std::vector<std::string>> parts = splitPath(setting.path);
-    if (!parts) return parts.error();
-    if (parts->size() == 1 && std::find(keys::scenario.begin(), keys::scenario.end(), parts->front()) == keys::scenario.end())
-        if (const std::string owner = ownerOf(parts->front(), root); !owner.empty())
-            return failure("'" + setting.path + "' is a parameter of the " + owner + "; its path is " + owner + "." + setting.path);
-    Json* at = &root;
+// What stands at `path` in a file that leaves it out, so that `next` can be set below it.
+Json absentValue(const std::string& path, const std::string& next) {
+    const ScenarioFile absent;
+    for (const auto& [key, spec] : {std::pair("compute", &absent.compute), {"information", &absent.information}, {"real.kernel", &absent.real.kernel}})
+        if (path == key) return spec->text();
+    return subscript(next) && !path.ends_with("runtimes") ? Json::array() : Json::object();
+}
+
+// The element after the last of a list is new if it is the first, is given whole, or gets several keys. A single key there is
+// more likely counted from 1.
+bool addsElement(const Json& list, const std::vector<std::string>& parts, std::size_t depth, std::span<const Setting> all) {
+    if (subscript(parts[depth]) != list.size()) return false;
+    if (list.empty() || depth + 1 == parts.size()) return true;
+    return std::ranges::any_of(all, [&](const Setting& setting) {
+        const Result<std::vector<std::string>> other = splitPath(setting.path);
+        return other && *other != parts && other->size() > depth && std::ranges::equal(std::span(parts).first(depth + 1), std::span(*other).first(depth + 1));
+    });
+}
+
+// Removes `child`, which is called `key`, from `parent`. A key that was not there stays, as null, if no file may have it: the
+// reader then names the nearest.
+void removePart(Json& parent, const Json& child, const std::string& key) {
+    if (parent.is_array()) return parent.erase(static_cast<std::size_t>(&child - &parent[0]));
+    const auto knows = [&](const KeyTable& table) { return std::ranges::count(*table.keys, key) > 0; };
+    if (!child.is_null() || std::ranges::any_of(scenarioKeyTables(), knows)) parent.erase(key);
+}
+
+Status setAt(Json& root, const std::vector<std::string>& parts, const std::string& text, std::span<const Setting> all) {
+    Result<Json> value = leaf(text);
+    if (!value) return value.error();
+    Json *at = &root, *parent = &root;
     std::string owner;
-    for (std::size_t i = 0; i < parts->size(); ++i) {
-        const std::string& part = (*parts)[i];
-        const bool last = i + 1 == parts->size();
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+        const std::string& part = parts[i];
+        const bool last = i + 1 == parts.size();
+        if (at->is_null()) *at = absentValue(owner, part);
+        if (i == 2 && parts[0] == "programs" && at->contains("run") && std::ranges::count(keys::program, part) == 0) at = &(*at)["run"];
+        parent = at;
         if (at->is_array()) {
+            if (!value->is_null() && addsElement(*at, parts, i, all)) at->push_back(nullptr);
             const Result<Json*> found = element(*at, owner, part);
             if (!found) return found.error();
             at = *found;
         } else if (at->is_object()) {
+            if (owner == "platform" && last && (part == "nodes" || part == "bandwidth") && !value->is_structured())
+                return failure("the platform is listed or read from a file and has no parameters; cluster." + part + " fits any platform");
             at = &(*at)[part];  // an unknown key is found by the reader, which knows the nearest
-            if (part == "scheduler" && (i == 0 || (i == 2 && parts->front() == "workloads"))) {
-                if (at->is_null()) *at = root["scheduler"];
-                at = &schedulerPart(*at, last ? std::string() : (*parts)[i + 1]);
+            const bool isScheduler = part == "scheduler" && (i == 0 || (i == 2 && parts[0] == "workloads"));
+            if (isScheduler && (!last || value->is_string())) {
+                if (at->is_null()) *at = i > 0 && root.contains("scheduler") ? root["scheduler"] : Json(ScenarioFile{}.scheduler.text());
+                at = &schedulerPart(*at, last ? std::string() : parts[i + 1]);
             }
-            if (at->is_null() && owner == "real" && part == "kernel") *at = RealSpec{}.kernel.text();
-            if (at->is_null() && !last) *at = Json::object();
         } else if (at->is_string() && last) {
-            return setParameter(*at, owner, part, setting.value);
+            return setParameter(*at, owner, part, text);
         } else {
             return failure("'" + owner + "' has no part '" + part + "'");
         }
         owner += (owner.empty() ? "" : ".") + part;
     }
-    *at = leaf(setting.value);
+    if (value->is_null()) removePart(*parent, *at, parts.back());
+    else *at = std::move(*value);
     return Done{};
 }
 
+Status apply(Json& root, const Setting& setting, std::span<const Setting> all) {
+    const Result<std::vector<std::string>> parts = splitPath(setting.path);
+    if (!parts) return parts.error();
+    if (parts->size() == 1 && std::find(keys::scenario.begin(), keys::scenario.end(), parts->front()) == keys::scenario.end())
+        if (const std::string owner = ownerOf(parts->front(), root); !owner.empty())
+            return failure("'" + setting.path + "' is a parameter of the " + owner + "; its path is " + owner + "." + setting.path);
+    return setAt(root, *parts, setting.value, all);
+}
+
 bool concerns(std::span<const Setting> settings, std::string_view key) {
-    return std::any_of(settings.begin(), settings.end(), [&](const Setting& setting) {
-        const std::string_view path = setting.path;
-        return path.substr(0, path.find_first_of(".[")) == key;
-    });
+    return std::ranges::any_of(settings, [&](const Setting& setting) { return topKeyOf(setting.path) == key; });
+}
+
+// Names only the settings under the key that the error is about, if there are any.
+Error blamed(std::span<const Setting> settings, const Error& error) {
+    std::vector<Setting> suspects(settings.begin(), settings.end());
+    std::erase_if(suspects, [&](const Setting& setting) { return topKeyOf(setting.path) != topKeyOf(error.place); });
+    return failureAt(settingsText(suspects.empty() ? settings : suspects), error.text());
 }
 
 }  // namespace
@@ -200,16 +250,16 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
     const bool whole = concerns(settings, "workload") || concerns(settings, "platform");
     Json json = whole ? tree_->whole : tree_->brief;
     for (const Setting& setting : settings)
-        if (const Status status = apply(json, setting); !status)
+        if (const Status status = apply(json, setting, settings); !status)
             return failureAt(setting.path + "=" + setting.value, status.error().cause);
     Result<ScenarioFile> file = parseScenario(json.dump(-1, ' ', false, Json::error_handler_t::replace), "");
-    if (!file) return failureAt(settingsText(settings), file.error().text());
+    if (!file) return blamed(settings, file.error());
     file->baseFolder = base_.baseFolder;
     if (!whole) {
         file->workload = base_.workload;
         file->platform = base_.platform;
     }
-    if (const Status texts = settleRegistryTexts(*file); !texts) return failureAt(settingsText(settings), texts.error().text());
+    if (const Status texts = settleRegistryTexts(*file); !texts) return blamed(settings, texts.error());
     return file;
 }
 

@@ -9,33 +9,24 @@
 
 namespace loom {
 
-namespace {
-
-constexpr double kShortest = 10;  // s; shorter jobs must not decide the mean
-
-struct Stay {
-    Time begin;
-    Time end = Time::never();  // of the last attempt that committed
-};
-
-std::vector<Stay> lastAttempts(const Run& run) {
+std::vector<JobTime> jobTimes(const Run& run) {
+    if (run.detail == RecordDetail::none) return {};
     const TaskGraph& graph = *run.scenario->graph;
-    std::vector<Stay> stays(graph.taskCount());
-    AttemptBegins begins(stays.size());
+    std::vector<JobTime> jobs(graph.taskCount(), {-1, -1});
+    AttemptBegins begins(jobs.size());
     const RecordBounds bounds(graph, *run.scenario->platform);
-    for (std::size_t i = 0; i < run.trace->size(); ++i) {
+    for (std::size_t i = 0, count = run.trace->size(); i < count; ++i) {
         const Record& record = (*run.trace)[i];
-        if (!bounds.fit(record)) continue;
-        if (record.kind == RecordKind::computeBegin) {
-            begins.begin(record);
-            stays[record.subject].end = Time::never();
-        }
-        if (record.kind == RecordKind::computeEnd) stays[record.subject] = {begins.of(record), record.time};
+        if (record.kind == RecordKind::computeBegin && bounds.fit(record)) begins.begin(record);
+        if (record.kind != RecordKind::computeEnd || !bounds.fit(record)) continue;
+        const Time release = Time::fromSeconds(graph.release(record.task()));
+        const auto since = [release](Time time) { return std::max(0.0, (time - release).seconds()); };
+        jobs[record.subject] = {since(begins.of(record)), since(record.time)};
     }
-    return stays;
+    std::erase_if(jobs, [](const JobTime& job) { return job.response < 0; });
+    return jobs;
 }
 
-// The time at which a piece is added makes no jobs of its tasks.
 bool statesReleases(const TaskGraph& graph) {
     const std::span<const double> releases = graph.releases();
     const std::span<const Addition> additions = graph.additions();
@@ -45,35 +36,6 @@ bool statesReleases(const TaskGraph& graph) {
         if (releases[t] > (next != additions.end() && next->has(TaskId(t)) ? next->at : 0)) return true;
     }
     return false;
-}
-
-}  // namespace
-
-std::optional<JobTimes> jobTimes(const Run& run) {
-    const TaskGraph& graph = *run.scenario->graph;
-    if (!statesReleases(graph) || run.detail == RecordDetail::none) return std::nullopt;
-    const std::vector<Stay> stays = lastAttempts(run);
-    JobTimes mean;
-    double jobs = 0, running = 0;
-    for (std::size_t t = 0; t < stays.size(); ++t) {
-        if (stays[t].end.isNever()) continue;
-        const double release = graph.release(TaskId(t));
-        const double took = (stays[t].end - stays[t].begin).seconds();
-        const double response = stays[t].end.seconds() - release;
-        ++jobs;
-        mean.wait += stays[t].begin.seconds() - release;
-        mean.response += response;
-        mean.boundedSlowdown += std::max(1.0, response / std::max(took, kShortest));
-        if (took <= 0) continue;
-        ++running;
-        mean.slowdown += response / took;
-    }
-    if (jobs == 0) return std::nullopt;
-    mean.wait /= jobs;
-    mean.response /= jobs;
-    mean.boundedSlowdown /= jobs;
-    mean.slowdown = running > 0 ? mean.slowdown / running : 1;
-    return mean;
 }
 
 }  // namespace loom

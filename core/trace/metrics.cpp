@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <optional>
 #include <span>
 #include <utility>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "core/trace/metrics_saves.h"
 #include "core/trace/metrics_series.h"
 #include "core/trace/record_fits.h"
+#include "core/trace/response_times.h"
 
 namespace loom {
 
@@ -23,7 +25,7 @@ public:
     Tally(const Run& run, Metrics& metrics)
         : graph_(*run.scenario->graph),
           metrics_(metrics),
-          attempts_(graph_.taskCount()),
+          attempts_(run.detail == RecordDetail::none && run.world == WorldKind::simulated ? 0 : graph_.taskCount()),
           platform_(*run.scenario->platform),
           nodes_(platform_.nodeCount()),
           bounds_(graph_, platform_, RecordBounds::kAny) {
@@ -87,6 +89,13 @@ public:
         return attempts_[task.index()].lastCommitted / graph_.cores(task) / graph_.terms(task).parts;
     }
 
+    [[nodiscard]] std::optional<ResponseTimes> responses() const {
+        ResponseTally tally(graph_, false);
+        for (std::size_t i = attempts_.size(); i-- > 0;)  // late tasks first: the tally then drops most others at once
+            if (!attempts_[i].finish.isNever()) tally.commit(TaskId(i), attempts_[i].finish);
+        return tally.finish();
+    }
+
     // `end` is the time of the last record.
     void finish(Time end) {
         for (std::size_t i = 0; i < attempts_.size(); ++i) {
@@ -122,8 +131,9 @@ public:
 private:
     struct Attempt {
         Time begin;
-        NodeId node;               // none: not running
+        Time finish = Time::never();  // of the last attempt that committed
         double lastCommitted = 0;  // core-seconds of the last attempt that committed
+        NodeId node;               // none: not running
         bool committed = false;
     };
     struct Node {
@@ -194,7 +204,7 @@ private:
             addBusy(lanes, seconds);
             attempt.lastCommitted = seconds;
             attempt.committed = true;
-            makespan_ = record.time;
+            makespan_ = attempt.finish = record.time;
             saved_.committed(record, [&](const SavedWork::Work& work, bool failed) { keep(attempt, work, failed); });
             return;
         }
@@ -275,6 +285,11 @@ void fillFromTotals(const Run& run, Metrics& metrics) {
 }  // namespace
 
 Metrics computeMetrics(const Run& run) {
+    std::optional<ResponseTimes> responses;
+    return computeMetrics(run, responses);
+}
+
+Metrics computeMetrics(const Run& run, std::optional<ResponseTimes>& responses) {
     const TaskGraph& graph = *run.scenario->graph;
     const Platform& platform = *run.scenario->platform;
     Metrics metrics;
@@ -286,6 +301,7 @@ Metrics computeMetrics(const Run& run) {
     } else {
         for (std::size_t i = 0; i < count; ++i) tally.fold((*run.trace)[i]);
         tally.finish(count == 0 ? Time::zero() : (*run.trace)[count - 1].time);
+        responses = tally.responses();
     }
     if (run.detail != RecordDetail::full) {
         metrics.transfers = static_cast<std::size_t>(run.totals.transfers);

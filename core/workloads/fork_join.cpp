@@ -4,8 +4,12 @@ namespace loom {
 namespace {
 
 Result<TaskGraph> build(const Params& params, std::uint64_t) {
-    const std::int64_t width = params.integer("width");
-    const std::int64_t stages = params.integer("stages");
+    return forkJoinStages(params, params.integer("width"), params.integer("stages"));
+}
+
+}  // namespace
+
+Result<TaskGraph> forkJoinStages(const Params& params, std::int64_t width, std::int64_t stages) {
     const double bytes = params.number("bytes");
     const double all = static_cast<double>(stages) * (static_cast<double>(width) + 1) + 1;
     if (const Status fits = withinLimits(all, 2 * static_cast<double>(stages) * static_cast<double>(width)); !fits)
@@ -27,8 +31,6 @@ Result<TaskGraph> build(const Params& params, std::uint64_t) {
     }
     return builder.build();
 }
-
-}  // namespace
 
 Generator forkJoinGenerator() {
     return {

@@ -32,6 +32,12 @@ ParamDef workParam(std::string name, std::string defaultValue, std::string help)
 ParamDef bytesParam(std::string name, std::string defaultValue, std::string help) {
     return param(ParamType::quantity, std::move(name), std::move(defaultValue), 0, 1e15, std::move(help), Dimension::bytes);
 }
+ParamDef timeParam(std::string name, std::string defaultValue, std::string help) {
+    return param(ParamType::quantity, std::move(name), std::move(defaultValue), 0, 1e9, std::move(help), Dimension::time);
+}
+ParamDef choiceParam(std::string name, const std::vector<std::string>& choices, std::string help) {
+    return {std::move(name), ParamType::choice, choices.front(), std::move(help), 0, 0, choices, Dimension::number};
+}
 
 TaskId addTask(GraphBuilder& builder, std::string name, std::string kind, double work) {
     TaskAttributes task;

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "core/base/spec.h"
 #include "core/graph/graph_builder.h"
@@ -22,6 +23,12 @@ Generator choleskyGenerator();
 Generator montageGenerator();
 Generator mapReduceGenerator();
 Generator imageRecognitionGenerator();
+Generator arrivalsGenerator();
+Generator broadcastGenerator();
+Generator floodGenerator();
+
+// The graph of fork-join, with the parameters `work`, `join-work` and `bytes`.
+Result<TaskGraph> forkJoinStages(const Params& params, std::int64_t width, std::int64_t stages);
 
 // Largest graph a generator makes; also the range of parameters that count tasks.
 inline constexpr double kMostTasks = 4e6;
@@ -35,6 +42,12 @@ ParamDef numberParam(std::string name, std::string defaultValue, double low, dou
 ParamDef partsParam();
 ParamDef workParam(std::string name, std::string defaultValue, std::string help);   // 0 .. 1 Eflop
 ParamDef bytesParam(std::string name, std::string defaultValue, std::string help);  // 0 .. 1 PB
+ParamDef timeParam(std::string name, std::string defaultValue, std::string help);  // 0 .. 1e9 s
+// The first choice is the default.
+ParamDef choiceParam(std::string name, const std::vector<std::string>& choices, std::string help);
+
+// Rounded to 24 bits, which hides the last bit in which log, exp and pow differ between maths libraries.
+inline double portable(double value) { return static_cast<double>(static_cast<float>(value)); }
 
 // A task with these columns and no others.
 TaskId addTask(GraphBuilder& builder, std::string name, std::string kind, double work);

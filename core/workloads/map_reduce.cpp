@@ -1,7 +1,25 @@
+#include <cmath>
+#include <vector>
+
 #include "core/workloads/generator.h"
 
 namespace loom {
 namespace {
+
+// What each reduce gets, as a multiple of an even share: Zipf's weights, with the first raised to the share `hot`.
+std::vector<double> partitionSizes(std::size_t reduces, double skew, double hot) {
+    std::vector<double> sizes(reduces, 1);
+    double others = 0;
+    for (std::size_t r = 1; r < reduces; ++r) {
+        sizes[r] = portable(std::pow(static_cast<double>(r + 1), -skew));
+        others += sizes[r];
+    }
+    const auto all = static_cast<double>(reduces);
+    const bool raised = hot * (1 + others) > 1;
+    for (double& size : sizes) size *= raised ? all * (1 - hot) / others : all / (1 + others);
+    if (raised) sizes[0] = all * hot;
+    return sizes;
+}
 
 Result<TaskGraph> build(const Params& params, std::uint64_t) {
     const std::int64_t maps = params.integer("maps");
@@ -10,6 +28,7 @@ Result<TaskGraph> build(const Params& params, std::uint64_t) {
     if (const Status fits = withinLimits(static_cast<double>(maps + reduces), edges); !fits) return fits.error();
     const double block = params.number("block");
     const double share = block * params.number("selectivity") / static_cast<double>(reduces);
+    const std::vector<double> sizes = partitionSizes(static_cast<std::size_t>(reduces), params.number("skew"), params.number("hot"));
 
     GraphBuilder builder;
     builder.reserve(static_cast<std::size_t>(maps + reduces), static_cast<std::size_t>(edges));
@@ -18,8 +37,9 @@ Result<TaskGraph> build(const Params& params, std::uint64_t) {
         builder.addInput(map, builder.addData("block_" + std::to_string(m), block));
     }
     for (std::int64_t r = 0; r < reduces; ++r) {
-        const TaskId reduce = addTask(builder, "reduce_" + std::to_string(r), "reduce", params.number("reduce-work"));
-        for (std::int64_t m = 0; m < maps; ++m) builder.addEdge(TaskId(static_cast<std::size_t>(m)), reduce, share);
+        const double size = sizes[static_cast<std::size_t>(r)] * params.number("combiner");
+        const TaskId reduce = addTask(builder, "reduce_" + std::to_string(r), "reduce", params.number("reduce-work") * size);
+        for (std::int64_t m = 0; m < maps; ++m) builder.addEdge(TaskId(static_cast<std::size_t>(m)), reduce, share * size);
     }
     return builder.build();
 }
@@ -33,9 +53,12 @@ Generator mapReduceGenerator() {
          "Dean and Ghemawat, MapReduce, OSDI 2004",
          {integerParam("maps", "16", 1, kMostTasks, "map tasks, one a block"),
           integerParam("reduces", "4", 1, kMostTasks, "reduce tasks"), bytesParam("block", "64 MB", "input bytes of a map"),
-          numberParam("selectivity", "1", 0, 1000, "bytes a map writes for each byte it reads, spread evenly over the reduces"),
+          numberParam("selectivity", "1", 0, 1000, "bytes a map writes for each byte it reads"),
           workParam("map-work", "10 Gflop", "work of a map, flop"),
-          workParam("reduce-work", "10 Gflop", "work of a reduce, flop")}},
+          workParam("reduce-work", "10 Gflop", "work of a reduce, flop"),
+          numberParam("skew", "0", 0, 10, "Zipf exponent of the bytes and work of the reduces; 0 = even"),
+          numberParam("hot", "0", 0, 1, "share of all bytes and reduce work that the first reduce gets at least"),
+          numberParam("combiner", "1", 0, 1, "share of the bytes and reduce work left after each map has combined its output; 1 = no combiner")}},
         build};
 }
 

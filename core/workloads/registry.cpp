@@ -9,7 +9,7 @@ namespace {
 const std::vector<Generator>& generators() {
     static const std::vector<Generator> all{chainGenerator(),           forkJoinGenerator(), layeredGenerator(),
                                             choleskyGenerator(),        montageGenerator(),  mapReduceGenerator(),
-                                            imageRecognitionGenerator()};
+                                            imageRecognitionGenerator(), arrivalsGenerator(), broadcastGenerator(), floodGenerator()};
     return all;
 }
 

@@ -23,14 +23,11 @@ std::vector<std::uint64_t> countLabels(const std::vector<ItemAnswer>& answers) {
 std::string sentence(const KernelResults& results) {
     if (results.answers.empty()) return "the kernel gives no answers";
     std::string text = std::to_string(results.answers.size()) + (results.answers.size() == 1 ? " image" : " images");
-    std::size_t known = 0, right = 0;
-    for (const ItemAnswer& answer : results.answers) {
-        known += answer.truth >= 0 ? 1 : 0;
-        right += answer.truth >= 0 && answer.truth == answer.label ? 1 : 0;
-    }
+    const auto [right, wrong] = countAnswers(results);
+    const std::size_t known = right + wrong;
     if (known > 0) {
         const double percent = 100.0 * static_cast<double>(right) / static_cast<double>(known);
-        text += ", " + formatNumber(percent, 4) + " % right, " + std::to_string(known - right) + " wrong";
+        text += ", " + formatNumber(percent, 4) + " % right, " + std::to_string(wrong) + " wrong";
         return known == results.answers.size()
                    ? text
                    : text + ", " + std::to_string(results.answers.size() - known) + " without known label";
@@ -41,6 +38,13 @@ std::string sentence(const KernelResults& results) {
 }
 
 }  // namespace
+
+AnswerCounts countAnswers(const KernelResults& results) {
+    AnswerCounts counts;
+    for (const ItemAnswer& answer : results.answers)
+        if (answer.truth >= 0) ++(answer.truth == answer.label ? counts.right : counts.wrong);
+    return counts;
+}
 
 void Collector::merge(KernelOutput output) {
     for (const ItemAnswer& answer : output.answers) {

@@ -5,9 +5,12 @@
 #include <string>
 #include <vector>
 
+#include "core/measures/measures.h"
 #include "sim/real/kernel.h"
 
 namespace loom {
+
+AnswerCounts countAnswers(const KernelResults& results);
 
 // Not thread-safe: the loop's thread merges.
 class Collector {

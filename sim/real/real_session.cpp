@@ -6,7 +6,9 @@
 
 #include "core/base/units.h"
 #include "sim/conduct.h"
+#include "sim/measured_run.h"
 #include "sim/real/alone_time.h"
+#include "sim/real/collector.h"
 #include "sim/real/real_scenario.h"
 #include "sim/real/thread_world.h"
 #include "sim/script/lua_scheduler.h"
@@ -177,6 +179,11 @@ Result<RealReport> runReal(ScenarioPtr scenario, RunControl& control, const RunS
     if (!prepared) return prepared.error();
     if (const Status played = playRealRun(*prepared, control, started); !played) return played.error();
     return std::move(prepared->report);
+}
+
+MeasuredRun measuredRun(const RealReport& report) {
+    const AnswerCounts answers = countAnswers(report.results);
+    return {report.run, RunMeasures(*report.run, {}, answers.right + answers.wrong > 0 ? std::optional(answers) : std::nullopt)};
 }
 
 }  // namespace loom

@@ -12,6 +12,8 @@
 
 namespace loom {
 
+class ResponseTally;
+
 struct LoopResult {
     Outcome outcome = Outcome::stuck;
     std::string failure;       // one sentence when the outcome is not `finished`
@@ -24,6 +26,7 @@ struct LoopOptions {
     Time until = Time::never();  // the run ends then, whatever is left to do
     bool lasting = false;        // it does not end before, even when every logic has finished
     Arbiter* arbiter = nullptr;  // null: nobody takes turns
+    ResponseTally* responses = nullptr;  // is told every commit; may be null
 };
 
 // Runs until every logic has finished, nothing can happen any more, or `control` cancels. Ends the trace with a

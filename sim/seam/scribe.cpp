@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/trace/response_times.h"
+
 namespace loom {
 
 void Scribe::note(Time now, const NodeChanged& change) {
@@ -66,6 +68,7 @@ void Scribe::end(Time now, ActivityId id, bool success) {
         ++(success ? totals_.commits : totals_.failedAttempts);
         if (success) {
             totals_.lastCommit = now;
+            if (responses_ != nullptr) responses_->commit(record.task(), now);
             totals_.busySeconds += (now - began.time).seconds() * weight;
         }
     } else {

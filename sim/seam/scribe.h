@@ -13,10 +13,12 @@
 
 namespace loom {
 
+class ResponseTally;
+
 // Events name activities only by id, so the scribe remembers what each activity in flight is about.
 class Scribe {
 public:
-    Scribe(Trace& trace, RecordDetail detail) : trace_(&trace), detail_(detail) {}
+    Scribe(Trace& trace, RecordDetail detail, ResponseTally* responses = nullptr) : trace_(&trace), detail_(detail), responses_(responses) {}
 
     void write(Time now, const Effect& effect) {
         std::visit([&](const auto& asked) { note(now, asked); }, effect);
@@ -81,6 +83,7 @@ private:
 
     Trace* trace_;
     RecordDetail detail_;
+    ResponseTally* responses_;
     std::vector<Begun> begun_;  // by activity
     RunTotals totals_;
     bool full_ = false;

@@ -119,7 +119,7 @@ std::vector<std::string> splitList(std::string_view text) {
     std::vector<std::string> parts(1);
     int depth = 0;
     for (const char c : text) {
-        depth += c == '[' ? 1 : c == ']' ? -1 : 0;
+        depth += c == '[' || c == '{' ? 1 : c == ']' || c == '}' ? -1 : 0;
         if (c == ',' && depth == 0) parts.emplace_back();
         else parts.back() += c;
     }

@@ -6,6 +6,8 @@
 #include <iterator>
 #include <numbers>
 
+#include "core/base/nearest_rank.h"
+
 namespace loom {
 
 namespace {
@@ -63,8 +65,7 @@ double zeroMeanPValue(std::span<const double> values) {
 }
 
 double nearestRankQuantile(std::span<const double> sorted, double share) {
-    const auto count = static_cast<double>(sorted.size());
-    return sorted[static_cast<std::size_t>(std::clamp(std::ceil(share * count - 1e-9), 1.0, count)) - 1];
+    return sorted[nearestRankIndex(sorted.size(), share)];
 }
 
 ShareInterval wilson95(std::size_t hits, std::size_t trials) {

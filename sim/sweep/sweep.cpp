@@ -8,7 +8,7 @@
 
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/shapes_in_use.h"
-#include "sim/session.h"
+#include "sim/measured_run.h"
 #include "sim/sweep/batch.h"
 #include "sim/sweep/grid.h"
 #include "sim/sweep/interval.h"
@@ -20,15 +20,16 @@ namespace {
 // What a row says of all its seeds together.
 constexpr double Metrics::* kAveraged[] = {&Metrics::speedup,     &Metrics::efficiency, &Metrics::slr,
                                            &Metrics::utilisation, &Metrics::throughput, &Metrics::bytesMoved};
+constexpr double SweepRow::* kAveragedTimes[] = {&SweepRow::meanResponse, &SweepRow::p99Response, &SweepRow::planned};
 
 // What one run left behind. Every run has its own, so that threads write side by side without locks.
 struct RunSlot {
     double makespan = 0;
     double lowerBound = 0;
     std::array<double, std::size(kAveraged)> averaged{};
+    std::array<double, std::size(kAveragedTimes)> times{};
     double cpuSeconds = 0;
-    std::vector<double> figures;  // of the programs, one after the other
-    std::vector<double> shapes;
+    std::vector<double> figures;  // those of shapeFigures(), then those of the programs
     std::string failure;
     bool done = false;
 };
@@ -100,26 +101,32 @@ private:
         if (!scenario) return fail(slot, scenario.error().text());
         last_ = *scenario;
         const RecordDetail later = shapesInUse(**scenario).any() ? RecordDetail::tasks : RecordDetail::none;
-        const Result<RunPtr> run = simulate(*scenario, control_, {}, first ? RecordDetail::full : later);
+        const Result<MeasuredRun> run = simulateMeasured(*scenario, control_, first ? RecordDetail::full : later);
         if (!run) return fail(slot, run.error().text());
-        const Run& finished = **run;
+        const Run& finished = *run->run;
         if (finished.outcome == Outcome::cancelled) return;
         slot.makespan = finished.totals.lastCommit.seconds();
-        Metrics metrics = computeMetrics(finished);
+        const Metrics& metrics = run->measures.metrics();
+        if (const auto& responses = run->measures.responses()) {
+            row.meanResponse = responses->mean;
+            row.p99Response = responses->p99;
+        }
+        row.planned = plannedSeconds(finished).value_or(SweepRow::kNone);
+        for (std::size_t i = 0; i < std::size(kAveragedTimes); ++i) slot.times[i] = row.*kAveragedTimes[i];
         slot.lowerBound = std::max(metrics.criticalPathSeconds, metrics.areaBound);
         for (std::size_t i = 0; i < std::size(kAveraged); ++i) slot.averaged[i] = metrics.*kAveraged[i];
         slot.cpuSeconds = finished.cpuSeconds;
+        row.shapes = shapeFigures(finished, metrics);
+        for (const ShapeFigure& each : row.shapes) slot.figures.push_back(each.value);
         for (const std::vector<Figure>& ofProgram : finished.figures)
             for (const Figure& each : ofProgram) slot.figures.push_back(each.value);
-        row.shapes = shapeFigures(finished, metrics);
-        for (const ShapeFigure& each : row.shapes) slot.shapes.push_back(each.value);
         if (!finished.complete()) slot.failure = finished.failure;
         slot.done = true;
         if (!first) return;
         row.records = finished.trace->size();
         row.fingerprint = fingerprint(*finished.trace);
-        metrics.nodeUtilisation.clear();
-        row.metrics = std::move(metrics);
+        row.metrics = metrics;
+        row.metrics.nodeUtilisation = std::vector<double>();
         for (std::size_t p = 0; p < finished.figures.size(); ++p)
             for (const Figure& each : finished.figures[p]) row.figures.push_back({finished.scenario->population->programs[p].name, each});
     }
@@ -139,14 +146,18 @@ void average(const PlanWork& work, std::size_t point, SweepRow& row) {
         for (std::size_t seed = 0; seed < seeds; ++seed) values[seed] = work.slots[point + seed * work.rows.size()].averaged[k];
         row.metrics.*kAveraged[k] = mean(values);
     }
+    for (std::size_t k = 0; k < std::size(kAveragedTimes); ++k) {
+        for (std::size_t seed = 0; seed < seeds; ++seed) values[seed] = work.slots[point + seed * work.rows.size()].times[k];
+        row.*kAveragedTimes[k] = mean(values);
+    }
     for (std::size_t k = 0; k < row.shapes.size(); ++k) {
-        for (std::size_t seed = 0; seed < seeds; ++seed) values[seed] = work.slots[point + seed * work.rows.size()].shapes[k];
+        for (std::size_t seed = 0; seed < seeds; ++seed) values[seed] = work.slots[point + seed * work.rows.size()].figures[k];
         row.shapes[k].value = mean(values);
     }
     for (std::size_t k = 0; k < row.figures.size(); ++k) {
         for (std::size_t seed = 0; seed < seeds; ++seed) {
             const std::vector<double>& figures = work.slots[point + seed * work.rows.size()].figures;
-            values[seed] = k < figures.size() ? figures[k] : 0;
+            values[seed] = row.shapes.size() + k < figures.size() ? figures[row.shapes.size() + k] : 0;
         }
         row.figures[k].figure.value = mean(values);
     }

@@ -1,6 +1,7 @@
 // A grid of scenarios, simulated on all cores. Results do not depend on the number of threads.
 #pragma once
 
+#include <limits>
 #include <span>
 #include <string>
 #include <vector>
@@ -47,6 +48,10 @@ struct SweepRow {
     std::vector<ShapeFigure> shapes;     // means, too
     std::string schedulers;         // schedulersText(): workloads may have others than `scheduler`
     std::string failure;            // why the first seed that failed could not begin or did not finish; else empty
+
+    // s, means over the seeds that were run; NaN: some run has none.
+    double meanResponse = kNone, p99Response = kNone, planned = kNone;
+    static constexpr double kNone = std::numeric_limits<double>::quiet_NaN();
 };
 
 struct SweepResult {

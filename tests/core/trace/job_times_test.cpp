@@ -1,3 +1,4 @@
+#include "core/measures/measures.h"
 #include "core/trace/job_times.h"
 
 #include <gtest/gtest.h>
@@ -12,26 +13,26 @@ TEST(JobTimes, CountFromTheReleaseToTheAttemptThatCommitted) {
     const loom::Run run = test::runFromText("node P cores=3 ; task a 20 ; task b 2 release=5 ; task c 9",
                                       "0 ready a ; 1 begin a P:0 ; 5 begin b P:1 ; 6 fail b P:1 ; 15 begin b P:1 #1 ; 17 end b P:1 #1 ; "
                                       "18 begin c P:1 ; 21 end a P:0");
-    const std::optional<JobTimes> jobs = jobTimes(run);
-    ASSERT_TRUE(jobs.has_value());
-    EXPECT_DOUBLE_EQ(jobs->wait, (1.0 + 10.0) / 2);
-    EXPECT_DOUBLE_EQ(jobs->response, (21.0 + 12.0) / 2);
-    EXPECT_DOUBLE_EQ(jobs->slowdown, (21.0 / 20 + 12.0 / 2) / 2);
-    EXPECT_DOUBLE_EQ(jobs->boundedSlowdown, (21.0 / 20 + 12.0 / 10) / 2);
+    const RunMeasures measures(run);
+    ASSERT_FALSE(measures.jobs().empty());
+    EXPECT_DOUBLE_EQ(measures.value("meanWait")->value, (1.0 + 10.0) / 2);
+    EXPECT_DOUBLE_EQ(measures.value("meanResponse")->value, (21.0 + 12.0) / 2);
+    EXPECT_DOUBLE_EQ(measures.value("meanSlowdown")->value, (21.0 / 20 + 12.0 / 2) / 2);
+    EXPECT_DOUBLE_EQ(measures.value("meanBoundedSlowdown")->value, (21.0 / 20 + 12.0 / 10) / 2);
 }
 
 TEST(JobTimes, CountTheAttemptThatWasFirst) {
     const loom::Run run = test::runFromText("node P ; node Q ; task a 20 release=1",
                                       "1 begin a P:0 ; 11 begin a Q:0 #1 ; 21 end a P:0 ; 21 stop a Q:0 #1");
-    const std::optional<JobTimes> jobs = jobTimes(run);
-    ASSERT_TRUE(jobs.has_value());
-    EXPECT_DOUBLE_EQ(jobs->wait, 0);
-    EXPECT_DOUBLE_EQ(jobs->slowdown, 1);
+    const RunMeasures measures(run);
+    ASSERT_FALSE(measures.jobs().empty());
+    EXPECT_DOUBLE_EQ(measures.value("meanWait")->value, 0);
+    EXPECT_DOUBLE_EQ(measures.value("meanSlowdown")->value, 1);
 }
 
 TEST(JobTimes, AreOfJobsWithReleaseTimesOnly) {
-    EXPECT_FALSE(jobTimes(test::runFromText("node P ; task a 1", "0 begin a P:0 ; 1 end a P:0")).has_value());
-    EXPECT_FALSE(jobTimes(test::runFromText("node P ; task a 1 release=1", "")).has_value());
+    EXPECT_FALSE(statesReleases(*test::runFromText("node P ; task a 1", "0 begin a P:0 ; 1 end a P:0").scenario->graph));
+    EXPECT_TRUE(jobTimes(test::runFromText("node P ; task a 1 release=1", "")).empty());
 }
 
 }  // namespace

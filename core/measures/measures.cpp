@@ -1,0 +1,120 @@
+#include "core/measures/measures.h"
+
+#include <algorithm>
+#include <cctype>
+
+#include "core/base/nearest.h"
+#include "core/measures/task_statistic.h"
+#include "core/trace/workload_figures.h"
+
+namespace loom {
+namespace {
+
+// A figure of one program or workload.
+struct PartFigure {
+    std::string name;
+    std::optional<double> value;
+    MeasureUnit unit{};
+};
+
+MeasureUnit unitCalled(const std::string& symbol) {
+    for (const MeasureUnit unit : {MeasureUnit::seconds, MeasureUnit::bytes, MeasureUnit::perSecond})
+        if (symbol == unitSymbol(unit)) return unit;
+    return MeasureUnit::number;
+}
+
+std::vector<PartFigure> partFigures(const Run& run) {
+    std::vector<PartFigure> all;
+    const std::vector<ProgramSpec>& programs = run.scenario->file.programs;
+    for (std::size_t p = 0; p < std::min(programs.size(), run.figures.size()); ++p)
+        for (const Figure& each : run.figures[p])
+            all.push_back(
+                {run.scenario->population->programs[p].name + "." + figureKey(each.name), each.value, unitCalled(each.unit)});
+    for (const WorkloadFigures& each : workloadFigures(run)) {
+        all.push_back({each.name + ".firstStart", each.firstStart, MeasureUnit::seconds});
+        all.push_back({each.name + ".end", each.end, MeasureUnit::seconds});
+        all.push_back({each.name + ".response", each.response, MeasureUnit::seconds});
+        all.push_back({each.name + ".coreSeconds", each.coreSeconds, MeasureUnit::coreSeconds});
+        all.push_back({each.name + ".share", each.share, MeasureUnit::share});
+    }
+    return all;
+}
+
+}  // namespace
+
+RunMeasures::RunMeasures(const Run& run, std::optional<ResponseTimes> counted, std::optional<AnswerCounts> answers)
+    : run_(&run), responses_(counted), metrics_(computeMetrics(run, responses_)), answers_(answers) {}
+
+Result<MeasureValue> RunMeasures::value(std::string_view name) const {
+    const auto answer = [name](std::optional<double> found, MeasureUnit unit, const char* needs) -> Result<MeasureValue> {
+        if (!found) return failure("this run has no '" + std::string(name) + "': that needs " + needs);
+        return MeasureValue{*found, unit};
+    };
+    for (const MeasureDef& measure : measureTable())
+        if (measure.isCalled(name)) return answer(measure.read(*this), measure.unit, measure.needs);
+    if (const std::optional<TaskStatistic> statistic = parseTaskStatistic(name)) {
+        const bool ofResponse = statistic->quantity == TaskQuantity::response;
+        if (ofResponse && !statistic->share) return value("meanResponse");
+        if (ofResponse && statistic->share == 0.99) return value("p99Response");
+        const MeasureUnit unit =
+            ofResponse || statistic->quantity == TaskQuantity::wait ? MeasureUnit::seconds : MeasureUnit::number;
+        return answer(statisticOf(jobs(), *statistic), unit, "the records of a finished task");
+    }
+    for (const PartFigure& each : partFigures(*run_))
+        if (each.name == name) return answer(each.value, each.unit, "a workload that got so far");
+    return failure(unknownWord("measure", name, names()));
+}
+
+std::vector<std::string> RunMeasures::names() const {
+    std::vector<std::string> all = measureNames();
+    for (const PartFigure& each : partFigures(*run_)) all.push_back(each.name);
+    return all;
+}
+
+std::optional<double> RunMeasures::listed(const MeasureDef& measure) const {
+    if (measure.listing == MeasureListing::onRequest) return std::nullopt;
+    if (measure.listing == MeasureListing::forJobs && !statesReleases(*run_->scenario->graph)) return std::nullopt;
+    return measure.read(*this);
+}
+
+std::span<const JobTime> RunMeasures::jobs() const {
+    if (!jobs_) jobs_ = jobTimes(*run_);
+    return *jobs_;
+}
+
+std::vector<std::string> measureNames() {
+    std::vector<std::string> all;
+    for (const MeasureDef& measure : measureTable()) {
+        all.emplace_back(measure.name);
+        if (*measure.alias != '\0') all.emplace_back(measure.alias);
+    }
+    return all;
+}
+
+std::optional<double> plannedSeconds(const Run& run) {
+    const std::size_t tasks = run.scenario->graph->taskCount();
+    if (run.world != WorldKind::simulated || run.plan.empty() || run.plan.size() < tasks) return std::nullopt;
+    if (run.scenario->members.size() > 1) {  // the parts of one workload's tasks may outnumber the unplanned tasks of another
+        std::vector<bool> planned(tasks);
+        for (const Placement& placement : run.plan) planned[placement.task.index()] = true;
+        if (std::find(planned.begin(), planned.end(), false) != planned.end()) return std::nullopt;
+    }
+    const Time end = plannedMakespan(run.plan);
+    return end.isNever() ? std::nullopt : std::optional(end.seconds());
+}
+
+std::string figureKey(const std::string& name) {
+    std::string key;
+    bool begins = false;
+    for (const char c : name) {
+        if (std::isalnum(static_cast<unsigned char>(c)) == 0) {
+            begins = !key.empty();
+            continue;
+        }
+        key += begins ? static_cast<char>(std::toupper(static_cast<unsigned char>(c))) : c;
+        begins = false;
+    }
+    return key;
+}
+
+}  // namespace loom

@@ -1,0 +1,16 @@
+// A setting as people type it.
+#pragma once
+
+#include <string_view>
+
+#include "core/scenario/variation.h"
+
+namespace loom {
+
+// "PATH=VALUE", with or without blanks around the first equals sign, which may be a full-width one.
+Result<Setting> parseSetting(std::string_view text);
+
+// The key of the scenario file that a path begins with.
+inline std::string_view topKeyOf(std::string_view path) { return path.substr(0, path.find_first_of(".[")); }
+
+}  // namespace loom

@@ -1,0 +1,85 @@
+// Independent jobs that arrive one after another: the input of a queue.
+#include <cmath>
+#include <string>
+#include <vector>
+
+#include "core/base/rng.h"
+#include "core/base/time.h"
+#include "core/workloads/generator.h"
+
+namespace loom {
+namespace {
+
+// Values of mean 1.
+class UnitDistribution {
+public:
+    static std::vector<std::string> words() { return {"exponential", "fixed", "uniform", "lognormal"}; }
+
+    UnitDistribution(const std::string& word, double spread) : word_(word), sigma_(std::sqrt(std::log1p(spread * spread))) {}
+
+    [[nodiscard]] double draw(RandomStream stream) const {
+        if (word_ == "exponential") return portable(stream.exponential(1));
+        if (word_ == "lognormal") return portable(stream.logNormal(-sigma_ * sigma_ / 2, sigma_));
+        return word_ == "uniform" ? stream.uniform(0, 2) : 1;
+    }
+
+private:
+    std::string word_;
+    double sigma_;
+};
+
+// Gap and size of every job have a stream each, so no parameter changes another's draws.
+Result<TaskGraph> build(const Params& params, std::uint64_t seed) {
+    const auto tasks = static_cast<std::size_t>(params.integer("tasks"));
+    const double work = params.number("work");
+    const double offered = params.number("load") * static_cast<double>(params.integer("servers")) * params.number("speed");
+    const double gap = params.has("gap") ? params.number("gap") : work / offered;
+    const UnitDistribution gaps(params.text("gaps"), params.number("spread")),
+        sizes(params.text("sizes"), params.number("spread"));
+
+    GraphBuilder builder;
+    builder.reserve(tasks, 0);
+    TaskAttributes job;
+    job.kind = "job";
+    job.cores = static_cast<std::uint32_t>(params.integer("cores"));
+    double elapsed = 0;  // in mean gaps
+    for (std::size_t i = 0; i < tasks; ++i) {
+        const Time release = Time::fromSeconds(elapsed * gap);
+        if (release.isNever()) return failure("job " + std::to_string(i) + " would arrive after more than 292 years");
+        job.name = "job_" + std::to_string(i);
+        job.release = release.seconds();
+        job.work = work * sizes.draw({seed, Purpose::workload, 2 * i});
+        builder.addTask(job);
+        elapsed += gaps.draw({seed, Purpose::workload, 2 * i + 1});
+    }
+    return builder.build();
+}
+
+}  // namespace
+
+Generator arrivalsGenerator() {
+    return {{"arrivals",
+             "Independent jobs that arrive at random: the input of a queue",
+             "",
+             {integerParam("tasks", "1000", 1, kMostTasks, "number of tasks"),
+              numberParam("load", "0.8", 0.001, 1000,
+                          "share of the time that the servers would be busy; above 1 the queue keeps growing"),
+              integerParam("servers", "1", 1, 1e6, "servers that the load refers to"),
+              workParam("work", "1 Gflop", "mean work of a job, flop"),
+              {"speed",
+               ParamType::quantity,
+               "1 Gf",
+               "speed of a server that the load refers to, flop/s",
+               1,
+               1e18,
+               {},
+               Dimension::speed},
+              timeParam("gap", "", "mean time between two arrivals, s; replaces the load"),
+              choiceParam("gaps", UnitDistribution::words(), "distribution of the time between two arrivals"),
+              choiceParam("sizes", UnitDistribution::words(), "distribution of the work of a job"),
+              numberParam("spread", "2", 0, 100, "standard deviation over mean of a lognormal distribution"),
+              integerParam("cores", "1", 1, 1e6, "cores that a job takes")}},
+            build};
+}
+
+}  // namespace loom

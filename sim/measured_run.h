@@ -1,0 +1,20 @@
+// A run together with its named measures, including those that its records cannot give.
+#pragma once
+
+#include "core/measures/measures.h"
+#include "sim/session.h"
+
+namespace loom {
+
+struct MeasuredRun {
+    RunPtr run;
+    RunMeasures measures;  // refers to *run
+};
+
+// As simulate(). Mean and 99th percentile of the response time are known at every detail.
+Result<MeasuredRun> simulateMeasured(const ScenarioPtr& scenario, RunControl& control, RecordDetail detail = RecordDetail::full);
+
+// With the numbers of right and wrong answers.
+MeasuredRun measuredRun(const RealReport& report);
+
+}  // namespace loom
