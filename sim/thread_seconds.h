@@ -5,11 +5,14 @@
 
 namespace loom {
 
-// s the calling thread has had so far.
-inline double threadSeconds() {
+// s the thread with this processor clock has had so far.
+inline double threadSecondsOf(clockid_t clock) {
     timespec now{};
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
+    clock_gettime(clock, &now);
     return static_cast<double>(now.tv_sec) + static_cast<double>(now.tv_nsec) * 1e-9;
 }
+
+// The same of the calling thread.
+inline double threadSeconds() { return threadSecondsOf(CLOCK_THREAD_CPUTIME_ID); }
 
 }  // namespace loom

@@ -44,8 +44,9 @@ std::string functionOf(const CommandTable& program) {
 
 // --- bash: words go by the command and the word before; with none of our own bash completes files.
 
-void bashCases(const CommandTable& command, std::ostringstream& script) {
-    const std::string label = command.name;
+void bashCases(const CommandTable& command, std::ostringstream& script, const std::string& above = "") {
+    const std::string label = above + command.name;
+    for (const CommandTable& inner : command.commands) bashCases(inner, script, label + "/");
     for (const CommandOption& option : command.options) {
         if (option.value.name.empty()) continue;
         std::string names;
@@ -54,7 +55,7 @@ void bashCases(const CommandTable& command, std::ostringstream& script) {
         script << "    " << names << ") words=" << shellQuoted(joined(option.value.words)) << " ;;\n";
     }
     script << "    " << label << "\\ *) [[ $current == -* ]] && words=" << shellQuoted(optionNames(command))
-           << " || words=" << shellQuoted(argumentWords(command)) << " ;;\n";
+           << " || words=" << shellQuoted(command.commands.empty() ? argumentWords(command) : commandNames(command)) << " ;;\n";
 }
 
 std::string bashScript(const std::vector<CommandTable>& programs) {
@@ -70,6 +71,9 @@ std::string bashScript(const std::vector<CommandTable>& programs) {
                   "before=${COMP_LINE:0:COMP_POINT-${#current}}\n"
                << "  read -r -a before <<<\"$before\"\n";
         if (!program.commands.empty()) script << "  [ ${#before[@]} -gt 1 ] && command=${before[1]}\n";
+        for (const CommandTable& command : program.commands)
+            if (!command.commands.empty())
+                script << "  [[ $command == " << command.name << " && ${#before[@]} -gt 2 ]] && command+=/${before[2]}\n";
         script << "  case \"$command ${before[-1]}\" in\n";
         if (!program.commands.empty())
             script << "    " << program.name << "\\ *) words=" << shellQuoted(commandNames(program) + " " + optionNames(program))
@@ -117,6 +121,22 @@ void zshArguments(const CommandTable& command, const std::string& indent, std::o
     script << "\n";
 }
 
+void zshCommand(const CommandTable& parent, const std::string& indent, std::ostringstream& script) {
+    if (parent.commands.empty()) return zshArguments(parent, indent, script);
+    script << indent << "if (( CURRENT == 2 )); then\n" << indent << "  local -a commands=(\n";
+    for (const CommandTable& command : parent.commands)
+        script << indent << "    " << shellQuoted(zshText(command.name) + ":" + command.summary) << "\n";
+    for (const char* line : {"  )", "  _describe command commands", "  return", "fi", "local command=$words[2]", "shift words",
+                             "(( CURRENT-- ))", "case $command in"})
+        script << indent << line << "\n";
+    for (const CommandTable& command : parent.commands) {
+        script << indent << "  " << command.name << ")\n";
+        zshCommand(command, indent + "    ", script);
+        script << indent << "    ;;\n";
+    }
+    script << indent << "esac\n";
+}
+
 std::string zshScript(const std::vector<CommandTable>& programs) {
     std::ostringstream script;
     script << "#compdef";
@@ -124,21 +144,7 @@ std::string zshScript(const std::vector<CommandTable>& programs) {
     script << "\n# zsh completion of Clusterloom\n\ncase $service in\n";
     for (const CommandTable& program : programs) {
         script << "  " << program.name << ")\n";
-        if (program.commands.empty()) {
-            zshArguments(program, "    ", script);
-        } else {
-            script << "    if (( CURRENT == 2 )); then\n      local -a commands=(\n";
-            for (const CommandTable& command : program.commands)
-                script << "        " << shellQuoted(zshText(command.name) + ":" + command.summary) << "\n";
-            script << "      )\n      _describe command commands\n      return\n    fi\n"
-                   << "    local command=$words[2]\n    shift words\n    (( CURRENT-- ))\n    case $command in\n";
-            for (const CommandTable& command : program.commands) {
-                script << "      " << command.name << ")\n";
-                zshArguments(command, "        ", script);
-                script << "        ;;\n";
-            }
-            script << "    esac\n";
-        }
+        zshCommand(program, "    ", script);
         script << "    ;;\n";
     }
     script << "esac\n";
@@ -180,7 +186,13 @@ std::string fishScript(const std::vector<CommandTable>& programs) {
         fishLines(program, first, script);
         for (const CommandTable& command : program.commands) {
             script << first << " -f -a " << command.name << " -d " << fishText(command.summary) << "\n";
-            fishLines(command, complete + " -n '__fish_seen_subcommand_from " + command.name + "'", script);
+            const std::string seen = complete + " -n '__fish_seen_subcommand_from " + command.name;
+            fishLines(command, seen + "'", script);
+            for (const CommandTable& inner : command.commands) {
+                script << seen << "; and not __fish_seen_subcommand_from " << commandNames(command) << "' -f -a " << inner.name
+                       << " -d " << fishText(inner.summary) << "\n";
+                fishLines(inner, seen + "; and __fish_seen_subcommand_from " + inner.name + "'", script);
+            }
         }
     }
     return script.str();

@@ -7,6 +7,7 @@
 
 #include "app/cli/arguments.h"
 #include "app/cli/cmd_measures.h"
+#include "app/cli/cmd_lesson.h"
 #include "app/cli/commands.h"
 #include "app/cli/completion.h"
 #include "app/cli/manual_page.h"
@@ -328,12 +329,6 @@ void addDocumentCommands(CLI::App& app) {
     });
 }
 
-// "clusterloom COMMAND" once a command was recognised.
-std::string nameOfCommand(const CLI::App& app) {
-    const std::vector<CLI::App*> chosen = app.get_subcommands();
-    return chosen.empty() ? "clusterloom" : "clusterloom " + chosen.front()->get_name();
-}
-
 int parseAndRun(int argc, const char* const* argv) {
     typed = "clusterloom " + loom::shellLine({argv + 1, argv + argc});
     CLI::App app{"Clusterloom: one scenario, three answers (formula, simulation, real run)", "clusterloom"};
@@ -350,25 +345,18 @@ int parseAndRun(int argc, const char* const* argv) {
     addFileCommands(app, status);
     addConvertCommand(app, status);
     addRouteCommand(app, status);
+    addLessonCommand(app, status);
     addRegistryCommands(app, status);
     addDocumentCommands(app);
-    std::vector<std::string> known;
-    for (const CLI::App* command : app.get_subcommands({})) known.push_back(command->get_name());
-    std::vector<std::string> words = commandWords({argv + 1, argv + argc}, known);
-    if (!words.empty()) {
-        if (const loom::Status command = checkCommand(words[0], known); !command) return reportError(command.error());
-        if (words[0][0] != '-')
-            if (const loom::Status options = checkOptions(*app.get_subcommand(words[0]), {words.begin() + 1, words.end()}); !options)
-                return reportError(loom::failure(options.error().cause + " (see 'clusterloom " + words[0] + " --help')"));
-    }
+    std::vector<std::string> words(argv + 1, argv + argc);
+    if (const loom::Status settled = settleCommandWords(app, words); !settled) return reportError(settled.error());
     std::reverse(words.begin(), words.end());  // as the parser takes them
     try {
         app.parse(words);
     } catch (const CLI::Success& help) {
         return app.exit(help);
     } catch (const CLI::ParseError& problem) {
-        const std::vector<CLI::App*> chosen = app.get_subcommands();
-        return reportError(loom::failure(usageError(chosen.empty() ? app : *chosen.front(), problem).cause + " (see '" + nameOfCommand(app) + " --help')"));
+        return reportError(usageError(app, problem));
     }
     return status;
 }

@@ -38,6 +38,7 @@ std::string upperCase(std::string text) {
 
 std::string synopsis(const CommandTable& command, const std::string& program) {
     std::string line = "\\fB" + escaped(program) + "\\fR";
+    if (!command.commands.empty()) line += " \\fICOMMAND\\fR";
     if (!command.options.empty()) line += " [\\fIOPTIONS\\fR]";
     for (const CommandArgument& argument : command.arguments) {
         const std::string name = "\\fI" + escaped(argument.value.name) + "\\fR" + (argument.many ? "..." : "");
@@ -68,6 +69,19 @@ void describe(const CommandTable& command, std::ostringstream& page) {
     if (!command.footer.empty()) page << ".PP\n.nf\n" << escaped(command.footer) << "\n.fi\n";
 }
 
+// `above`: the commands between the program and these, each with a blank behind it.
+void describeCommands(const CommandTable& parent, const std::string& program, const std::string& above,
+                      std::ostringstream& page) {
+    for (const CommandTable& command : parent.commands) {
+        const std::string name = above + command.name;
+        page << ".SS " << escaped(name) << "\n"
+             << escaped(command.summary) << ".\n.PP\n"
+             << synopsis(command, std::string(program).append(" ").append(name));
+        describe(command, page);
+        describeCommands(command, program, name + " ", page);
+    }
+}
+
 }  // namespace
 
 std::string manualPage(const CommandTable& program, const std::string& version) {
@@ -82,14 +96,10 @@ std::string manualPage(const CommandTable& program, const std::string& version) 
     page << ".SH OPTIONS\n";
     describe(program, page);
     if (!program.commands.empty()) page << ".SH COMMANDS\n";
-    for (const CommandTable& command : program.commands) {
-        page << ".SS " << escaped(command.name) << "\n"
-             << escaped(command.summary) << ".\n.PP\n"
-             << synopsis(command, program.name + " " + command.name);
-        describe(command, page);
-    }
+    describeCommands(program, program.name, "", page);
     if (!program.commands.empty())
-        page << ".SH EXIT STATUS\n.TP\n0\ndone\n.TP\n1\nthe run itself failed\n.TP\n2\nbad input or usage\n";
+        page << ".SH EXIT STATUS\n.TP\n0\ndone\n.TP\n1\nthe run itself failed, or a lesson does not hold\n.TP\n2\nbad input or "
+                "usage\n";
     page << ".SH SEE ALSO\n\\fB" << escaped(program.commands.empty() ? "clusterloom" : "clusterloom-gui") << "\\fR(1)\n";
     return page.str();
 }

@@ -42,6 +42,8 @@ bool isGap(const std::string& cell) { return cell.empty() || cell == kNoFigure |
 // By path: what people call it.
 std::map<std::string, std::string> called;
 
+}  // namespace
+
 // A terminal obeys control characters and a log wants UTF-8, but names come from files that hold anything of any length. The
 // beginning says where, the end says what is wrong.
 std::string oneLine(const std::string& text) {
@@ -53,8 +55,6 @@ std::string oneLine(const std::string& text) {
     std::replace_if(line.begin(), line.end(), [](unsigned char c) { return c < 0x20 || c == 0x7f; }, ' ');
     return line;
 }
-
-}  // namespace
 
 Status checkOutput(const std::string& path, bool json) {
     if (json && path == "/dev/stdout") return failure("--json and the file cannot both go to standard output");

@@ -16,6 +16,8 @@ inline constexpr int kDone = 0;
 inline constexpr int kRunFailed = 1;
 inline constexpr int kBadInput = 2;
 
+// Text from a file as one line that is safe to print.
+std::string oneLine(const std::string& text);
 // `error: FILE:PLACE: what is wrong` on standard error; returns `status`.
 int reportError(const Error& error, int status = kBadInput);
 void reportWarning(const std::string& text);  // the same one once

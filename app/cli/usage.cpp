@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <system_error>
 
+#include "app/cli/arguments.h"
 #include "core/base/nearest.h"
 #include "core/base/typed_text.h"
 #include "core/platform/platform.h"
@@ -59,7 +60,19 @@ std::string meantBy(const CLI::App& command, const std::string& word, const std:
     return word.find('.') != std::string::npos ? "; this command takes one file" : "";
 }
 
-}  // namespace
+// "clusterloom lesson check".
+std::string fullNameOf(const CLI::App& command) {
+    return (command.get_parent() == nullptr ? "" : fullNameOf(*command.get_parent()) + " ") + command.get_name();
+}
+
+Error withHelpOf(const CLI::App& command, const Error& error) {
+    return failure(error.cause + " (see '" + fullNameOf(command) + " --help')");
+}
+
+// "clusterloom run", for messages about a missing command.
+std::string usualCommand(const CLI::App& parent) {
+    return fullNameOf(parent) + (parent.get_parent() == nullptr ? " run" : " check");
+}
 
 std::vector<std::string> commandWords(std::vector<std::string> words, const std::vector<std::string>& commands) {
     if (words.empty()) return words;
@@ -72,13 +85,13 @@ std::vector<std::string> commandWords(std::vector<std::string> words, const std:
     return commandWords(std::move(words), commands);
 }
 
-Status checkCommand(const std::string& word, const std::vector<std::string>& commands) {
-    if (word.starts_with("-") || std::find(commands.begin(), commands.end(), word) != commands.end()) return Done{};
-    if (isFile(word)) return failure("a command is missing before the file: clusterloom run " + word);
+Status checkCommand(const CLI::App& parent, const std::string& word, const std::vector<std::string>& commands) {
+    if (std::find(commands.begin(), commands.end(), word) != commands.end()) return Done{};
+    if (isFile(word)) return failure("a command is missing before the file: " + usualCommand(parent) + " " + word);
     return failure(unknownWord("command", word, commands));
 }
 
-Error usageError(const CLI::App& command, const CLI::ParseError& problem) {
+Error parserRefusal(const CLI::App& command, const CLI::ParseError& problem) {
     if (dynamic_cast<const CLI::ExtrasError*>(&problem) != nullptr) {
         std::vector<std::string> extras = command.remaining();
         if (!extras.empty())
@@ -87,8 +100,34 @@ Error usageError(const CLI::App& command, const CLI::ParseError& problem) {
     const std::string said = problem.what();
     if (const std::size_t missing = said.find(": 1 required TEXT missing"); missing != std::string::npos)
         return failure(said.substr(0, missing) + " needs a value behind it");
-    if (said == "A subcommand is required") return failure("a command is missing, as in 'clusterloom run SCENARIO'");
+    if (said == "A subcommand is required")
+        return failure("a command is missing, as in '" + usualCommand(command) +
+                       (command.get_parent() == nullptr ? " SCENARIO'" : " FILE'"));
     return failure(said);
+}
+
+}  // namespace
+
+Status settleCommandWords(const CLI::App& program, std::vector<std::string>& words) {
+    std::vector<std::string> known;
+    for (const CLI::App* command : program.get_subcommands({})) known.push_back(command->get_name());
+    if (known.empty()) {
+        const Status options = checkOptions(program, words);
+        return options ? options : withHelpOf(program, options.error());
+    }
+    words = commandWords(std::move(words), known);
+    if (words.empty() || words[0].starts_with("-")) return Done{};
+    if (Status command = checkCommand(program, words[0], known); !command) return command;
+    const std::string name = words[0];
+    words.erase(words.begin());
+    Status rest = settleCommandWords(*program.get_subcommand(name), words);
+    words.insert(words.begin(), name);
+    return rest;
+}
+
+Error usageError(const CLI::App& program, const CLI::ParseError& problem) {
+    const std::vector<CLI::App*> chosen = program.get_subcommands();
+    return chosen.empty() ? withHelpOf(program, parserRefusal(program, problem)) : usageError(*chosen.front(), problem);
 }
 
 std::string hintForNoFile(const std::string& word) {

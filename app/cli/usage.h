@@ -11,14 +11,11 @@
 namespace loom::cli {
 
 // The words as the parser wants them: "help run" asks for the help of a command, "version" for the version; a command may be in
-// any letter case.
-std::vector<std::string> commandWords(std::vector<std::string> words, const std::vector<std::string>& commands);
-
-// An Error where the first word is no command.
-Status checkCommand(const std::string& word, const std::vector<std::string>& commands);
+// any letter case. An Error for an unknown command or option.
+Status settleCommandWords(const CLI::App& program, std::vector<std::string>& words);
 
 // What the parser refused, and what was probably meant.
-Error usageError(const CLI::App& command, const CLI::ParseError& problem);
+Error usageError(const CLI::App& program, const CLI::ParseError& problem);
 
 // "; 'heft' names a scheduler: --scheduler heft" for a word that stands where a file should; empty: nothing comes to mind.
 std::string hintForNoFile(const std::string& word);

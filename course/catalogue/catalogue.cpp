@@ -69,6 +69,12 @@ Result<std::string> lessonBytes(const std::string& path) {
     return std::string(text);
 }
 
+Result<Lesson> readLesson(const std::string& path) {
+    Result<std::string> bytes = lessonBytes(path);
+    if (!bytes) return bytes.error();
+    return parseLesson(std::move(*bytes), path);
+}
+
 std::vector<CourseUnit> coursePlan(std::string_view language, std::span<const EmbeddedFile> files) {
     std::map<int, CourseEntry> entries = writtenLessons(language, files);
     std::map<int, CourseUnit> units{{0, {}}};  // by their first lesson

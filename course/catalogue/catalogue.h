@@ -8,6 +8,7 @@
 
 #include "core/base/embedded_file.h"
 #include "core/base/result.h"
+#include "course/format/lesson.h"
 
 namespace loom {
 
@@ -25,6 +26,7 @@ std::vector<std::string> shippedLessons();
 Result<std::string> findLesson(const std::string& word, std::string_view language = "en");
 // The bytes of a shipped lesson or of a file.
 Result<std::string> lessonBytes(const std::string& path);
+Result<Lesson> readLesson(const std::string& path);
 
 struct CourseEntry {
     int number = 0;

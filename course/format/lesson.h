@@ -3,9 +3,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -106,6 +106,9 @@ struct AskBlock {
     std::vector<AskChoice> choices{};  // or
     std::optional<AskNumber> number{};
     std::vector<LessonRemark> hints{};
+
+    // The conditions of the choices, or the number and then the tempting ones.
+    [[nodiscard]] std::vector<LessonExpression> expressions() const;
 };
 
 struct LessonTry {
@@ -141,6 +144,7 @@ struct Lesson {
     int minutes = 0;
     int revision = 1;
     std::vector<int> needs{};
+    std::map<std::string, int> headLines{};  // by key
 
     std::vector<ScenarioBlock> scenarios{};
     std::vector<RunBlock> runs{};
@@ -149,6 +153,7 @@ struct Lesson {
 
     // The pointers lead into `parts`.
     [[nodiscard]] std::vector<const AskBlock*> asks() const;
+    [[nodiscard]] Error faultAt(int line, const std::string& cause) const;
 };
 
 // What could be read of a lesson. Blocks with faults are left out.
@@ -156,17 +161,25 @@ struct LessonDraft {
     Lesson lesson{};
     std::vector<Error> faults{};        // by line; `place` is the line
     std::vector<std::string> broken{};  // names of the scenarios and runs that were left out
+    std::vector<Error> objections{};    // what `lesson check` says besides; the lesson can be played all the same
 };
 
 // `bytes`: UTF-8 or UTF-16, with any line ends.
 LessonDraft draftLesson(std::string bytes, const std::string& file);
 // The lesson, or its first fault.
 Result<Lesson> parseLesson(std::string bytes, const std::string& file);
-Result<Lesson> readLesson(const std::string& path);
+
+// Sets `file`, `id` and `language` alone.
+Lesson lessonNamed(const std::string& path);
+// The Markdown files of a folder that have a head or a question, or cannot be read; sorted. With `id`: only those of that lesson.
+std::vector<std::string> lessonFilesIn(const std::string& folder, const std::string& id = "");
+// By file and line, each once.
+void sortFaults(std::vector<Error>& faults);
 
 // What `show:` of a view may name: keys of the window's views.
 const std::vector<std::string>& lessonViews();
 
 inline constexpr std::uint64_t kMostLessonBytes = std::uint64_t{16} << 20;
+inline constexpr std::size_t kMostLessonFaults = 200;  // no more are looked for
 
 }  // namespace loom

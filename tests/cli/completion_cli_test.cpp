@@ -31,6 +31,8 @@ TEST_F(Completion, BashOffersCommandsOptionsAndNames) {
     EXPECT_EQ(offered("clusterloom run --rec"), "--record\n");
     EXPECT_EQ(offered("clusterloom run --record t"), "tasks\n");
     EXPECT_EQ(offered("clusterloom run x.json --scheduler min-"), "min-min\n");
+    EXPECT_EQ(offered("clusterloom lesson ch"), "check\n");
+    EXPECT_EQ(offered("clusterloom lesson new a --lang z"), "zh\n");
     EXPECT_EQ(offered("clusterloom generate chol"), "cholesky\n");
     EXPECT_EQ(offered("clusterloom run x.json --platform stock:tor"), "torus\n");  // bash has "stock:" already
     EXPECT_EQ(offered("clusterloom-gui --view c"), "compare\n");
@@ -50,7 +52,7 @@ TEST_F(Completion, OtherShellsReadTheirScripts) {
 
 TEST_F(Completion, ManualPagesTellEveryCommand) {
     const std::string page = clusterloom("manual").output;
-    for (const char* part : {".SH NAME\nclusterloom \\- ", ".SS run\n", ".SS completion\n",
+    for (const char* part : {".SH NAME\nclusterloom \\- ", ".SS run\n", ".SS lesson check\n", ".SS completion\n",
                              "\\fB\\-\\-scheduler\\fR \\fITEXT\\fR", ".SH EXIT STATUS"})
         EXPECT_NE(page.find(part), std::string::npos) << part;
     EXPECT_NE(clusterloom("manual clusterloom-gui").output.find("\\fB\\-\\-screenshot\\fR \\fIFILE\\fR"), std::string::npos);

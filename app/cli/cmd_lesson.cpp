@@ -1,0 +1,305 @@
+#include "app/cli/cmd_lesson.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <filesystem>
+#include <set>
+#include <string>
+#include <system_error>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+#include "app/cli/arguments.h"
+#include "app/cli/lesson_results_report.h"
+#include "app/cli/output.h"
+#include "core/base/file.h"
+#include "core/base/shell_text.h"
+#include "core/base/trim.h"
+#include "core/text/text_escape.h"
+#include "course/catalogue/catalogue.h"
+#include "course/play/check_lesson.h"
+#include "course/play/fill_lesson.h"
+#include "course/play/new_lesson.h"
+
+namespace loom::cli {
+
+namespace {
+
+struct LessonCommandOptions {
+    std::vector<std::string> lessons{};
+    std::string path{};
+    std::string language{};  // empty: not given
+    double seconds = 1;
+    bool json = false, csv = false, answers = false, questions = false;
+};
+
+// Folders and names of shipped lessons as files. What cannot be found is reported and sets `status`.
+std::vector<std::string> lessonFilesOf(const std::vector<std::string>& words, int& status) {
+    std::vector<std::string> files;
+    for (const std::string& word : words) {
+        if (std::error_code ignored; std::filesystem::is_directory(word, ignored)) {
+            const std::vector<std::string> inside = lessonFilesIn(word);
+            if (inside.empty()) status = reportError({word, "", "the folder has no lesson"});
+            files.insert(files.end(), inside.begin(), inside.end());
+        } else if (const Result<std::string> file = findLesson(word)) {
+            files.push_back(*file);
+        } else {
+            status = reportError(file.error());
+        }
+    }
+    return files;
+}
+
+nlohmann::ordered_json lessonFaultsJson(const std::vector<Error>& faults) {
+    auto json = nlohmann::ordered_json::array();
+    for (const Error& fault : faults)
+        json.push_back(
+            {{"file", fault.file}, {"line", fault.place.empty() ? 0 : std::stoi(fault.place)}, {"message", fault.cause}});
+    return json;
+}
+
+nlohmann::ordered_json lessonCheckJson(const std::string& file, const LessonCheck& check) {
+    auto answers = nlohmann::ordered_json::array();
+    for (const CheckedAnswer& answer : check.answers) {
+        answers.push_back({{"ask", answer.ask}, {"line", answer.line}, {"measured", answer.measured}});
+        if (answer.measured) continue;
+        if (answer.choice)
+            answers.back()["choice"] = static_cast<int>(answer.right);
+        else
+            answers.back()["number"] = answer.right;
+        answers.back()["text"] = answer.text;
+    }
+    return {{"file", file},
+            {"holds", check.faults.empty()},
+            {"faults", lessonFaultsJson(check.faults)},
+            {"answers", answers},
+            {"cpuSeconds", check.seconds}};
+}
+
+void printLessonLine(const std::string& text) { std::printf("%s\n", oneLine(text).c_str()); }
+
+int checkLessons(const LessonCommandOptions& options) {
+    int status = kDone;
+    auto all = nlohmann::ordered_json::array();
+    std::set<std::string> said;  // two translations find the same difference
+    for (const std::string& file : options.lessons.empty() ? shippedLessons() : lessonFilesOf(options.lessons, status)) {
+        const Result<std::string> bytes = lessonBytes(file);
+        if (!bytes) {
+            status = reportError(bytes.error());
+            continue;
+        }
+        const LessonCheck check = checkLesson(*bytes, file, options.seconds);
+        if (!check.faults.empty()) status = std::max(status, kRunFailed);
+        if (options.json) {
+            all.push_back(lessonCheckJson(file, check));
+            continue;
+        }
+        if (check.faults.empty()) printLessonLine(file + ": holds");
+        for (const Error& fault : check.faults)
+            if (said.insert(fault.text()).second) printLessonLine(fault.text());
+        if (!options.answers) continue;
+        for (const CheckedAnswer& answer : check.answers)
+            printLessonLine("  " + answer.ask + ": " +
+                            (answer.measured ? "measured on each computer"
+                                             : (answer.choice ? formatNumber(answer.right) + ". " : "") + answer.text));
+    }
+    if (options.json && !all.empty()) printJson({{"holds", status == kDone}, {"lessons", all}});
+    return status;
+}
+
+Result<FilledLesson> fillLessonFile(const std::string& file) {
+    if (isShippedLesson(file))
+        return Error{file, "", "a shipped lesson cannot be changed; 'clusterloom lesson new NAME --from LESSON' copies it"};
+    const Result<std::string> bytes = lessonBytes(file);
+    if (!bytes) return bytes.error();
+    FilledLesson filled = fillLesson(*bytes, file);
+    if (filled.changed == 0) return filled;
+    if (const Result<std::string> now = lessonBytes(file); !now || *now != *bytes)
+        return Error{file, "", "the file was changed meanwhile; fill it again"};
+    if (const Status written = writeFileAtomically(file, filled.bytes); !written) return written.error();
+    return filled;
+}
+
+int fillLessons(const LessonCommandOptions& options) {
+    int status = kDone;
+    auto all = nlohmann::ordered_json::array();
+    for (const std::string& file : lessonFilesOf(options.lessons, status)) {
+        const Result<FilledLesson> filled = fillLessonFile(file);
+        if (!filled) {
+            status = reportError(filled.error());
+            continue;
+        }
+        if (!filled->faults.empty()) status = std::max(status, kRunFailed);
+        if (options.json) {
+            all.push_back({{"file", file}, {"changed", filled->changed}, {"faults", lessonFaultsJson(filled->faults)}});
+            continue;
+        }
+        for (const Error& fault : filled->faults) printLessonLine(fault.text());
+        if (filled->changed == 0)
+            printLessonLine(file + (filled->faults.empty() ? ": all figures are up to date" : ": not changed"));
+        else
+            printLessonLine(file + ": " + std::to_string(filled->changed) +
+                            (filled->changed == 1 ? " figure written" : " figures written"));
+    }
+    if (options.json && !all.empty()) printJson({{"lessons", all}});
+    return status;
+}
+
+// "07-long-queues" as "Long queues".
+std::string titleOfLessonName(const std::string& id) {
+    const std::size_t digits = id.find_first_not_of("0123456789");
+    std::string title = digits != std::string::npos && id[digits] == '-' ? id.substr(digits) : id;
+    std::replace_if(
+        title.begin(), title.end(), [](char c) { return c == '-' || c == '_' || c == '"'; }, ' ');
+    title = validUtf8(oneLine(std::string(trim(title))));
+    if (title.empty()) return "Lesson";
+    if (title[0] >= 'a' && title[0] <= 'z') title[0] = static_cast<char>(title[0] - 'a' + 'A');
+    return title;
+}
+
+int writeNewLesson(const LessonCommandOptions& options) {
+    const std::string name = std::filesystem::path(options.path).filename().string();
+    if (name.empty() || name.starts_with('.'))
+        return reportError({options.path, "", "a lesson needs a name, as in 'clusterloom lesson new queues'"});
+    const Lesson named = lessonNamed(name.ends_with(".md") ? options.path : options.path + ".md");
+    std::string language = !options.language.empty() ? options.language : named.language.empty() ? "en" : named.language;
+    const Result<std::string> model = options.lessons.empty() ? std::string() : findLesson(options.lessons.front(), language);
+    if (!model) return reportError(model.error());
+    if (options.language.empty() && lessonNamed(*model).language == "zh") language = "zh";
+    const std::string file =
+        name.ends_with(".md") || !named.language.empty() ? named.file : options.path + "." + language + ".md";
+    if (std::error_code ignored; std::filesystem::exists(std::filesystem::symlink_status(file, ignored)))
+        return reportError({file, "", "the file exists and is left as it is; choose another name"});
+    const Result<std::string> text =
+        model->empty() ? newLesson(titleOfLessonName(named.id), language == "zh") : lessonBytes(*model);
+    if (const Status written = text ? writeFileAtomically(file, *text) : text.error(); !written)
+        return reportError(written.error());
+    if (options.json) {
+        printJson({{"file", file}});
+        return kDone;
+    }
+    printLessonLine("wrote " + file + "; change it, then:");
+    for (const char* next : {"  clusterloom lesson fill ", "  clusterloom lesson check ", "  clusterloom-gui "})
+        printLessonLine(next + shellLine({file}));
+    return kDone;
+}
+
+int listLessons(const LessonCommandOptions& options) {
+    Table table({"lesson", "name", "minutes", "title", "topic"});
+    auto all = nlohmann::ordered_json::array();
+    for (const CourseUnit& unit : coursePlan(options.language))
+        for (const CourseEntry& entry : unit.entries) {
+            if (entry.path.empty()) {
+                table.add({std::to_string(entry.number), "(to come)", kNoFigure, entry.toCome, unit.topic});
+                all.push_back({{"lesson", entry.number}, {"written", false}, {"title", entry.toCome}, {"topic", unit.topic}});
+                continue;
+            }
+            const Result<Lesson> lesson = readLesson(entry.path);
+            if (!lesson) return reportError(lesson.error());
+            table.add({std::to_string(entry.number), lesson->id, std::to_string(lesson->minutes), lesson->title, unit.topic});
+            all.push_back({{"lesson", entry.number},
+                           {"written", true},
+                           {"title", lesson->title},
+                           {"topic", unit.topic},
+                           {"name", lesson->id},
+                           {"minutes", lesson->minutes},
+                           {"revision", lesson->revision},
+                           {"needs", lesson->needs},
+                           {"summary", lesson->summary},
+                           {"cures", lesson->cures}});
+        }
+    if (options.json)
+        printJson({{"lessons", all}});
+    else
+        table.print();
+    return kDone;
+}
+
+int reportLessonResults(const LessonCommandOptions& options) {
+    int status = kDone;
+    std::vector<std::string> lessons = lessonFilesOf(options.lessons, status);
+    for (const std::string& file : lessons)
+        if (const Result<Lesson> lesson = readLesson(file); !lesson) status = reportError(lesson.error());
+    if (status != kDone) return status;
+    const std::string above = (std::filesystem::path(options.path) / "..").lexically_normal().string();
+    for (std::vector<std::string> more :
+         {lessonFilesIn(options.path), lessonFilesIn(above), lessonFilesIn("."), shippedLessons()}) {
+        std::stable_partition(more.begin(), more.end(),
+                              [&](const std::string& file) { return lessonNamed(file).language == options.language; });
+        lessons.insert(lessons.end(), more.begin(), more.end());
+    }
+    const Result<ClassResults> results = classResults(options.path, lessons);
+    if (!results) return reportError(results.error());
+    for (const Error& note : results->notes) reportWarning(note.text());
+    if (results->lessons.empty()) return reportError({options.path, "", "there is no file of answers here that can be judged"});
+    if (options.json) {
+        printJson(classResultsJson(*results));
+    } else if (options.csv) {
+        std::fputs(classResultsCsv(*results, options.questions).c_str(), stdout);
+        std::fprintf(stderr, "%s\n", kNotForExams);
+    } else {
+        printClassResults(*results, options.questions);
+    }
+    return kDone;
+}
+
+}  // namespace
+
+void addLessonCommand(CLI::App& app, int& status) {
+    static LessonCommandOptions options;
+    CLI::App& lesson =
+        *app.add_subcommand("lesson", "Write, check and print lessons, and read a class's answers")->require_subcommand(1);
+    const auto add = [&](const char* name, const char* summary, int (*act)(const LessonCommandOptions&)) {
+        CLI::App* command = lesson.add_subcommand(name, summary);
+        command->add_flag("--json", options.json, "one JSON object");
+        return command->callback([&status, act] { status = act(options); });
+    };
+    const auto addLanguage = [](CLI::App* command, const char* help) {
+        command->add_option("--language,--lang", options.language, help)
+            ->transform(CLI::IsMember({"en", "zh"}, CLI::ignore_case));
+    };
+    addLanguage(add("list", "List the lessons of the shipped course", listLessons), "of the titles");
+
+    CLI::App* create = add("new", "Write a short lesson to start from; overwrites nothing", writeNewLesson);
+    create->add_option("NAME", options.path, "the file becomes NAME.en.md")->required()->check(notEmpty());
+    addLanguage(create, "of the lesson");
+    create->add_option("--from", options.lessons, "copy this lesson instead: a shipped one's number or name, or a file")
+        ->expected(1)
+        ->allow_extra_args(false);
+    create->footer("Examples:\n  clusterloom lesson new queues\n  clusterloom lesson new my-photos --from 1 --lang zh");
+
+    CLI::App* check = add("check", "Play lessons and say what does not hold, with file and line", checkLessons);
+    check->add_option("LESSON", options.lessons, "files, folders or shipped lessons; without any, the shipped course")
+        ->check(notEmpty());
+    check->add_flag("--answers", options.answers, "also print the right answers");
+    check->add_option("--seconds", options.seconds, "processor time that a lesson's simulated runs may take; 0: no limit")
+        ->check(CLI::Range(0.0, 86400.0).description(""))
+        ->capture_default_str();
+    check->footer(
+        "The exit status is 1 if something does not hold.\nExample:\n  clusterloom lesson check queues.en.md --answers");
+
+    CLI::App* fill = add("fill", "Write the runs' figures into the text of lessons", fillLessons);
+    fill->add_option("FILE", options.lessons, "lessons, or folders of them")->required()->check(notEmpty());
+    fill->footer(
+        "?<!--five.makespan--> becomes 13.38 s<!--five.makespan-->; nothing else changes.\nExample:\n  clusterloom lesson fill "
+        "queues.en.md");
+
+    CLI::App* results = add("results", "Judge the answer files of a class and sum them up", reportLessonResults);
+    results->add_option("FOLDER", options.path, "of the students' files; subfolders are read too")->required()->check(notEmpty());
+    results
+        ->add_option("--lesson", options.lessons, "your own lesson or a folder of them, unless it is in FOLDER, above it or here")
+        ->take_all()
+        ->allow_extra_args(false);
+    results->add_flag("--csv", options.csv, "comma-separated values, a row a student")->excludes("--json");
+    results->add_flag("--questions", options.questions, "only the table of questions, also with --csv");
+    addLanguage(results, "of the questions and choices");
+    results->footer(std::string(kNotForExams) + "\nExample:\n  clusterloom lesson results handed-in --csv > class.csv");
+
+    // Last: commands inherit the footer that their parent has when they are added.
+    lesson.footer(
+        "A lesson is a Markdown file: guess first, then watch it happen.\nExample:\n  clusterloom lesson new queues && "
+        "clusterloom lesson check queues.en.md");
+}
+
+}  // namespace loom::cli

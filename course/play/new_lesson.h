@@ -1,0 +1,11 @@
+// `lesson new`: a short lesson with one block of each kind, and remarks on how to change it.
+#pragma once
+
+#include <string>
+
+namespace loom {
+
+// Its figures are filled. `title` is one line.
+std::string newLesson(const std::string& title, bool chinese);
+
+}  // namespace loom

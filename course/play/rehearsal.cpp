@@ -1,0 +1,66 @@
+#include "course/play/rehearsal.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/text/lines.h"
+#include "course/play/expressions.h"
+
+namespace loom {
+
+LessonRehearsal::LessonRehearsal(LessonDraft draft, RunLimit limit)
+    : faults_(std::move(draft.faults)), missing_(draft.broken.begin(), draft.broken.end()) {
+    played_ = PlayedLesson::playPossible(std::move(draft.lesson), limit, faults_);
+    for (const std::string& name : draft.broken)
+        if (const std::vector<NameUse> uses = namesIn(name); uses.empty() || uses[0].name != name) misnamed_.push_back(name);
+    for (const ScenarioBlock& block : played_.lesson().scenarios)
+        if (!played_.hasBase(block.name)) missing_.insert(block.name);
+    for (const RunBlock& block : played_.lesson().runs) {
+        const LessonRunPtr run = played_.run(block.name);
+        if (run == nullptr || missing_.contains(block.recipe.base)) {
+            missing_.insert(block.name);
+        } else if (run->run != nullptr) {
+            continue;
+        } else if (Result<PlayedLesson> more = played_.withRealRuns({&block.name, 1})) {
+            played_ = std::move(*more);
+        } else {
+            faults_.push_back(more.error());
+            missing_.insert(block.name);
+        }
+    }
+}
+
+void LessonRehearsal::fault(int line, const std::string& cause) { faults_.push_back(played_.lesson().faultAt(line, cause)); }
+
+bool LessonRehearsal::skips(const std::string& code) const {
+    const std::vector<NameUse> uses = namesIn(code);
+    return faults_.size() >= kMostLessonFaults || missing_.contains(code) ||
+           std::any_of(uses.begin(), uses.end(), [&](const NameUse& use) { return missing_.contains(use.name); }) ||
+           std::any_of(misnamed_.begin(), misnamed_.end(),
+                       [&](const std::string& name) { return code.find(name) != std::string::npos; });
+}
+
+std::vector<StaleFigure> LessonRehearsal::staleFigures() {
+    const std::string& text = played_.lesson().text;
+    std::vector<StaleFigure> stale;
+    for (const TextFigure& figure : findFigures(text)) {
+        const auto& [line, code] = figure.value;
+        if (skips(code)) continue;
+        const Result<LessonMeasure> value = numberOf(code, played_.runs());
+        if (!figure.placed()) {
+            if (value && !namesIn(code).empty())
+                fault(line, "no figure stands directly before the comment " + shown(code) +
+                                "; write a '?' there, apart from other digits");
+            continue;
+        }
+        Result<std::string> now = value ? figureText(figure, value->value, value->unit) : value.error();
+        if (now && differsByComputer(code, played_.runs())) *now = "?";
+        if (!now)
+            fault(line, now.error().cause);
+        else if (*now != text.substr(figure.begin, figure.comment - figure.begin))
+            stale.push_back({figure, *now});
+    }
+    return stale;
+}
+
+}  // namespace loom

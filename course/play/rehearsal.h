@@ -1,0 +1,39 @@
+// A lesson played as far as its faults allow, for checking and filling. Inside course/play only.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "course/format/text_figures.h"
+#include "course/play/played_lesson.h"
+
+namespace loom {
+
+struct StaleFigure {
+    TextFigure figure{};
+    std::string now{};
+};
+
+class LessonRehearsal {
+public:
+    // Makes the real runs, too.
+    LessonRehearsal(LessonDraft draft, RunLimit limit);
+
+    [[nodiscard]] const PlayedLesson& played() const { return played_; }
+    std::vector<Error>& faults() { return faults_; }
+    void fault(int line, const std::string& cause);
+
+    // Whether an expression or a name uses a scenario or run whose fault is reported already, or there are faults enough.
+    [[nodiscard]] bool skips(const std::string& code) const;
+    // The figures that are not the runs'. Those that cannot be computed are faults.
+    std::vector<StaleFigure> staleFigures();
+
+private:
+    std::vector<Error> faults_;
+    PlayedLesson played_;
+    std::set<std::string> missing_;
+    std::vector<std::string> misnamed_;  // missing ones whose names Lua would cut in two
+};
+
+}  // namespace loom
