@@ -9,8 +9,10 @@
 
 #include "core/base/nearest.h"
 #include "core/base/typed_text.h"
+#include "core/programs/program.h"
 #include "core/scenario/cluster_settings.h"
 #include "core/scenario/compute_models.h"
+#include "core/scenario/information_modes.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/network_models.h"
 #include "core/scenario/scenario_keys.h"
@@ -68,16 +70,17 @@ Status setParameter(Json& text, const std::string& owner, const std::string& key
     return Done{};
 }
 
-Result<Json*> element(Json& array, const std::string& owner, const std::string& part) {
+template <class List>
+Result<List*> element(List& array, const std::string& owner, const std::string& part) {
     const std::optional<std::size_t> index = subscript(part);
     if (!index) {
         std::vector<std::string> names;
-        for (Json& each : array) {
+        for (List& each : array) {
             if (owner.ends_with("additions") && !each.contains("name") && part == "add" + std::to_string(&each - &array[0] + 1)) return &each;
             const auto name = each.find(each.contains("id") ? "id" : "name");
             if (name == each.end() || !name->is_string()) continue;
             if (*name == part) return &each;
-            if (names.size() < kMostNamesCompared) names.push_back(name->get<std::string>());
+            if (names.size() < kMostNamesCompared) names.push_back(name->template get<std::string>());
         }
         if (names.empty()) return failure("'" + owner + "' is a list; its parts are numbers from 0, not '" + part + "'");
         const std::string near = nearestWord(part, names);
@@ -194,6 +197,50 @@ Status apply(Json& root, const Setting& setting, std::span<const Setting> all) {
     return setAt(root, *parts, setting.value, all);
 }
 
+// The parameter `key` of the registry text that stands under the key `owner`.
+Result<std::string> parameterOf(const Json& text, const std::string& owner, const std::string& key) {
+    const Result<Spec> spec = parseSpec(text.get<std::string>());
+    if (!spec) return failure("'" + owner + "' is a text and has no part '" + key + "'");
+    if (const std::string* written = spec->find(key)) return *written;
+    for (const auto& [name, table] : {std::pair("platform", &platformRegistry()), {"scheduler", &schedulerRegistry()}, {"use", &schedulerRegistry()},
+                                      {"workload", &workloadRegistry()}, {"network", &networkRegistry()}, {"compute", &computeRegistry()},
+                                      {"information", &informationRegistry()}, {"run", &programEntries()}}) {
+        if (owner != name) continue;
+        const Result<const RegistryEntry*> entry = findEntry(*table, spec->name, owner);
+        if (!entry) break;
+        std::vector<std::string> known;
+        for (const ParamDef& param : (*entry)->params) {
+            if (sameWord(param.name, key)) return param.defaultValue.empty() ? std::string("null") : param.defaultValue;
+            known.push_back(param.name);
+        }
+        if (owner != "scheduler" || std::ranges::count(keys::schedulerHost, key) == 0) return failure(unknownWord("parameter", key, known));
+    }
+    return std::string("null");
+}
+
+Result<std::string> textAt(const Json& root, const std::vector<std::string>& parts) {
+    const Json* at = &root;
+    std::string owner;
+    for (const std::string& part : parts) {
+        for (const auto& [key, own] : {std::pair("use", &keys::schedulerHost), {"run", &keys::program}})
+            if (at->contains(key) && std::ranges::count(*own, part) == 0) {
+                at = &(*at)[key];
+                owner = key;
+            }
+        if (at->is_string() && &part == &parts.back()) return parameterOf(*at, owner, part);
+        if (!at->is_structured()) return failure("'" + owner + "' has no part '" + part + "'");
+        if (at->is_object() && !at->contains(part)) return std::string("null");
+        const Result<const Json*> next = at->is_array() ? element(*at, owner, part) : Result<const Json*>(&(*at)[part]);
+        if (!next) return next.error();
+        at = *next;
+        owner = part;
+    }
+    if (owner == "scheduler" && at->contains("use")) at = &(*at)["use"];
+    if (at->is_string())
+        if (const Result<Json> back = leaf(at->get<std::string>()); back && *back == *at) return at->get<std::string>();
+    return at->dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
 bool concerns(std::span<const Setting> settings, std::string_view key) {
     return std::ranges::any_of(settings, [&](const Setting& setting) { return topKeyOf(setting.path) == key; });
 }
@@ -261,6 +308,19 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
     }
     if (const Status texts = settleRegistryTexts(*file); !texts) return blamed(settings, texts.error());
     return file;
+}
+
+Result<std::string> ScenarioVariation::valueAt(std::string_view path) const {
+    if (topKeyOf(path) == "cluster") {
+        const Result<ClusterMeasures> cluster = measureCluster(base_);
+        if (!cluster) return cluster.error();
+        for (const auto& [name, value] : {std::pair(kClusterMttf, cluster->mttf), {kClusterMttr, cluster->mttr}, {kClusterBandwidth, cluster->bandwidth}, {kClusterNodes, cluster->nodes}})
+            if (path == name) return exactNumber(value);
+    }
+    if (tree_->problem) return *tree_->problem;
+    const Result<std::vector<std::string>> parts = splitPath(std::string(path));
+    if (!parts) return parts.error();
+    return textAt(tree_->whole, *parts);
 }
 
 std::string settingsText(std::span<const Setting> settings) {

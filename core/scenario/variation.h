@@ -4,6 +4,7 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "core/scenario/scenario.h"
 
@@ -12,7 +13,7 @@ namespace loom {
 // A value for one place of a scenario file. The path names keys from the root and subscripts of arrays, joined by dots:
 // "seed", "retry.attempts", "failures.random.0.mttf". A key below a registry text is a parameter of it:
 // "platform.nodes" of "star[nodes=16]". The value is text as in the file: a number, a quantity with a unit, a word.
-// An element with a name or id answers to that, too: "workloads.night.most".
+// An element with a name or id answers to that, too: "workloads.night.most". Values may be JSON; see paths.md.
 struct Setting {
     std::string path;
     std::string value;
@@ -28,6 +29,9 @@ public:
     // Parameters of registry texts are checked by name and range; what only a built graph or platform can tell (a
     // node's name, a file's presence) is left to resolveScenario.
     [[nodiscard]] Result<ScenarioFile> with(std::span<const Setting> settings) const;
+    // The base's value at a path, as text that with() takes back: the default of a parameter that is not written, "null" for a
+    // key that the file lacks. An error where the path leads nowhere.
+    [[nodiscard]] Result<std::string> valueAt(std::string_view path) const;
 
 private:
     struct Tree;
