@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/schedule/group_rule.h"
 #include "core/schedule/piece_plans.h"
 #include "core/schedule/search_budget.h"
 #include "sim/script/lua_scheduler.h"
@@ -79,8 +80,7 @@ Result<Plan> ScheduledGraphs::planOf(const Graph& graph) const {
     Scheduler& scheduler = *graph.scheduler;
     if (!scheduler.isStatic() || graph.estimate.graph().taskCount() == 0) return Plan{};
     watchSearch(scheduler, {threadSeconds, progress_});
-    std::vector<NodeView> nodes;
-    for (std::size_t n = 0; n < scenario_->platform->nodeCount(); ++n) nodes.push_back(idleNode(*scenario_->platform, NodeId(n)));
+    const std::vector<NodeView> nodes = idleViews(*scenario_->platform);
     Plan plan;
     planPieces(scheduler, View{graph.estimate, Time::zero(), {}, nodes, nullptr, scenario_->file.seed, nullptr, progress_},
                plan.placements, graph.options.log);

@@ -1,11 +1,11 @@
 #include <algorithm>
-#include <limits>
 #include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "core/scenario/check_terms.h"
+#include "core/schedule/gang_index.h"
 #include "core/schedule/group_rule.h"
 
 namespace loom {
@@ -71,23 +71,14 @@ private:
     std::vector<std::vector<TaskId>> members_;
 };
 
-std::vector<NodeView> viewsOfIdle(const Platform& platform) {
-    std::vector<NodeView> views;
-    for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
-        const double memory = platform.node(NodeId(n)).memory;
-        views.push_back({true, platform.lanes(NodeId(n)), memory > 0 ? memory : std::numeric_limits<double>::infinity()});
-    }
-    return views;
-}
-
 }  // namespace
 
 Status checkGroups(const TaskGraph& graph, const Platform& platform) {
-    if (std::ranges::all_of(graph.distinctTerms(), [](const TaskTerms& terms) { return terms.together.empty(); })) return Done{};
+    if (!hasGangs(graph)) return Done{};
     const Gatherings points(graph);
     if (const Status acyclic = points.check(); !acyclic) return acyclic;
     const Estimator estimate(graph, platform);
-    const std::vector<NodeView> idle = viewsOfIdle(platform);
+    const std::vector<NodeView> idle = idleViews(platform);
     for (const std::vector<TaskId>& tasks : points.members()) {
         if (tasks.size() == 1) continue;
         if (graph.additionOf(tasks.front()) != graph.additionOf(tasks.back()))

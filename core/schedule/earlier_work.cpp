@@ -5,6 +5,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "core/schedule/lane_rule.h"
 #include "core/schedule/part_room.h"
 #include "core/schedule/partial_schedule.h"
 
@@ -53,8 +54,7 @@ void EarlierWork::add(std::span<const Placement> plan) {
         for (auto& [what, usage] : node.usages) closeGaps(usage.freed);
 }
 
-// As a run does: the lowest lanes that are free at the start, else those free soonest. A gang has its turn with its last member,
-// and what begins at once has lanes of its own even if it takes no time.
+// A gang has its turn with its last member, and what begins at once has lanes of its own even if it takes no time.
 void EarlierWork::takeLanes(std::span<const Placement> plan) {
     std::unordered_map<std::uint32_t, std::size_t> turns;  // by leader
     for (std::size_t i = 0; i < plan.size(); ++i) turns[gangs_.leader(plan[i].task).value] = i;
@@ -66,7 +66,7 @@ void EarlierWork::takeLanes(std::span<const Placement> plan) {
         const Placement& part = plan[std::get<2>(order[i])];
         std::vector<Time>& lanes = nodes_[part.node.index()].lanes;
         for (std::uint32_t left = coresOfPart(*estimate_, part.task, part.node); left > 0; --left) {
-            Time& lane = *std::ranges::min_element(lanes, {}, [&](Time free) { return std::max(free, part.start); });
+            Time& lane = lanes[plannedLane(lanes, part.start)];
             lane = Time::never();
             taken.emplace_back(&lane, part.finish);
         }

@@ -13,16 +13,20 @@ inline bool isInGang(const TaskGraph& graph, TaskId task) { return !graph.terms(
 
 bool hasGangs(const TaskGraph& graph);
 
+using GangId = std::uint32_t;
+
 // Gangs are numbered by their lowest task, and each lies within one piece of the graph.
 class GangIndex {
 public:
-    static constexpr std::uint32_t kNone = 0xFFFFFFFFu;
+    static constexpr GangId kNone = 0xFFFFFFFFu;
 
     explicit GangIndex(const TaskGraph& graph);
 
     [[nodiscard]] std::size_t count() const { return members_.size(); }
-    [[nodiscard]] std::uint32_t of(TaskId task) const { return gangOf_.empty() ? kNone : gangOf_[task.index()]; }
-    [[nodiscard]] std::span<const TaskId> members(std::uint32_t gang) const { return members_[gang]; }  // ascending
+    [[nodiscard]] bool empty() const { return gangOf_.empty(); }
+    [[nodiscard]] bool has(TaskId task) const { return of(task) != kNone; }
+    [[nodiscard]] GangId of(TaskId task) const { return gangOf_.empty() ? kNone : gangOf_[task.index()]; }
+    [[nodiscard]] std::span<const TaskId> members(GangId gang) const { return members_[gang]; }  // ascending
     // The lowest task of its gang; the task itself where it is in none.
     [[nodiscard]] TaskId leader(TaskId task) const { return of(task) == kNone ? task : members_[of(task)].front(); }
     // Its gang, or a span over the argument.
@@ -31,7 +35,7 @@ public:
     }
 
 private:
-    std::vector<std::uint32_t> gangOf_;  // by task; empty: there are no gangs
+    std::vector<GangId> gangOf_;  // by task; empty: there are no gangs
     std::vector<std::vector<TaskId>> members_;
 };
 

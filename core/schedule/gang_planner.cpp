@@ -18,7 +18,7 @@ GangPlanner::GangPlanner(PartialSchedule& schedule, std::span<const NodeId> plan
     : schedule_(schedule),
       estimate_(schedule.estimate()),
       planned_(planned),
-      idle_(asIdle(estimate_.platform(), std::vector<NodeView>(estimate_.platform().nodeCount()))),
+      idle_(idleViews(estimate_.platform())),
       recent_(kRecentGangs, Time::zero()) {}
 
 bool GangPlanner::place(std::span<const TaskId> tasks) {

@@ -235,12 +235,16 @@ bool packGroup(const Estimator& estimate, std::span<const NodeView> nodes, std::
     return (wishes && packer.pack(true)) || packer.pack(false);
 }
 
+std::vector<NodeView> idleViews(const Platform& platform) {
+    std::vector<NodeView> idle(platform.nodeCount());
+    for (std::size_t n = 0; n < idle.size(); ++n) idle[n] = idleNode(platform, NodeId(n));
+    return idle;
+}
+
 std::vector<NodeView> asIdle(const Platform& platform, std::span<const NodeView> nodes) {
-    std::vector<NodeView> idle;
-    for (const NodeView& node : nodes) {
-        idle.push_back(idleNode(platform, NodeId(idle.size())));
-        idle.back().up = node.up;
-    }
+    std::vector<NodeView> idle = idleViews(platform);
+    idle.resize(nodes.size());
+    for (std::size_t n = 0; n < nodes.size(); ++n) idle[n].up = nodes[n].up;
     return idle;
 }
 

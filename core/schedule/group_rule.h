@@ -20,6 +20,8 @@ struct GroupMember {
 // when no way is found; wishes never cause that. Asked again with the first nodes of an answer as wishes, it gives that answer.
 bool packGroup(const Estimator& estimate, std::span<const NodeView> nodes, std::span<GroupMember> members);
 
+// Every node, up and with nothing on it.
+std::vector<NodeView> idleViews(const Platform& platform);
 // The same nodes, up or down, with nothing on them.
 std::vector<NodeView> asIdle(const Platform& platform, std::span<const NodeView> nodes);
 

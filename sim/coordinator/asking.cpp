@@ -132,11 +132,8 @@ std::vector<NodeView> Coordinator::nodesNow() const {
 
 // What the nodes that are up have when nothing runs.
 std::vector<NodeView> Coordinator::idleNodes() const {
-    std::vector<NodeView> nodes(platform_.nodeCount());
-    for (std::size_t n = 0; n < nodes.size(); ++n) {
-        nodes[n] = idleNode(platform_, NodeId(n));
-        nodes[n].up = isUp(NodeId(n));
-    }
+    std::vector<NodeView> nodes = idleViews(platform_);
+    for (std::size_t n = 0; n < nodes.size(); ++n) nodes[n].up = isUp(NodeId(n));
     return nodes;
 }
 

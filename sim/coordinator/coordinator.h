@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/scenario/scenario.h"
+#include "core/schedule/gang_index.h"
 #include "core/schedule/group_rule.h"
 #include "core/schedule/scheduler.h"
 #include "sim/booking/fair_share.h"
@@ -294,7 +295,8 @@ private:
     ActivityTable activities_;
     std::vector<ActivityId> attempt_;  // by task: the compute of its first attempt; empty where plain_
     Holdings holdings_;
-    GangTable gangs_;
+    GangIndex gangs_;
+    std::vector<std::size_t> gangCursors_ = std::vector<std::size_t>(gangs_.count());  // by gang: the member last found not due
     SeatTable seats_;                                   // where tasks were placed
     std::map<TaskId, std::vector<LaneRun>> elsewhere_;  // running tasks that hold other lanes
     std::set<TaskId> outOfLine_;                        // of these, those that stand in no lane

@@ -8,6 +8,18 @@
 
 namespace loom {
 
+namespace {
+
+// Whether holds(member) for all. Begins where the last call failed, so that members that come one by one cost O(1) each.
+template <class Holds>
+bool allMembers(std::span<const TaskId> members, std::size_t& cursor, Holds holds) {
+    for (std::size_t i = 0; i < members.size(); ++i, cursor = (cursor + 1) % members.size())
+        if (!holds(members[cursor])) return false;
+    return true;
+}
+
+}  // namespace
+
 // Each wants the node where it was last placed.
 std::vector<GroupMember> Coordinator::waitingOf(GangId gang) const {
     std::vector<GroupMember> members;
@@ -32,7 +44,7 @@ void Coordinator::readyGangs() {
         return !waits(task) || (row(task).stage == Stage::blocked && row(task).unmet == 0);
     };
     for (const GangId gang : std::exchange(gathering_, {})) {
-        if (!gangs_.all(gang, isDue)) continue;
+        if (!allMembers(gangs_.members(gang), gangCursors_[gang], isDue)) continue;
         for (const GroupMember& member : waitingOf(gang)) {
             row(member.task).stage = Stage::ready;
             newlyReady_.push_back(member.task);
@@ -88,7 +100,7 @@ void Coordinator::replanGang(GangId gang, Context& context) {
 void Coordinator::beginGangs(Context& context) {
     const auto isDue = [this](TaskId task) { return !waits(task) || isPrepared(task); };
     const auto leaves = [&](GangId gang) {
-        if (!gangs_.all(gang, isDue)) return true;
+        if (!allMembers(gangs_.members(gang), gangCursors_[gang], isDue)) return true;
         std::vector<GroupMember> members = waitingOf(gang);
         if (members.empty()) return true;
         if (static_) return beginPlannedGang(members, context);

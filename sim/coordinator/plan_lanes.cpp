@@ -5,9 +5,11 @@
 #include <map>
 #include <queue>
 
+#include "core/schedule/lane_rule.h"
+
 namespace loom {
 
-PlanLanes::PlanLanes(std::span<const Placement> plan, const Estimator& estimate, const Holdings& holdings, const GangTable& gangs)
+PlanLanes::PlanLanes(std::span<const Placement> plan, const Estimator& estimate, const Holdings& holdings, const GangIndex& gangs)
     : rest_(plan), graph_(&estimate.graph()), holdings_(&holdings), gangs_(&gangs) {
     for (std::size_t n = 0; !plan.empty() && n < estimate.platform().nodeCount(); ++n)
         freeAt_.emplace_back(estimate.platform().lanes(NodeId(n)));
@@ -35,20 +37,19 @@ std::vector<TaskId> PlanLanes::next(std::size_t known, SeatTable& seats) {
 // A task between two members of a gang could wait behind one of them and before the other for ever. So the tasks are sorted
 // topologically with each gang as one vertex, which stands where its last member stood.
 PlanLanes::Positions PlanLanes::withGangsGathered(const Positions& byStart) const {
-    const auto vertexOf = [this](TaskId task) { return gangs_->has(task) ? gangs_->members(gangs_->of(task)).front() : task; };
     struct Vertex {
         std::size_t turn = 0, parents = 0;
         std::map<TaskId, std::uint32_t> positions;
     };
     std::map<TaskId, Vertex> vertices;
     for (std::size_t i = 0; i < byStart.size(); ++i) {
-        Vertex& vertex = vertices[vertexOf(piece_[byStart[i]].task)];
+        Vertex& vertex = vertices[gangs_->leader(piece_[byStart[i]].task)];
         vertex.turn = i;
         vertex.positions[piece_[byStart[i]].task] = byStart[i];
     }
     const auto forChildren = [&](TaskId task, auto act) {
         for (const TaskId child : graph_->successors(task))
-            if (const auto found = vertices.find(vertexOf(child)); found != vertices.end()) act(found->second);
+            if (const auto found = vertices.find(gangs_->leader(child)); found != vertices.end()) act(found->second);
     };
     for (const std::uint32_t position : byStart) forChildren(piece_[position].task, [](Vertex& child) { ++child.parents; });
     std::priority_queue<std::size_t, std::vector<std::size_t>, std::greater<>> turns;
@@ -56,7 +57,7 @@ PlanLanes::Positions PlanLanes::withGangsGathered(const Positions& byStart) cons
         if (vertex.parents == 0) turns.push(vertex.turn);
     Positions gathered;
     while (!turns.empty()) {
-        const Vertex& vertex = vertices.at(vertexOf(piece_[byStart[turns.top()]].task));
+        const Vertex& vertex = vertices.at(gangs_->leader(piece_[byStart[turns.top()]].task));
         turns.pop();
         for (const auto& [task, position] : vertex.positions) {
             gathered.push_back(position);
@@ -68,12 +69,9 @@ PlanLanes::Positions PlanLanes::withGangsGathered(const Positions& byStart) cons
     return gathered;
 }
 
-// The lowest lane that is free by the start, else the one that is free soonest.
 std::uint32_t PlanLanes::takeLane(const Placement& placement) {
     std::vector<Time>& lanes = freeAt_[placement.node.index()];
-    std::uint32_t best = 0;
-    for (std::uint32_t lane = 1; lanes[best] > placement.start && lane < lanes.size(); ++lane)
-        if (lanes[lane] < lanes[best]) best = lane;
+    const std::uint32_t best = plannedLane(lanes, placement.start);
     lanes[best] = placement.finish;
     return best;
 }

@@ -6,17 +6,17 @@
 #include <utility>
 #include <vector>
 
+#include "core/schedule/gang_index.h"
 #include "core/schedule/scheduler.h"
 #include "sim/booking/holdings.h"
 #include "sim/booking/seat_table.h"
-#include "sim/coordinator/gang_table.h"
 
 namespace loom {
 
 // All it refers to must outlive it.
 class PlanLanes {
 public:
-    PlanLanes(std::span<const Placement> plan, const Estimator& estimate, const Holdings& holdings, const GangTable& gangs);
+    PlanLanes(std::span<const Placement> plan, const Estimator& estimate, const Holdings& holdings, const GangIndex& gangs);
 
     // The planned tasks below `known` that no earlier call gave, in the order of their starts: parents before children, the
     // members of a gang one after another. Sets their lanes in `seats`.
@@ -33,7 +33,7 @@ private:
     std::span<const Placement> piece_, rest_;
     const TaskGraph* graph_;
     const Holdings* holdings_;
-    const GangTable* gangs_;
+    const GangIndex* gangs_;
     std::vector<std::vector<Time>> freeAt_;      // by node and lane
     std::vector<std::pair<Time*, Time>> taken_;  // lanes of the task or gang being seated, and when they will be free
     std::vector<std::uint32_t> lanes_;           // scratch

@@ -143,9 +143,7 @@ std::vector<Task> gangOf(const std::vector<std::uint32_t>& cores) {
     return tasks;
 }
 
-std::vector<NodeView> idleOf(const Instance& problem) {
-    return asIdle(problem.platform, std::vector<NodeView>(problem.platform.nodeCount()));
-}
+std::vector<NodeView> idleOf(const Instance& problem) { return idleViews(problem.platform); }
 
 // The first nodes of all tasks as one group, a digit each; the wishes are written alike, '-' for none.
 std::string packed(const Instance& problem, const std::vector<NodeView>& nodes, const std::string& wishes = "") {
