@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/scenario/shapes_in_use.h"
 #include "sim/seam/run_loop.h"
 
 namespace loom {

@@ -5,6 +5,8 @@
 #include <tuple>
 #include <vector>
 
+#include "core/trace/task_workload.h"
+
 namespace loom {
 
 namespace {
@@ -20,17 +22,16 @@ public:
         friend bool operator==(const Placed& a, const Placed& b) { return a.task == b.task && a.node == b.node; }
     };
 
-    explicit Sequence(const Scenario& scenario) : members_(scenario.members), decided_(std::max<std::size_t>(1, members_.size())) {}
+    explicit Sequence(const Scenario& scenario)
+        : scenario_(scenario), decided_(std::max<std::size_t>(1, scenario.members.size())) {}
     [[nodiscard]] bool wants(TaskId) const override { return true; }
     void record(Decision decision) override {
-        const auto behind = std::ranges::upper_bound(members_, decision.task.value, {}, &GraphMember::firstTask);
-        const std::size_t workload = members_.empty() ? 0 : static_cast<std::size_t>(behind - members_.begin()) - 1;
-        decided_[workload].push_back({decision.task, decision.chosen, count_++});
+        decided_[workloadOf(scenario_, decision.task)].push_back({decision.task, decision.chosen, count_++});
     }
     [[nodiscard]] const std::vector<std::vector<Placed>>& decided() const { return decided_; }
 
 private:
-    std::span<const GraphMember> members_;
+    const Scenario& scenario_;
     std::vector<std::vector<Placed>> decided_;  // by workload
     std::size_t count_ = 0;
 };

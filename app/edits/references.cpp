@@ -4,19 +4,13 @@
 
 #include <QCoreApplication>
 
+#include "core/platform/computing_nodes.h"
 #include "core/scenario/inline_form.h"
 #include "core/scenario/workload_sources.h"
 
 namespace loom {
 
 namespace {
-
-template <class Visit>
-void forEveryInlineTask(ScenarioFile& file, Visit visit) {
-    forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string&) {
-        if (auto* workload = std::get_if<InlineWorkload>(&source)) std::ranges::for_each(workload->tasks, visit);
-    });
-}
 
 void renameInFailures(FailurePlan& plan, const Renaming& nodes) {
     keepIf(plan.crashes, [&](NodeCrash& crash) { return followRenaming(crash.node, nodes); });
@@ -29,18 +23,11 @@ void renameInFailures(FailurePlan& plan, const Renaming& nodes) {
     });
 }
 
-NameList computingNames(const Platform& platform) {
-    NameList names;
-    for (std::size_t n = 0; n < platform.nodeCount(); ++n)
-        if (platform.computes(NodeId(n))) names.push_back(platform.node(NodeId(n)).name);
-    return names;
-}
-
 }  // namespace
 
 Status renameNodeReferences(ScenarioFile& file, const Renaming& nodes) {
     renameInFailures(file.failures, nodes);
-    forEveryInlineTask(file, [&](InlineTask& task) {
+    forEachInlineTask(file, [&](InlineTask& task) {
         keepIf(task.runtimes, [&](auto& runtime) { return followRenaming(runtime.first, nodes); });
         followRenaming(task.terms.on, nodes);
         followRenaming(task.terms.save.to, nodes);
@@ -77,7 +64,7 @@ void renameLinkReferences(ScenarioFile& file, const Renaming& links) {
 }
 
 void renameGroupReferences(ScenarioFile& file, const Renaming& groups) {
-    forEveryInlineTask(file, [&](InlineTask& task) { followRenaming(task.terms.on, groups); });
+    forEachInlineTask(file, [&](InlineTask& task) { followRenaming(task.terms.on, groups); });
 }
 
 void dropUnknownPins(ScenarioFile& file, const std::vector<InlineNode>& nodes) {
@@ -86,13 +73,13 @@ void dropUnknownPins(ScenarioFile& file, const std::vector<InlineNode>& nodes) {
         known.insert({node.id, node.group});
         known.insert(node.labels.begin(), node.labels.end());
     }
-    forEveryInlineTask(file, [&](InlineTask& task) {
+    forEachInlineTask(file, [&](InlineTask& task) {
         std::erase_if(task.terms.on, [&](const std::string& pin) { return !known.contains(pin); });
     });
 }
 
 void copyRuntimes(ScenarioFile& file, const std::vector<std::pair<std::string, std::string>>& nodes) {
-    forEveryInlineTask(file, [&](InlineTask& task) {
+    forEachInlineTask(file, [&](InlineTask& task) {
         if (task.runtimes.empty()) return;
         const std::unordered_map<std::string, double> seconds(task.runtimes.begin(), task.runtimes.end());
         for (const auto& [model, copy] : nodes)

@@ -79,13 +79,6 @@ void keepNodes(InlinePlatform& platform, std::size_t count) {
 
 bool allTasksInline(const ScenarioFile& file) { return !hasWorkloadSource<Spec>(file) && !hasWorkloadSource<FileReference>(file); }
 
-template <class Visit>
-void forInlineTasks(ScenarioFile& file, Visit visit) {
-    forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string&) {
-        if (auto* workload = std::get_if<InlineWorkload>(&source)) std::ranges::for_each(workload->tasks, visit);
-    });
-}
-
 std::uint32_t mostOfferedNodes(std::uint32_t nodes) { return std::max(nodes, std::min(kMostNodes, std::max(4 * nodes, 16u))); }
 
 void applyNodes(ScenarioFile& file, std::uint32_t count) {
@@ -110,7 +103,7 @@ void applyNodes(ScenarioFile& file, std::uint32_t count) {
     std::erase_if(file.failures.crashes, [&](const NodeCrash& crash) { return gone(crash.node); });
     std::erase_if(file.failures.slowdowns, [&](const Slowdown& slow) { return gone(slow.node); });
     std::erase_if(file.failures.random, [&](const RandomFailures& random) { return gone(random.nodes); });
-    forInlineTasks(file, [&](InlineTask& task) { std::erase_if(task.runtimes, [&](const auto& runtime) { return gone(runtime.first); }); });
+    forEachInlineTask(file, [&](InlineTask& task) { std::erase_if(task.runtimes, [&](const auto& runtime) { return gone(runtime.first); }); });
 }
 
 void applyBandwidth(ScenarioFile& file, double factor) {
@@ -132,7 +125,7 @@ void applyBandwidth(ScenarioFile& file, double factor) {
 
 void applyCost(ScenarioFile& file, double factor) {
     const bool byWork = allTasksInline(file);
-    forInlineTasks(file, [&](InlineTask& task) {
+    forEachInlineTask(file, [&](InlineTask& task) {
         if (byWork) task.work *= factor;
         for (auto& runtime : task.runtimes) runtime.second *= factor;  // speeds do not reach these
     });

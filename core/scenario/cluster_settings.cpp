@@ -163,13 +163,6 @@ void resizeListed(InlinePlatform& platform, std::size_t count) {
     platform.positions.clear();
 }
 
-std::vector<std::string> computingNames(const Platform& platform) {
-    std::vector<std::string> names;
-    for (std::size_t i = 0; i < platform.nodeCount(); ++i)
-        if (platform.computes(NodeId(i))) names.push_back(platform.node(NodeId(i)).name);
-    return names;
-}
-
 // The i-th computing node takes the stated runtimes of the i-th before, counted round.
 void repeatRuntimes(ScenarioFile& file, const Platform& before, const Platform& after) {
     const std::vector<std::string> old = computingNames(before), now = computingNames(after);

@@ -1,5 +1,6 @@
 #include "core/scenario/shapes_in_use.h"
 
+#include <algorithm>
 #include <string>
 
 #include "core/scenario/workload_sources.h"
@@ -26,9 +27,13 @@ ShapesInUse shapesInUse(const Scenario& scenario) {
     forEachScheduler(file, [&](const Spec&, const SchedulerHost& host, const std::string&) {
         has.hostedScheduler |= host != SchedulerHost();
     });
-    if (scenario.population != nullptr)
-        for (const ProgramInstance& program : scenario.population->programs) has.programCores |= program.cores > 0;
+    has.programCores = scenario.population != nullptr && takesCores(*scenario.population);
     return has;
+}
+
+bool takesCores(const Population& population) {
+    return std::any_of(population.programs.begin(), population.programs.end(),
+                       [](const ProgramInstance& each) { return each.cores > 0; });
 }
 
 }  // namespace loom

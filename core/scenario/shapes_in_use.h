@@ -23,4 +23,7 @@ struct ShapesInUse {
 // Looks at no task where all are plain.
 ShapesInUse shapesInUse(const Scenario& scenario);
 
+// Whether any process takes cores.
+bool takesCores(const Population& population);
+
 }  // namespace loom

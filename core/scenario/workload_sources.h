@@ -1,6 +1,7 @@
 // Every place of a scenario file that names tasks or a scheduler. `File` is ScenarioFile, const or not.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <variant>
@@ -27,6 +28,13 @@ void forEachWorkloadSource(File& file, Visit visit) {
     };
     if (file.workloads.empty()) pieces(file, "");
     for (std::size_t i = 0; i < file.workloads.size(); ++i) pieces(file.workloads[i], placeInList("workloads", i));
+}
+
+template <class Visit>
+void forEachInlineTask(ScenarioFile& file, Visit visit) {
+    forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string&) {
+        if (auto* workload = std::get_if<InlineWorkload>(&source)) std::ranges::for_each(workload->tasks, visit);
+    });
 }
 
 // Calls visit(spec, host, place) for the scenario's scheduler and for those that workloads have of their own.

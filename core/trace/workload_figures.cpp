@@ -9,6 +9,7 @@
 #include "core/trace/core_account.h"
 #include "core/trace/held_parts.h"
 #include "core/trace/record_fits.h"
+#include "core/trace/task_workload.h"
 
 namespace loom {
 namespace {
@@ -69,10 +70,7 @@ private:
         [[nodiscard]] double coreSeconds(Time end) const { return (end - begin).seconds() * cores; }
     };
 
-    WorkloadFigures& of(TaskId task) {
-        const auto later = std::ranges::upper_bound(scenario_.members, task.value, {}, &GraphMember::firstTask);
-        return all_[static_cast<std::size_t>(later - scenario_.members.begin()) - 1];
-    }
+    WorkloadFigures& of(TaskId task) { return all_[workloadOf(scenario_, task)]; }
 
     void begin(const Record& record) {
         if (WorkloadFigures& figures = of(record.task()); !figures.firstStart) figures.firstStart = record.time.seconds();

@@ -1,14 +1,10 @@
 #include "sim/programs/process_work.h"
 
-#include <algorithm>
 #include <utility>
 
-namespace loom {
+#include "core/scenario/shapes_in_use.h"
 
-bool takesCores(const Population& population) {
-    return std::any_of(population.programs.begin(), population.programs.end(),
-                       [](const ProgramInstance& each) { return each.cores > 0; });
-}
+namespace loom {
 
 ProcessWork::ProcessWork(const Population& population, Bookings& bookings)
     : population_(&population), bookings_(&bookings), rows_(takesCores(population) ? population.processes.size() : 0) {}

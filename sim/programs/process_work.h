@@ -10,9 +10,6 @@
 
 namespace loom {
 
-// Whether any process takes cores.
-bool takesCores(const Population& population);
-
 // The work of a process is the activity of the same number. Refers to the population and the bookings, which must outlive it.
 class ProcessWork {
 public:
