@@ -5,6 +5,7 @@
 
 #include "app/cli/commands.h"
 #include "app/cli/output.h"
+#include "core/base/join.h"
 #include "core/programs/program.h"
 #include "core/scenario/compute_models.h"
 #include "core/scenario/network_models.h"
@@ -50,8 +51,7 @@ void printParams(const std::vector<ParamDef>& params) {
         values = std::max(values, shown(param).size());
     }
     for (const ParamDef& param : params) {
-        std::string choices;
-        for (const std::string& choice : param.choices) choices += (choices.empty() ? "" : "|") + choice;
+        const std::string choices = joinTexts(param.choices, "|");
         const bool said = std::all_of(param.choices.begin(), param.choices.end(), [&](const std::string& choice) { return param.help.find(choice) != std::string::npos; });
         std::printf("      %-*s = %-*s  %s%s\n", static_cast<int>(names), param.name.c_str(), static_cast<int>(values), shown(param).c_str(),
                     param.help.c_str(), said ? "" : (" (" + choices + ")").c_str());

@@ -3,17 +3,14 @@
 #include <sstream>
 
 #include "app/cli/arguments.h"
+#include "core/base/join.h"
 #include "core/base/shell_text.h"
 
 namespace loom::cli {
 
 namespace {
 
-std::string joined(const std::vector<std::string>& words) {
-    std::string text;
-    for (const std::string& word : words) text += (text.empty() ? "" : " ") + word;
-    return text;
-}
+std::string joined(const std::vector<std::string>& words) { return joinTexts(words, " "); }
 
 std::string optionNames(const CommandTable& command) {
     std::string names;
@@ -22,11 +19,7 @@ std::string optionNames(const CommandTable& command) {
     return names;
 }
 
-std::string commandNames(const CommandTable& program) {
-    std::string names;
-    for (const CommandTable& command : program.commands) names += (names.empty() ? "" : " ") + command.name;
-    return names;
-}
+std::string commandNames(const CommandTable& program) { return joinTexts(program.commands, " ", &CommandTable::name); }
 
 // The first argument that takes known words tells them for all: no command has two such.
 std::string argumentWords(const CommandTable& command) {
@@ -102,8 +95,7 @@ std::string zshText(const std::string& text) {
 }
 
 std::string zshValue(const CommandValue& value) {
-    std::string words;
-    for (const std::string& word : value.words) words += (words.empty() ? "" : " ") + zshText(word);
+    const std::string words = joinTexts(value.words, " ", zshText);
     if (words.empty()) return ":" + zshText(value.name) + ":_files";
     return ":" + zshText(value.name) + (value.files ? ":{compadd -- " + words + "; _files}" : ":(" + words + ")");
 }

@@ -16,6 +16,7 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload_sources.h"
 #include "core/schedule/scheduler.h"
+#include "core/text/text_escape.h"
 #include "sim/sweep/interval.h"
 
 namespace loom::cli {
@@ -77,11 +78,7 @@ Json rowJson(const SweepRow& row, bool times) {
 std::string csvCell(const Json& value) {
     if (value.is_null() || (value.is_number_float() && !std::isfinite(value.get<double>()))) return "";
     if (!value.is_string()) return value.dump();
-    const auto& text = value.get_ref<const std::string&>();
-    if (text.find_first_of(",\"\r\n") == std::string::npos) return text;
-    std::string out = "\"";
-    for (const char c : text) out += c == '"' ? std::string("\"\"") : std::string(1, c);
-    return out + "\"";
+    return csvText(value.get_ref<const std::string&>());
 }
 
 void printCsvLine(const std::vector<std::string>& cells) {

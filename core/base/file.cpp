@@ -10,6 +10,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <filesystem>
 #include <fstream>
 #include <utility>
 
@@ -202,5 +203,7 @@ Result<std::string> readWholeFile(const std::string& path, std::uint64_t limit) 
         content.append(buffer, *count);
     }
 }
+
+std::string folderOf(const std::string& path) { return std::filesystem::path(path).parent_path().string(); }
 
 }  // namespace loom

@@ -32,6 +32,8 @@ private:
     int descriptor_ = -1;    // -1: closed
 };
 
+// The path without its last part; empty for a bare name.
+std::string folderOf(const std::string& path);
 // Whether the path leads to where standard output goes: /dev/stdout, or the file it was redirected into.
 bool isStandardOutput(const std::string& path);
 // Writes beside the target, syncs, renames over it. On failure the old file is untouched and nothing is left behind. A device,

@@ -43,9 +43,14 @@ std::string nearestWord(std::string_view word, const std::vector<std::string>& c
     return best;
 }
 
+std::string didYouMean(std::string_view word, const std::vector<std::string>& known) {
+    const std::string near = nearestWord(word, known);
+    return near.empty() ? "" : "; did you mean '" + near + "'?";
+}
+
 std::string unknownWord(std::string_view what, std::string_view word, const std::vector<std::string>& known) {
     std::string out = "unknown " + std::string(what) + " '" + std::string(word.substr(0, 80)) + "'";
-    if (const std::string near = nearestWord(word, known); !near.empty()) return out + "; did you mean '" + near + "'?";
+    if (const std::string hint = didYouMean(word, known); !hint.empty()) return out + hint;
     for (std::size_t i = 0; i < known.size(); ++i) out += (i == 0 ? "; known: " : ", ") + known[i];
     return out;
 }

@@ -11,6 +11,9 @@ namespace loom {
 // the best differs in more than half its letters.
 std::string nearestWord(std::string_view word, const std::vector<std::string>& candidates);
 
+// "; did you mean 'x'?", or empty with nothing near.
+std::string didYouMean(std::string_view word, const std::vector<std::string>& known);
+
 // "unknown WHAT 'word'; did you mean 'x'?" or, with nothing near, "...; known: a, b, c".
 std::string unknownWord(std::string_view what, std::string_view word, const std::vector<std::string>& known);
 

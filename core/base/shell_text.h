@@ -4,6 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "core/base/join.h"
+
 namespace loom {
 
 // In single quotes, which neither bash nor zsh looks into.
@@ -21,10 +23,6 @@ inline std::string shellWord(const std::string& word) {
     return plain ? word : shellQuoted(word);
 }
 
-inline std::string shellLine(const std::vector<std::string>& words) {
-    std::string line;
-    for (const std::string& word : words) line += (line.empty() ? "" : " ") + shellWord(word);
-    return line;
-}
+inline std::string shellLine(const std::vector<std::string>& words) { return joinTexts(words, " ", shellWord); }
 
 }  // namespace loom

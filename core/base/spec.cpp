@@ -6,6 +6,7 @@
 #include <cctype>
 #include <cmath>
 
+#include "core/base/join.h"
 #include "core/base/nearest.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
@@ -106,12 +107,6 @@ std::string argumentFault(const Spec& before, std::string_view argument) {
     return "a comma separates parameters; write a decimal point, " + shortened(last + "." + std::string(argument)) + ", in ";
 }
 
-std::string join(const std::vector<std::string>& words) {
-    std::string out;
-    for (const std::string& w : words) out += (out.empty() ? "" : "|") + w;
-    return out;
-}
-
 // The number behind a parameter's text, or what is wrong with it.
 Result<double> numericValue(const ParamDef& def, const std::string& text) {
     const Dimension dimension = def.type == ParamType::quantity ? def.dimension : Dimension::number;
@@ -132,7 +127,7 @@ Result<std::string> knownWord(const ParamDef& def, const std::string& text) {
     const bool boolean = def.type == ParamType::boolean;
     for (const std::string& word : boolean ? kTruth : def.choices)
         if (sameWord(word, text)) return word;
-    return failure("parameter '" + def.name + "' must be " + (boolean ? "true or false" : join(def.choices)) + ", not " + shortened(text));
+    return failure("parameter '" + def.name + "' must be " + (boolean ? "true or false" : joinTexts(def.choices, "|")) + ", not " + shortened(text));
 }
 
 // A value that holds " key=": the comma before the key was forgotten.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/join.h"
+
 namespace loom {
 
 namespace {
@@ -36,8 +38,11 @@ constexpr Row kRows[] = {
      [](const TaskGraph& g) { return g.kindCount() > 1 ? g.kindCount() : 0; }},
     {WorkloadFeature::cores, "cores", "task takes several cores", "tasks take several cores",
      [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return g.cores(t) > 1; }); }},
-    {WorkloadFeature::scaling, "scaling", "task says how its time depends on its cores", "tasks say how their time depends on their cores",
-     [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return g.serialFraction(t) >= 0 || !g.efficiency(t).empty(); }); }},
+    {WorkloadFeature::scaling, "scaling", "task says how its time depends on its cores",
+     "tasks say how their time depends on their cores",
+     [](const TaskGraph& g) {
+         return countTasks(g, [&](TaskId t) { return g.serialFraction(t) >= 0 || !g.efficiency(t).empty(); });
+     }},
     {WorkloadFeature::memory, "memory", "task needs memory", "tasks need memory",
      [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return g.memory(t) > 0; }); }},
     {WorkloadFeature::accelerators, "accelerators", "task needs an accelerator", "tasks need an accelerator",
@@ -47,9 +52,12 @@ constexpr Row kRows[] = {
     {WorkloadFeature::nodeRuntimes, "runtimes by node", "task has a runtime for every node; their mean is written",
      "tasks have a runtime for every node; their means are written",
      [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return !g.runtimes(t).empty(); }); }},
-    {WorkloadFeature::sharedFiles, "files with several readers", "file is read by several tasks; every reader gets one of its own",
+    {WorkloadFeature::sharedFiles, "files with several readers",
+     "file is read by several tasks; every reader gets one of its own",
      "files are read by several tasks; every reader gets one of its own",
-     [](const TaskGraph& g) { return countData(g, [&](DataId d) { return g.consumers(d).size() > 1 && g.producer(d).valid(); }); }},
+     [](const TaskGraph& g) {
+         return countData(g, [&](DataId d) { return g.consumers(d).size() > 1 && g.producer(d).valid(); });
+     }},
     {WorkloadFeature::inputFiles, "workflow inputs", "file is there from the start", "files are there from the start",
      [](const TaskGraph& g) { return countData(g, [&](DataId d) { return !g.producer(d).valid(); }); }},
     {WorkloadFeature::unreadFiles, "files nobody reads", "file is written and not read", "files are written and not read",
@@ -57,7 +65,8 @@ constexpr Row kRows[] = {
     {WorkloadFeature::byteFractions, "fractions of bytes", "size is not a whole number of bytes and is rounded",
      "sizes are not whole numbers of bytes and are rounded",
      [](const TaskGraph& g) { return countData(g, [&](DataId d) { return g.dataBytes(d) != std::floor(g.dataBytes(d)); }); }},
-    {WorkloadFeature::releases, "release times", "task is released later than at the start", "tasks are released later than at the start",
+    {WorkloadFeature::releases, "release times", "task is released later than at the start",
+     "tasks are released later than at the start",
      [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return g.release(t) > 0; }); }},
     {WorkloadFeature::priorities, "priorities", "task has a priority", "tasks have priorities",
      [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return g.priority(t) != 0; }); }},
@@ -129,14 +138,11 @@ std::vector<std::string> platformLosses(const Platform& platform, const std::str
 std::string notCarried(WorkloadFeatures carried) {
     std::string words;
     for (const Row& row : kRows)
-        if ((carried & static_cast<WorkloadFeatures>(row.feature)) == 0) words += (words.empty() ? "" : ", ") + std::string(row.word);
+        if ((carried & static_cast<WorkloadFeatures>(row.feature)) == 0)
+            words += (words.empty() ? "" : ", ") + std::string(row.word);
     return words;
 }
 
-std::string notCarriedOfPlatforms() {
-    std::string words;
-    for (const PlatformRow& row : kPlatformRows) words += (words.empty() ? "" : ", ") + std::string(row.word);
-    return words;
-}
+std::string notCarriedOfPlatforms() { return joinTexts(kPlatformRows, ", ", &PlatformRow::word); }
 
 }  // namespace loom

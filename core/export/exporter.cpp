@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "core/base/file.h"
+#include "core/base/join.h"
 #include "core/base/nearest.h"
 #include "core/export/chrome_trace.h"
 #include "core/export/csv.h"
@@ -174,8 +175,7 @@ Result<const Exporter*> chooseExporter(const ExportSource& source, const std::st
         if (source.has(exporter.subject)) known.push_back(exporter.name);
     }
     if (!format.empty()) return failure(unknownWord("format", format, known));
-    std::string list;
-    for (const std::string& name : known) list += (list.empty() ? "" : ", ") + name;
+    const std::string list = joinTexts(known, ", ");
     return failure("the extension '" + extension + "' names no format this input can be written in; say it with --to: " + list);
 }
 

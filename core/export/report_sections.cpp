@@ -1,4 +1,5 @@
 // What the run was and what it came to: summary, answers beside each other, laws, metrics.
+#include "core/base/join.h"
 #include "core/base/units.h"
 #include "core/export/report_parts.h"
 #include "core/laws/law_words.h"
@@ -10,15 +11,10 @@ namespace loom {
 
 namespace {
 
-std::string joined(const std::vector<std::string>& parts, const char* between) {
-    std::string out;
-    for (const std::string& part : parts) out += (out.empty() ? "" : between) + part;
-    return out;
-}
-
 std::string workloadText(const ReportView& view) {
     const WorkloadSource& source = view.run.scenario->file.workload;
-    const std::string counts = view.say(Phrase::tasksAndEdges, std::to_string(view.graph.taskCount()), std::to_string(view.graph.edgeCount()));
+    const std::string counts =
+        view.say(Phrase::tasksAndEdges, std::to_string(view.graph.taskCount()), std::to_string(view.graph.edgeCount()));
     if (!view.graph.additions().empty()) return counts;  // the source names only the first piece
     if (const Spec* spec = std::get_if<Spec>(&source)) return spec->text() + " · " + counts;
     if (const FileReference* file = std::get_if<FileReference>(&source)) return file->path + " · " + counts;
@@ -27,11 +23,16 @@ std::string workloadText(const ReportView& view) {
 
 Phrase outcomePhrase(Outcome outcome) {
     switch (outcome) {
-        case Outcome::finished: return Phrase::finished;
-        case Outcome::failed: return Phrase::failed;
-        case Outcome::stuck: return Phrase::stuck;
-        case Outcome::cancelled: return Phrase::cancelled;
-        case Outcome::timeUp: return Phrase::timeUp;
+        case Outcome::finished:
+            return Phrase::finished;
+        case Outcome::failed:
+            return Phrase::failed;
+        case Outcome::stuck:
+            return Phrase::stuck;
+        case Outcome::cancelled:
+            return Phrase::cancelled;
+        case Outcome::timeUp:
+            return Phrase::timeUp;
     }
     return Phrase::stuck;
 }
@@ -55,16 +56,18 @@ std::string summarySection(const ReportView& view) {
         if (!text.empty()) table.add({view.say(what), text});
     };
     row(Phrase::workload, workloadText(view));
-    row(Phrase::platform, view.platform.description() + " · " + view.say(Phrase::nodesAndCores, std::to_string(view.platform.nodeCount()),
-                                                                         std::to_string(view.platform.totalCores())));
+    row(Phrase::platform, view.platform.description() + " · " +
+                              view.say(Phrase::nodesAndCores, std::to_string(view.platform.nodeCount()),
+                                       std::to_string(view.platform.totalCores())));
     row(Phrase::scheduler, schedulersText(file));
     row(Phrase::network, file.network.text());
-    row(Phrase::models, joined(modelsInUse(*view.run.scenario), "; "));
+    row(Phrase::models, joinTexts(modelsInUse(*view.run.scenario), "; "));
     row(Phrase::world, view.say(view.run.world == WorldKind::real ? Phrase::real : Phrase::simulated));
-    row(Phrase::outcome, view.run.failure.empty() ? view.say(outcomePhrase(view.run.outcome))
-                                              : view.say(Phrase::labelled, view.say(outcomePhrase(view.run.outcome)), view.run.failure));
+    row(Phrase::outcome, view.run.failure.empty()
+                             ? view.say(outcomePhrase(view.run.outcome))
+                             : view.say(Phrase::labelled, view.say(outcomePhrase(view.run.outcome)), view.run.failure));
     row(Phrase::makespan, secondsText(view.metrics.makespan));
-    row(Phrase::warnings, joined(view.run.scenario->warnings, "; "));
+    row(Phrase::warnings, joinTexts(view.run.scenario->warnings, "; "));
     return heading(view.say(Phrase::summary)) + table.html();
 }
 
@@ -72,23 +75,27 @@ std::string answersSection(const ReportView& view) {
     const FormulaMakespan formula = formulaMakespan(*view.run.scenario);
     const double makespan = view.metrics.makespan;
     HtmlTable table({view.say(Phrase::answer), view.say(Phrase::makespan), view.say(Phrase::difference)}, "tnn");
-    const auto row = [&](Phrase what, double value) { table.add({view.say(what), secondsText(value), differenceText(view, value, makespan)}); };
+    const auto row = [&](Phrase what, double value) {
+        table.add({view.say(what), secondsText(value), differenceText(view, value, makespan)});
+    };
     row(Phrase::formulaSerial, formula.serialTotal);
     row(Phrase::formulaParallel, formula.parallelForm);
     row(Phrase::formulaBound, formula.lowerBound);
-    table.add({view.say(view.run.world == WorldKind::real ? Phrase::thisRealRun : Phrase::thisSimulation), secondsText(makespan), ""});
+    table.add(
+        {view.say(view.run.world == WorldKind::real ? Phrase::thisRealRun : Phrase::thisSimulation), secondsText(makespan), ""});
     // Generated workflows declare a makespan of zero.
     if (view.run.scenario->recordedMakespan.value_or(0) > 0) row(Phrase::recorded, *view.run.scenario->recordedMakespan);
     return heading(view.say(Phrase::answers)) + table.html() + paragraph(view.say(Phrase::answersNote));
 }
 
 std::string lawsSection(const ReportView& view) {
-    HtmlTable table({view.say(Phrase::law), view.say(Phrase::value), view.say(Phrase::formula), view.say(Phrase::notHere)}, "tttt");
+    HtmlTable table({view.say(Phrase::law), view.say(Phrase::value), view.say(Phrase::formula), view.say(Phrase::notHere)},
+                    "tttt");
     for (const LawValue& law : scenarioLaws(*view.run.scenario)) {
         std::vector<std::string> broken;
         for (const std::string& sentence : law.violated) broken.push_back(lawText(view, sentence));
         table.add({lawText(view, law.title), lawValue(view, law), law.formula,
-                   joined(broken, view.language == ReportLanguage::chinese ? "" : " ")});
+                   joinTexts(broken, view.language == ReportLanguage::chinese ? "" : " ")});
     }
     return heading(view.say(Phrase::laws)) + paragraph(view.say(Phrase::lawsNote)) + folded(view.say(Phrase::show), table.html());
 }

@@ -1,5 +1,6 @@
 #include "core/import/importer.h"
 
+#include "core/base/join.h"
 #include "core/import/foreign_kind.h"
 #include "core/import/formats.h"
 #include "core/import/log_importer.h"
@@ -9,9 +10,9 @@ namespace loom {
 
 const std::vector<const WorkloadImporter*>& importers() {
     static const std::vector<const WorkloadImporter*> all = [] {
-        std::vector<const WorkloadImporter*> list{&wfformatImporter(), &daxImporter(), &simulatorDagImporter(), &dotImporter(), &graphmlImporter(),
-                                                   &stgImporter(),      &swfImporter(), &alibabaImporter(),
-                                                   &sparkImporter(),    &daskImporter(), &chromeImporter()};
+        std::vector<const WorkloadImporter*> list{
+            &wfformatImporter(), &daxImporter(),     &simulatorDagImporter(), &dotImporter(),  &graphmlImporter(), &stgImporter(),
+            &swfImporter(),      &alibabaImporter(), &sparkImporter(),        &daskImporter(), &chromeImporter()};
         list.insert(list.end(), recognisedOnly().begin(), recognisedOnly().end());
         // Last: its first line alone is just a number.
         list.push_back(&taskListImporter());
@@ -40,8 +41,7 @@ Result<ImportedWorkload> importWorkload(const std::string& path, const Assumptio
     }
     if (meansJson(*content))
         if (const std::optional<Error> fault = grammarFault(*content)) return fault->in(path);
-    std::string known;
-    for (const WorkloadImporter* importer : importers()) known += (known.empty() ? "" : ", ") + importer->name();
+    const std::string known = joinTexts(importers(), ", ", &WorkloadImporter::name);
     const std::string kind = foreignKind(*content);
     return Error{path, {}, (kind.empty() ? "unknown format" : "no workload: this is " + kind) + "; known: " + known};
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/base/join.h"
 #include "core/text/recognise.h"
 
 namespace loom {
@@ -46,11 +47,11 @@ void Reader::reserveMaster() {
 
 void Reader::tellProperties() {
     if (const std::size_t reserved = bystanders.reserved.size(); reserved > 0)
-        warn(std::to_string(reserved) + (reserved == 1 ? " host has" : " hosts have") + " the role of a master or of storage and " +
-             (reserved == 1 ? "takes" : "take") + " no tasks (first: " + draft.node(bystanders.reserved[0].index()).name + ")");
+        warn(std::to_string(reserved) + (reserved == 1 ? " host has" : " hosts have") +
+             " the role of a master or of storage and " + (reserved == 1 ? "takes" : "take") +
+             " no tasks (first: " + draft.node(bystanders.reserved[0].index()).name + ")");
     if (ignoredProperties_.empty()) return;
-    std::string names;
-    for (const std::string& id : ignoredProperties_) names += (names.empty() ? "" : ", ") + id;
+    const std::string names = joinTexts(ignoredProperties_, ", ");
     warn("<prop> properties are ignored (first: " + names + ")");
 }
 
@@ -120,8 +121,9 @@ Result<double> Reader::speed(const XmlElement& element) {
         at = end + 1;
     }
     // "0.0" is what the DTD writes for the first.
-    const Result<std::uint32_t> state =
-        element.text("pstate") == "0.0" ? Result<std::uint32_t>(0) : whole(element, "pstate", 0, 0, static_cast<std::uint32_t>(speeds.size() - 1));
+    const Result<std::uint32_t> state = element.text("pstate") == "0.0"
+                                            ? Result<std::uint32_t>(0)
+                                            : whole(element, "pstate", 0, 0, static_cast<std::uint32_t>(speeds.size() - 1));
     if (!state) return state.error();
     if (speeds[*state] == 0)
         return wrong(element, "the speed of pstate " + std::to_string(*state) + " is 0; the one in use must be positive");

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/join.h"
 #include "core/import/formats.h"
 #include "core/import/wfformat_document.h"
 #include "core/text/recognise.h"
@@ -11,11 +12,7 @@ namespace {
 
 constexpr std::array<std::string_view, 7> kVersions{"1.0", "1.1", "1.2", "1.3", "1.4", "1.5", "1.6"};
 
-std::string knownVersions() {
-    std::string text;
-    for (std::string_view version : kVersions) text += (text.empty() ? "" : ", ") + std::string(version);
-    return text;
-}
+std::string knownVersions() { return joinTexts(kVersions, ", "); }
 
 class WfFormat final : public WorkloadImporter {
 public:
@@ -40,7 +37,9 @@ private:
         else
             draft.setFormat(name() + " " + version);
         if (document->system == "Makeflow" && draft.assume().sizeFactor == 1)
-            draft.tellAssumed("Makeflow writes most file sizes in KB where the format has bytes; they count as written; see --assume sizeFactor");
+            draft.tellAssumed(
+                "Makeflow writes most file sizes in KB where the format has bytes; they count as written; see --assume "
+                "sizeFactor");
         draft.expectDependencies();
         draftOfWfDocument(*document, draft);
         return Done{};

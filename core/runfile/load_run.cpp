@@ -1,16 +1,16 @@
 #include <algorithm>
 #include <charconv>
 #include <cmath>
-#include <filesystem>
 #include <memory>
 #include <optional>
 
 #include "core/archive/run_file_open.h"
+#include "core/base/file.h"
 #include "core/programs/program_figures.h"
 #include "core/runfile/restore_run.h"
 #include "core/runfile/run_file.h"
-#include "core/runfile/run_file_parts.h"
 #include "core/runfile/run_file_messages.h"
+#include "core/runfile/run_file_parts.h"
 #include "core/runfile/run_file_records.h"
 #include "core/runfile/run_file_rows.h"
 #include "core/runfile/run_input_files.h"
@@ -36,7 +36,8 @@ Status readIncumbents(SqliteFile& file, RunParts& parts) {
     return eachRow(file, "incumbents", "SELECT evaluations, makespan, bound FROM incumbents ORDER BY id", Record::kNone,
                    [&](const SqliteStatement& row) {
                        const auto spent = row.integerAt(0), makespan = row.integerAt(1), least = row.integerAt(2);
-                       if (!spent || !makespan || !least || *spent < 0 || *makespan < 0 || std::to_string(*least) != bound) return false;
+                       if (!spent || !makespan || !least || *spent < 0 || *makespan < 0 || std::to_string(*least) != bound)
+                           return false;
                        const SearchReport::Incumbent found{static_cast<std::uint64_t>(*spent), Time::fromNanoseconds(*makespan)};
                        if (!parts.incumbents.empty()) {
                            const SearchReport::Incumbent& last = parts.incumbents.back();
@@ -101,7 +102,7 @@ Result<ScenarioFile> scenarioFileOf(const RunParts& parts, const std::string& pa
     Result<ScenarioFile> file = parseScenario(parts.scenario, "");
     if (!file) return file;
     if (const Status found = findInputFiles(*file, path); !found) return found.error();
-    file->baseFolder = std::filesystem::path(path).parent_path().string();
+    file->baseFolder = folderOf(path);
     return file;
 }
 
@@ -133,11 +134,12 @@ Result<RestoredRun> readScenarioAndRecords(OpenedRun& opened, const RunParts& pa
         if (!trace) return trace.error();
         run.trace = std::move(*trace);
     } else {
-        Result<RestoredRun> former = restoreRun(
-            opened, {path, std::move(*file), present ? *present : nullptr, metaOf(parts, "workloadHash").value_or(""),
-                     metaOf(parts, "platformHash").value_or(""), *count,
-                     metaOf(parts, "world") == "real" ? WorldKind::real : WorldKind::simulated});
-        if (!former) return failure("cannot be restored, and this version makes something else of its scenario: " + former.error().text());
+        Result<RestoredRun> former =
+            restoreRun(opened, {path, std::move(*file), present ? *present : nullptr, metaOf(parts, "workloadHash").value_or(""),
+                                metaOf(parts, "platformHash").value_or(""), *count,
+                                metaOf(parts, "world") == "real" ? WorldKind::real : WorldKind::simulated});
+        if (!former)
+            return failure("cannot be restored, and this version makes something else of its scenario: " + former.error().text());
         run = std::move(*former);
         restored = std::move(run.scenario->warnings);
     }

@@ -22,8 +22,6 @@ namespace {
 // Larger files can only be workloads.
 constexpr std::uint64_t kLargestScenario = JsonLimits{}.bytes;
 
-std::string folderOf(const std::string& path) { return fs::path(path).parent_path().string(); }
-
 // A workload file alone: star[nodes=4], heft, as the defaults of ScenarioFile say.
 ScenarioFile aroundWorkload(const std::string& path) {
     ScenarioFile file;

@@ -10,6 +10,7 @@
 
 #include "core/archive/input_file.h"
 #include "core/archive/packed.h"
+#include "core/base/file.h"
 #include "core/import/formats.h"
 #include "core/import/simgrid_xml.h"
 #include "core/scenario/inline_form.h"
@@ -71,7 +72,7 @@ Status takeProfiles(const std::string& platform, std::vector<RunInputFile>& inpu
     const Result<std::string> content = unpackContent(inputs.back().content, {});
     if (!content) return content.error().in(platform);
     if (!isSimgridPlatform(*content)) return Done{};
-    const std::string folder = fs::path(platform).parent_path().string();
+    const std::string folder = folderOf(platform);
     const Result<std::vector<std::string>> names = simgridProfileFiles(*content, folder);
     if (!names) return names.error().in(platform);
     for (const std::string& name : *names) {

@@ -2,6 +2,7 @@
 
 #include <array>
 
+#include "core/base/join.h"
 #include "core/runfile/run_table_writers.h"
 
 namespace loom {
@@ -33,10 +34,6 @@ const RunTableDef* findRunTable(std::string_view name) {
     return nullptr;
 }
 
-std::string runTableNames() {
-    std::string names;
-    for (const RunTableDef& table : kTables) names += (names.empty() ? "" : ", ") + std::string(table.name);
-    return names;
-}
+std::string runTableNames() { return joinTexts(kTables, ", ", &RunTableDef::name); }
 
 }  // namespace loom

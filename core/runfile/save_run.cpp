@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <filesystem>
 #include <variant>
 
 #include "core/archive/run_file_seal.h"
@@ -86,7 +85,7 @@ Result<RunParts> partsOf(const Run& run, const std::string& path, std::vector<Ru
     const Trace& trace = *run.trace;
     if (trace.empty() || trace[trace.size() - 1].kind != RecordKind::runEnd)
         return failure("a run can be saved once it has ended");
-    Result<StandingAlone> scenario = standingAlone(*run.scenario, std::filesystem::path(path).parent_path().string());
+    Result<StandingAlone> scenario = standingAlone(*run.scenario, folderOf(path));
     if (!scenario) return scenario.error();
     RunParts parts;
     parts.scenario = std::move(scenario->text);

@@ -23,11 +23,6 @@ constexpr double kShortestSaveInterval = 1e-6;  // s
 
 std::string called(const TaskGraph& graph, TaskId task) { return "task '" + std::string(graph.name(task)) + "'"; }
 
-std::string meant(std::string_view word, const std::vector<std::string>& known) {
-    const std::string near = nearestWord(word, known);
-    return near.empty() ? "" : "; did you mean '" + near + "'?";
-}
-
 std::vector<std::string> placeNames(const Platform& platform) {
     std::set<std::string> names;
     for (std::size_t n = 0; n < platform.nodeCount() && names.size() < kMostCompared; ++n) {
@@ -45,7 +40,7 @@ Status checkOn(const TaskGraph& graph, const Platform& platform, TaskId task) {
         for (std::size_t n = 0; n < platform.nodeCount() && !known; ++n) known = answersTo(platform.node(NodeId(n)), word);
         if (!known)
             return failureAt(called(graph, task) + ", on",
-                             "no node, label or group is called '" + word + "'" + meant(word, placeNames(platform)));
+                             "no node, label or group is called '" + word + "'" + didYouMean(word, placeNames(platform)));
     }
     return Done{};
 }
@@ -59,7 +54,7 @@ Status checkNear(const TaskGraph& graph, TaskId task, DataId data) {
         std::vector<std::string> names;
         for (std::size_t d = 0; d < graph.dataCount() && names.size() < kMostCompared; ++d)
             if (!graph.dataName(DataId(d)).empty()) names.emplace_back(graph.dataName(DataId(d)));
-        return failureAt(place, "no file is called '" + name + "'" + meant(name, names));
+        return failureAt(place, "no file is called '" + name + "'" + didYouMean(name, names));
     }
     const TaskId producer = graph.producer(data);
     if (!producer.valid())

@@ -92,9 +92,8 @@ private:
         std::vector<std::string> names;
         for (auto vertex = topology_.vertices.rbegin(); vertex != topology_.vertices.rend() && names.size() < 1000; ++vertex)
             names.push_back(vertex->name);
-        const std::string near = nearestWord(name, names);
         return failureAt(graphPlace("cables", cable, key),
-                         "no node or switch is called '" + name + "'" + (near.empty() ? "" : "; did you mean '" + near + "'?"));
+                         "no node or switch is called '" + name + "'" + didYouMean(name, names));
     }
 
     Status addCable(std::size_t index) {

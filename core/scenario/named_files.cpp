@@ -6,6 +6,7 @@
 #include <system_error>
 
 #include "core/archive/input_file.h"
+#include "core/base/file.h"
 #include "core/base/typed_text.h"
 #include "core/import/importer.h"
 #include "core/import/simgrid_xml.h"
@@ -22,7 +23,7 @@ namespace fs = std::filesystem;
 void addProfiles(const std::string& platform, std::vector<NamedFile>& files) {
     const Result<std::string> content = readContent(platform, {.bytes = 64u << 20});
     if (!content || !isSimgridPlatform(*content)) return;
-    const std::string folder = fs::path(platform).parent_path().string();
+    const std::string folder = folderOf(platform);
     const Result<std::vector<std::string>> names = simgridProfileFiles(*content, folder);
     if (!names) return;
     for (const std::string& name : *names) files.push_back({FileRole::profile, besideFile(folder, name)});

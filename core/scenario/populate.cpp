@@ -18,11 +18,6 @@ constexpr std::size_t kMostProcesses = 10'000'000;
 
 std::string placeOf(std::size_t program, const char* key) { return "programs[" + std::to_string(program) + "]." + key; }
 
-std::string hint(const std::string& name, const std::vector<std::string>& known) {
-    const std::string near = nearestWord(name, known);
-    return near.empty() ? std::string() : "; did you mean '" + near + "'?";
-}
-
 std::vector<std::string> programNames(const Population& population) {
     std::vector<std::string> names;
     for (const ProgramInstance& each : population.programs) names.push_back(each.name);
@@ -181,7 +176,7 @@ private:
         std::vector<std::string> known = programNames(*population_);
         for (std::size_t i = 0; i < population_->processes.size() && i < 1000; ++i)
             known.push_back(population_->processes[i].name);
-        return failureAt(where, "no process is called '" + name + "'" + hint(name, known));
+        return failureAt(where, "no process is called '" + name + "'" + didYouMean(name, known));
     }
 
     const ScenarioFile& file_;

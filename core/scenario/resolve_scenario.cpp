@@ -3,6 +3,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/file.h"
 #include "core/base/nearest.h"
 #include "core/import/foreign_kind.h"
 #include "core/import/importer.h"
@@ -50,7 +51,7 @@ Result<Platform> platformOfTrace(const WorkloadImporter& importer, std::string_v
 // `path` is where the text comes from, for errors and for files that it names.
 Result<Platform> platformOf(std::string_view text, const std::string& path, std::uint64_t seed, Bystanders& bystanders) {
     if (isSimgridPlatform(text)) {
-        Result<Platform> platform = readSimgridPlatform(text, std::filesystem::path(path).parent_path().string(), {}, &bystanders);
+        Result<Platform> platform = readSimgridPlatform(text, folderOf(path), {}, &bystanders);
         if (!platform) return platform.error().in(path);
         return platform;
     }
@@ -311,8 +312,7 @@ Status checkNodeName(const std::string& name, const Platform& platform, const st
     if (platform.find(name).valid()) return Done{};
     std::vector<std::string> names;
     for (std::size_t i = 0; i < platform.nodeCount() && i < 1000; ++i) names.push_back(platform.node(NodeId(i)).name);
-    const std::string near = nearestWord(name, names);
-    return failureAt(place, "unknown node '" + name + "'" + (near.empty() ? "" : "; did you mean '" + near + "'?"));
+    return failureAt(place, "unknown node '" + name + "'" + didYouMean(name, names));
 }
 
 Status checkScenario(const Scenario& scenario) {

@@ -66,7 +66,7 @@ ScenarioFile seenFrom(ScenarioFile file, const std::string& folder) {
 }
 
 Status saveScenarioFile(const ScenarioFile& file, const std::string& path) {
-    return writeFileAtomically(path, formatScenario(seenFrom(file, fs::path(path).parent_path().string())));
+    return writeFileAtomically(path, formatScenario(seenFrom(file, folderOf(path))));
 }
 
 }  // namespace loom

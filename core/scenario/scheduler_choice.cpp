@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/join.h"
+
 namespace loom {
 
 void useScheduler(ScenarioFile& file, const Spec& scheduler) {
@@ -31,11 +33,7 @@ std::vector<Spec> schedulersInUse(const ScenarioFile& file) {
     return all;
 }
 
-std::string schedulersText(const ScenarioFile& file) {
-    std::string text;
-    for (const Spec& scheduler : schedulersInUse(file)) text += (text.empty() ? "" : " + ") + scheduler.text();
-    return text;
-}
+std::string schedulersText(const ScenarioFile& file) { return joinTexts(schedulersInUse(file), " + ", &Spec::text); }
 
 const Spec& schedulerOf(const Scenario& scenario, TaskId task) {
     if (scenario.members.empty()) return scenario.file.scheduler;

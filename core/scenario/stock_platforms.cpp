@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/join.h"
 #include "core/base/typed_text.h"
 #include "core/scenario/platform_preset.h"
 
@@ -17,8 +18,7 @@ Result<const StockPlatform*> findStock(const Spec& platform) {
     const std::span<const StockPlatform> all = stockPlatforms();
     const auto found = std::find_if(all.begin(), all.end(), [&](const StockPlatform& stock) { return stock.name == name; });
     if (found != all.end()) return &*found;
-    std::string known;
-    for (const StockPlatform& stock : all) known += (known.empty() ? "" : ", ") + std::string(stock.name);
+    const std::string known = joinTexts(all, ", ", &StockPlatform::name);
     return failure("no stock platform is called '" + name + "'; known: " + known);
 }
 

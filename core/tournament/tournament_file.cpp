@@ -20,7 +20,6 @@ constexpr const char* kFormatKey = "clusterloomTournament";
 constexpr std::uint32_t kFormatVersion = 1;
 constexpr JsonLimits kTournamentLimits{.bytes = 128ull << 20, .values = 16'000'000};
 
-std::string folderOf(const std::string& path) { return std::filesystem::path(path).parent_path().string(); }
 std::string oneLine(const Json& value) { return value.dump(-1, ' ', false, Json::error_handler_t::replace); }
 
 void forEachPathOf(TournamentQuestion& question, const PathVisitor& visit) {

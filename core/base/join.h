@@ -1,0 +1,21 @@
+// A list as one text.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+
+namespace loom {
+
+// textOf(item) of all items with `between` them. Empty texts at the front leave no separator.
+template <class Items, class TextOf = std::identity>
+std::string joinTexts(const Items& items, std::string_view between, TextOf textOf = {}) {
+    std::string text;
+    for (const auto& item : items) {
+        if (!text.empty()) text += between;
+        text += std::invoke(textOf, item);
+    }
+    return text;
+}
+
+}  // namespace loom
