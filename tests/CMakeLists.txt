@@ -20,10 +20,6 @@ endif()
 target_compile_options(loom_test_support PRIVATE ${LOOM_TEST_OPTIONS})
 loom_unite(loom_test_support)
 
-# They name helpers of their own as other tests of their folder name theirs, and so are compiled by themselves.
-set(LOOM_TESTS_APART "/(search|read_scenario|resolve|critical_chain|metrics|replay|timeline|paje|simgrid_timing|network_costs|trouble|cli|convert_cli|text_formats|chrome_trace|import_facts)_test\\.cpp$"
-    "/test_(simgrid_xml|wfformat|wfformat_data)\\.cpp$")
-
 # Properties draw the same cases in every run; RC_PARAMS=seed=N and a test program by hand try others.
 # loom_test(core/graph) makes test_core_graph from tests/core/graph/*.cpp, if there are any.
 # LOOM_TEST_ROOMS, when set, names the only rooms to build: what a sanitizer has something to find in.
@@ -40,7 +36,7 @@ function(loom_test room)
   target_link_libraries(test_${name} PRIVATE loom_test_support GTest::gtest_main ${ARGN})
   target_precompile_headers(test_${name} REUSE_FROM loom_test_support)
   target_compile_options(test_${name} PRIVATE ${LOOM_TEST_OPTIONS})
-  loom_unite(test_${name} ${LOOM_TESTS_APART})
+  loom_unite(test_${name})
   if(NOT LOOM_SANITIZE)
     gtest_discover_tests(test_${name} TEST_PREFIX "${room}: " DISCOVERY_MODE PRE_TEST WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
                          PROPERTIES TIMEOUT 300 ENVIRONMENT "RC_PARAMS=seed=1")

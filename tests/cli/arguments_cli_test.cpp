@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "tests/cli/command_results.h"
 #include "tests/support/run_command.h"
 #include "tests/support/shared_data.h"
 
@@ -15,11 +16,6 @@ namespace {
 using nlohmann::json;
 
 std::string canonical() { return "'" + (sourceFolder() / "examples/01-canonical-graph/scenario.json").string() + "'"; }
-
-json jsonOf(const CommandResult& result) {
-    EXPECT_EQ(result.status, 0) << result.errors;
-    return json::parse(result.output);
-}
 
 TEST(Arguments, MistakesAreNamedInOneLine) {
     const std::pair<std::string, std::string> mistakes[] = {

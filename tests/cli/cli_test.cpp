@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "tests/cli/command_results.h"
 #include "tests/support/run_command.h"
 #include "tests/support/shared_data.h"
 
@@ -9,13 +10,6 @@ namespace loom::test {
 namespace {
 
 using nlohmann::json;
-
-std::string example(const std::string& name) { return "'" + (sourceFolder() / "examples" / name / "scenario.json").string() + "'"; }
-
-json jsonOf(const CommandResult& result) {
-    EXPECT_EQ(result.status, 0) << result.errors;
-    return json::parse(result.output);
-}
 
 void expectKeys(const json& object, const std::vector<std::string>& keys) {
     for (const std::string& key : keys) EXPECT_TRUE(object.contains(key)) << "missing key " << key;

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "tests/cli/command_results.h"
 #include "tests/support/run_command.h"
 #include "tests/support/shared_data.h"
 
@@ -10,8 +11,6 @@ namespace {
 
 namespace fs = std::filesystem;
 using nlohmann::json;
-
-std::string example(const std::string& name) { return "'" + (sourceFolder() / "examples" / name / "scenario.json").string() + "'"; }
 
 bool holds(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 

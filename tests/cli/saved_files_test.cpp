@@ -16,7 +16,7 @@ const std::filesystem::path& saved() {
     return folder;
 }
 
-json jsonOf(const std::string& arguments) {
+json savedJson(const std::string& arguments) {
     const CommandResult result = clusterloom(arguments, saved());
     EXPECT_EQ(result.status, 0) << arguments << ": " << result.errors;
     return result.status == 0 ? json::parse(result.output) : json::object();
@@ -37,7 +37,7 @@ class SavedFile : public testing::TestWithParam<Saved> {};
 TEST_P(SavedFile, IsReplayedAndRunAgain) {
     const Saved& expected = GetParam();
     const std::string file = expected.file;
-    const json run = jsonOf("replay " + file + " --check --json --at '" + expected.moment + "'");
+    const json run = savedJson("replay " + file + " --check --json --at '" + expected.moment + "'");
     EXPECT_EQ(run["scheduler"], expected.scheduler);
     EXPECT_DOUBLE_EQ(run["makespan"], expected.makespan);
     EXPECT_EQ(run["tasks"], expected.tasks);
@@ -45,7 +45,7 @@ TEST_P(SavedFile, IsReplayedAndRunAgain) {
     EXPECT_EQ(run["fingerprint"], expected.fingerprint);
     EXPECT_EQ(run["at"]["states"]["done"], expected.done);
     EXPECT_EQ(run["violations"], json::array());
-    EXPECT_EQ(jsonOf("run " + file + " --json")["fingerprint"], expected.fingerprint);
+    EXPECT_EQ(savedJson("run " + file + " --json")["fingerprint"], expected.fingerprint);
 }
 
 INSTANTIATE_TEST_SUITE_P(OfEachFormat, SavedFile,
@@ -85,11 +85,11 @@ INSTANTIATE_TEST_SUITE_P(OfImporters, FormerReading,
                                          Former{"former-peers.loom", 14.5, 3, "f6d6de9b78ee0ecf"}));
 
 TEST(SavedScenario, WithEveryKeyGivesTheSameRun) {
-    const json every = jsonOf("run every-key.json --json");
+    const json every = savedJson("run every-key.json --json");
     EXPECT_EQ(every["scenario"], "every key, 完整");
     EXPECT_DOUBLE_EQ(every["makespan"], 8.222484708);
     EXPECT_EQ(every["fingerprint"], "f23688d46f208121");
-    const json files = jsonOf("run files.json --json");
+    const json files = savedJson("run files.json --json");
     EXPECT_DOUBLE_EQ(files["makespan"], 10.875);
     EXPECT_EQ(files["fingerprint"], "22cc31618faea101");
 }

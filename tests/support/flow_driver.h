@@ -7,6 +7,9 @@
 
 namespace loom::test {
 
+// A tolerance, s: times are whole nanoseconds, and a start-up and an end are rounded once each.
+inline constexpr double kNanosecond = 1.5e-9;
+
 struct FlowCase {
     std::vector<int> resources;  // indices into the model's capacities
     double work = 0;

@@ -1,11 +1,10 @@
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <map>
-#include <sstream>
 
 #include <gtest/gtest.h>
 
+#include "tests/support/run_command.h"
 #include "tests/support/shared_data.h"
 #include "tests/tidy/rules.h"
 
@@ -13,13 +12,6 @@ namespace loom::test {
 namespace {
 
 namespace fs = std::filesystem;
-
-std::string contentOf(const fs::path& path) {
-    std::ifstream file(path, std::ios::binary);
-    std::ostringstream text;
-    text << file.rdbuf();
-    return text.str();
-}
 
 std::vector<fs::path> sources() {
     std::vector<fs::path> out;
@@ -35,13 +27,13 @@ TEST(Tidy, TheHouseKeepsItsRules) {
     const std::vector<fs::path> files = sources();
     ASSERT_GT(files.size(), 100u);
     for (const fs::path& file : files)
-        for (const std::string& finding : checkFile(fs::relative(file, sourceFolder()).generic_string(), contentOf(file)))
+        for (const std::string& finding : checkFile(fs::relative(file, sourceFolder()).generic_string(), readFile(file)))
             ADD_FAILURE() << finding;
 }
 
 TEST(Tidy, RoomsOfCoreIncludeEachOtherInOneDirection) {
     RoomUses uses;
-    for (const fs::path& file : sources()) addRoomUses(fs::relative(file, sourceFolder()).generic_string(), contentOf(file), uses);
+    for (const fs::path& file : sources()) addRoomUses(fs::relative(file, sourceFolder()).generic_string(), readFile(file), uses);
     EXPECT_GT(uses.size(), 10u);
     for (const std::string& finding : checkRoomOrder(uses)) ADD_FAILURE() << finding;
 }
@@ -61,7 +53,7 @@ TEST(Tidy, EveryTypeIsDefinedOnce) {
     for (const fs::path& file : sources()) {
         const std::string path = fs::relative(file, sourceFolder()).generic_string();
         if (file.extension() != ".h" || path.starts_with("tests/")) continue;
-        for (const std::string& type : typesDefined(contentOf(file))) {
+        for (const std::string& type : typesDefined(readFile(file))) {
             const auto [first, isNew] = headerOf.emplace(type, path);
             EXPECT_TRUE(isNew) << type << " is defined in " << first->second << " and in " << path;
         }
@@ -74,7 +66,7 @@ TEST(Tidy, FilesOfAFolderUseNamesOfTheirOwn) {
     for (const fs::path& file : sources()) {
         const std::string path = fs::relative(file, sourceFolder()).generic_string();
         if (file.extension() != ".cpp" || path.starts_with("tests/")) continue;
-        for (const std::string& name : ownNames(contentOf(file))) {
+        for (const std::string& name : ownNames(readFile(file))) {
             const auto [first, isNew] = fileOf.emplace(file.parent_path().generic_string() + "/" + name, path);
             EXPECT_TRUE(isNew || first->second == path) << name << " is defined in " << first->second << " and in " << path;
         }
@@ -98,7 +90,7 @@ TEST(Tidy, EveryRoomSaysWhatItIs) {
             if (!room.is_directory()) continue;
             const fs::path readme = room.path() / "README.md";
             EXPECT_TRUE(fs::exists(readme)) << readme << " is missing";
-            const std::string text = contentOf(readme);
+            const std::string text = readFile(readme);
             EXPECT_LE(std::count(text.begin(), text.end(), '\n'), 40) << readme << " has more than 40 lines";
         }
 }

@@ -10,8 +10,8 @@
 namespace loom {
 namespace {
 
-const char* const kWorld = "node P1 cores=2 ; node P2 ; task t1 4 ; task t2 6 ; task t3 0 cores=2 ; file a 10 t1 -> t2 t3";
-const char* const kTrace = R"(
+const char* const kPajeWorld = "node P1 cores=2 ; node P2 ; task t1 4 ; task t2 6 ; task t3 0 cores=2 ; file a 10 t1 -> t2 t3";
+const char* const kPajeTrace = R"(
     0 begin t1 P1:1 ; 4 end t1 P1:1 ; 4 send a P1 P2 ; 4 begin t3 P1:0 ; 4 end t3 P1:0
     6 arrive a P1 P2 ; 6 begin t2 P2:0 ; 7 fail t2 P2:0 ; 7 down P2 ; 8 up P2 ; 8 begin t2 P1:0 #1 ; 14 end t2 P1:0 #1 ; 14 over finished
 )";
@@ -96,7 +96,7 @@ struct PajeReader {
 
 TEST(Paje, IsSoundAndHoldsEveryAttempt) {
     PajeReader reader;
-    reader.read(writePaje(test::runFromText(kWorld, kTrace)));
+    reader.read(writePaje(test::runFromText(kPajeWorld, kPajeTrace)));
     using Spans = std::vector<std::pair<double, double>>;
     EXPECT_EQ(reader.states["n0.1"], (Spans{{0, 4}, {4, 4}}));  // t3 takes no time and both lanes
     EXPECT_EQ(reader.states["n0.0"], (Spans{{4, 4}, {8, 14}}));
@@ -106,7 +106,8 @@ TEST(Paje, IsSoundAndHoldsEveryAttempt) {
 }
 
 TEST(Paje, NamesAreQuoted) {
-    const std::string text = writePaje(test::runFromText("node a\"b\\c ; task x\"y 1", "0 begin x\"y a\"b\\c:0 ; 1 end x\"y a\"b\\c:0"));
+    const std::string text =
+        writePaje(test::runFromText("node a\"b\\c ; task x\"y 1", "0 begin x\"y a\"b\\c:0 ; 1 end x\"y a\"b\\c:0"));
     EXPECT_NE(text.find("\"a'b\\c\""), std::string::npos);
     PajeReader reader;
     reader.read(text);

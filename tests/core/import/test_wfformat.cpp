@@ -5,6 +5,7 @@
 
 #include "core/graph/graph_measures.h"
 #include "core/import/formats.h"
+#include "tests/core/import/import_text.h"
 
 namespace loom {
 namespace {
@@ -14,23 +15,18 @@ Result<ImportedWorkload> read(const std::string& json, const ImportLimits& limit
     return wfformatImporter().read(json, limits);
 }
 
-std::string refusal(const std::string& json, const ImportLimits& limits = {}) {
+std::string wfRefusal(const std::string& json, const ImportLimits& limits = {}) {
     const Result<ImportedWorkload> workload = read(json, limits);
     return workload.ok() ? "accepted" : workload.error().text();
 }
 
-// A flat file of the version with these tasks, single quotes for double ones.
-std::string quoted(std::string text) {
-    for (char& c : text) c = c == '\'' ? '"' : c;
-    return text;
-}
 std::string flat(const std::string& version, const std::string& tasks) {
     const std::string list = version < "1.3" ? "jobs" : "tasks";
-    return quoted("{'name':'x','schemaVersion':'" + version + "','workflow':{'" + list + "':[" + tasks + "]}}");
+    return test::quoted("{'name':'x','schemaVersion':'" + version + "','workflow':{'" + list + "':[" + tasks + "]}}");
 }
 std::string split(const std::string& tasks, const std::string& files, const std::string& executed, const std::string& rest = "") {
-    return quoted("{'schemaVersion':'1.5','workflow':{'specification':{'tasks':[" + tasks + "],'files':[" + files +
-                  "]},'execution':{'makespanInSeconds':1,'tasks':[" + executed + "]" + rest + "}}}");
+    return test::quoted("{'schemaVersion':'1.5','workflow':{'specification':{'tasks':[" + tasks + "],'files':[" + files +
+                        "]},'execution':{'makespanInSeconds':1,'tasks':[" + executed + "]" + rest + "}}}");
 }
 
 TEST(WfFormat, ChildrenAloneMakeEdges) {
@@ -82,12 +78,16 @@ TEST(WfFormat, RepeatedNamesAreToldApartByIds) {
 
 // Nextflow has a task for each sample under one name, and what refers to it refers to the name.
 TEST(WfFormat, ANameOfSeveralTasksMeansThoseThatShareFiles) {
-    const auto file = [](const std::string& name, const std::string& link) { return "{'name':'" + name + "','sizeInBytes':1,'link':'" + link + "'}"; };
+    const auto file = [](const std::string& name, const std::string& link) {
+        return "{'name':'" + name + "','sizeInBytes':1,'link':'" + link + "'}";
+    };
     const auto task = [](const std::string& id, const std::string& name, const std::string& relatives, const std::string& files) {
         return "{'name':'" + name + "','id':'" + id + "','runtimeInSeconds':1," + relatives + ",'files':[" + files + "]}";
     };
-    const auto workload = read(flat("1.4", task("1", "trim", "'children':['map']", file("a", "output")) + "," + task("2", "trim", "'children':['map']", file("b", "output")) + "," +
-                                               task("3", "map", "'parents':['trim']", file("a", "input")) + "," + task("4", "map", "'parents':['trim']", file("b", "input")) + "," +
+    const auto workload = read(flat("1.4", task("1", "trim", "'children':['map']", file("a", "output")) + "," +
+                                               task("2", "trim", "'children':['map']", file("b", "output")) + "," +
+                                               task("3", "map", "'parents':['trim']", file("a", "input")) + "," +
+                                               task("4", "map", "'parents':['trim']", file("b", "input")) + "," +
                                                task("5", "report", "'parents':['map']", "")));
     ASSERT_TRUE(workload.ok()) << workload.error().text();
     const TaskGraph& graph = *workload->graph;
@@ -97,13 +97,16 @@ TEST(WfFormat, ANameOfSeveralTasksMeansThoseThatShareFiles) {
     EXPECT_EQ(edges, "13 24 35 45 ");  // the report shares no file with any map and waits for both
     EXPECT_EQ(workload->warnings[0].substr(0, 36), "5 dependencies name several tasks; t");
     const std::string idle = "{'name':'a','runtimeInSeconds':1,'parents':['never']}";
-    EXPECT_EQ(refusal(flat("1.4", idle)), "a: task 'a' names parent 'never', which does not exist");
-    const auto nextflow = read(quoted("{'schemaVersion':'1.4','wms':{'name':'Nextflow'},'workflow':{'tasks':[" + idle + "]}}"));
+    EXPECT_EQ(wfRefusal(flat("1.4", idle)), "a: task 'a' names parent 'never', which does not exist");
+    const auto nextflow =
+        read(test::quoted("{'schemaVersion':'1.4','wms':{'name':'Nextflow'},'workflow':{'tasks':[" + idle + "]}}"));
     ASSERT_TRUE(nextflow.ok()) << nextflow.error().text();
-    EXPECT_EQ(nextflow->report.dropped, std::vector<std::string>{"1 dependency names a process of which no task ran and is ignored (first: never)"});
+    EXPECT_EQ(nextflow->report.dropped,
+              std::vector<std::string>{"1 dependency names a process of which no task ran and is ignored (first: never)"});
     std::string many;
     for (int i = 0; i < 4000; ++i) many += (i > 0 ? "," : "") + task(std::to_string(i), "a", "'parents':['a']", "");
-    EXPECT_NE(refusal(flat("1.4", many)).find("tasks that share their names make more dependencies than are accepted"), std::string::npos);
+    EXPECT_NE(wfRefusal(flat("1.4", many)).find("tasks that share their names make more dependencies than are accepted"),
+              std::string::npos);
 }
 
 TEST(WfFormat, ASharedFileIsOneObject) {
@@ -124,8 +127,8 @@ TEST(WfFormat, FractionalCoresAreRoundedUpAndHugeOnesStay) {
     ASSERT_TRUE(workload.ok());
     const std::uint32_t expected[] = {2, 256, 1, 1};
     for (int t = 0; t < 4; ++t) EXPECT_EQ(workload->graph->cores(TaskId(t)), expected[t]);
-    EXPECT_EQ(refusal(flat("1.2", "{'name':'a','cores':-1}")), "a: task 'a': core count is -1");
-    EXPECT_EQ(refusal(flat("1.2", "{'name':'a','cores':1e300}")), "a: task 'a': core count is 1e+300");
+    EXPECT_EQ(wfRefusal(flat("1.2", "{'name':'a','cores':-1}")), "a: task 'a': core count is -1");
+    EXPECT_EQ(wfRefusal(flat("1.2", "{'name':'a','cores':1e300}")), "a: task 'a': core count is 1e+300");
 }
 
 TEST(WfFormat, MemoryInBytesWinsOverOldKilobytes) {
@@ -138,8 +141,9 @@ TEST(WfFormat, MemoryInBytesWinsOverOldKilobytes) {
 }
 
 TEST(WfFormat, MakeflowsKilobytesAreSaid) {
-    const std::string text = quoted("{'schemaVersion':'1.4','wms':{'name':'Makeflow'},'workflow':{'tasks':[{'name':'a','runtimeInSeconds':1,'files':"
-                                    "[{'name':'f','sizeInBytes':7,'link':'output'}]}]}}");
+    const std::string text = test::quoted(
+        "{'schemaVersion':'1.4','wms':{'name':'Makeflow'},'workflow':{'tasks':[{'name':'a','runtimeInSeconds':1,'files':"
+        "[{'name':'f','sizeInBytes':7,'link':'output'}]}]}}");
     const auto workload = read(text);
     ASSERT_TRUE(workload.ok()) << workload.error().text();
     EXPECT_EQ(workload->fileBytes, 7u);
@@ -158,7 +162,7 @@ TEST(WfFormat, WhatIsMissingIsSaid) {
     ASSERT_EQ(workload->warnings.size(), 2u);
     EXPECT_EQ(workload->warnings[0], "1 task has no runtime and counts as 0 s (first: a1); see --assume runtime");
     EXPECT_EQ(workload->warnings[1], "1 file has no size and counts as 0 bytes (first: f); see --assume size");
-    const auto unversioned = read(quoted("{'workflow':{'tasks':[{'name':'a','runtimeInSeconds':1}]}}"));
+    const auto unversioned = read(test::quoted("{'workflow':{'tasks':[{'name':'a','runtimeInSeconds':1}]}}"));
     ASSERT_TRUE(unversioned.ok());
     EXPECT_EQ(unversioned->warnings[0], "schemaVersion is missing; read as 1.4");
 }
@@ -172,61 +176,62 @@ TEST(WfFormat, AFileWrittenInPlaceIsNoCycle) {
                    "{'id':'log','sizeInBytes':3}", ""));
     ASSERT_TRUE(workload.ok()) << workload.error().text();
     EXPECT_EQ(workload->graph->edgeCount(), 6u);  // each waits for all before it
-    EXPECT_EQ(workload->warnings.back(),
-              "1 file is written by more than one task; the first one's output is moved (first: log)");
+    EXPECT_EQ(workload->warnings.back(), "1 file is written by more than one task; the first one's output is moved (first: log)");
 }
 
 TEST(WfFormat, SelfLoopsAndCyclesAreReportedTogether) {
-    EXPECT_EQ(refusal(flat("1.2", "{'name':'a','parents':['a']},{'name':'b','parents':['a']}")), "a: task 'a' depends on itself");
+    EXPECT_EQ(wfRefusal(flat("1.2", "{'name':'a','parents':['a']},{'name':'b','parents':['a']}")),
+              "a: task 'a' depends on itself");
     EXPECT_EQ(
-        refusal(flat("1.2", "{'name':'a','parents':['a','c']},{'name':'b','parents':['b','a']},{'name':'c','parents':['b']}")),
+        wfRefusal(flat("1.2", "{'name':'a','parents':['a','c']},{'name':'b','parents':['b','a']},{'name':'c','parents':['b']}")),
         "a: tasks 'a', 'b' depend on themselves; not a DAG: a -> b -> c -> a");
 }
 
 TEST(WfFormat, RefusalsNameTaskAndValue) {
-    EXPECT_EQ(refusal(flat("1.3", "{'name':'a','children':['zz']}")), "a: task 'a' names child 'zz', which does not exist");
-    EXPECT_EQ(refusal(flat("1.3", "{'name':'a'},{'name':'a'}")), "a: duplicate task name 'a'");
-    EXPECT_EQ(refusal(flat("1.3", "{'name':'a','id':'1'},{'name':'a','id':'1'}")), "1: duplicate task id '1'");
-    EXPECT_EQ(refusal(flat("1.3", "{'id':'1'},{'name':'a'}")), "task 1: task number 1 has no id");
-    EXPECT_EQ(refusal(split("{'name':'a','id':'a'}", "", "{'id':'b','runtimeInSeconds':1}")),
+    EXPECT_EQ(wfRefusal(flat("1.3", "{'name':'a','children':['zz']}")), "a: task 'a' names child 'zz', which does not exist");
+    EXPECT_EQ(wfRefusal(flat("1.3", "{'name':'a'},{'name':'a'}")), "a: duplicate task name 'a'");
+    EXPECT_EQ(wfRefusal(flat("1.3", "{'name':'a','id':'1'},{'name':'a','id':'1'}")), "1: duplicate task id '1'");
+    EXPECT_EQ(wfRefusal(flat("1.3", "{'id':'1'},{'name':'a'}")), "task 1: task number 1 has no id");
+    EXPECT_EQ(wfRefusal(split("{'name':'a','id':'a'}", "", "{'id':'b','runtimeInSeconds':1}")),
               "b: the execution names task 'b', which the specification does not have");
-    EXPECT_EQ(refusal(split("{'name':'a','id':'a'}", "", "{'id':'a'},{'id':'a'}")), "a: the execution has task 'a' twice");
-    EXPECT_EQ(refusal(split("", "{'id':'f','sizeInBytes':1},{'id':'f','sizeInBytes':2}", "")), "f: duplicate file id 'f'");
-    EXPECT_EQ(refusal(quoted("{'schemaVersion':'1.5','workflow':{}}")), "workflow: there is no list of tasks");
+    EXPECT_EQ(wfRefusal(split("{'name':'a','id':'a'}", "", "{'id':'a'},{'id':'a'}")), "a: the execution has task 'a' twice");
+    EXPECT_EQ(wfRefusal(split("", "{'id':'f','sizeInBytes':1},{'id':'f','sizeInBytes':2}", "")), "f: duplicate file id 'f'");
+    EXPECT_EQ(wfRefusal(test::quoted("{'schemaVersion':'1.5','workflow':{}}")), "workflow: there is no list of tasks");
 }
 
 TEST(WfFormat, WrongTypesAreRefusedWithTheirPath) {
-    EXPECT_EQ(refusal(flat("1.3", "{'name':'a'},{'name':7}")), "workflow.tasks[1].name: expected text");
-    EXPECT_EQ(refusal(flat("1.3", "{'name':'a','runtime':'long'}")), "workflow.tasks[0].runtime: expected a number");
-    EXPECT_EQ(refusal(flat("1.3", "{'name':'a','parents':'b'}")), "workflow.tasks[0].parents: expected an array");
-    EXPECT_EQ(refusal(flat("1.3", "{'name':'a','parents':[['b']]}")), "workflow.tasks[0].parents[0]: expected text");
-    EXPECT_EQ(refusal(flat("1.3", "5")), "workflow.tasks[0]: expected an object");
-    EXPECT_EQ(refusal(flat("1.3", "null")), "workflow.tasks[0]: expected an object");
-    EXPECT_EQ(refusal(flat("1.3", "{'name':'a','parents':null}")), "accepted");
-    EXPECT_EQ(refusal(quoted("{'workflow':{'specification':{'tasks':[{'id':'a'}],'files':null},'execution':null}}")), "accepted");
-    EXPECT_EQ(refusal(quoted("{'workflow':3}")), "workflow: expected an object");
-    EXPECT_EQ(refusal(quoted("{'workflow':[]}")), "workflow: expected an object");
-    EXPECT_EQ(refusal(quoted("{'workflow':{'tasks':{}}}")), "workflow.tasks: expected an array");
-    EXPECT_EQ(refusal(split("", "{'id':'f','sizeInBytes':2.5}", "")),
+    EXPECT_EQ(wfRefusal(flat("1.3", "{'name':'a'},{'name':7}")), "workflow.tasks[1].name: expected text");
+    EXPECT_EQ(wfRefusal(flat("1.3", "{'name':'a','runtime':'long'}")), "workflow.tasks[0].runtime: expected a number");
+    EXPECT_EQ(wfRefusal(flat("1.3", "{'name':'a','parents':'b'}")), "workflow.tasks[0].parents: expected an array");
+    EXPECT_EQ(wfRefusal(flat("1.3", "{'name':'a','parents':[['b']]}")), "workflow.tasks[0].parents[0]: expected text");
+    EXPECT_EQ(wfRefusal(flat("1.3", "5")), "workflow.tasks[0]: expected an object");
+    EXPECT_EQ(wfRefusal(flat("1.3", "null")), "workflow.tasks[0]: expected an object");
+    EXPECT_EQ(wfRefusal(flat("1.3", "{'name':'a','parents':null}")), "accepted");
+    EXPECT_EQ(wfRefusal(test::quoted("{'workflow':{'specification':{'tasks':[{'id':'a'}],'files':null},'execution':null}}")),
+              "accepted");
+    EXPECT_EQ(wfRefusal(test::quoted("{'workflow':3}")), "workflow: expected an object");
+    EXPECT_EQ(wfRefusal(test::quoted("{'workflow':[]}")), "workflow: expected an object");
+    EXPECT_EQ(wfRefusal(test::quoted("{'workflow':{'tasks':{}}}")), "workflow.tasks: expected an array");
+    EXPECT_EQ(wfRefusal(split("", "{'id':'f','sizeInBytes':2.5}", "")),
               "workflow.specification.files[0].sizeInBytes: a file size is a whole number of bytes, not 2.5");
-    EXPECT_EQ(refusal(split("", "{'id':'f','sizeInBytes':18446744073709551615},{'id':'g','sizeInBytes':1}", "")),
+    EXPECT_EQ(wfRefusal(split("", "{'id':'f','sizeInBytes':18446744073709551615},{'id':'g','sizeInBytes':1}", "")),
               "g: the file sizes add up to more than 2^64 bytes");
-    EXPECT_EQ(refusal(flat("1.3", "{'name':'a','files':[{'name':'f','link':'both'}]}")),
+    EXPECT_EQ(wfRefusal(flat("1.3", "{'name':'a','files':[{'name':'f','link':'both'}]}")),
               "workflow.tasks[0].files[0].link: link is 'both'; known: input, output");
 }
 
 TEST(WfFormat, BrokenJsonHasLineAndColumn) {
-    EXPECT_EQ(refusal("{\"workflow\":\n {\"tasks\": [}"),
-              "2:13: invalid JSON: '}' closes the '[' at 2:12");
-    EXPECT_EQ(refusal("{\"workflow\":\n {"), "2:3: unexpected end of JSON; the '{' at 2:2 is not closed");
-    EXPECT_EQ(refusal("{\"workflow\":{\"tasks\":[]}} x").substr(0, 5), "1:27:");
-    EXPECT_NE(refusal("{\"workflow\":{\"makespan\":1e999}}").find("1:"), std::string::npos);
-    EXPECT_NE(refusal("{\"workflow\":\"\xff\"}"), "accepted");
+    EXPECT_EQ(wfRefusal("{\"workflow\":\n {\"tasks\": [}"), "2:13: invalid JSON: '}' closes the '[' at 2:12");
+    EXPECT_EQ(wfRefusal("{\"workflow\":\n {"), "2:3: unexpected end of JSON; the '{' at 2:2 is not closed");
+    EXPECT_EQ(wfRefusal("{\"workflow\":{\"tasks\":[]}} x").substr(0, 5), "1:27:");
+    EXPECT_NE(wfRefusal("{\"workflow\":{\"makespan\":1e999}}").find("1:"), std::string::npos);
+    EXPECT_NE(wfRefusal("{\"workflow\":\"\xff\"}"), "accepted");
 }
 
 // Generators that list a file for each task that touches it.
 TEST(WfFormat, AFileMayBeListedAgainWithItsSize) {
-    const auto workload = read(split("{'id':'a','outputFiles':['f','f']},{'id':'b','inputFiles':['f']}", "{'id':'f','sizeInBytes':7},{'id':'f','sizeInBytes':7}", ""));
+    const auto workload = read(split("{'id':'a','outputFiles':['f','f']},{'id':'b','inputFiles':['f']}",
+                                     "{'id':'f','sizeInBytes':7},{'id':'f','sizeInBytes':7}", ""));
     ASSERT_TRUE(workload.ok()) << workload.error().text();
     EXPECT_EQ(workload->fileCount, 1u);
     EXPECT_EQ(workload->fileBytes, 7u);
@@ -235,44 +240,48 @@ TEST(WfFormat, AFileMayBeListedAgainWithItsSize) {
 }
 
 TEST(WfFormat, ANegativeSizeIsUnknown) {
-    for (const std::string& text : {split("{'id':'a','outputFiles':['f']}", "{'id':'f','sizeInBytes':-1}", ""), flat("1.3", "{'name':'a','files':[{'name':'f','size':-1,'link':'output'}]}")}) {
+    for (const std::string& text : {split("{'id':'a','outputFiles':['f']}", "{'id':'f','sizeInBytes':-1}", ""),
+                                    flat("1.3", "{'name':'a','files':[{'name':'f','size':-1,'link':'output'}]}")}) {
         const auto workload = read(text);
         ASSERT_TRUE(workload.ok()) << workload.error().text();
         EXPECT_EQ(workload->unknown.sizes, 1u);
-        EXPECT_NE(std::find(workload->warnings.begin(), workload->warnings.end(), "1 file size is negative and counts as unknown (first: f)"), workload->warnings.end());
+        EXPECT_NE(std::find(workload->warnings.begin(), workload->warnings.end(),
+                            "1 file size is negative and counts as unknown (first: f)"),
+                  workload->warnings.end());
     }
 }
 
 TEST(WfFormat, ANegativeMakespanIsNoTime) {
-    const auto workload = read(quoted("{'workflow':{'makespan':-1,'tasks':[{'name':'a','runtime':1}]}}"));
+    const auto workload = read(test::quoted("{'workflow':{'makespan':-1,'tasks':[{'name':'a','runtime':1}]}}"));
     ASSERT_TRUE(workload.ok()) << workload.error().text();
     EXPECT_FALSE(workload->recordedMakespan());
     EXPECT_EQ(workload->report.dropped.at(0), "the declared makespan of -1 s is no time and is ignored");
 }
 
 TEST(WfFormat, AKeyThatStandsTwiceIsRefused) {
-    EXPECT_EQ(refusal(split("{'id':'a'}", "", "{'id':'a','runtimeInSeconds':1,'runtimeInSeconds':100}")),
+    EXPECT_EQ(wfRefusal(split("{'id':'a'}", "", "{'id':'a','runtimeInSeconds':1,'runtimeInSeconds':100}")),
               "workflow.execution.tasks[0].runtimeInSeconds: the key 'runtimeInSeconds' stands twice in one object");
-    EXPECT_EQ(refusal(flat("1.4", "{'name':'a','parents':['b'],'parents':[]},{'name':'b'}")),
+    EXPECT_EQ(wfRefusal(flat("1.4", "{'name':'a','parents':['b'],'parents':[]},{'name':'b'}")),
               "workflow.tasks[0].parents: the key 'parents' stands twice in one object");
-    EXPECT_EQ(refusal(quoted("{'workflow':{'tasks':[]},'workflow':{}}")), "workflow: the key 'workflow' stands twice in one object");
+    EXPECT_EQ(wfRefusal(test::quoted("{'workflow':{'tasks':[]},'workflow':{}}")),
+              "workflow: the key 'workflow' stands twice in one object");
     // What is not read may say what it likes.
     EXPECT_TRUE(read(flat("1.4", "{'name':'a','note':1,'note':2,'command':{'name':1,'name':2}}")).ok());
 }
 
 TEST(WfFormat, NumbersBeyondADoubleHaveTheirPlace) {
-    EXPECT_EQ(refusal(flat("1.4", "{'name':'a','runtime':1e400}")), "1:82: invalid JSON: number overflow parsing '1e400'");
+    EXPECT_EQ(wfRefusal(flat("1.4", "{'name':'a','runtime':1e400}")), "1:82: invalid JSON: number overflow parsing '1e400'");
 }
 
 TEST(WfFormat, DepthAndCountsAreLimited) {
     std::string deep = "{\"workflow\":{\"x\":";
     for (int i = 0; i < 100000; ++i) deep += "[";
-    EXPECT_NE(refusal(deep).find("nested deeper than 64 levels"), std::string::npos);
+    EXPECT_NE(wfRefusal(deep).find("nested deeper than 64 levels"), std::string::npos);
     ImportLimits small;
     small.tasks = 2;
-    EXPECT_EQ(refusal(flat("1.3", "{'name':'a'},{'name':'b'},{'name':'c'}"), small), "workflow.tasks[2]: more than 2 tasks");
+    EXPECT_EQ(wfRefusal(flat("1.3", "{'name':'a'},{'name':'b'},{'name':'c'}"), small), "workflow.tasks[2]: more than 2 tasks");
     small.edges = 1;
-    EXPECT_EQ(refusal(flat("1.3", "{'name':'a','children':['b','b']},{'name':'b'}"), small),
+    EXPECT_EQ(wfRefusal(flat("1.3", "{'name':'a','children':['b','b']},{'name':'b'}"), small),
               "workflow.tasks[0].children[1]: more than 1 references");
 }
 
@@ -284,7 +293,7 @@ TEST(WfFormat, DependenciesMadeByFilesAreLimited) {
                  ("{'name':'t" + std::to_string(i) + "','files':[{'name':'f','link':'output'},{'name':'f','link':'input'}]}");
     ImportLimits limits;
     limits.edges = 10000;
-    EXPECT_EQ(refusal(flat("1.3", tasks), limits), "f: the files make more dependencies than are accepted");
+    EXPECT_EQ(wfRefusal(flat("1.3", tasks), limits), "f: the files make more dependencies than are accepted");
 }
 
 TEST(WfFormat, IsToldFromOtherJson) {

@@ -8,28 +8,28 @@
 namespace loom::test {
 namespace {
 
-NetworkOptions read(const char* text) { return networkOptions(parseSpec(text).value()).value(); }
+NetworkOptions optionsOf(const char* text) { return networkOptions(parseSpec(text).value()).value(); }
 std::string refusal(const char* text) { return networkOptions(parseSpec(text).value()).error().cause; }
 
 TEST(NetworkOptions, PresetsFillInAndParametersOverride) {
-    EXPECT_EQ(read("max-min").tcp, TcpFactors{});
-    const TcpFactors lv08 = read("max-min[tcp=lv08]").tcp;
+    EXPECT_EQ(optionsOf("max-min").tcp, TcpFactors{});
+    const TcpFactors lv08 = optionsOf("max-min[tcp=lv08]").tcp;
     EXPECT_EQ(lv08, (TcpFactors{13.01, 0.97, 20537, 4194304, 0.05, true}));
-    EXPECT_EQ(read("max-min[tcp=cm02]").tcp, (TcpFactors{1, 1, 0, 4194304, 0, true}));
-    const TcpFactors changed = read("max-min[tcp=lv08,window=64KiB,cross-traffic=0,zero-latency=formula]").tcp;
+    EXPECT_EQ(optionsOf("max-min[tcp=cm02]").tcp, (TcpFactors{1, 1, 0, 4194304, 0, true}));
+    const TcpFactors changed = optionsOf("max-min[tcp=lv08,window=64KiB,cross-traffic=0,zero-latency=formula]").tcp;
     EXPECT_EQ(changed, (TcpFactors{13.01, 0.97, 20537, 65536, 0, true, false}));
-    EXPECT_EQ(read("max-min[tcp=custom,latency-factor=10.4,bandwidth-factor=0.92,weight=8775]").tcp,
+    EXPECT_EQ(optionsOf("max-min[tcp=custom,latency-factor=10.4,bandwidth-factor=0.92,weight=8775]").tcp,
               (TcpFactors{10.4, 0.92, 8775, 0, 0, true}));
 }
 
 TEST(NetworkOptions, CodecsAndCiphersComeWithTheirMeasuredRates) {
-    EXPECT_EQ(read("unshared").codec, Codec{});
-    EXPECT_EQ(read("unshared[compression=lz4]").codec, (Codec{2.101, 675e6, 3850e6, true}));
-    EXPECT_EQ(read("fair-share[compression=zstd,compression-ratio=3.5,compression-mode=sequential]").codec,
+    EXPECT_EQ(optionsOf("unshared").codec, Codec{});
+    EXPECT_EQ(optionsOf("unshared[compression=lz4]").codec, (Codec{2.101, 675e6, 3850e6, true}));
+    EXPECT_EQ(optionsOf("fair-share[compression=zstd,compression-ratio=3.5,compression-mode=sequential]").codec,
               (Codec{3.5, 510e6, 1550e6, false}));
-    EXPECT_EQ(read("max-min[compression=custom,compression-ratio=4]").codec.ratio, 4);
-    EXPECT_EQ(read("max-min[encryption=aes-128-gcm,encryption-cores=3]").cipher, (Cipher{3 * 4.68e9, 1}));
-    EXPECT_EQ(read("max-min[encryption=chacha20,encryption-rate=300MBps,handshake=0]").cipher, (Cipher{300e6, 0}));
+    EXPECT_EQ(optionsOf("max-min[compression=custom,compression-ratio=4]").codec.ratio, 4);
+    EXPECT_EQ(optionsOf("max-min[encryption=aes-128-gcm,encryption-cores=3]").cipher, (Cipher{3 * 4.68e9, 1}));
+    EXPECT_EQ(optionsOf("max-min[encryption=chacha20,encryption-rate=300MBps,handshake=0]").cipher, (Cipher{300e6, 0}));
 }
 
 TEST(NetworkOptions, RefusesWhatWouldDoNothing) {
@@ -49,7 +49,7 @@ TEST(NetworkOptions, DefaultsWrittenOutChangeNothing) {
         for (const ParamDef& param : entry.params) spec.set(param.name, param.defaultValue);
         const Result<NetworkOptions> options = networkOptions(spec);
         ASSERT_TRUE(options.ok()) << options.error().text();
-        EXPECT_EQ(*options, read(entry.name.c_str()));
+        EXPECT_EQ(*options, optionsOf(entry.name.c_str()));
     }
 }
 

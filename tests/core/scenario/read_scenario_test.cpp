@@ -13,7 +13,7 @@ namespace {
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-std::string errorOf(const std::string& json) {
+std::string readError(const std::string& json) {
     const Result<ScenarioFile> file = parseScenario(json, "s.json");
     return file.ok() ? "no error" : file.error().text();
 }
@@ -127,20 +127,20 @@ TEST(ReadScenario, AScenarioIsCalledInTheReadersLanguage) {
 TEST(ReadScenario, UnknownKeysNameThePlaceAndTheNearest) {
     const auto node = [](const std::string& inside) { return with(R"("platform": {"nodes": [{"id": "a"}, )" + inside + "]}"); };
     const auto task = [](const std::string& inside) { return with(R"("workload": {"tasks": [)" + inside + "]}"); };
-    EXPECT_EQ(errorOf(with(R"("schedular": "heft")")), "s.json:schedular: unknown key 'schedular'; did you mean 'scheduler'?");
-    EXPECT_EQ(errorOf(node(R"({"id": "b", "sped": 1})")),
+    EXPECT_EQ(readError(with(R"("schedular": "heft")")), "s.json:schedular: unknown key 'schedular'; did you mean 'scheduler'?");
+    EXPECT_EQ(readError(node(R"({"id": "b", "sped": 1})")),
               "s.json:platform.nodes[1].sped: unknown key 'sped'; did you mean 'speed'?");
-    EXPECT_THAT(errorOf(task(R"({"id": "b", "runtime": 1})")), HasSubstr("workload.tasks[0].runtime: unknown key"));
-    EXPECT_THAT(errorOf(with(R"("workload": {"task": []})")), HasSubstr("did you mean 'tasks'"));
-    EXPECT_THAT(errorOf(with(R"("workload": {"file": "x", "tasks": []})")), HasSubstr("workload.tasks: unknown key"));
-    EXPECT_THAT(errorOf(with(R"("failures": {"crash": []})")), HasSubstr("failures.crash: unknown key"));
-    EXPECT_THAT(errorOf(with(R"("failures": {"crashes": [{"node": "a", "at": 1, "repairs": 1}]})")),
+    EXPECT_THAT(readError(task(R"({"id": "b", "runtime": 1})")), HasSubstr("workload.tasks[0].runtime: unknown key"));
+    EXPECT_THAT(readError(with(R"("workload": {"task": []})")), HasSubstr("did you mean 'tasks'"));
+    EXPECT_THAT(readError(with(R"("workload": {"file": "x", "tasks": []})")), HasSubstr("workload.tasks: unknown key"));
+    EXPECT_THAT(readError(with(R"("failures": {"crash": []})")), HasSubstr("failures.crash: unknown key"));
+    EXPECT_THAT(readError(with(R"("failures": {"crashes": [{"node": "a", "at": 1, "repairs": 1}]})")),
                 HasSubstr("failures.crashes[0].repairs: unknown key 'repairs'; did you mean 'repair'"));
-    EXPECT_THAT(errorOf(with(R"("retry": {"attempt": 3})")), HasSubstr("retry.attempt: unknown key"));
-    EXPECT_THAT(errorOf(with(R"("real": {"kernels": "spin"})")), HasSubstr("real.kernels: unknown key"));
-    EXPECT_THAT(errorOf(with(R"("platform": {"nodes": [{"id": "a"}], "links": {"mesh": {}}})")),
+    EXPECT_THAT(readError(with(R"("retry": {"attempt": 3})")), HasSubstr("retry.attempt: unknown key"));
+    EXPECT_THAT(readError(with(R"("real": {"kernels": "spin"})")), HasSubstr("real.kernels: unknown key"));
+    EXPECT_THAT(readError(with(R"("platform": {"nodes": [{"id": "a"}], "links": {"mesh": {}}})")),
                 HasSubstr("platform.links.mesh"));
-    EXPECT_THAT(errorOf(with(R"("platform": {"nodes": [{"id": "a"}], "links": {"star": {"bandwith": 1}}})")),
+    EXPECT_THAT(readError(with(R"("platform": {"nodes": [{"id": "a"}], "links": {"star": {"bandwith": 1}}})")),
                 HasSubstr("platform.links.star.bandwith: unknown key 'bandwith'; did you mean 'bandwidth'"));
 }
 
@@ -195,7 +195,7 @@ TEST(ReadScenario, WrongTypesNameWhatIsExpected) {
         {R"("real": {"workers": 5000})", "real.workers: expected a whole number in 0..1024"},
         {R"("real": {"shaped": "yes"})", "real.shaped: expected true or false, found text"},
     };
-    for (const auto& [member, message] : cases) EXPECT_THAT(errorOf(with(member)), HasSubstr(message)) << member;
+    for (const auto& [member, message] : cases) EXPECT_THAT(readError(with(member)), HasSubstr(message)) << member;
 }
 
 TEST(ReadScenario, WholeNumbersMayHaveAPoint) {
@@ -205,7 +205,7 @@ TEST(ReadScenario, WholeNumbersMayHaveAPoint) {
     EXPECT_EQ(file.retry.maxAttempts, 3u);
     EXPECT_EQ(std::get<InlineWorkload>(file.workload).tasks[0].cores, 2u);
     EXPECT_EQ(std::get<InlineWorkload>(file.workload).tasks[0].memory, 8e9);
-    EXPECT_THAT(errorOf(with(R"("seed": 1e300)")), HasSubstr("seed: expected a whole number"));
+    EXPECT_THAT(readError(with(R"("seed": 1e300)")), HasSubstr("seed: expected a whole number"));
 }
 
 TEST(ReadScenario, ATextFormThatIsBrokenIsNoFile) {
@@ -216,10 +216,10 @@ TEST(ReadScenario, ATextFormThatIsBrokenIsNoFile) {
 }
 
 TEST(ReadScenario, TheVersionMustBeKnown) {
-    EXPECT_EQ(errorOf("{}"), "s.json: the key 'clusterloom' is missing");
-    EXPECT_THAT(errorOf(R"({"clusterloom": 2})"), HasSubstr("s.json:clusterloom: the format's version must be 1"));
-    EXPECT_THAT(errorOf(R"({"clusterloom": "1"})"), HasSubstr("the format's version must be 1, found text"));
-    EXPECT_THAT(errorOf("[]"), HasSubstr("expected an object, found an array"));
+    EXPECT_EQ(readError("{}"), "s.json: the key 'clusterloom' is missing");
+    EXPECT_THAT(readError(R"({"clusterloom": 2})"), HasSubstr("s.json:clusterloom: the format's version must be 1"));
+    EXPECT_THAT(readError(R"({"clusterloom": "1"})"), HasSubstr("the format's version must be 1, found text"));
+    EXPECT_THAT(readError("[]"), HasSubstr("expected an object, found an array"));
 }
 
 TEST(ReadScenario, APlatformMayStandInAFileOfItsOwn) {

@@ -26,7 +26,7 @@ Result<ScenarioPtr> resolved(const std::string& members) {
     return resolveScenario(std::move(*file));
 }
 
-std::string errorOf(const std::string& members) {
+std::string resolveError(const std::string& members) {
     const Result<ScenarioPtr> scenario = resolved(members);
     return scenario.ok() ? "no error" : scenario.error().text();
 }
@@ -123,13 +123,13 @@ TEST(Resolve, ErrorsNameThePlaceAndTheCause) {
         {R"("platform": {"nodes": [{"id": "a", "storage": true}, {"id": "b", "storage": true}], "links": {"star": {"bandwidth": 1}}})",
          "platform.nodes: two nodes are marked as storage"},
     };
-    for (const auto& [members, message] : cases) EXPECT_THAT(errorOf(members), HasSubstr(message)) << members;
+    for (const auto& [members, message] : cases) EXPECT_THAT(resolveError(members), HasSubstr(message)) << members;
 }
 
 TEST(Resolve, FourCoresAreEnoughSomewhere) {
-    EXPECT_EQ(errorOf(onTwoNodes(R"({"tasks": [{"id": "a", "work": 1, "cores": 4}]})")), "no error");
+    EXPECT_EQ(resolveError(onTwoNodes(R"({"tasks": [{"id": "a", "work": 1, "cores": 4}]})")), "no error");
     EXPECT_EQ(
-        errorOf(std::string(kTwoNodes) + R"(, "failures": {"crashes": [{"node": "P2", "at": 1}], "random": [{"mttf": 5}]})"),
+        resolveError(std::string(kTwoNodes) + R"(, "failures": {"crashes": [{"node": "P2", "at": 1}], "random": [{"mttf": 5}]})"),
         "no error");
 }
 

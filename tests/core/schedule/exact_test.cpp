@@ -10,28 +10,15 @@
 #include "core/schedule/search_report.h"
 #include "tests/core/schedule/plan_checker.h"
 #include "tests/core/schedule/random_problem.h"
+#include "tests/core/schedule/searched.h"
 #include "tests/support/shared_data.h"
 
 namespace loom::test {
 
 namespace {
 
-struct Searched {
-    Plan plan;
-    SearchReport report;
-};
-Searched search(const std::string& form, const Estimator& estimate) {
-    const std::unique_ptr<Scheduler> scheduler = std::move(*makeScheduler(*parseSpec(form)));
-    const View view{estimate, Time::zero(), {}, {}, nullptr, 1};
-    Searched out;
-    scheduler->plan(view, out.plan.placements, nullptr);
-    out.plan.makespan = plannedMakespan(out.plan.placements).seconds();
-    out.report = *searchReport(*scheduler);
-    return out;
-}
-
 void printRow(const std::string& name, double optimum, const Searched& searched) {
-    std::printf("%-62s %10.3f %10.3f %7.3f %% %9llu states\n", name.c_str(), optimum, searched.plan.makespan,
+    std::printf("%-62s %10.3f %10.3f %7.3f %% %9llu states\n", name.c_str(), optimum, searched.makespan,
                 searched.report.gap() * 100, static_cast<unsigned long long>(searched.report.evaluations));
 }
 
@@ -43,9 +30,9 @@ TEST(BranchAndBound, ReachesEveryOptimumOfTheSmallInstances) {
         const double optimum = one["optimal"].get<double>();
         const Searched searched = search("branch-and-bound[budget=1000000]", problem->estimate);
         printRow(one["id"].get<std::string>(), optimum, searched);
-        EXPECT_NEAR(searched.plan.makespan, optimum, 1e-6 * optimum) << one["id"];
+        EXPECT_NEAR(searched.makespan, optimum, 1e-6 * optimum) << one["id"];
         EXPECT_TRUE(searched.report.isOptimal()) << one["id"];
-        EXPECT_EQ(faultOf(searched.plan.placements, problem->estimate), "");
+        EXPECT_EQ(faultOf(searched.placements, problem->estimate), "");
     }
 }
 
@@ -65,10 +52,10 @@ TEST(BranchAndBound, ReachesMostOptimaOfStandardTaskGraphs) {
             const double optimum = value["optimal"].get<double>();
             const Searched searched = search("branch-and-bound[budget=100000]", problem->estimate);
             ++known;
-            reached += searched.plan.makespan == optimum ? 1 : 0;
+            reached += searched.makespan == optimum ? 1 : 0;
             proved += searched.report.isOptimal() ? 1 : 0;
-            EXPECT_GE(searched.plan.makespan, optimum) << one["id"];
-            EXPECT_LE(searched.plan.makespan, 1.01 * optimum) << one["id"];
+            EXPECT_GE(searched.makespan, optimum) << one["id"];
+            EXPECT_LE(searched.makespan, 1.01 * optimum) << one["id"];
             EXPECT_LE(searched.report.bound.seconds(), optimum) << one["id"] << " on " << processors;
             if (!searched.report.isOptimal()) printRow(one["id"].get<std::string>() + " on " + processors, optimum, searched);
         }
@@ -123,7 +110,7 @@ RC_GTEST_PROP(BranchAndBound, EqualsTryingEverything, ()) {
         const Time best = shortestOf(PartialSchedule(view, Fill::append, {}, nullptr), Time::zero(), Time::never());
         const Searched searched = search("branch-and-bound", problem->estimate);
         RC_ASSERT(searched.report.isOptimal());
-        RC_ASSERT(searched.plan.makespan == best.seconds());
+        RC_ASSERT(searched.makespan == best.seconds());
     }
 }
 
@@ -135,7 +122,7 @@ RC_GTEST_PROP(BranchAndBound, SaysWhatItKnows, ()) {
     for (const char* form : {"branch-and-bound[budget=1]", "branch-and-bound[budget=30]", "branch-and-bound[budget=2000]"}) {
         const Searched searched = search(form, problem->estimate);
         const SearchReport& report = searched.report;
-        RC_ASSERT(report.makespan().seconds() == searched.plan.makespan);
+        RC_ASSERT(report.makespan().seconds() == searched.makespan);
         RC_ASSERT(report.makespan() <= before);
         RC_ASSERT(report.bound <= report.makespan());
         for (std::size_t i = 1; i < report.incumbents.size(); ++i) {

@@ -12,6 +12,7 @@
 #include "core/schedule/search_report.h"
 #include "tests/core/schedule/plan_checker.h"
 #include "tests/core/schedule/random_problem.h"
+#include "tests/core/schedule/searched.h"
 #include "tests/support/shared_data.h"
 
 namespace loom::test {
@@ -21,21 +22,6 @@ namespace {
 const std::vector<std::string>& searches() {
     static const std::vector<std::string> names = {"annealing", "tabu", "genetic", "grasp"};
     return names;
-}
-
-struct Searched {
-    std::vector<Placement> placements;
-    double makespan = 0;
-    SearchReport report;
-};
-Searched search(const std::string& form, const Estimator& estimate, std::uint64_t seed = 1) {
-    const std::unique_ptr<Scheduler> scheduler = std::move(*makeScheduler(*parseSpec(form)));
-    const View view{estimate, Time::zero(), {}, {}, nullptr, seed};
-    Searched out;
-    scheduler->plan(view, out.placements, nullptr);
-    out.makespan = plannedMakespan(out.placements).seconds();
-    out.report = *searchReport(*scheduler);
-    return out;
 }
 
 RC_GTEST_PROP(PlanDecoder, GivesHeftsPlanForHeftsCode, ()) {

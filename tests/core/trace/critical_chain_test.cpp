@@ -8,7 +8,7 @@
 namespace loom {
 namespace {
 
-const char* const kWorld = "node P1 ; node P2 ; task t1 4 ; task t2 6 ; task t3 2 ; file a 2 t1 -> t2 t3";
+const char* const kChainWorld = "node P1 ; node P2 ; task t1 4 ; task t2 6 ; task t3 2 ; file a 2 t1 -> t2 t3";
 
 struct Step {
     std::uint32_t task;
@@ -19,7 +19,7 @@ struct Step {
 
 std::vector<Step> chainOf(const std::string& trace) {
     std::vector<Step> steps;
-    for (const ChainStep& step : criticalChain(test::runFromText(kWorld, trace)))
+    for (const ChainStep& step : criticalChain(test::runFromText(kChainWorld, trace)))
         steps.push_back({step.task.value, step.cause, step.gap.seconds()});
     return steps;
 }
@@ -55,7 +55,7 @@ TEST(CriticalChain, AFurtherPartMayHaveWaitedForItsLane) {
 TEST(CriticalChain, OfNothingIsEmpty) { EXPECT_TRUE(chainOf("0 ready t1").empty()); }
 
 TEST(LinkUse, CountsWhatCrossedAndForHowLong) {
-    const loom::Run run = test::runFromText(kWorld,
+    const loom::Run run = test::runFromText(kChainWorld,
                                             "0 begin t1 P1:0 ; 4 end t1 P1:0 ; 4 send a P1 P2 ; 6 arrive a P1 P2 ; 8 send a P1 P2 ; "
                                             "9 break a P1 P2 ; 10 send a P1 P2 ; 12 over stuck");
     const std::vector<LinkUse> uses = linkUse(run);

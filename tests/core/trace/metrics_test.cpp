@@ -16,7 +16,7 @@ using testing::ElementsAre;
 using testing::ElementsAreArray;
 
 // P1: 2 cores of 1 flop/s, P2: 1 core of 2 flop/s. t1 (4 flop) writes a, read by t2 (6 flop) and t3 (2 flop, 2 cores).
-const char* const kWorld = R"(
+const char* const kMetricsWorld = R"(
     node P1 cores=2 speed=1 ; node P2 speed=2 ; storage S
     task t1 4 ; task t2 6 ; task t3 2 cores=2
     file a 10 t1 -> t2 t3
@@ -31,7 +31,7 @@ const char* const kTrace = R"(
 )";
 
 TEST(Metrics, OfASmallRunByHand) {
-    const Metrics m = computeMetrics(test::runFromText(kWorld, kTrace));
+    const Metrics m = computeMetrics(test::runFromText(kMetricsWorld, kTrace));
     EXPECT_EQ(m.makespan, 9.0);
     EXPECT_EQ(m.tasks, 3u);
     EXPECT_EQ(m.committed, 3u);
@@ -67,7 +67,7 @@ const char* const kCrash = R"(
 )";
 
 TEST(Metrics, OfAnUnfinishedRunWithFailuresByHand) {
-    loom::Run run = test::runFromText(kWorld, kCrash);
+    loom::Run run = test::runFromText(kMetricsWorld, kCrash);
     Metrics m = computeMetrics(run);
     EXPECT_EQ(m.makespan, 10.0);
     EXPECT_EQ(m.committed, 1u);
@@ -87,19 +87,19 @@ TEST(Metrics, OfAnUnfinishedRunWithFailuresByHand) {
 }
 
 TEST(Metrics, ALostOutputIsNotCommittedAtTheEnd) {
-    const Metrics m = computeMetrics(test::runFromText(kWorld, "0 begin t1 P1:0 ; 4 end t1 P1:0 ; 5 down P1 ; 5 retry t1 lost"));
+    const Metrics m = computeMetrics(test::runFromText(kMetricsWorld, "0 begin t1 P1:0 ; 4 end t1 P1:0 ; 5 down P1 ; 5 retry t1 lost"));
     EXPECT_EQ(m.committed, 0u);
     EXPECT_EQ(m.makespan, 4.0);
 }
 
 TEST(Metrics, ATurnDownAndUpCountsWithinTheMakespanOnly) {
     const Metrics m = computeMetrics(
-        test::runFromText(kWorld, "0 begin t1 P1:0 ; 1 down P2 ; 2.5 up P2 ; 3 down P2 ; 4 end t1 P1:0 ; 8 up P2"));
+        test::runFromText(kMetricsWorld, "0 begin t1 P1:0 ; 1 down P2 ; 2.5 up P2 ; 3 down P2 ; 4 end t1 P1:0 ; 8 up P2"));
     EXPECT_EQ(m.downSeconds, 1.5 + 1.0);
 }
 
 TEST(Metrics, OfNothingAreZero) {
-    const Metrics m = computeMetrics(test::runFromText(kWorld, ""));
+    const Metrics m = computeMetrics(test::runFromText(kMetricsWorld, ""));
     EXPECT_EQ(m.makespan, 0.0);
     EXPECT_EQ(m.utilisation, 0.0);
     EXPECT_EQ(m.throughput, 0.0);
@@ -109,13 +109,13 @@ TEST(Metrics, OfNothingAreZero) {
 }
 
 // P1: 4 cores, P2: 2, P3: 2.
-const char* const kPartsWorld = R"(
+const char* const kWideWorld = R"(
     node P1 cores=4 ; node P2 cores=2 ; node P3 cores=2 ; task wide 4 cores=2 parts=3 ; task t1 4 ; task saves 4 save=1
     process p P3
 )";
 
 TEST(Metrics, CountAllCoresOfAllParts) {
-    const loom::Run run = test::runFromText(kPartsWorld, "0 hold wide P1:0 #4 ; 0 hold wide P3:0 #2 ; 0 begin wide P1:0 ; 4 end wide P1:0");
+    const loom::Run run = test::runFromText(kWideWorld, "0 hold wide P1:0 #4 ; 0 hold wide P3:0 #2 ; 0 begin wide P1:0 ; 4 end wide P1:0");
     const Metrics m = computeMetrics(run);
     EXPECT_EQ(m.attempts, 1u);
     EXPECT_EQ(m.committed, 1u);
@@ -127,7 +127,7 @@ TEST(Metrics, CountAllCoresOfAllParts) {
 }
 
 TEST(Metrics, StoppedAttemptsAreWasteButNoFailures) {
-    const loom::Run run = test::runFromText(kPartsWorld, "0 begin t1 P1:0 ; 2 begin t1 P2:0 #1 ; 5 end t1 P2:0 #1 ; 5 stop t1 P1:0");
+    const loom::Run run = test::runFromText(kWideWorld, "0 begin t1 P1:0 ; 2 begin t1 P2:0 #1 ; 5 end t1 P2:0 #1 ; 5 stop t1 P1:0");
     const Metrics m = computeMetrics(run);
     EXPECT_EQ(m.attempts, 2u);
     EXPECT_EQ(m.failedAttempts, 0u);
@@ -143,7 +143,7 @@ TEST(Metrics, StoppedAttemptsAreWasteButNoFailures) {
 
 TEST(Metrics, WhatWasSavedIsNotWasted) {
     const Metrics m = computeMetrics(test::runFromText(
-        kPartsWorld, "0 begin saves P1:0 ; 2 save saves P1 0.5 ; 3 down P1 ; 3 fail saves P1:0 ; 3 begin saves P2:0 #1 ;"
+        kWideWorld, "0 begin saves P1:0 ; 2 save saves P1 0.5 ; 3 down P1 ; 3 fail saves P1:0 ; 3 begin saves P2:0 #1 ;"
         "3 restore saves P2 0.5 #1 ; 5 end saves P2:0 #1"));
     EXPECT_EQ(m.failedAttempts, 1u);
     EXPECT_EQ(m.busySeconds, 2.0 + 2.0);
@@ -153,7 +153,7 @@ TEST(Metrics, WhatWasSavedIsNotWasted) {
 TEST(Metrics, APartOnACrashedNodeEndsTheOthers) {
     for (const char* crash : {"2 down P3 ; 2 fail wide P1:0", "2 fail wide P1:0 ; 2 down P3"}) {
         const Series busy = busyCoresSeries(test::runFromText(
-            kPartsWorld, std::string("0 hold wide P1:0 #4 ; 0 hold wide P3:0 #2 ; 0 begin wide P1:0 ;") + crash + "; 3 begin t1 P1:0"));
+            kWideWorld, std::string("0 hold wide P1:0 #4 ; 0 hold wide P3:0 #2 ; 0 begin wide P1:0 ;") + crash + "; 3 begin t1 P1:0"));
         EXPECT_THAT(busy.time, ElementsAre(0, 2, 3)) << crash;
         EXPECT_THAT(busy.value, ElementsAre(6, 0, 1)) << crash;
     }
@@ -161,7 +161,7 @@ TEST(Metrics, APartOnACrashedNodeEndsTheOthers) {
 
 TEST(Metrics, WhatProcessesComputeIsBusyWithinTheMakespan) {
     const loom::Run run = test::runFromText(
-        kPartsWorld, "0 begin t1 P1:0 ; 1 work p P3:0 #2 ; 2 rest p P3:0 #2 ; 3 work p P3:0 #1 ; 4 end t1 P1:0 ; 6 rest p P3:0 #1");
+        kWideWorld, "0 begin t1 P1:0 ; 1 work p P3:0 #2 ; 2 rest p P3:0 #2 ; 3 work p P3:0 #1 ; 4 end t1 P1:0 ; 6 rest p P3:0 #1");
     const Metrics m = computeMetrics(run);
     EXPECT_EQ(m.busySeconds, 4.0 + 2.0 + 1.0);
     EXPECT_DOUBLE_EQ(m.nodeUtilisation[2], 3.0 / 8);
@@ -243,7 +243,7 @@ TEST(Bounds, TheAreaIsExactToTheNanosecond) {
 // --- series --------------------------------------------------------------------------------------------------------
 
 TEST(Series, BusyCoresAreAStepFunctionThatReturns) {
-    const Series s = busyCoresSeries(test::runFromText(kWorld, kTrace));
+    const Series s = busyCoresSeries(test::runFromText(kMetricsWorld, kTrace));
     EXPECT_THAT(s.time, ElementsAre(0, 4, 5, 6, 7, 9));
     EXPECT_THAT(s.value, ElementsAre(1, 0, 2, 3, 1, 0));
 }
@@ -251,39 +251,39 @@ TEST(Series, BusyCoresAreAStepFunctionThatReturns) {
 TEST(Series, BusyCoresEndWithTheirNode) {
     for (const char* crash : {"3 down P1 ; 3 fail t1 P1:0", "3 fail t1 P1:0 ; 3 down P1", "3 down P1"}) {
         const Series s = busyCoresSeries(
-            test::runFromText(kWorld, std::string("1 begin t1 P1:0 ;") + crash + "; 4 up P1 ; 5 begin t1 P1:0 ; 9 end t1 P1:0"));
+            test::runFromText(kMetricsWorld, std::string("1 begin t1 P1:0 ;") + crash + "; 4 up P1 ; 5 begin t1 P1:0 ; 9 end t1 P1:0"));
         EXPECT_THAT(s.time, ElementsAre(0, 1, 3, 5, 9)) << crash;
         EXPECT_THAT(s.value, ElementsAre(0, 1, 0, 1, 0)) << crash;
     }
 }
 
 TEST(Series, ReadyTasksThatWait) {
-    const Series s = readySeries(test::runFromText(kWorld, kTrace));
+    const Series s = readySeries(test::runFromText(kMetricsWorld, kTrace));
     EXPECT_THAT(s.time, ElementsAre(0, 4, 5, 9));
     EXPECT_THAT(s.value, ElementsAre(0, 1, 0, 0));
 }
 
 TEST(Series, AStaticPlanLeavesNothingUnplaced) {
     const Series s = readySeries(
-        test::runFromText(kWorld, "0 place t1 P1 ; 0 place t2 P1 ; 1 ready t1 ; 2 begin t1 P1:0 ; 3 ready t2 ; 4 begin t2 P1:0"));
+        test::runFromText(kMetricsWorld, "0 place t1 P1 ; 0 place t2 P1 ; 1 ready t1 ; 2 begin t1 P1:0 ; 3 ready t2 ; 4 begin t2 P1:0"));
     EXPECT_THAT(s.value, ElementsAre(0, 0));
 }
 
 TEST(Series, TransfersInFlight) {
     const Series s =
-        transferSeries(test::runFromText(kWorld, "1 send a P1 P2 ; 2 send a P1 S ; 3 break a P1 S ; 6 arrive a P1 P2 ; 8 up P1"));
+        transferSeries(test::runFromText(kMetricsWorld, "1 send a P1 P2 ; 2 send a P1 S ; 3 break a P1 S ; 6 arrive a P1 P2 ; 8 up P1"));
     EXPECT_THAT(s.time, ElementsAre(0, 1, 2, 3, 6, 8));
     EXPECT_THAT(s.value, ElementsAre(0, 1, 2, 1, 0, 0));
 }
 
 TEST(Series, ThroughputInBins) {
-    const Series s = throughputSeries(test::runFromText(kWorld, kTrace), 3);  // ends at 4, 7 and 9 of 9 s
+    const Series s = throughputSeries(test::runFromText(kMetricsWorld, kTrace), 3);  // ends at 4, 7 and 9 of 9 s
     EXPECT_THAT(s.time, ElementsAre(0, 3, 6, 9));
     EXPECT_THAT(s.value, ElementsAre(0, 1 / 3.0, 2 / 3.0, 2 / 3.0));
 }
 
 TEST(Series, UtilisationInBins) {
-    const loom::Run run = test::runFromText(kWorld, kTrace);
+    const loom::Run run = test::runFromText(kMetricsWorld, kTrace);
     const Series all = utilisationSeries(run, 3);
     EXPECT_THAT(all.time, ElementsAre(0, 3, 6, 9));
     // 0-3: one core; 3-6: 1 s of one, 1 s of two; 6-9: 1 s of three, 2 s of one; of three cores.
@@ -295,7 +295,7 @@ TEST(Series, UtilisationInBins) {
 }
 
 TEST(Series, OfNothingAreEmptyOrFlat) {
-    const loom::Run run = test::runFromText(kWorld, "");
+    const loom::Run run = test::runFromText(kMetricsWorld, "");
     EXPECT_TRUE(throughputSeries(run, 10).time.empty());
     EXPECT_TRUE(utilisationSeries(run, 10).time.empty());
     EXPECT_THAT(busyCoresSeries(run).value, ElementsAre(0));

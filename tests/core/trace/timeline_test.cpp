@@ -4,21 +4,16 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/core/trace/fork_world.h"
 #include "tests/support/trace_text.h"
 
 namespace loom {
 namespace {
 
-const char* const kWorld = R"(
-    node P1 cores=2 ; node P2
-    task t1 2 ; task t2 3 cores=2 ; task t3 4
-    file a 5 t1 -> t2 t3
-)";
-
 class TimelineOfText : public testing::Test {
 protected:
     void open(const std::string& trace) {
-        run = test::runFromText(kWorld, trace);
+        run = test::runFromText(test::kForkWorld, trace);
         timeline = std::make_unique<Timeline>(*run.scenario->graph, *run.scenario->platform, *run.trace);
         timeline->update();
     }

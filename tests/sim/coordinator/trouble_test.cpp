@@ -98,9 +98,9 @@ TEST(Fifo, TakesFreeCoresThatAreApart) {
 }
 
 // The coordinator by itself, told what happens: events in, effects out.
-class Told {
+class DrivenCoordinator {
 public:
-    Told(const loom::Run& world, double backoff)
+    DrivenCoordinator(const loom::Run& world, double backoff)
         : estimate_(*world.scenario->graph, *world.scenario->platform),
           scheduler_(lowestIdleNode()),
           bookings_(*world.scenario->platform),
@@ -143,7 +143,7 @@ TEST(Backoff, IsKeptWhenAParentRunsAgainMeanwhile) {
     const loom::Run world =
         runFromText("node P1; node P2; node P3; task x 9; task a 1; task b 1; task c 1; file d 0 a -> b c; edge x -> b", "");
     const TaskId x(0), a(1), c(3);
-    Told told(world, 100);
+    DrivenCoordinator told(world, 100);
     const ActivityId runX = told.computing(x), runA = told.computing(a);
     ASSERT_TRUE(runX.valid() && runA.valid());
     told.happens(1, {ComputeDone{runA}});  // a on P2; c goes to P2, where its input is

@@ -12,12 +12,12 @@
 #include "core/laws/messages.h"
 #include "core/laws/queueing.h"
 #include "core/platform/platform.h"
+#include "tests/support/flow_driver.h"
 #include "tests/support/transfer_race.h"
 
 namespace loom::test {
 namespace {
 
-constexpr double kNanosecond = 1.5e-9;
 constexpr double kBandwidth = 125e6;
 constexpr double kLatency = 1e-4;  // of a whole route
 

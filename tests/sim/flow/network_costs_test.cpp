@@ -3,13 +3,13 @@
 #include <gtest/gtest.h>
 
 #include "core/laws/network.h"
+#include "tests/support/flow_driver.h"
 #include "tests/support/transfer_race.h"
 
 namespace loom::test {
 namespace {
 
 constexpr double kBytes = 1e9;
-constexpr double kNanosecond = 1.5e-9;
 
 Platform cable(double bandwidth, double latency = 0) {
     return wiredPlatform({"a", "b"}, {{.name = "there", .bandwidth = bandwidth, .latency = latency}, {.name = "back", .bandwidth = bandwidth, .latency = latency}},

@@ -3,12 +3,12 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/support/flow_driver.h"
 #include "tests/support/transfer_race.h"
 
 namespace loom::test {
 namespace {
 
-constexpr double kNanosecond = 1.5e-9;  // times are whole nanoseconds; a start-up and an end are rounded once each
 constexpr const char* kIdeal = "max-min[tcp=cm02,window=0]";
 constexpr const char* kCm02 = "max-min[tcp=cm02]";
 constexpr const char* kLv08 = "max-min[tcp=lv08]";

@@ -2,23 +2,18 @@
 // disks. The checker must accept every trace. LOOM_SWARM_FIRST draws other plans, LOOM_SWARM_COUNT more.
 #include <gtest/gtest.h>
 
-#include <cstdlib>
 #include <sstream>
 
 #include "core/base/rng.h"
 #include "core/trace/checker.h"
 #include "sim/session.h"
+#include "tests/support/environment.h"
 
 namespace loom::test {
 namespace {
 
 constexpr double kTrouble = 12;  // s
 constexpr double kEnd = 16;      // s
-
-std::uint64_t numberFrom(const char* variable, std::uint64_t otherwise) {
-    const char* text = std::getenv(variable);
-    return text != nullptr ? std::strtoull(text, nullptr, 10) : otherwise;
-}
 
 std::string choose(RandomStream& draw, std::initializer_list<const char*> words) {
     return words.begin()[draw.below(words.size())];

@@ -2,22 +2,17 @@
 // bound holds or the law says what breaks it. LOOM_SWARM_FIRST draws others, LOOM_SWARM_COUNT more.
 #include <gtest/gtest.h>
 
-#include <cstdlib>
 #include <iostream>
 #include <map>
 
 #include "core/laws/scenario_laws.h"
 #include "core/trace/metrics.h"
 #include "sim/session.h"
+#include "tests/support/environment.h"
 #include "tests/support/random_scenario.h"
 
 namespace loom::test {
 namespace {
-
-std::uint64_t numberFrom(const char* variable, std::uint64_t otherwise) {
-    const char* text = std::getenv(variable);
-    return text != nullptr ? std::strtoull(text, nullptr, 10) : otherwise;
-}
 
 enum class Claim { none, atLeast, atMost, equal };
 

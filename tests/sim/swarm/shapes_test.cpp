@@ -2,7 +2,6 @@
 // printed with its scenario. LOOM_SWARM_FIRST sets the first seed, LOOM_SWARM_COUNT how many.
 #include <gtest/gtest.h>
 
-#include <cstdlib>
 #include <iostream>
 #include <map>
 #include <set>
@@ -11,15 +10,11 @@
 #include "core/record/record_kinds.h"
 #include "sim/session.h"
 #include "tests/support/directed_run.h"
+#include "tests/support/environment.h"
 #include "tests/support/random_shapes.h"
 
 namespace loom::test {
 namespace {
-
-std::uint64_t shapesSetting(const char* name, std::uint64_t otherwise) {
-    const char* text = std::getenv(name);
-    return text != nullptr ? std::strtoull(text, nullptr, 10) : otherwise;
-}
 
 // Where nodes fail faster than work gets done, a run rightly gives up.
 bool gaveUpRightly(const Run& run) {
@@ -47,8 +42,8 @@ TEST(ShapesSwarm, RareCasesEndWellToo) {
 }
 
 TEST(ShapesSwarm, RunsEndSatisfyTheCheckerAndAreTheSameAgain) {
-    const std::uint64_t first = shapesSetting("LOOM_SWARM_FIRST", 0);
-    const std::uint64_t count = shapesSetting("LOOM_SWARM_COUNT", 200);
+    const std::uint64_t first = numberFrom("LOOM_SWARM_FIRST", 0);
+    const std::uint64_t count = numberFrom("LOOM_SWARM_COUNT", 200);
     std::map<RecordKind, std::uint64_t> runsWith;
     std::uint64_t gaveUp = 0;
     for (std::uint64_t seed = first; seed < first + count; ++seed) {

@@ -3,11 +3,10 @@
 // scenario and reproduces it; LOOM_SWARM_FIRST draws others.
 #include <gtest/gtest.h>
 
-#include <cstdlib>
-
 #include "core/trace/checker.h"
 #include "sim/session.h"
 #include "sim/sweep/sweep.h"
+#include "tests/support/environment.h"
 #include "tests/support/random_scenario.h"
 
 namespace loom::test {
@@ -16,10 +15,7 @@ namespace {
 constexpr std::uint64_t kSeeds = 50;  // of one test
 constexpr std::uint64_t kTests = 20;
 
-std::uint64_t firstSeed() {
-    const char* first = std::getenv("LOOM_SWARM_FIRST");
-    return first != nullptr ? std::strtoull(first, nullptr, 10) : 0;
-}
+std::uint64_t firstSeed() { return numberFrom("LOOM_SWARM_FIRST", 0); }
 
 void checkRun(const ScenarioPtr& scenario, std::string& print) {
     RunControl control, again;

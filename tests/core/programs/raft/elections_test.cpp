@@ -11,15 +11,13 @@
 #include "core/laws/protocols.h"
 #include "core/programs/raft/words.h"
 #include "tests/core/programs/raft/stage.h"
+#include "tests/support/environment.h"
 #include "tests/support/shared_data.h"
 
 namespace loom::raft::test {
 namespace {
 
-std::uint64_t elections() {
-    const char* text = std::getenv("LOOM_SWARM_COUNT");
-    return text != nullptr ? std::strtoull(text, nullptr, 10) : 500;
-}
+std::uint64_t elections() { return loom::test::numberFrom("LOOM_SWARM_COUNT", 500); }
 // What a tolerance for `published` draws becomes for as many as are drawn here.
 double widened(double tolerance, double published) {
     return tolerance * std::max(1.0, std::sqrt(published / static_cast<double>(elections())));

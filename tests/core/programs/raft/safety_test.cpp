@@ -3,21 +3,16 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <map>
 #include <sstream>
 
 #include "core/programs/raft/membership.h"
 #include "core/programs/raft/text.h"
 #include "tests/core/programs/raft/stage.h"
+#include "tests/support/environment.h"
 
 namespace loom::raft::test {
 namespace {
-
-std::uint64_t numberFrom(const char* variable, std::uint64_t otherwise) {
-    const char* text = std::getenv(variable);
-    return text != nullptr ? std::strtoull(text, nullptr, 10) : otherwise;
-}
 
 // Books over what servers record.
 class Books {
@@ -220,7 +215,8 @@ Outcomes runPlan(std::uint64_t seed) {
 }
 
 TEST(RaftSafety, HoldsInRandomPlans) {
-    const std::uint64_t first = numberFrom("LOOM_SWARM_FIRST", 0), count = numberFrom("LOOM_SWARM_COUNT", 100);
+    const std::uint64_t first = loom::test::numberFrom("LOOM_SWARM_FIRST", 0),
+                        count = loom::test::numberFrom("LOOM_SWARM_COUNT", 100);
     std::uint64_t committed = 0, elections = 0, finished = 0;
     for (std::uint64_t seed = first; seed < first + count; ++seed) {
         const Outcomes run = runPlan(seed);
