@@ -2,37 +2,12 @@
 
 namespace loom {
 
-ParamDef choiceOf(std::string name, std::vector<std::string> choices, std::string help) {
-    const std::string first = choices.front();
-    return {std::move(name), ParamType::choice, first, std::move(help), 0, 0, std::move(choices), Dimension::number};
-}
-
-ParamDef switchOf(std::string name, bool value, std::string help) {
-    return {std::move(name), ParamType::boolean, value ? "true" : "false", std::move(help), 0, 0, {}, Dimension::number};
-}
-
-ParamDef integerOf(std::string name, std::string value, double low, double high, std::string help) {
-    return {std::move(name), ParamType::integer, std::move(value), std::move(help), low, high, {}, Dimension::number};
-}
-
-ParamDef numberOf(std::string name, std::string value, double low, double high, std::string help) {
-    return {std::move(name), ParamType::number, std::move(value), std::move(help), low, high, {}, Dimension::number};
-}
-
-ParamDef quantityOf(std::string name, std::string value, Dimension dimension, double low, double high, std::string help) {
-    return {std::move(name), ParamType::quantity, std::move(value), std::move(help), low, high, {}, dimension};
-}
-
 ParamDef timeOf(std::string name, std::string value, double low, double high, std::string help) {
-    return quantityOf(std::move(name), std::move(value), Dimension::time, low, high, std::move(help));
-}
-
-ParamDef textOf(std::string name, std::string value, std::string help) {
-    return {std::move(name), ParamType::text, std::move(value), std::move(help), 0, 0, {}, Dimension::number};
+    return quantityParam(std::move(name), std::move(value), Dimension::time, low, high, std::move(help));
 }
 
 ParamDef readySetParam() {
-    return choiceOf("ready", {"refresh", "batch"}, "newly ready tasks join at once, or when all ready before them are placed");
+    return choiceParam("ready", {"refresh", "batch"}, "newly ready tasks join at once, or when all ready before them are placed");
 }
 
 ReadySet readySetOf(const Params& params) { return params.text("ready") == "batch" ? ReadySet::batch : ReadySet::refresh; }
@@ -47,12 +22,12 @@ std::vector<SchedulerRow> baseRows() {
         {{"fifo",
           "online: ready tasks in queue order to the lowest-numbered idle node",
           "",
-          {switchOf("blocking", false, "a task that fits no idle node holds back those behind it")}},
+          {booleanParam("blocking", false, "a task that fits no idle node holds back those behind it")}},
          [](const Params& p) { return makeFifo(p.boolean("blocking")); }},
         {{"list",
           "online: the ready task of lowest index to the lowest-numbered idle node",
           "Graham, SIAM J. Appl. Math. 17(2), 1969",
-          {switchOf("blocking", false, "a task that fits no idle node holds back those behind it")}},
+          {booleanParam("blocking", false, "a task that fits no idle node holds back those behind it")}},
          [](const Params& p) { return makeList(p.boolean("blocking")); }},
         {{"round-robin", "task i on node i mod n, in index order on each node", "", {}},
          [](const Params&) { return makeRoundRobin(); }},
@@ -62,10 +37,11 @@ std::vector<SchedulerRow> baseRows() {
         {{"heft",
           "tasks by decreasing upward rank, each to the node of earliest finish",
           topcuoglu,
-          {choiceOf("average", {"pairs", "bandwidth"},
-                    "mean transfer time. pairs: mean over pairs of nodes of latency + bytes / bandwidth; bandwidth: mean latency + "
-                    "bytes / mean bandwidth, as the paper has it. They differ where links do"),
-           switchOf("insertion", true, "use idle gaps between tasks already placed")}},
+          {choiceParam(
+               "average", {"pairs", "bandwidth"},
+               "mean transfer time. pairs: mean over pairs of nodes of latency + bytes / bandwidth; bandwidth: mean latency + "
+               "bytes / mean bandwidth, as the paper has it. They differ where links do"),
+           booleanParam("insertion", true, "use idle gaps between tasks already placed")}},
          [](const Params& p) {
              return makeHeft(p.text("average") == "pairs" ? Averaging::pairs : Averaging::bandwidth,
                              p.boolean("insertion") ? Fill::insertion : Fill::append);
@@ -75,7 +51,7 @@ std::vector<SchedulerRow> baseRows() {
         {{"peft",
           "earliest finish plus an optimistic estimate of what follows",
           "Arabnejad, Barbosa, IEEE TPDS 25(3), 2014",
-          {switchOf("links", false, "optimistic costs with the real link instead of the mean transfer")}},
+          {booleanParam("links", false, "optimistic costs with the real link instead of the mean transfer")}},
          [](const Params& p) { return makePeft(p.boolean("links")); }},
         {{"min-min", "of the ready tasks the one that can finish first, on that node", maheswaran, {readySetParam()}},
          [](const Params& p) { return makePairScheduler(PairRule::minMin, readySetOf(p)); }},
@@ -118,7 +94,7 @@ std::vector<SchedulerRow> baseRows() {
         {{"sufferage",
           "the ready task that would lose most without its best node",
           maheswaran,
-          {choiceOf("mode", {"single", "passes"}, "one task at a time, or one task a node in every pass")}},
+          {choiceParam("mode", {"single", "passes"}, "one task at a time, or one task a node in every pass")}},
          [](const Params& p) { return makeSufferage(p.text("mode") == "passes"); }},
     };
 }

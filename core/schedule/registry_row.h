@@ -4,6 +4,7 @@
 #include <functional>
 #include <vector>
 
+#include "core/base/param_defs.h"
 #include "core/schedule/schedulers.h"
 
 namespace loom {
@@ -21,13 +22,7 @@ void addParametricRows(std::vector<SchedulerRow>& rows);
 void addOnlineRows(std::vector<SchedulerRow>& rows);
 void addNamedRows(std::vector<SchedulerRow>& rows);  // policies of named systems
 
-ParamDef choiceOf(std::string name, std::vector<std::string> choices, std::string help);  // the first is the default
-ParamDef switchOf(std::string name, bool value, std::string help);
-ParamDef integerOf(std::string name, std::string value, double low, double high, std::string help);
-ParamDef numberOf(std::string name, std::string value, double low, double high, std::string help);
-ParamDef quantityOf(std::string name, std::string value, Dimension dimension, double low, double high, std::string help);
 ParamDef timeOf(std::string name, std::string value, double low, double high, std::string help);  // s
-ParamDef textOf(std::string name, std::string value, std::string help);
 ParamDef readySetParam();
 ReadySet readySetOf(const Params& params);
 

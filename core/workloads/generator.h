@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/param_defs.h"
 #include "core/base/spec.h"
 #include "core/graph/graph_builder.h"
 
@@ -36,15 +37,11 @@ inline constexpr double kMostEdges = 32e6;
 // Refuses a graph beyond them, before memory is taken. Counts are doubles so that products cannot wrap.
 Status withinLimits(double tasks, double edges);
 
-ParamDef integerParam(std::string name, std::string defaultValue, double low, double high, std::string help);
-ParamDef numberParam(std::string name, std::string defaultValue, double low, double high, std::string help);
 // In how many parts every task runs (TaskTerms::parts).
 ParamDef partsParam();
 ParamDef workParam(std::string name, std::string defaultValue, std::string help);   // 0 .. 1 Eflop
 ParamDef bytesParam(std::string name, std::string defaultValue, std::string help);  // 0 .. 1 PB
 ParamDef timeParam(std::string name, std::string defaultValue, std::string help);  // 0 .. 1e9 s
-// The first choice is the default.
-ParamDef choiceParam(std::string name, const std::vector<std::string>& choices, std::string help);
 
 // Rounded to 24 bits, which hides the last bit in which log, exp and pow differ between maths libraries.
 inline double portable(double value) { return static_cast<double>(static_cast<float>(value)); }

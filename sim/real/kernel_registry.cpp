@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "core/base/file.h"
+#include "core/base/param_defs.h"
 #include "core/base/units.h"
 #include "sim/real/aligned_new.h"
 #include "sim/real/busy_kernels.h"
@@ -16,33 +17,25 @@ namespace {
 constexpr std::uint64_t kMaxModelFile = std::uint64_t{1} << 30;
 constexpr std::uint64_t kMaxLabelFile = std::uint64_t{1} << 20;
 
-ParamDef quantity(std::string name, std::string value, std::string help, double low, double high, Dimension dimension) {
-    return {std::move(name), ParamType::quantity, std::move(value), std::move(help), low, high, {}, dimension};
-}
-
-ParamDef text(std::string name, std::string value, std::string help) {
-    return {std::move(name), ParamType::text, std::move(value), std::move(help), 0, 1e18, {}, Dimension::number};
-}
-
 std::vector<RegistryEntry> makeTable() {
     return {
         {"spin",
          "burns processor time in proportion to each task's stated work or recorded runtime",
          "",
-         {quantity("rate", "1Gf", "work done per second of processor time", 1e3, 1e18, Dimension::speed),
-          quantity("limit", "10s", "processor time of all tasks together above which all are shrunk alike; 0 = none", 0, 1e6,
-                   Dimension::time)}},
+         {quantityParam("rate", "1Gf", Dimension::speed, 1e3, 1e18, "work done per second of processor time"),
+          quantityParam("limit", "10s", Dimension::time, 0, 1e6,
+                        "processor time of all tasks together above which all are shrunk alike; 0 = none")}},
         {"matrix",
          "multiplies matrices of 128 x 128 until about the task's stated work is done",
          "",
-         {quantity("limit", "50Gf", "work of all tasks together above which all are shrunk alike; 0 = none", 0, 1e18,
-                   Dimension::work)}},
+         {quantityParam("limit", "50Gf", Dimension::work, 0, 1e18,
+                        "work of all tasks together above which all are shrunk alike; 0 = none")}},
         {"inference",
          "classifies the workload's images with a neural network, one at a time",
          "He, Zhang, Ren, Sun, CVPR 2016 (ResNet-18)",
-         {text("model", "digits", "digits (trained, 10 classes), resnet18, or an ONNX file"),
-          text("weights", "seeded", "of resnet18: seeded, or an ONNX file of the trained network"),
-          text("labels", "none", "file with one class name a line; none = numbers"),
+         {textParam("model", "digits", "digits (trained, 10 classes), resnet18, or an ONNX file"),
+          textParam("weights", "seeded", "of resnet18: seeded, or an ONNX file of the trained network"),
+          textParam("labels", "none", "file with one class name a line; none = numbers"),
           {"repeat",
            ParamType::integer,
            "1",

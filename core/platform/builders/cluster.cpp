@@ -47,10 +47,10 @@ Result<Platform> build(const Params& params, std::uint64_t seed, std::string des
 
 PlatformBuilder clusterBuilder() {
     return {{"cluster", "nodes around one switch as SimGrid's <cluster>: backbone, loopback, limiter, kinds of sharing", "",
-             ParamDefs{wholeParam("nodes", "4", "computing nodes", 1, kMostNodes - 1)} + portParams() + linkParams() +
+             ParamDefs{integerParam("nodes", "4", 1, kMostNodes - 1, "computing nodes")} + portParams() + linkParams() +
                  ParamDefs{bandwidthParam("backboneBandwidth", "0", "bandwidth of the backbone, B/s; 0 = no backbone", 0),
                            latencyParam("backboneLatency", "0", "latency of the backbone, s"),
-                           choiceParam("backboneSharing", "shared", "whether flows share the backbone", {"shared", "fatpipe"})} +
+                           choiceParam("backboneSharing", "shared", {"shared", "fatpipe"}, "whether flows share the backbone")} +
                  nodeParams(StorageNode::offered)},
             build};
 }

@@ -30,13 +30,13 @@ Result<Platform> build(const Params& params, std::uint64_t seed, std::string des
 PlatformBuilder dragonflyBuilder() {
     return {{"dragonfly", "groups of chassis of routers; every two groups share one long cable; minimal routes",
              "Kim et al., ISCA 2008",
-             ParamDefs{wholeParam("groups", "3", "groups; at most as many as a chassis has routers", 1, 1e4),
-                       wholeParam("chassis", "2", "chassis of a group", 1, 1e4),
-                       wholeParam("routers", "3", "routers of a chassis", 1, 1e4),
-                       wholeParam("nodes", "2", "nodes of a router", 1, 1e4),
-                       wholeParam("groupCables", "1", "cables in parallel between two groups", 1, 1e4),
-                       wholeParam("chassisCables", "1", "cables in parallel between two chassis", 1, 1e4),
-                       wholeParam("routerCables", "1", "cables in parallel between two routers of a chassis", 1, 1e4)} +
+             ParamDefs{integerParam("groups", "3", 1, 1e4, "groups; at most as many as a chassis has routers"),
+                       integerParam("chassis", "2", 1, 1e4, "chassis of a group"),
+                       integerParam("routers", "3", 1, 1e4, "routers of a chassis"),
+                       integerParam("nodes", "2", 1, 1e4, "nodes of a router"),
+                       integerParam("groupCables", "1", 1, 1e4, "cables in parallel between two groups"),
+                       integerParam("chassisCables", "1", 1, 1e4, "cables in parallel between two chassis"),
+                       integerParam("routerCables", "1", 1, 1e4, "cables in parallel between two routers of a chassis")} +
                  portParams() + linkParams() + nodeParams(StorageNode::none)},
             build};
 }

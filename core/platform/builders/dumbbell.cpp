@@ -31,8 +31,8 @@ Result<Platform> build(const Params& params, std::uint64_t seed, std::string des
 
 PlatformBuilder dumbbellBuilder() {
     return {{"dumbbell", "two groups of nodes on either side of one narrow cable; the storage node stands on the right", "",
-             ParamDefs{wholeParam("left", "4", "nodes on the left", 1, kMostNodes / 2),
-                       wholeParam("right", "4", "nodes on the right", 1, kMostNodes / 2)} +
+             ParamDefs{integerParam("left", "4", 1, kMostNodes / 2, "nodes on the left"),
+                       integerParam("right", "4", 1, kMostNodes / 2, "nodes on the right")} +
                  portParams() +
                  ParamDefs{bandwidthParam("bottleneck", "1Gbps", "bandwidth of the cable between the sides, each direction, B/s"),
                            latencyParam("bottleneckLatency", "10ms", "latency of the cable between the sides, s")} +

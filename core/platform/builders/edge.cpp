@@ -58,21 +58,34 @@ Result<Platform> build(const Params& params, std::uint64_t seed, std::string des
 }  // namespace
 
 PlatformBuilder edgeBuilder() {
-    const auto count = [](const char* name, const char* value, const char* help) { return wholeParam(name, value, help, 1, kMostNodes - 1); };
-    return {{"edge-fog-cloud", "slow devices behind thin uplinks, a fog node at every site, and a fast cloud behind a metro network", "",
-             ParamDefs{count("fogs", "2", "sites, each with one fog node"), count("devices", "4", "devices of a site"),
-                       count("clouds", "2", "nodes of the cloud"), speedParam("deviceSpeed", "2Gf", "speed of a device's core, flop/s"),
-                       wholeParam("deviceCores", "1", "cores of a device", 1, 1e6), speedParam("fogSpeed", "20Gf", "speed of a fog node's core, flop/s"),
-                       wholeParam("fogCores", "8", "cores of a fog node", 1, 1e6), speedParam("cloudSpeed", "50Gf", "speed of a cloud node's core, flop/s"),
-                       wholeParam("cloudCores", "64", "cores of a cloud node", 1, 1e6),
-                       bandwidthParam("uplink", "20Mbps", "bandwidth from a device, B/s"), bandwidthParam("downlink", "50Mbps", "bandwidth to a device, B/s"),
-                       latencyParam("deviceLatency", "2.5ms", "latency between a device and its site, s"),
-                       bandwidthParam("fogBandwidth", "1Gbps", "bandwidth of a fog node, each direction, B/s"), latencyParam("fogLatency", "50us", "latency between a fog node and its site, s"),
-                       bandwidthParam("metroBandwidth", "1Gbps", "bandwidth between a site and the cloud, each direction, B/s"), latencyParam("metroLatency", "10ms", "latency between a site and the cloud, s"),
-                       bandwidthParam("cloudBandwidth", "25Gbps", "bandwidth of a cloud node, each direction, B/s"), latencyParam("cloudLatency", "50us", "latency of a cloud node's link, s"),
-                       choiceParam("heterogeneity", "none", "how speeds vary around their tier's, drawn from the seed", {"none", "uniform", "log-normal"}),
-                       numberParam("spread", "0.3", "uniform: speed times 1 - spread to 1 + spread; log-normal: sigma", 0, 0.99)}},
-            build};
+    const auto count = [](const char* name, const char* value, const char* help) {
+        return integerParam(name, value, 1, kMostNodes - 1, help);
+    };
+    return {
+        {"edge-fog-cloud", "slow devices behind thin uplinks, a fog node at every site, and a fast cloud behind a metro network",
+         "",
+         ParamDefs{count("fogs", "2", "sites, each with one fog node"),
+                   count("devices", "4", "devices of a site"),
+                   count("clouds", "2", "nodes of the cloud"),
+                   speedParam("deviceSpeed", "2Gf", "speed of a device's core, flop/s"),
+                   integerParam("deviceCores", "1", 1, 1e6, "cores of a device"),
+                   speedParam("fogSpeed", "20Gf", "speed of a fog node's core, flop/s"),
+                   integerParam("fogCores", "8", 1, 1e6, "cores of a fog node"),
+                   speedParam("cloudSpeed", "50Gf", "speed of a cloud node's core, flop/s"),
+                   integerParam("cloudCores", "64", 1, 1e6, "cores of a cloud node"),
+                   bandwidthParam("uplink", "20Mbps", "bandwidth from a device, B/s"),
+                   bandwidthParam("downlink", "50Mbps", "bandwidth to a device, B/s"),
+                   latencyParam("deviceLatency", "2.5ms", "latency between a device and its site, s"),
+                   bandwidthParam("fogBandwidth", "1Gbps", "bandwidth of a fog node, each direction, B/s"),
+                   latencyParam("fogLatency", "50us", "latency between a fog node and its site, s"),
+                   bandwidthParam("metroBandwidth", "1Gbps", "bandwidth between a site and the cloud, each direction, B/s"),
+                   latencyParam("metroLatency", "10ms", "latency between a site and the cloud, s"),
+                   bandwidthParam("cloudBandwidth", "25Gbps", "bandwidth of a cloud node, each direction, B/s"),
+                   latencyParam("cloudLatency", "50us", "latency of a cloud node's link, s"),
+                   choiceParam("heterogeneity", "none", {"none", "uniform", "log-normal"},
+                               "how speeds vary around their tier's, drawn from the seed"),
+                   numberParam("spread", "0.3", 0, 0.99, "uniform: speed times 1 - spread to 1 + spread; log-normal: sigma")}},
+        build};
 }
 
 }  // namespace loom

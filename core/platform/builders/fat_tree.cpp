@@ -11,8 +11,8 @@ namespace {
 UpChoice upChoice(const Params& params) { return params.text("routing") == "ecmp" ? UpChoice::hash : UpChoice::dModK; }
 
 ParamDef routingParam() {
-    return choiceParam("routing", "ecmp", "which of equal ways up a flow takes: by a hash of its ends, or by its destination",
-                       {"ecmp", "d-mod-k"});
+    return choiceParam("routing", "ecmp", {"ecmp", "d-mod-k"},
+                       "which of equal ways up a flow takes: by a hash of its ends, or by its destination");
 }
 
 // k pods of k/2 edge and k/2 aggregation switches under (k/2)^2 cores (Al-Fares et al., SIGCOMM 2008).
@@ -62,21 +62,23 @@ Result<Platform> buildLeafSpine(const Params& params, std::uint64_t seed, std::s
 PlatformBuilder fatTreeBuilder() {
     return {{"fat-tree", "levels of switches with full bisection: k^3/4 nodes of order k, or any shape as SimGrid's FAT_TREE",
              "Leiserson 1985; Al-Fares et al., SIGCOMM 2008",
-             ParamDefs{wholeParam("k", "4", "ports of a switch, even; k pods, k^3/4 nodes", 2, 72),
+             ParamDefs{integerParam("k", "4", 2, 72, "ports of a switch, even; k pods, k^3/4 nodes"),
                        textParam("shape", "", "children;parents;cables of the levels, as 4x4;1x2;1x2; replaces k")} +
                  portParams() + ParamDefs{routingParam()} + linkParams() + nodeParams(StorageNode::none)},
             buildFatTree};
 }
 
 PlatformBuilder leafSpineBuilder() {
-    return {{"leaf-spine", "racks whose leaf switch is cabled to every spine switch; flows spread over the spines", "",
-             ParamDefs{wholeParam("leaves", "4", "leaf switches, one a rack", 1, 1e4), wholeParam("nodes", "4", "nodes of a leaf", 1, 1e4),
-                       wholeParam("spines", "2", "spine switches", 1, 1e4)} +
-                 portParams() +
-                 ParamDefs{numberParam("oversubscription", "1", "bandwidth of a leaf's nodes over bandwidth of its uplinks", 1e-3, 1e6),
-                           latencyParam("uplinkLatency", "50us", "latency between leaf and spine, s"), routingParam()} +
-                 nodeParams(StorageNode::none)},
-            buildLeafSpine};
+    return {
+        {"leaf-spine", "racks whose leaf switch is cabled to every spine switch; flows spread over the spines", "",
+         ParamDefs{integerParam("leaves", "4", 1, 1e4, "leaf switches, one a rack"),
+                   integerParam("nodes", "4", 1, 1e4, "nodes of a leaf"), integerParam("spines", "2", 1, 1e4, "spine switches")} +
+             portParams() +
+             ParamDefs{
+                 numberParam("oversubscription", "1", 1e-3, 1e6, "bandwidth of a leaf's nodes over bandwidth of its uplinks"),
+                 latencyParam("uplinkLatency", "50us", "latency between leaf and spine, s"), routingParam()} +
+             nodeParams(StorageNode::none)},
+        buildLeafSpine};
 }
 
 }  // namespace loom

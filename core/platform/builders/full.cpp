@@ -20,7 +20,7 @@ Result<Platform> build(const Params& params, std::uint64_t seed, std::string) {
 
 PlatformBuilder fullBuilder() {
     return {{"full", "a private link for every ordered pair of nodes", "",
-             ParamDefs{wholeParam("nodes", "4", "computing nodes", 1, kMostFullNodes - 1),
+             ParamDefs{integerParam("nodes", "4", 1, kMostFullNodes - 1, "computing nodes"),
                        bandwidthParam("bandwidth", "10Gbps", "bandwidth of a pair's link, B/s"),
                        latencyParam("latency", "50us", "latency of a pair's link, s")} +
                  nodeParams(StorageNode::offered)},

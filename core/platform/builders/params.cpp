@@ -14,10 +14,6 @@ constexpr double kWidest = 1e18;      // B/s
 constexpr double kLongest = 1e6;      // s of latency
 constexpr double kMostMemory = 1e18;  // B
 
-ParamDef quantityParam(std::string name, std::string value, std::string help, Dimension dimension, double low, double high) {
-    return {std::move(name), ParamType::quantity, std::move(value), std::move(help), low, high, {}, dimension};
-}
-
 }  // namespace
 
 ParamDefs operator+(ParamDefs a, const ParamDefs& b) {
@@ -25,47 +21,31 @@ ParamDefs operator+(ParamDefs a, const ParamDefs& b) {
     return a;
 }
 
-ParamDef wholeParam(std::string name, std::string value, std::string help, double low, double high) {
-    return {std::move(name), ParamType::integer, std::move(value), std::move(help), low, high, {}, Dimension::number};
-}
-
-ParamDef numberParam(std::string name, std::string value, std::string help, double low, double high) {
-    return {std::move(name), ParamType::number, std::move(value), std::move(help), low, high, {}, Dimension::number};
-}
-
-ParamDef textParam(std::string name, std::string value, std::string help) {
-    return {std::move(name), ParamType::text, std::move(value), std::move(help), 0, 0, {}, Dimension::number};
-}
-
-ParamDef choiceParam(std::string name, std::string value, std::string help, std::vector<std::string> choices) {
-    return {std::move(name), ParamType::choice, std::move(value), std::move(help), 0, 0, std::move(choices), Dimension::number};
-}
-
 ParamDef bandwidthParam(std::string name, std::string value, std::string help, double low) {
-    return quantityParam(std::move(name), std::move(value), std::move(help), Dimension::bandwidth, low, kWidest);
+    return quantityParam(std::move(name), std::move(value), Dimension::bandwidth, low, kWidest, std::move(help));
 }
 
 ParamDef latencyParam(std::string name, std::string value, std::string help) {
-    return quantityParam(std::move(name), std::move(value), std::move(help), Dimension::time, 0, kLongest);
+    return quantityParam(std::move(name), std::move(value), Dimension::time, 0, kLongest, std::move(help));
 }
 
 ParamDef speedParam(std::string name, std::string value, std::string help) {
-    return quantityParam(std::move(name), std::move(value), std::move(help), Dimension::speed, 1e-6, kFastest);
+    return quantityParam(std::move(name), std::move(value), Dimension::speed, 1e-6, kFastest, std::move(help));
 }
 
 ParamDefs nodeParams(StorageNode storage) {
     ParamDefs params{
-        wholeParam("cores", "1", "cores (slots) of a node", 1, 1e6),
+        integerParam("cores", "1", 1, 1e6, "cores (slots) of a node"),
         speedParam("speed", "1Gf", "speed of one core, flop/s"),
         textParam("speeds", "", "speeds of the nodes in order, separated by ';' and repeated as needed; replaces speed"),
-        choiceParam("heterogeneity", "none", "how speeds vary around speed, drawn from the seed",
-                    {"none", "uniform", "log-normal"}),
-        numberParam("spread", "0.3", "uniform: speed times 1 - spread to 1 + spread; log-normal: sigma", 0, 0.99),
-        quantityParam("memory", "0", "memory of a node, B; 0 = unlimited", Dimension::memory, 0, kMostMemory),
-        wholeParam("gpus", "0", "accelerators of kind gpu on a node", 0, 1e4),
+        choiceParam("heterogeneity", "none", {"none", "uniform", "log-normal"},
+                    "how speeds vary around speed, drawn from the seed"),
+        numberParam("spread", "0.3", 0, 0.99, "uniform: speed times 1 - spread to 1 + spread; log-normal: sigma"),
+        quantityParam("memory", "0", Dimension::memory, 0, kMostMemory, "memory of a node, B; 0 = unlimited"),
+        integerParam("gpus", "0", 0, 1e4, "accelerators of kind gpu on a node"),
         speedParam("gpuSpeed", "10Tf", "speed of one gpu, flop/s"),
         bandwidthParam("gpuBandwidth", "0", "bandwidth between a node and one gpu, B/s; 0 = copies are free", 0),
-        quantityParam("gpuSetup", "0", "time a gpu needs before it runs another kind of task, s", Dimension::time, 0, kLongest),
+        quantityParam("gpuSetup", "0", Dimension::time, 0, kLongest, "time a gpu needs before it runs another kind of task, s"),
     };
     if (storage == StorageNode::none) return params;
     params.push_back({"storage", ParamType::boolean, "false", "a storage node that holds the workflow's inputs", 0, 0, {},
@@ -81,9 +61,8 @@ ParamDefs portParams() {
 }
 
 ParamDefs linkParams() {
-    return {choiceParam("sharing", "split-duplex",
-                        "split-duplex: directions apart; shared: both directions share; fatpipe: every flow gets all",
-                        {"split-duplex", "shared", "fatpipe"}),
+    return {choiceParam("sharing", "split-duplex", {"split-duplex", "shared", "fatpipe"},
+                        "split-duplex: directions apart; shared: both directions share; fatpipe: every flow gets all"),
             bandwidthParam("loopback", "0", "bandwidth of a node to itself, B/s; 0 = copies on a node cost nothing", 0),
             latencyParam("loopbackLatency", "0", "latency of a node to itself, s"),
             bandwidthParam("limiter", "0", "bandwidth that a node or switch passes both ways together, B/s; 0 = no limit", 0)};

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/param_defs.h"
 #include "core/platform/builders/builder.h"
 #include "core/platform/zones/cluster_links.h"
 
@@ -13,10 +14,6 @@ namespace loom {
 using ParamDefs = std::vector<ParamDef>;
 ParamDefs operator+(ParamDefs a, const ParamDefs& b);
 
-ParamDef wholeParam(std::string name, std::string value, std::string help, double low, double high);
-ParamDef numberParam(std::string name, std::string value, std::string help, double low, double high);
-ParamDef textParam(std::string name, std::string value, std::string help);
-ParamDef choiceParam(std::string name, std::string value, std::string help, std::vector<std::string> choices);
 ParamDef bandwidthParam(std::string name, std::string value, std::string help, double low = 1e-6);
 ParamDef latencyParam(std::string name, std::string value, std::string help);
 ParamDef speedParam(std::string name, std::string value, std::string help);

@@ -19,11 +19,12 @@ Result<Platform> build(const Params& params, std::uint64_t seed, std::string des
 
 PlatformBuilder starBuilder() {
     return {{"star", "every node on one switch, full-duplex links, an optional shared backbone", "",
-             ParamDefs{wholeParam("nodes", "4", "computing nodes", 1, kMostNodes - 1)} + portParams() +
-                 ParamDefs{bandwidthParam("backboneBandwidth", "0", "bandwidth all routes share, B/s; 0 = no backbone", 0),
-                           latencyParam("backboneLatency", "0", "latency of the backbone, s"),
-                           bandwidthParam("loopback", "0", "bandwidth of a node to itself, B/s; 0 = copies on a node cost nothing", 0),
-                           latencyParam("loopbackLatency", "0", "latency of a node to itself, s")} +
+             ParamDefs{integerParam("nodes", "4", 1, kMostNodes - 1, "computing nodes")} + portParams() +
+                 ParamDefs{
+                     bandwidthParam("backboneBandwidth", "0", "bandwidth all routes share, B/s; 0 = no backbone", 0),
+                     latencyParam("backboneLatency", "0", "latency of the backbone, s"),
+                     bandwidthParam("loopback", "0", "bandwidth of a node to itself, B/s; 0 = copies on a node cost nothing", 0),
+                     latencyParam("loopbackLatency", "0", "latency of a node to itself, s")} +
                  nodeParams(StorageNode::offered)},
             build};
 }

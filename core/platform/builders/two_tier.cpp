@@ -23,11 +23,12 @@ Result<Platform> build(const Params& params, std::uint64_t seed, std::string des
 
 PlatformBuilder twoTierBuilder() {
     return {{"two-tier", "racks of nodes under one core switch, with oversubscribed uplinks", "",
-             ParamDefs{wholeParam("racks", "2", "racks", 1, kMostNodes / 2),
-                       wholeParam("nodes", "4", "nodes of a rack", 1, kMostNodes - 1)} +
+             ParamDefs{integerParam("racks", "2", 1, kMostNodes / 2, "racks"),
+                       integerParam("nodes", "4", 1, kMostNodes - 1, "nodes of a rack")} +
                  portParams() +
-                 ParamDefs{numberParam("oversubscription", "1", "bandwidth of a rack's nodes over bandwidth of its uplink", 1e-3, 1e6),
-                           latencyParam("uplinkLatency", "50us", "latency of a rack's uplink, s; a route between racks crosses two")} +
+                 ParamDefs{
+                     numberParam("oversubscription", "1", 1e-3, 1e6, "bandwidth of a rack's nodes over bandwidth of its uplink"),
+                     latencyParam("uplinkLatency", "50us", "latency of a rack's uplink, s; a route between racks crosses two")} +
                  nodeParams(StorageNode::offered)},
             build};
 }

@@ -52,16 +52,18 @@ Result<Platform> build(const Params& params, std::uint64_t seed, std::string des
 }  // namespace
 
 PlatformBuilder wanBuilder() {
-    return {{"wan", "regions of nodes joined by long cables; routes take the way of least latency; storage stands in region 0", "",
-             ParamDefs{wholeParam("regions", "3", "regions", 1, kMostRegions),
-                       wholeParam("nodes", "4", "nodes of a region", 1, kMostNodes - 1)} +
-                 portParams() +
-                 ParamDefs{textParam("wanLatency", "20ms;80ms;100ms",
-                                     "one-way latencies between regions 0-1, 0-2, ..., 1-2, ..., separated by ';', repeated as needed"),
-                           textParam("wanBandwidth", "1Gbps",
-                                     "bandwidths in the same order, each direction; 0 = no cable between the two")} +
-                 nodeParams(StorageNode::offered)},
-            build};
+    return {
+        {"wan", "regions of nodes joined by long cables; routes take the way of least latency; storage stands in region 0", "",
+         ParamDefs{integerParam("regions", "3", 1, kMostRegions, "regions"),
+                   integerParam("nodes", "4", 1, kMostNodes - 1, "nodes of a region")} +
+             portParams() +
+             ParamDefs{
+                 textParam("wanLatency", "20ms;80ms;100ms",
+                           "one-way latencies between regions 0-1, 0-2, ..., 1-2, ..., separated by ';', repeated as needed"),
+                 textParam("wanBandwidth", "1Gbps",
+                           "bandwidths in the same order, each direction; 0 = no cable between the two")} +
+             nodeParams(StorageNode::offered)},
+        build};
 }
 
 }  // namespace loom
