@@ -1,10 +1,10 @@
 # Nouns, formulas, pure decisions, importers, the trace. No Qt, no threads, no clocks.
 file(GLOB LOOM_CORE_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*/*/*.cpp)
-include(stock_platforms.cmake)
-loom_stock_platforms(${CMAKE_CURRENT_BINARY_DIR}/stock_platforms_table.cpp ${PROJECT_SOURCE_DIR}/resources/platforms)
+include(embed.cmake)
+file(GLOB LOOM_PLATFORM_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/platforms/*.json ${PROJECT_SOURCE_DIR}/resources/platforms/*.xml)
+loom_embed(LOOM_CORE_SOURCES platformFiles ${LOOM_PLATFORM_FILES})
 file(GLOB LOOM_PLAYER_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/player/*.js ${PROJECT_SOURCE_DIR}/resources/player/*.css
      ${PROJECT_SOURCE_DIR}/resources/player/*.html ${PROJECT_SOURCE_DIR}/resources/translations/registry_zh_CN.ts)
-include(embed.cmake)
 loom_embed(LOOM_CORE_SOURCES playerFiles ${LOOM_PLAYER_FILES})
 find_package(Boost REQUIRED)
 find_package(nlohmann_json REQUIRED)
@@ -14,7 +14,7 @@ find_package(pugixml REQUIRED)
 find_library(LOOM_ZSTD zstd REQUIRED)
 
 # Who links it gets the public headers alone. What only we include, or find by a path of this machine, is not exported.
-add_library(loom_core STATIC ${LOOM_CORE_SOURCES} ${CMAKE_CURRENT_BINARY_DIR}/stock_platforms_table.cpp)
+add_library(loom_core STATIC ${LOOM_CORE_SOURCES})
 add_library(clusterloom::core ALIAS loom_core)
 set_target_properties(loom_core PROPERTIES EXPORT_NAME core OUTPUT_NAME clusterloom_core)
 target_compile_features(loom_core PUBLIC cxx_std_20)

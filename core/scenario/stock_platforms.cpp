@@ -3,12 +3,25 @@
 #include <algorithm>
 #include <string>
 #include <utility>
+#include <vector>
 
+#include "core/base/embedded_file.h"
 #include "core/base/join.h"
 #include "core/base/typed_text.h"
 #include "core/scenario/platform_preset.h"
 
 namespace loom {
+
+std::span<const EmbeddedFile> platformFiles();  // generated; see core/CMakeLists.txt
+
+std::span<const StockPlatform> stockPlatforms() {
+    static const std::vector<StockPlatform> table = [] {
+        std::vector<StockPlatform> all;
+        for (const EmbeddedFile& file : platformFiles()) all.push_back({file.name.substr(0, file.name.find('.')), file.text});
+        return all;
+    }();
+    return table;
+}
 
 bool namesStock(const Spec& platform) { return lowerCase(platform.name).starts_with(kStockPrefix); }
 
