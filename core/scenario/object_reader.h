@@ -66,4 +66,15 @@ Result<double> readQuantity(const Json& value, const std::string& path, Dimensio
 // Text without zero bytes.
 Result<std::string> readText(const Json& value, const std::string& path);
 
+// For ObjectReader::array: appends what `read` makes of each element.
+template <class T>
+ObjectReader::Each into(std::vector<T>& out, Result<T> (*read)(const Json&, const std::string&)) {
+    return [&out, read](const Json& value, const std::string& path) -> Status {
+        Result<T> element = read(value, path);
+        if (!element) return element.error();
+        out.push_back(std::move(*element));
+        return Done{};
+    };
+}
+
 }  // namespace loom

@@ -107,29 +107,18 @@ Result<Partition> readPartition(const Json& value, const std::string& path) {
     return partition;
 }
 
-template <class T>
-void readAll(ObjectReader& reader, std::string_view key, std::vector<T>& out,
-             Result<T> (*read)(const Json&, const std::string&)) {
-    reader.array(key, [&](const Json& value, const std::string& path) -> Status {
-        Result<T> element = read(value, path);
-        if (!element) return element.error();
-        out.push_back(std::move(*element));
-        return Done{};
-    });
-}
-
 }  // namespace
 
 Result<FailurePlan> readFailures(const Json& value, const std::string& path) {
     FailurePlan plan;
     ObjectReader reader(value, path, keys::failures);
-    readAll<NodeCrash>(reader, "crashes", plan.crashes, readCrash);
-    readAll<RandomFailures>(reader, "random", plan.random, readRandom);
-    readAll<Slowdown>(reader, "slowdowns", plan.slowdowns, readSlowdown);
-    readAll<LinkCut>(reader, "cuts", plan.cuts, readCut);
-    readAll<RandomCuts>(reader, "randomCuts", plan.randomCuts, readRandomCuts);
-    readAll<MessageFault>(reader, "messages", plan.messages, readMessageFault);
-    readAll<Partition>(reader, "partitions", plan.partitions, readPartition);
+    reader.array("crashes", into(plan.crashes, readCrash));
+    reader.array("random", into(plan.random, readRandom));
+    reader.array("slowdowns", into(plan.slowdowns, readSlowdown));
+    reader.array("cuts", into(plan.cuts, readCut));
+    reader.array("randomCuts", into(plan.randomCuts, readRandomCuts));
+    reader.array("messages", into(plan.messages, readMessageFault));
+    reader.array("partitions", into(plan.partitions, readPartition));
     reader.quantity("stallTimeout", Dimension::time, plan.stallTimeout, 1e-3, 1e9);
     if (!reader.ok()) return reader.error();
     return plan;

@@ -80,17 +80,6 @@ Result<InlineFile> readFile(const Json& value, const std::string& path) {
     return file;
 }
 
-// Adapts a reader of one element to ObjectReader::array.
-template <class T>
-ObjectReader::Each into(std::vector<T>& out, Result<T> (*read)(const Json&, const std::string&)) {
-    return [&out, read](const Json& value, const std::string& path) -> Status {
-        Result<T> element = read(value, path);
-        if (!element) return element.error();
-        out.push_back(std::move(*element));
-        return Done{};
-    };
-}
-
 Result<InlineWorkload> readInlineWorkload(const Json& value, const std::string& path) {
     InlineWorkload workload;
     ObjectReader reader(value, path, keys::workload);
