@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/measures/measures.h"
+
 namespace loom {
 
 namespace {
@@ -11,7 +13,8 @@ std::size_t binsFor(std::size_t tasks) { return std::clamp<std::size_t>(tasks / 
 
 DigestPtr makeDigest(const Run& run, WithFormulas withFormulas) {
     auto digest = std::make_shared<Digest>();
-    digest->metrics = computeMetrics(run);
+    digest->metrics = computeMetrics(run, digest->responses);
+    digest->planned = plannedSeconds(run);
     digest->workloads = workloadFigures(run);
     const std::size_t bins = binsFor(run.scenario->graph->taskCount());
     digest->throughput = throughputSeries(run, bins);

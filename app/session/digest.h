@@ -2,10 +2,12 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "core/laws/scenario_laws.h"
 #include "core/trace/metrics.h"
+#include "core/trace/response_times.h"
 #include "core/trace/run.h"
 #include "core/trace/workload_figures.h"
 
@@ -24,6 +26,8 @@ struct Digest {
     Series utilisation;                        // 0..1 of the whole cluster
     Series ready;                              // ready, unplaced tasks
     std::shared_ptr<const Formulas> formulas;  // null for a run still going
+    std::optional<ResponseTimes> responses{};  // none before the first task has finished
+    std::optional<double> planned{};  // s, the makespan that a static scheduler expected
 };
 using DigestPtr = std::shared_ptr<const Digest>;
 

@@ -1,6 +1,7 @@
 #include "app/session/run_headline.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include <QCoreApplication>
 
@@ -55,7 +56,7 @@ public:
             digest_.workloads.size() > 1
                 ? tr("%1 workloads share %2 and end at %3.").arg(countText(digest_.workloads.size()), nodes, end)
                 : tr("%1 finishes %2 on %3 in %4.").arg(toQString(schedulersText(scenario_.file)), tasks, nodes, end);
-        return {joinedSentences({text, busy}), detail};
+        return {joinedSentences({text, busy}), joinedSentences({detail, missedPlan()})};
     }
 
     [[nodiscard]] Headline against(const RunHeadline& ghost, const QString& ghostName) const {
@@ -83,6 +84,12 @@ public:
     }
 
 private:
+    // Empty where the run is within 5 % of its plan.
+    [[nodiscard]] QString missedPlan() const {
+        if (!digest_.planned || std::abs(end_ - *digest_.planned) <= 0.05 * end_) return {};
+        return tr("The scheduler planned %1.").arg(briefSeconds(*digest_.planned, end_));
+    }
+
     [[nodiscard]] bool hasTasks() const { return digest_.metrics.tasks > 0; }
     // A real run keeps another clock than its failure plan.
     [[nodiscard]] QStringList faults(const FailurePlan& except) const {

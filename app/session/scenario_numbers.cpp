@@ -33,6 +33,13 @@ class NumberNames {
         if (name == "bandwidth") return tr("bandwidth");
         if (name == "latency") return tr("latency");
         if (name == "tasks") return tr("tasks");
+        if (name == "images") return tr("images");
+        if (name == "partitions") return tr("partitions");
+        if (name == "bytes") return tr("bytes");
+        if (name == "width") return tr("width");
+        if (name == "stages") return tr("stages");
+        if (name == "load") return tr("load");
+        if (name == "pieces") return tr("pieces");
         return name == "work" ? tr("work") : toQString(name);
     }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <set>
 
 #include "core/base/units.h"
 #include "core/scenario/cluster_settings.h"
@@ -45,65 +44,17 @@ std::size_t computingNodes(const InlinePlatform& platform) {
         std::count_if(platform.nodes.begin(), platform.nodes.end(), [](const InlineNode& node) { return node.cores > 0; }));
 }
 
-// Keeps the first `count` computing nodes and every other one; shrinks the matrices with them.
-void keepNodes(InlinePlatform& platform, std::size_t count) {
-    const std::size_t before = platform.nodes.size();
-    std::vector<std::size_t> kept;
-    std::size_t computing = 0;
-    for (std::size_t i = 0; i < before; ++i) {
-        if (platform.nodes[i].cores == 0 || computing++ < count) kept.push_back(i);
-    }
-    const auto shrink = [&](std::vector<double>& values) {
-        if (values.size() == before && before > 1) {
-            std::vector<double> small;
-            for (std::size_t i : kept) small.push_back(values[i]);
-            values = std::move(small);
-        } else if (values.size() == before * before && before > 1) {
-            std::vector<double> small;
-            for (std::size_t i : kept) {
-                for (std::size_t j : kept) small.push_back(values[i * before + j]);
-            }
-            values = std::move(small);
-        }
-    };
-    shrink(platform.bandwidth);
-    shrink(platform.latency);
-    std::set<std::string> gone;
-    for (const InlineNode& node : platform.nodes) gone.insert(node.id);
-    for (std::size_t i : kept) gone.erase(platform.nodes[i].id);
-    std::erase_if(platform.positions, [&](const InlinePosition& position) { return gone.contains(position.id); });
-    std::vector<InlineNode> nodes;
-    for (std::size_t i : kept) nodes.push_back(std::move(platform.nodes[i]));
-    platform.nodes = std::move(nodes);
-}
-
 bool allTasksInline(const ScenarioFile& file) { return !hasWorkloadSource<Spec>(file) && !hasWorkloadSource<FileReference>(file); }
 
 std::uint32_t mostOfferedNodes(std::uint32_t nodes) { return std::max(nodes, std::min(kMostNodes, std::max(4 * nodes, 16u))); }
 
-void applyNodes(ScenarioFile& file, std::uint32_t count) {
-    if (const auto* drawn = std::get_if<InlinePlatform>(&file.platform); drawn != nullptr && drawn->graph) {
-        const Setting size{kClusterNodes, std::to_string(count)};
-        static_cast<void>(applyClusterSettings(file, {&size, 1}));  // the run reports a platform that cannot be built
-        return;
-    }
-    std::set<std::string> names;
-    if (auto* spec = std::get_if<Spec>(&file.platform)) {
-        spec->set("nodes", std::to_string(count));
-        const Result<Platform> built = buildPlatform(*spec, file.seed);
-        if (!built) return;
-        for (std::uint32_t i = 0; i < built->nodeCount(); ++i) names.insert(built->node(NodeId(i)).name);
-    } else if (auto* platform = std::get_if<InlinePlatform>(&file.platform)) {
-        keepNodes(*platform, count);
-        for (const InlineNode& node : platform->nodes) names.insert(node.id);
-    } else {
-        return;
-    }
-    const auto gone = [&](const std::string& node) { return node != "*" && names.count(node) == 0; };
-    std::erase_if(file.failures.crashes, [&](const NodeCrash& crash) { return gone(crash.node); });
-    std::erase_if(file.failures.slowdowns, [&](const Slowdown& slow) { return gone(slow.node); });
-    std::erase_if(file.failures.random, [&](const RandomFailures& random) { return gone(random.nodes); });
-    forEachInlineTask(file, [&](InlineTask& task) { std::erase_if(task.runtimes, [&](const auto& runtime) { return gone(runtime.first); }); });
+// A builder's `count` is its parameter: the nodes of one rack. The run reports a platform that cannot be built.
+void applyNodes(ScenarioFile& file, std::uint64_t count) {
+    if (!keepsTopology(file.platform)) return;
+    if (std::holds_alternative<Spec>(file.platform))
+        if (const Result<ClusterMeasures> cluster = measureCluster(file)) count *= cluster->nodeStep;
+    const Setting size{kClusterNodes, std::to_string(count)};
+    static_cast<void>(applyClusterSettings(file, {&size, 1}));
 }
 
 void applyBandwidth(ScenarioFile& file, double factor) {
@@ -160,8 +111,8 @@ WhatIfLimits whatIfLimits(const ScenarioFile& file) {
             limits.costWhy = Why::platformFile;
         }
     } else if (const auto* platform = std::get_if<InlinePlatform>(&file.platform)) {
-        limits.nodes = limits.maxNodes = static_cast<std::uint32_t>(std::max<std::size_t>(1, computingNodes(*platform)));
-        if (platform->graph) limits.maxNodes = mostOfferedNodes(limits.nodes);
+        limits.nodes = static_cast<std::uint32_t>(std::max<std::size_t>(1, computingNodes(*platform)));
+        limits.maxNodes = mostOfferedNodes(limits.nodes);
     } else {
         limits.nodesWhy = limits.bandwidthWhy = Why::platformFile;
         if (!allTasksInline(file)) limits.costWhy = Why::platformFile;

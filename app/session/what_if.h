@@ -35,7 +35,7 @@ struct WhatIfLimits {
 };
 WhatIfLimits whatIfLimits(const ScenarioFile& file);
 
-// The scenario with the factors applied. Nodes: a registry platform's node count; of an inline platform the first n.
+// The scenario with the factors applied. Nodes: a registry platform's node count; listed nodes are cut off or repeated.
 // Crashes of nodes that are no longer there are dropped. Task cost scales tasks if all are inline, else divides the speeds.
 // A failing node is repaired after a tenth of the mean time to failure.
 ScenarioFile applyWhatIf(const ScenarioFile& file, const WhatIf& whatIf);

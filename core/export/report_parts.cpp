@@ -50,7 +50,7 @@ ReportView::ReportView(const Run& ofRun, ReportLanguage inLanguage)
       graph(*ofRun.scenario->graph),
       platform(*ofRun.scenario->platform),
       language(inLanguage),
-      metrics(computeMetrics(ofRun)),
+      metrics(computeMetrics(ofRun, responses)),
       timeline(graph, platform, *ofRun.trace, TransferBars::no),
       bars(timeline.bars()) {
     timeline.update();
@@ -71,7 +71,9 @@ std::string ReportView::say(Phrase what, const std::string& first, const std::st
     return out;
 }
 
-std::string ReportView::percent(double share, int digits) const { return say(Phrase::percentage, formatNumber(share * 100, digits)); }
+std::string ReportView::percent(double share, int digits) const {
+    return say(Phrase::percentage, formatNumber(share * 100, digits));
+}
 
 HtmlTable::HtmlTable(const std::vector<std::string>& heading, std::string_view kinds)
     : kinds_(kinds), html_("<div class=\"wide\"><table><thead>") {
@@ -84,7 +86,8 @@ void HtmlTable::add(const std::vector<std::string>& cells) { row(cells, "td"); }
 void HtmlTable::row(const std::vector<std::string>& cells, const char* element) {
     html_ += "<tr>";
     for (std::size_t c = 0; c < cells.size(); ++c)
-        html_ += std::string("<") + element + (kinds_[c] == 'n' ? " class=\"n\">" : ">") + xmlText(cells[c]) + "</" + element + ">";
+        html_ +=
+            std::string("<") + element + (kinds_[c] == 'n' ? " class=\"n\">" : ">") + xmlText(cells[c]) + "</" + element + ">";
     html_ += "</tr>\n";
 }
 
@@ -122,8 +125,9 @@ std::string svgNumber(double value) {
 }
 
 std::string svgOpen(double height, const std::string& label) {
-    return "<div class=\"wide\"><svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + svgNumber(kPageWidth) + " " + svgNumber(height) +
-           "\" role=\"img\" aria-label=\"" + xmlText(label) + "\" font-family=\"sans-serif\" font-size=\"11\">\n";
+    return "<div class=\"wide\"><svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + svgNumber(kPageWidth) + " " +
+           svgNumber(height) + "\" role=\"img\" aria-label=\"" + xmlText(label) +
+           "\" font-family=\"sans-serif\" font-size=\"11\">\n";
 }
 
 std::string svgClose() { return "</svg></div>\n"; }

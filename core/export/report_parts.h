@@ -1,12 +1,14 @@
 // The pieces the report is made of. Inside core/export only.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "core/export/report_text.h"
 #include "core/trace/metrics.h"
+#include "core/trace/response_times.h"
 #include "core/trace/timeline.h"
 
 namespace loom {
@@ -18,13 +20,14 @@ struct ReportView {
     const TaskGraph& graph;
     const Platform& platform;
     ReportLanguage language;
+    std::optional<ResponseTimes> responses;
     Metrics metrics;
     Timeline timeline;             // of the whole run, without transfers
     const std::vector<Bar>& bars;  // its bars
     [[nodiscard]] std::string say(Phrase what) const { return phrase(what, language); }
     // With %1 and %2 filled in.
     [[nodiscard]] std::string say(Phrase what, const std::string& first, const std::string& second = {}) const;
-    [[nodiscard]] std::string percent(double share, int digits = 3) const;  // "12.3 %" of 0.123
+    [[nodiscard]] std::string percent(double share, int digits = 3) const;   // "12.3 %" of 0.123
     [[nodiscard]] double end() const { return run.trace->end().seconds(); }  // s
 };
 
@@ -41,10 +44,10 @@ private:
     std::string html_;
 };
 
-std::string heading(const std::string& text);    // of a section
+std::string heading(const std::string& text);                           // of a section
 std::string folded(const std::string& title, const std::string& html);  // shown when the title is clicked; not on paper
-std::string paragraph(const std::string& text);  // escaped
-std::string secondsText(double value);           // "12.35 s"
+std::string paragraph(const std::string& text);                         // escaped
+std::string secondsText(double value);                                  // "12.35 s"
 std::string secondsText(Time value);
 // "+12.3 %"; empty without a base
 std::string differenceText(const ReportView& view, double value, double base);

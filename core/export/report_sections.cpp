@@ -4,6 +4,7 @@
 #include "core/export/report_parts.h"
 #include "core/laws/law_words.h"
 #include "core/laws/scenario_laws.h"
+#include "core/measures/measures.h"
 #include "core/scenario/models_in_use.h"
 #include "core/scenario/scheduler_choice.h"
 
@@ -81,6 +82,7 @@ std::string answersSection(const ReportView& view) {
     row(Phrase::formulaSerial, formula.serialTotal);
     row(Phrase::formulaParallel, formula.parallelForm);
     row(Phrase::formulaBound, formula.lowerBound);
+    if (const std::optional<double> planned = plannedSeconds(view.run)) row(Phrase::planned, *planned);
     table.add(
         {view.say(view.run.world == WorldKind::real ? Phrase::thisRealRun : Phrase::thisSimulation), secondsText(makespan), ""});
     // Generated workflows declare a makespan of zero.
@@ -120,6 +122,10 @@ std::string metricsSection(const ReportView& view) {
     if (m.savePoints > 0) row(Phrase::savePoints, std::to_string(m.savePoints));
     if (m.restores > 0) row(Phrase::restoredTime, secondsText(m.restoredSeconds));
     row(Phrase::down, secondsText(m.downSeconds));
+    if (view.responses) {
+        row(Phrase::meanResponse, secondsText(view.responses->mean));
+        row(Phrase::p99Response, secondsText(view.responses->p99));
+    }
     row(Phrase::meanReady, number(m.meanReady));
     row(Phrase::peakReady, std::to_string(m.peakReady));
     row(Phrase::serial, secondsText(m.serialSeconds));

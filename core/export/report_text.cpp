@@ -194,6 +194,9 @@ constexpr PhraseTable phraseTable() {
         {endScheduler, "stopped: scheduler lost", "已停止：调度器宕机"},
         {savePoints, "States saved", "保存状态的次数"},
         {restoredTime, "Core time kept by saved states", "靠保存的状态保住的核心时间"},
+        {planned, "planned by the scheduler", "调度器的预计"},
+        {meanResponse, "Mean response time (release to finish)", "平均周转时间（从释放到完成）"},
+        {p99Response, "Response time, 99th percentile", "周转时间的第 99 百分位数"},
     }};
 }
 constexpr PhraseTable kPhrases = phraseTable();

@@ -96,11 +96,12 @@ std::vector<double> valuesOfCopies(const std::vector<double>& values, std::size_
                                    const std::vector<std::size_t>& origins) {
     if (values.size() <= 1) return values;
     std::vector<double> copied;
-    for (const std::size_t from : origins) {
+    for (const std::size_t& from : origins) {
         if (values.size() == before)
             copied.push_back(values[from]);
         else
-            for (const std::size_t to : origins) copied.push_back(values[from * before + (from == to ? (to + 1) % before : to)]);
+            for (const std::size_t& to : origins)
+                copied.push_back(values[from * before + (from == to && &from != &to ? (to + 1) % before : to)]);
     }
     return copied;
 }

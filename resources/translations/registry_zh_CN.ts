@@ -894,6 +894,282 @@
     <context>
         <name>registry</name>
         <message>
+            <source>Tasks one behind the other: no parallelism at all</source>
+            <translation>任务一个接一个，完全不能并行</translation>
+        </message>
+        <message>
+            <source>number of tasks</source>
+            <translation>任务数</translation>
+        </message>
+        <message>
+            <source>work of a task, flop</source>
+            <translation>每个任务的计算量，flop</translation>
+        </message>
+        <message>
+            <source>bytes from one task to the next</source>
+            <translation>每个任务传给下一个任务的字节数</translation>
+        </message>
+        <message>
+            <source>times every task takes its core, on one node or several, all at once</source>
+            <translation>每个任务同时占用几份核心，可以分布在多个节点上</translation>
+        </message>
+        <message>
+            <source>computing time between two save points of a task, s; 0 = never</source>
+            <translation>任务每计算多久保存一次检查点，s；0 = 不保存</translation>
+        </message>
+        <message>
+            <source>time that a save point takes, s</source>
+            <translation>保存一次检查点的耗时，s</translation>
+        </message>
+        <message>
+            <source>One task fans out into equal branches that meet again, stage after stage</source>
+            <translation>一个任务分出若干相同的分支再汇合，逐阶段重复</translation>
+        </message>
+        <message>
+            <source>branches of a stage</source>
+            <translation>每个阶段的分支数</translation>
+        </message>
+        <message>
+            <source>number of stages</source>
+            <translation>阶段数</translation>
+        </message>
+        <message>
+            <source>work of a branch, flop</source>
+            <translation>每个分支的计算量，flop</translation>
+        </message>
+        <message>
+            <source>work of a fork or join, flop</source>
+            <translation>每次分叉或汇合的计算量，flop</translation>
+        </message>
+        <message>
+            <source>bytes on each dependency</source>
+            <translation>每条依赖传输的字节数</translation>
+        </message>
+        <message>
+            <source>Layers of equal width; each task depends on random tasks of the layer above (deps=0: independent tasks)</source>
+            <translation>各层等宽，每个任务随机依赖上一层的任务（deps=0：任务相互独立）</translation>
+        </message>
+        <message>
+            <source>tasks of a layer</source>
+            <translation>每层的任务数</translation>
+        </message>
+        <message>
+            <source>parents of a task below the first layer</source>
+            <translation>从第二层起每个任务的前驱数</translation>
+        </message>
+        <message>
+            <source>least work of a task, flop</source>
+            <translation>任务的最小计算量，flop</translation>
+        </message>
+        <message>
+            <source>most work of a task, flop</source>
+            <translation>任务的最大计算量，flop</translation>
+        </message>
+        <message>
+            <source>fewest bytes on a dependency</source>
+            <translation>每条依赖最少传输的字节数</translation>
+        </message>
+        <message>
+            <source>most bytes on a dependency</source>
+            <translation>每条依赖最多传输的字节数</translation>
+        </message>
+        <message>
+            <source>Tiled Cholesky factorisation, right-looking: POTRF, TRSM, SYRK and GEMM on tiles</source>
+            <translation>分块 Cholesky 分解（right-looking）：对各块执行 POTRF、TRSM、SYRK 和 GEMM</translation>
+        </message>
+        <message>
+            <source>tiles along a side of the matrix</source>
+            <translation>矩阵每边的块数</translation>
+        </message>
+        <message>
+            <source>rows and columns of a tile</source>
+            <translation>每块的行数和列数</translation>
+        </message>
+        <message>
+            <source>bytes of a matrix element</source>
+            <translation>每个矩阵元素的字节数</translation>
+        </message>
+        <message>
+            <source>A sky mosaic: project the images, fit every overlap, model and correct the background, add up</source>
+            <translation>星空拼图：投影各张图像，拟合重叠部分，对背景建模并校正，最后叠加</translation>
+        </message>
+        <message>
+            <source>images on a near-square grid, each overlapping up to 8 others</source>
+            <translation>图像数；排成近似正方形的网格，每张最多与 8 张重叠</translation>
+        </message>
+        <message>
+            <source>bytes of one raw image; a projected one has twice as many</source>
+            <translation>每张原始图像的字节数；投影后是它的两倍</translation>
+        </message>
+        <message>
+            <source>work of what takes one second in the published profile, flop</source>
+            <translation>公开的性能数据中 1 秒对应的计算量，flop</translation>
+        </message>
+        <message>
+            <source>work varies uniformly by this share up and down</source>
+            <translation>计算量按这个比例上下均匀浮动</translation>
+        </message>
+        <message>
+            <source>Maps over the blocks of a file, a shuffle from every map to every reduce, reduces</source>
+            <translation>每个数据块一个 map 任务，输出混洗到所有 reduce 任务，再做归约</translation>
+        </message>
+        <message>
+            <source>map tasks, one a block</source>
+            <translation>map 任务数，每个数据块一个</translation>
+        </message>
+        <message>
+            <source>reduce tasks</source>
+            <translation>reduce 任务数</translation>
+        </message>
+        <message>
+            <source>input bytes of a map</source>
+            <translation>每个 map 任务读入的字节数</translation>
+        </message>
+        <message>
+            <source>bytes a map writes for each byte it reads</source>
+            <translation>map 任务每读入 1 字节写出多少字节</translation>
+        </message>
+        <message>
+            <source>work of a map, flop</source>
+            <translation>每个 map 任务的计算量，flop</translation>
+        </message>
+        <message>
+            <source>work of a reduce, flop</source>
+            <translation>每个 reduce 任务的计算量，flop</translation>
+        </message>
+        <message>
+            <source>Zipf exponent of the bytes and work of the reduces; 0 = even</source>
+            <translation>数据倾斜：各 reduce 任务的数据量和计算量的 Zipf 指数；0 = 均匀</translation>
+        </message>
+        <message>
+            <source>share of all bytes and reduce work that the first reduce gets at least</source>
+            <translation>第一个 reduce 任务至少分到多大比例的数据和归约计算量</translation>
+        </message>
+        <message>
+            <source>share of the bytes and reduce work left after each map has combined its output; 1 = no combiner</source>
+            <translation>经过合并器后，数据和归约计算量还剩多大比例；1 = 不用合并器</translation>
+        </message>
+        <message>
+            <source>An image set in partitions: load each, infer each, gather the results and reduce them</source>
+            <translation>图像分成若干分区，各自加载、推理，再收集并归约结果</translation>
+        </message>
+        <message>
+            <source>number of images</source>
+            <translation>图像数</translation>
+        </message>
+        <message>
+            <source>partitions the images are split into</source>
+            <translation>图像分成多少个分区</translation>
+        </message>
+        <message>
+            <source>work to recognise one image, flop</source>
+            <translation>识别一张图像的计算量，flop</translation>
+        </message>
+        <message>
+            <source>work to decode and resize one image, flop</source>
+            <translation>解码并缩放一张图像的计算量，flop</translation>
+        </message>
+        <message>
+            <source>work to reduce the result of one image, flop</source>
+            <translation>归约一张图像的结果的计算量，flop</translation>
+        </message>
+        <message>
+            <source>bytes of one stored image</source>
+            <translation>每张图像存储时的字节数</translation>
+        </message>
+        <message>
+            <source>bytes of one prepared image</source>
+            <translation>每张图像预处理后的字节数</translation>
+        </message>
+        <message>
+            <source>bytes of the result for one image</source>
+            <translation>每张图像的结果的字节数</translation>
+        </message>
+        <message>
+            <source>Independent jobs that arrive at random: the input of a queue</source>
+            <translation>随机到达、相互独立的作业，用于研究排队</translation>
+        </message>
+        <message>
+            <source>share of the time that the servers would be busy; above 1 the queue keeps growing</source>
+            <translation>负载：服务台忙碌时间的比例；大于 1 时队列越排越长</translation>
+        </message>
+        <message>
+            <source>servers that the load refers to</source>
+            <translation>负载按多少个服务台计算</translation>
+        </message>
+        <message>
+            <source>mean work of a job, flop</source>
+            <translation>作业的平均计算量，flop</translation>
+        </message>
+        <message>
+            <source>speed of a server that the load refers to, flop/s</source>
+            <translation>负载按多快的服务台计算，flop/s</translation>
+        </message>
+        <message>
+            <source>mean time between two arrivals, s; replaces the load</source>
+            <translation>平均到达间隔，s；设置后不再按负载计算</translation>
+        </message>
+        <message>
+            <source>distribution of the time between two arrivals</source>
+            <translation>到达间隔的分布</translation>
+        </message>
+        <message>
+            <source>distribution of the work of a job</source>
+            <translation>作业计算量的分布</translation>
+        </message>
+        <message>
+            <source>standard deviation over mean of a lognormal distribution</source>
+            <translation>对数正态分布的标准差与均值之比</translation>
+        </message>
+        <message>
+            <source>cores that a job takes</source>
+            <translation>每个作业占用的核数</translation>
+        </message>
+        <message>
+            <source>Node n0 sends the same data to n1, n2 and so on</source>
+            <translation>广播：节点 n0 把同一份数据发给 n1、n2 等节点</translation>
+        </message>
+        <message>
+            <source>nodes that take part, n0 included</source>
+            <translation>参与的节点数，包括 n0</translation>
+        </message>
+        <message>
+            <source>bytes that every node gets</source>
+            <translation>每个节点收到的字节数</translation>
+        </message>
+        <message>
+            <source>to all at once, each to the next, or along a binomial tree</source>
+            <translation>同时发给所有节点、逐个接力，或沿二项树传递</translation>
+        </message>
+        <message>
+            <source>pieces that are sent one after another</source>
+            <translation>切成多少块依次发送</translation>
+        </message>
+        <message>
+            <source>Rounds with a barrier, as many as news needs to cross a graph</source>
+            <translation>每轮以屏障同步结束，直到消息传遍一张图</translation>
+        </message>
+        <message>
+            <source>vertices of the graph</source>
+            <translation>图的顶点数</translation>
+        </message>
+        <message>
+            <source>how the vertices are joined</source>
+            <translation>顶点的连接方式</translation>
+        </message>
+        <message>
+            <source>further edges between random vertices</source>
+            <translation>在顶点之间随机添加的边数</translation>
+        </message>
+        <message>
+            <source>mean number of neighbours in a random graph</source>
+            <translation>随机图中每个顶点的平均邻居数</translation>
+        </message>
+        <message>
+            <source>tasks of a round</source>
+            <translation>每轮的任务数</translation>
+        </message>
+        <message>
             <source>list schedulers</source>
             <translation>列表调度</translation>
         </message>

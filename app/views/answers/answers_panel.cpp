@@ -49,6 +49,7 @@ void addModelledRows(std::vector<AnswerRow>& rows, const Run& run, const Digest&
     AnswerRow formula, simulation;
     addMetrics(simulation, digest.metrics);
     if (!run.complete()) simulation.note = runFailureText(toQString(run.failure));
+    else if (digest.planned) simulation.note = AnswersPanel::tr("planned %1, took %2").arg(secondsText(*digest.planned), secondsText(digest.metrics.makespan));
     if (digest.formulas) {
         const FormulaMakespan& makespan = digest.formulas->makespan;
         formula.makespan = makespan.serialTotal;

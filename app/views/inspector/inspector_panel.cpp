@@ -260,6 +260,11 @@ void InspectorPanel::showRun() {
         workloads = workloadsHtml(digest->workloads);
         const Metrics& m = digest->metrics;
         facts.add(tr("Makespan"), briefSeconds(m.makespan));
+        if (digest->planned) facts.add(tr("Planned"), briefSeconds(*digest->planned));
+        if (digest->responses) {
+            facts.add(tr("Mean response"), briefSeconds(digest->responses->mean));
+            facts.add(tr("p99 response"), briefSeconds(digest->responses->p99));
+        }
         facts.add(tr("Lower bound"), briefSeconds(std::max(m.criticalPathSeconds, m.areaBound)));
         facts.add(tr("Utilisation"), tr("%1 %").arg(m.utilisation * 100, 0, 'f', 1));
         facts.add(tr("Moved"), quantityText(m.bytesMoved, Dimension::bytes));

@@ -8,6 +8,7 @@
 #include <QCompleter>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 #include <QSlider>
 #include <QStandardItemModel>
@@ -27,12 +28,17 @@ namespace {
 constexpr int kSliderKeyRole = Qt::UserRole;
 constexpr int kMostOfferedNumbers = 200;
 constexpr int kLongestSliderName = 100;  // characters
+
+QString offerText(const ScenarioNumber& number) {
+    return number.name.left(kLongestSliderName) + (number.value ? " · " + fieldText(*number.value, number.range) : QString());
+}
 }  // namespace
 
 WhatIfPanel::WhatIfPanel(Studio* studio, QWidget* parent)
     : QWidget(parent), studio_(studio), search_(new QLineEdit), offered_(new QStandardItemModel(this)), completer_(new QCompleter(offered_, this)),
-      delta_(headingLabel()), reset_(new QPushButton(tr("Reset"))), scroll_(squeezable(new QWidget)) {
+      delta_(headingLabel()), parameters_(new QPushButton(tr("Workflow…"))), reset_(new QPushButton(tr("Reset"))), scroll_(squeezable(new QWidget)) {
     makeSearch();
+    makeParameterMenu();
     delta_->setObjectName("deltaLabel");
     delta_->setMinimumWidth(100);
     reset_->setObjectName("resetWhatIf");
@@ -40,6 +46,7 @@ WhatIfPanel::WhatIfPanel(Studio* studio, QWidget* parent)
     scroll_->setFocusPolicy(Qt::NoFocus);
     auto* top = new QHBoxLayout;
     top->addWidget(delta_, 3);
+    top->addWidget(parameters_);
     top->addWidget(search_, 2);
     top->addWidget(reset_);
     auto* column = new QVBoxLayout(this);
@@ -67,6 +74,26 @@ void WhatIfPanel::makeSearch() {
     connect(completer_, qOverload<const QModelIndex&>(&QCompleter::activated), this, [this](const QModelIndex& index) { add(index.data(kSliderKeyRole).toString()); });
 }
 
+// A checked parameter of the generated workflow has a slider.
+void WhatIfPanel::makeParameterMenu() {
+    parameters_->setObjectName("workloadParameters");
+    parameters_->setToolTip(tr("Add a slider for a parameter of the workflow"));
+    auto* menu = new QMenu(parameters_);
+    menu->setToolTipsVisible(true);
+    connect(parameters_, &QPushButton::clicked, this, [this, menu] {
+        menu->clear();
+        for (const ScenarioNumber& number : scenarioNumbers(*studio_->document().effective())) {
+            if (!number.path.starts_with("workload.")) continue;
+            QAction* action = menu->addAction(offerText(number));
+            action->setToolTip(plainTip(number.help));
+            action->setCheckable(true);
+            action->setChecked(std::ranges::count(studio_->document().sliders(), number.path, &ChosenSlider::key) > 0);
+            connect(action, &QAction::triggered, this, [this, key = number.path](bool wanted) { wanted ? add(toQString(key)) : studio_->document().removeSlider(key); });
+        }
+        menu->popup(parameters_->mapToGlobal(parameters_->rect().bottomLeft()));
+    });
+}
+
 bool WhatIfPanel::eventFilter(QObject* object, QEvent* event) {
     const bool down = event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Down;
     if (down || event->type() == QEvent::MouseButtonRelease) offerNumbers();
@@ -82,7 +109,7 @@ void WhatIfPanel::offerNumbers() {
         const auto matches = [&](const QString& text) { return std::ranges::all_of(words, [&](const QString& word) { return text.contains(word, Qt::CaseInsensitive); }); };
         const QString name = number.name + ' ' + toQString(number.path);
         if (byName.size() >= kMostOfferedNumbers || !matches(name + ' ' + number.help) || std::ranges::count(document.sliders(), number.path, &ChosenSlider::key) > 0) return;
-        auto* item = new QStandardItem(number.name.left(kLongestSliderName) + (number.value ? " · " + fieldText(*number.value, number.range) : QString()));
+        auto* item = new QStandardItem(offerText(number));
         item->setData(toQString(number.path), kSliderKeyRole);
         item->setToolTip(plainTip(number.help.isEmpty() ? toQString(number.path) : number.help));
         (matches(name) ? byName : byHelp) << item;
@@ -174,6 +201,7 @@ void WhatIfPanel::moveTo(const Row& row, double value) {
 
 void WhatIfPanel::showValues() {
     const Document& document = studio_->document();
+    parameters_->setVisible(!document.empty() && std::holds_alternative<Spec>(document.effective()->workload));
     search_->setEnabled(!document.empty());
     reset_->setEnabled(!document.empty() && anySliderMoved(document));
     for (Row& row : rows_) {

@@ -41,6 +41,7 @@ private:
         QPushButton* remove = nullptr;
     };
     void makeSearch();
+    void makeParameterMenu();
     void offerNumbers();
     void add(const QString& key);
     void makeRows();
@@ -55,6 +56,7 @@ private:
     QStandardItemModel* offered_;
     QCompleter* completer_;
     QLabel* delta_;
+    QPushButton* parameters_;
     QPushButton* reset_;
     QScrollArea* scroll_;
     std::vector<Row> rows_;

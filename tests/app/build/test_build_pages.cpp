@@ -257,6 +257,20 @@ private slots:
         QCOMPARE(makespan(), 10.0);
     }
 
+    void aWorkflowParameterBecomesASlider() {
+        ScenarioFile file;
+        file.workload = Spec{"chain", {{"tasks", "3"}}};
+        studio().edit({std::make_shared<ScenarioFile>(file), {}}, "chain", -1);
+        show("what-if");
+        click("workloadParameters");
+        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions().first()).center());
+        enter("workload.tasksValue", "5");
+        QCOMPARE(makespan(), 5.0);
+        QCOMPARE(studio().simulated()->digest->responses->mean, 3.0);
+        QCOMPARE(*studio().simulated()->digest->planned, 5.0);
+    }
+
     void slidersStayWithTheirEntries() {
         enter("typedFailure", "n0 dies at 1 s for 1 s");
         enter("typedFailure", "n0 dies at 4 s for 3 s");

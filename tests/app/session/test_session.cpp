@@ -201,7 +201,8 @@ private slots:
         platform.latency = {0};
         file.platform = platform;
         file.failures.crashes = {{"c", Time::zero()}, {"a", Time::zero()}};
-        QCOMPARE(whatIfLimits(file).maxNodes, 3u);
+        QCOMPARE(whatIfLimits(file).maxNodes, 16u);
+        QCOMPARE(std::get<InlinePlatform>(applyWhatIf(file, {.nodes = 5}).platform).nodes.size(), std::size_t{5});
         const ScenarioFile fewer = applyWhatIf(file, {.nodes = 2});
         const auto& kept = std::get<InlinePlatform>(fewer.platform);
         QCOMPARE(kept.nodes.size(), std::size_t{2});

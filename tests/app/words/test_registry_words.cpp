@@ -21,6 +21,7 @@
 #include "core/scenario/network_models.h"
 #include "core/schedule/decision_words.h"
 #include "core/schedule/families.h"
+#include "core/workloads/registry.h"
 #include "sim/place_words.h"
 #include "sim/reasons.h"
 #include "sim/session.h"
@@ -129,7 +130,7 @@ private slots:
     void init() { missing_.clear(); }
 
     void everyRegistryTextHasAnEntry() {
-        for (const auto* registry : {&schedulerRegistry(), &platformRegistry(), &networkRegistry(), &computeRegistry()}) {
+        for (const auto* registry : {&schedulerRegistry(), &platformRegistry(), &networkRegistry(), &computeRegistry(), &workloadRegistry()}) {
             for (const RegistryEntry& entry : *registry) {
                 need(entry.description);
                 for (const ParamDef& param : entry.params) need(param.help);

@@ -48,6 +48,28 @@ TEST(Workloads, EveryRowBuildsWithItsDefaultsAndExplainsItself) {
     }
 }
 
+TEST(Workloads, MoreLoadAndMoreTasksKeepTheSameArrivals) {
+    const TaskGraph calm = made("arrivals[tasks=50,load=0.4]"), busy = made("arrivals[tasks=51,load=0.8]");
+    const TaskGraph equal = made("arrivals[tasks=50,load=0.4,sizes=fixed]");
+    for (std::size_t t = 0; t < 50; ++t) {
+        EXPECT_EQ(calm.work(TaskId(t)), busy.work(TaskId(t)));
+        EXPECT_NEAR(calm.release(TaskId(t)), 2 * busy.release(TaskId(t)), 2e-9);
+        EXPECT_EQ(calm.release(TaskId(t)), equal.release(TaskId(t)));
+    }
+    EXPECT_EQ(made("arrivals[gap=2s,gaps=fixed]").release(TaskId(7)), 14);
+    EXPECT_NE(refusal("arrivals[gap=1e9]"), "built");
+}
+
+TEST(Workloads, FloodHasARoundForEachHop) {
+    EXPECT_EQ(kinds(made("flood[vertices=101]"))["join"], 50u);
+    EXPECT_LT(kinds(made("flood[vertices=101,shortcuts=20]"))["join"], 25u);
+    EXPECT_EQ(kinds(made("flood[vertices=5,graph=random,degree=1000]"))["join"], 1u);
+}
+
+TEST(Workloads, ChainWithSavePoints) {
+    EXPECT_EQ(made("chain[save-every=1h,save-cost=5min]").terms(TaskId(0)).save, (SavePoints{3600, 300}));
+}
+
 TEST(Workloads, Chain) {
     const TaskGraph graph = made("chain[tasks=5,work=2 Gflop,bytes=3 kB]");
     const GraphSummary sum = summarise(graph);
