@@ -4,6 +4,7 @@
 #include <cmath>
 #include <cstdio>
 #include <limits>
+#include <map>
 #include <set>
 
 #include <nlohmann/json.hpp>
@@ -166,15 +167,18 @@ std::string shapeCell(const SweepRow& row, const std::string& title) {
 void printFigureRows(const SweepPlan& plan, const SweepResult& result) {
     std::vector<std::string> heading;
     for (const Axis& axis : plan.axes) heading.push_back(axis.path);
-    for (const ProgramFigure& each : result.rows.front().figures)
-        heading.push_back((plan.base->file.programs.size() > 1 ? each.program + ": " : "") + each.figure.name);
+    const auto titleOfFigure = [&](const ProgramFigure& each) { return (plan.base->file.programs.size() > 1 ? each.program + ": " : "") + each.figure.name; };
+    std::map<std::string, std::size_t> columns;  // not every row has every figure
+    for (const SweepRow& row : result.rows)
+        for (const ProgramFigure& each : row.figures)
+            if (columns.emplace(titleOfFigure(each), heading.size()).second) heading.push_back(titleOfFigure(each));
     Table table(heading);
     for (const SweepRow& row : result.rows) {
         std::vector<std::string> cells;
         for (const Setting& setting : row.settings) cells.push_back(setting.value);
+        cells.resize(heading.size(), row.failure.empty() ? kNoFigure : "failed");
         for (const ProgramFigure& each : row.figures)
-            cells.push_back(!row.failure.empty() ? "failed" : each.figure.unit == "s" ? seconds(each.figure.value) : figure(each.figure.value, 4));
-        cells.resize(heading.size(), "failed");
+            if (row.failure.empty()) cells[columns[titleOfFigure(each)]] = each.figure.unit == "s" ? seconds(each.figure.value) : figure(each.figure.value, 4);
         table.add(std::move(cells));
     }
     table.print();

@@ -4,7 +4,9 @@
 #include <array>
 #include <atomic>
 #include <exception>
+#include <functional>
 #include <iterator>
+#include <string>
 
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/shapes_in_use.h"
@@ -22,6 +24,13 @@ constexpr double Metrics::* kAveraged[] = {&Metrics::speedup,     &Metrics::effi
                                            &Metrics::utilisation, &Metrics::throughput, &Metrics::bytesMoved};
 constexpr double SweepRow::* kAveragedTimes[] = {&SweepRow::meanResponse, &SweepRow::p99Response, &SweepRow::planned};
 
+// A program's figures differ between seeds: Raft has no election time without a second election. So they go by name.
+struct KeyedValue {
+    std::size_t key = 0;
+    double value = 0;
+};
+std::size_t keyOfFigure(const std::string& program, const Figure& figure) { return std::hash<std::string>()(program + '.' + figure.name); }
+
 // What one run left behind. Every run has its own, so that threads write side by side without locks.
 struct RunSlot {
     double makespan = 0;
@@ -29,7 +38,7 @@ struct RunSlot {
     std::array<double, std::size(kAveraged)> averaged{};
     std::array<double, std::size(kAveragedTimes)> times{};
     double cpuSeconds = 0;
-    std::vector<double> figures;  // those of shapeFigures(), then those of the programs
+    std::vector<KeyedValue> figures;  // those of shapeFigures(), then those of the programs
     std::string failure;
     bool done = false;
 };
@@ -117,9 +126,9 @@ private:
         for (std::size_t i = 0; i < std::size(kAveraged); ++i) slot.averaged[i] = metrics.*kAveraged[i];
         slot.cpuSeconds = finished.cpuSeconds;
         row.shapes = shapeFigures(finished, metrics);
-        for (const ShapeFigure& each : row.shapes) slot.figures.push_back(each.value);
-        for (const std::vector<Figure>& ofProgram : finished.figures)
-            for (const Figure& each : ofProgram) slot.figures.push_back(each.value);
+        for (const ShapeFigure& each : row.shapes) slot.figures.push_back({0, each.value});
+        for (std::size_t p = 0; p < finished.figures.size(); ++p)
+            for (const Figure& each : finished.figures[p]) slot.figures.push_back({keyOfFigure(finished.scenario->population->programs[p].name, each), each.value});
         if (!finished.complete()) slot.failure = finished.failure;
         slot.done = true;
         if (!first) return;
@@ -151,15 +160,16 @@ void average(const PlanWork& work, std::size_t point, SweepRow& row) {
         row.*kAveragedTimes[k] = mean(values);
     }
     for (std::size_t k = 0; k < row.shapes.size(); ++k) {
-        for (std::size_t seed = 0; seed < seeds; ++seed) values[seed] = work.slots[point + seed * work.rows.size()].figures[k];
+        for (std::size_t seed = 0; seed < seeds; ++seed) values[seed] = work.slots[point + seed * work.rows.size()].figures[k].value;
         row.shapes[k].value = mean(values);
     }
-    for (std::size_t k = 0; k < row.figures.size(); ++k) {
-        for (std::size_t seed = 0; seed < seeds; ++seed) {
-            const std::vector<double>& figures = work.slots[point + seed * work.rows.size()].figures;
-            values[seed] = row.shapes.size() + k < figures.size() ? figures[row.shapes.size() + k] : 0;
-        }
-        row.figures[k].figure.value = mean(values);
+    for (ProgramFigure& each : row.figures) {
+        const std::size_t key = keyOfFigure(each.program, each.figure);
+        values.clear();
+        for (std::size_t seed = 0; seed < seeds; ++seed)
+            for (const KeyedValue& found : work.slots[point + seed * work.rows.size()].figures)
+                if (found.key == key) values.push_back(found.value);
+        each.figure.value = mean(values);
     }
 }
 

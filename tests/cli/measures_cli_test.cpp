@@ -54,6 +54,17 @@ TEST_F(MeasuresCli, ResponsesAreTheSameAtEveryDetail) {
     EXPECT_DOUBLE_EQ(jsonOf("sweep s.json --repeat 2" + queue)["rows"][0]["meanResponse"], mean);
 }
 
+TEST_F(MeasuresCli, AProgramsFigureIsAveragedByName) {
+    const std::string raft =
+        R"( --set workload=null --set until=2s --set platform.nodes=3 --set 'programs.0={"name": "log", "run": "raft"}')"
+        R"( --set 'programs.0.inputs.0={"at": 1.5, "to": "log.n1", "word": "x=7"}' --set 'failures.crashes.0={"node": "n0", "at": 0.6}')";
+    double committed = 0;  // only the seeds in which n0 led have an election time before this figure
+    for (int seed = 1; seed <= 6; ++seed) committed += measure("log.commandsCommitted", raft + " --seed " + std::to_string(seed));
+    EXPECT_GT(committed, 0);
+    EXPECT_LE(committed, 6);
+    EXPECT_DOUBLE_EQ(jsonOf("sweep s.json --repeat 6" + raft)["rows"][0]["log.commandsCommitted"], committed / 6);
+}
+
 TEST_F(MeasuresCli, PlannedStandsBesideActual) {
     EXPECT_THAT(call("run s.json --scheduler heft" + crash_).output, testing::HasSubstr("planned 50 s, took 99 s"));
     const std::string csv = call("compare s.json --schedulers fifo,heft --csv").output;

@@ -1,4 +1,5 @@
 // What a run of Raft's servers comes to: how long the cluster was without a leader, and what a command costs.
+#include <algorithm>
 #include <bit>
 #include <deque>
 #include <set>
@@ -39,6 +40,7 @@ public:
                 if (record.a == leader) return lead(self, record.b, record.time);
                 return leave(self, record.time);
             case RecordKind::itemSet:
+                if (record.extra == commands) noteEntry(books_[self], record.a, record.b);
                 if (record.extra == commands && books_[self].leads && record.b != Record::kNone &&
                     kindOf(record.b) != CommandKind::noOp)
                     books_[self].waiting.push_back({record.a, record.time});
@@ -61,10 +63,12 @@ public:
             all.push_back({"split votes", (winnable - static_cast<double>(won_)) / winnable, ""});
         }
         if (successions_ > 0) all.push_back({"election time", succeeding_.seconds() / static_cast<double>(successions_), "s"});
-        if (latencies_.empty()) return all;
-        all.push_back({"median commit latency", latencies_.quantile(0.5), "s"});
-        all.push_back({"99 % commit latency", latencies_.quantile(0.99), "s"});
-        all.push_back({"messages a command", static_cast<double>(messages_) / static_cast<double>(latencies_.size()), ""});
+        if (!latencies_.empty()) {
+            all.push_back({"median commit latency", latencies_.quantile(0.5), "s"});
+            all.push_back({"99 % commit latency", latencies_.quantile(0.99), "s"});
+            all.push_back({"messages a command", static_cast<double>(messages_) / static_cast<double>(latencies_.size()), ""});
+        }
+        all.push_back({"commands committed", static_cast<double>(committedCommands_), ""});
         return all;
     }
 
@@ -75,7 +79,8 @@ private:
     };
     struct Book {
         bool leads = false;
-        std::deque<Waiting> waiting;  // commands it has appended as a leader and not committed
+        std::deque<Waiting> waiting;       // commands it has appended as a leader and not committed
+        std::deque<std::uint64_t> logged;  // ascending indices of the commands in its log that are not known to be committed
     };
 
     static std::uint64_t bitOf(std::uint32_t member) { return std::uint64_t{1} << member % kMostMembers; }
@@ -106,7 +111,15 @@ private:
         since_ = now;
         winnable_ = majorityIsUp();
     }
+    // The log ends at `index` now.
+    static void noteEntry(Book& book, std::uint64_t index, std::uint32_t command) {
+        while (!book.logged.empty() && book.logged.back() >= index) book.logged.pop_back();
+        if (command != Record::kNone && kindOf(command) != CommandKind::noOp) book.logged.push_back(index);
+    }
     void setCommit(Book& book, std::uint64_t index, Time now) {
+        for (; !book.logged.empty() && book.logged.front() <= index; book.logged.pop_front())
+            committedCommands_ += book.logged.front() > committed_ ? 1 : 0;
+        committed_ = std::max(committed_, index);
         for (; !book.waiting.empty() && book.waiting.front().index <= index; book.waiting.pop_front())
             latencies_.add(now - book.waiting.front().since);
     }
@@ -118,7 +131,8 @@ private:
     std::uint64_t won_ = 0;                      // of those
     std::uint64_t up_ = 0, voters_ = 0;          // sets of members
     std::uint64_t successions_ = 0, messages_ = 0;
-    std::uint32_t term_ = 0, leader_ = 0;  // the newest that had one, and who
+    std::uint64_t committed_ = 0, committedCommands_ = 0;  // the highest index; the entries up to it other than no-ops
+    std::uint32_t term_ = 0, leader_ = 0;                  // the newest that had one, and who
     bool led_ = false;
     bool winnable_ = false;      // since it was lost a majority has been up
     Time since_ = Time::zero();  // it has been without one
