@@ -287,7 +287,8 @@ TEST(ScenarioLaws, EveryGeneratedWorkloadIsFiniteAndOrdered) {
         for (const LawValue& l : all) EXPECT_TRUE(l.value.has_value() || l.id == "items-saturation") << l.id;
         const FormulaMakespan formula = formulaMakespan(scenario);
         EXPECT_GT(formula.lowerBound, 0);
-        EXPECT_LE(formula.lowerBound, formula.serialTotal);
+        const double lastRelease = scenario.graph->release(TaskId(scenario.graph->taskCount() - 1));  // not part of the serial total
+        EXPECT_LE(formula.lowerBound, formula.serialTotal + lastRelease);
         EXPECT_LE(formula.parallelForm, formula.serialTotal);
     }
 }

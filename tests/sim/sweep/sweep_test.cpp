@@ -158,6 +158,18 @@ TEST(Sweep, ErrorsNameThePoint) {
     holds(refusal({layered(), {}, {}, {}, 0}), "1 to 1000000 runs");
 }
 
+TEST(Sweep, TheValueAtAPathCanBeSetAgain) {
+    const ScenarioVariation variation(scenarioFrom(R"({"clusterloom": 1, "name": "5", "scheduler": {"use": "fifo", "tell": 2},
+        "workload": "chain[tasks=3]", "failures": {"crashes": [{"node": "n0", "at": 4}]}})")->file);
+    for (const auto& [path, text] : {std::pair("workload.tasks", "3"), {"workload.bytes", "1 MB"}, {"scheduler", "fifo"}, {"scheduler.tell", "2"},
+                                     {"scheduler.blocking", "false"}, {"name", R"("5")"}, {"until", "null"}, {"cluster.nodes", "4"},
+                                     {"failures.crashes.0", R"({"node":"n0","at":4})"}}) {
+        EXPECT_EQ(variation.valueAt(path).value(), text);
+        EXPECT_TRUE(variation.with(std::vector<Setting>{{path, text}}).ok()) << path;
+    }
+    for (const char* path : {"workload.taks", "seed.x", "failures.crashes.1.at", ""}) EXPECT_FALSE(variation.valueAt(path).ok()) << path;
+}
+
 TEST(Sweep, AnEarlierAxisGivesALaterOneItsMeaning) {
     const ScenarioPtr base = scenarioFrom(R"({"clusterloom": 1, "scheduler": "round-robin", "network": "unshared", "workload": "chain"})");
     const SweepResult result = run({base, {axis("network=max-min"), axis("network.tcp=none,lv08")}, {}, {}, 1}, 1);
