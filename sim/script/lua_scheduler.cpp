@@ -6,6 +6,7 @@
 
 #include "core/archive/input_file.h"
 #include "sim/script/lua_sandbox.h"
+#include "sim/script/script_advice.h"
 #include "sim/script/script_values.h"
 
 namespace loom {
@@ -112,7 +113,7 @@ public:
         end();
         if (failure_) return;
         if (const TaskId task = leftOut(schedule); task.valid()) {
-            failure_ = Error{name_, {}, "plan() left task " + std::string(schedule.graph().name(task)) + " without a node"};
+            failure_ = script::withAdvice(Error{name_, {}, "plan() left task " + std::string(schedule.graph().name(task)) + " without a node"}, text_);
             return;
         }
         schedule.emit(placements);
@@ -175,7 +176,7 @@ private:
     }
 
     void run(lua_CFunction body, std::uint64_t mostInstructions) {
-        if (const Status ran = sandbox_->run(body, mostInstructions); !ran) failure_ = ran.error().in(name_);
+        if (const Status ran = sandbox_->run(body, mostInstructions); !ran) failure_ = script::withAdvice(ran.error().in(name_), text_);
     }
 
     std::string name_, text_;
@@ -191,13 +192,13 @@ private:
 
 Result<std::unique_ptr<Scheduler>> makeLuaScheduler(const std::string& name, std::string_view text) {
     auto scheduler = std::make_unique<LuaScheduler>();
-    if (const Status opened = scheduler->open(name, text); !opened) return opened.error();
+    if (const Status opened = scheduler->open(name, text); !opened) return script::withAdvice(opened.error(), text);
     return std::unique_ptr<Scheduler>(std::move(scheduler));
 }
 
 Result<std::unique_ptr<Scheduler>> openScheduler(const Spec& spec, const std::string& baseFolder) {
     if (!namesScript(spec)) return makeScheduler(spec);
-    if (!spec.arguments.empty()) return failureAt("scheduler", "a script has no parameters: " + spec.text());
+    if (!spec.arguments.empty()) return failureAt("scheduler", "a script has no parameters: " + spec.text() + "; keep each variant in a file of its own");
     const std::filesystem::path path = std::filesystem::path(baseFolder) / spec.name;
     const Result<std::string> text = readInputFile(path.string(), LuaSandbox::kMostText);
     if (!text) return text.error();

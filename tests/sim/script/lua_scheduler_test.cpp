@@ -119,14 +119,34 @@ TEST(LuaScheduler, ExplainsInItsOwnWords) {
     EXPECT_EQ((*decision)->candidates.size(), 5u);
 }
 
+TEST(LuaScheduler, UsualMistakesSayWhatToWrite) {
+    for (const auto& [body, advice] : {std::pair("schedule.place(0, 1)", "count from 1"),
+             {"for _, t in ipairs(tasks) do schedule.place(t, 1) end", "tasks is no list"},
+             {"for _, n in pairs(nodes) do\n schedule.place(1, n) end", "nodes is no list"},
+             {"for t in tasks.topological() do end", "ipairs(list)"},
+             {"for _, n in ipairs(nodes.fitting(1)) do end", "for node, start, finish"},
+             {"schedule:place(1, 1)", "a dot"},
+             {"place(1, 1)", "calls schedule.place"},
+             {"tasks.rank()", "did you mean 'ranks'"},
+             {"tasks.successors(1)", "children"},
+             {"x = tasks[1].work", "tasks.work(task)"},
+             {"table.sort(tasks.topological())", "read-only"},
+             {"table.remove(tasks.topological())", "read-only"},
+             {"if 1 != 2 then end", "~="},
+             {"x = os.time()", "no clock"}}) {
+        const std::string said = errorOf(std::string("function plan()\r\n") + body + "\r\nend");
+        EXPECT_NE(said.find(advice), std::string::npos) << said;
+    }
+}
+
 TEST(LuaScheduler, AMistakeEndsTheRunWithFileAndLine) {
     EXPECT_EQ(errorOf("function plan()\n  local x = nil + 1\nend"), "my.lua:2: attempt to perform arithmetic on a nil value");
     EXPECT_EQ(errorOf("function react(ready)\n  place(ready[1], 99)\nend"), "my.lua:2: bad argument #2 to 'place' (99 is not one of the 4 nodes)");
-    EXPECT_EQ(errorOf("function plan() schedule.place(2, 1) end"), "my.lua:1: bad argument #1 to 'place' (task 2 comes before its parent 1)");
+    EXPECT_EQ(errorOf("function plan() schedule.place(2, 1) end"), "my.lua:1: bad argument #1 to 'place' (task 2 comes before its parent 1); tasks.topological() and tasks.by(keys) list parents first");
     EXPECT_EQ(errorOf("function plan() schedule.place(1, 1) end"), "my.lua: plan() left task t1 without a node");
     EXPECT_EQ(errorOf("function react(ready) place(ready[1], 1) place(ready[1], 2) end"),
-              "my.lua:1: bad argument #2 to 'place' (the task is placed already, or the node has no room for it now, or can never run it)");
-    EXPECT_EQ(errorOf("function react(ready) schedule.place(1, 1) end"), "my.lua:1: schedule is for plan() of a script without react()");
+              "my.lua:1: bad argument #2 to 'place' (the task is placed already, or the node has no room for it now, or can never run it); ask can_place(task, node) first");
+    EXPECT_EQ(errorOf("function react(ready) schedule.place(1, 1) end"), "my.lua:1: schedule is for plan() of a script without react(); react() calls place(task, node)");
 }
 
 TEST(LuaScheduler, ARunWhoseScriptErrsFailsWithTheReason) {
@@ -228,7 +248,7 @@ end)";
         const RunPtr script = run(file);
         EXPECT_EQ(script->outcome, Outcome::finished) << script->failure;
     }
-    EXPECT_EQ(errorOf("function plan() for n in nodes.fitting(2) do end end"), "my.lua:1: bad argument #1 to 'fitting' (task 2 comes before its parent 1)");
+    EXPECT_EQ(errorOf("function plan() for n in nodes.fitting(2) do end end"), "my.lua:1: bad argument #1 to 'fitting' (task 2 comes before its parent 1); tasks.topological() and tasks.by(keys) list parents first");
 }
 
 TEST(LuaScheduler, WorkIsUnknownWhereTaskTimesAre) {
