@@ -128,10 +128,21 @@ void printReasons(const Scenario& scenario, const TaskReasons& reasons, const Ma
     }
 }
 
+Json sideJson(const Scenario& scenario, const std::optional<DivergentDecision>& decision) {
+    if (!decision) return {};
+    Json json = madeJson(scenario, {*decision, decision->at, decision->kind == DecisionKind::recovery});
+    json["secondAttempt"] = decision->kind == DecisionKind::secondAttempt;
+    return json;
+}
+
 // One side of a divergence, or that it had nothing left to decide.
-void printSide(const Scenario& scenario, const std::optional<Decision>& decision) {
+void printSide(const Scenario& scenario, const std::optional<DivergentDecision>& decision) {
     std::printf("\n");
-    if (decision) return printDecision(scenario, *decision);
+    if (decision) {
+        if (decision->kind != DecisionKind::placement) std::printf("%s: ", scenario.file.scheduler.text().c_str());
+        const MadeDecision made{*decision, decision->at, decision->kind == DecisionKind::recovery};
+        return printDecision(scenario, *decision, &made, decision->kind == DecisionKind::secondAttempt);
+    }
     std::printf("%s: has nothing left to decide\n", scenario.file.scheduler.text().c_str());
 }
 
@@ -208,8 +219,8 @@ int diverge(const DivergeOptions& options) {
         json["same"] = !found->has_value();
         if (*found) {
             json["step"] = (*found)->step;
-            json["decisionA"] = (*found)->a ? decisionJson(*sides[0], *(*found)->a) : Json();
-            json["decisionB"] = (*found)->b ? decisionJson(*sides[1], *(*found)->b) : Json();
+            json["decisionA"] = sideJson(*sides[0], (*found)->a);
+            json["decisionB"] = sideJson(*sides[1], (*found)->b);
         }
         printJson(json);
     } else if (!*found) {

@@ -243,7 +243,7 @@ bool Comparison::goToParting(int direction) {
     parting_ = next;
     const Parting& parting = all[static_cast<std::size_t>(next)];
     decisions_.reset();
-    bothRequest_ = engine_->explainBoth(difference_->a, difference_->b, parting.task);
+    bothRequest_ = engine_->explainBoth(difference_->a, difference_->b, parting);
     for (ViewState* view : {view_, &sides_[0]->view, &sides_[1]->view}) {
         view->setCursor(parting.at);
         if (view->run()) view->select(counterpartOf(parting.task, *difference_->a->scenario, *view->run()->scenario));

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
+#include <span>
 
 #include "app/selection.h"
 
@@ -15,6 +17,42 @@ struct FirstPlace {
     NodeId node;
     Time at = Time::never();
 };
+
+struct AttemptBegin {
+    TaskId task;
+    NodeId node;
+    Time at;
+};
+
+// By task, then by time.
+std::vector<AttemptBegin> attemptBegins(const Run& run, const Progress& progress) {
+    std::vector<AttemptBegin> begins;
+    const Trace& trace = *run.trace;
+    for (std::size_t i = 0, size = trace.size(); i < size; ++i) {
+        if (i % kLook == 0 && progress.cancelled()) return {};
+        if (const Record& record = trace[i]; record.kind == RecordKind::computeBegin)
+            begins.push_back({record.task(), record.node(), record.time});
+    }
+    std::ranges::stable_sort(begins, {}, &AttemptBegin::task);
+    return begins;
+}
+
+bool isSameNode(const RunDifference& runs, NodeId a, NodeId b) {
+    return runs.a->scenario->platform->node(a).name == runs.b->scenario->platform->node(b).name;
+}
+
+std::optional<Parting> laterParting(const RunDifference& runs, std::span<const AttemptBegin> a, std::span<const AttemptBegin> b) {
+    for (std::size_t i = 0; i < std::min(a.size(), b.size()); ++i)
+        if (!isSameNode(runs, a[i].node, b[i].node))
+            return Parting{a[i].task, a[i].node, b[i].node, std::min(a[i].at, b[i].at), true, a[i].at, b[i].at};
+    return std::nullopt;
+}
+
+std::span<const AttemptBegin> beginsOfTask(const std::vector<AttemptBegin>& all, TaskId task) {
+    const auto [from, to] = std::equal_range(all.begin(), all.end(), AttemptBegin{task, {}, {}},
+                                             [](const AttemptBegin& x, const AttemptBegin& y) { return x.task < y.task; });
+    return {from, to};
+}
 
 std::vector<FirstPlace> firstPlaces(const Run& run, const Progress& progress) {
     std::vector<FirstPlace> places(run.scenario->graph->taskCount());
@@ -69,6 +107,7 @@ RunDifferencePtr makeDifference(const RunPtr& a, const RunPtr& b, const Progress
     difference->b = b;
     difference->busy = DifferenceSeries(busyCoresSeries(*a), busyCoresSeries(*b));
     const std::vector<FirstPlace> first = firstPlaces(*a, progress), second = firstPlaces(*b, progress);
+    const std::vector<AttemptBegin> beginsA = attemptBegins(*a, progress), beginsB = attemptBegins(*b, progress);
     if (progress.cancelled()) return nullptr;
     for (std::size_t t = 0; t < first.size(); ++t) {
         const TaskId same = counterpartOf(TaskId(t), *a->scenario, *b->scenario).task();
@@ -76,7 +115,11 @@ RunDifferencePtr makeDifference(const RunPtr& a, const RunPtr& b, const Progress
         ++difference->commonTasks;
         const FirstPlace &here = first[t], &there = second[same.index()];
         if (!here.node.valid() || !there.node.valid()) continue;
-        if (a->scenario->platform->node(here.node).name == b->scenario->platform->node(there.node).name) continue;
+        if (isSameNode(*difference, here.node, there.node)) {
+            if (const auto later = laterParting(*difference, beginsOfTask(beginsA, TaskId(t)), beginsOfTask(beginsB, same)))
+                difference->partings.push_back(*later);
+            continue;
+        }
         const Time at = std::min(here.at, there.at);
         if (!at.isNever()) difference->partings.push_back({TaskId(t), here.node, there.node, at});
     }

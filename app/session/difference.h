@@ -30,11 +30,13 @@ private:
     double largest_ = 0;
 };
 
-// A task whose first placement in `a` and in `b` is on different nodes.
+// A task that `a` and `b` put on different nodes: at first, or else for a later attempt that both make.
 struct Parting {
     TaskId task;  // of `a`
     NodeId a, b;
     Time at;  // the earlier of the two moments at which it takes its slot: an online placement, else the start
+    bool later = false;
+    Time beginA{}, beginB{};  // of that later attempt
 };
 
 struct RunDifference {

@@ -67,7 +67,7 @@ public:
     // Where two whole runs part.
     quint64 compare(const RunPtr& a, const RunPtr& b);
     // Why each of two runs placed `task` where it did.
-    quint64 explainBoth(const RunPtr& a, const RunPtr& b, TaskId task);
+    quint64 explainBoth(const RunPtr& a, const RunPtr& b, const Parting& parting);
     // Runs the scenario under every scheduler and `seeds` seeds; one per scheduler at least.
     quint64 measure(FilePtr file, std::vector<Spec> schedulers, std::uint32_t seeds);
     // Searches for the instance on which one scheduler does worst against another.

@@ -17,6 +17,18 @@ std::optional<Decision> decisionOf(const RunPtr& run, TaskId task) {
     return decision ? *decision : std::nullopt;
 }
 
+// The last one that sent the task to `node` before it began there.
+std::optional<Decision> laterDecisionOf(const RunPtr& run, TaskId task, NodeId node, Time begin) {
+    RunControl control;
+    const Result<TaskReasons> reasons = explainTask(*run, task, control);
+    if (!reasons) return std::nullopt;
+    const MadeDecision* last = nullptr;
+    for (const auto* list : {&reasons->decisions, &reasons->secondAttempts})
+        for (const MadeDecision& made : *list)
+            if (made.decision.chosen == node && made.at <= begin && (last == nullptr || made.at >= last->at)) last = &made;
+    return last != nullptr ? std::optional(last->decision) : std::nullopt;
+}
+
 }  // namespace
 
 void Engine::simulateInTurn(quint64 request, Newest& newest, Lane& lane, std::vector<FilePtr> files, WithFormulas formulas, Told told) {
@@ -69,12 +81,13 @@ quint64 Engine::compare(const RunPtr& a, const RunPtr& b) {
     return request;
 }
 
-quint64 Engine::explainBoth(const RunPtr& a, const RunPtr& b, TaskId task) {
+quint64 Engine::explainBoth(const RunPtr& a, const RunPtr& b, const Parting& parting) {
     const quint64 request = begin(newestBoth_);
-    both_->submit([this, request, a, b, task](RunControl& control) {
-        const std::optional<Decision> first = decisionOf(a, task);
+    both_->submit([this, request, a, b, parting](RunControl& control) {
+        const TaskId task = parting.task, same = counterpartOf(task, *a->scenario, *b->scenario).task();
+        const std::optional<Decision> first = parting.later ? laterDecisionOf(a, task, parting.a, parting.beginA) : decisionOf(a, task);
         if (control.progress.cancelled()) return;
-        const std::optional<Decision> second = decisionOf(b, counterpartOf(task, *a->scenario, *b->scenario).task());
+        const std::optional<Decision> second = parting.later ? laterDecisionOf(b, same, parting.b, parting.beginB) : decisionOf(b, same);
         post(request, newestBoth_, true,
              [this, request, task, first, second] { emit bothExplained(request, task, first, second); });
     });

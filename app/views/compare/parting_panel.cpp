@@ -107,7 +107,8 @@ void PartingPanel::refresh() {
 void PartingPanel::showHalf(const Half& half, std::size_t place, NodeId node, const std::optional<Decision>* decision) {
     const CompareSide& side = *comparison_->sides()[place];
     const std::shared_ptr<const Platform>& platform = side.run->scenario->platform;
-    half.title->setText(tr("<b>%1</b> %2: first placed on %3")
+    const bool later = comparison_->difference()->partings[static_cast<std::size_t>(comparison_->parting())].later;
+    half.title->setText((later ? tr("<b>%1</b> %2: placed again on %3") : tr("<b>%1</b> %2: first placed on %3"))
                             .arg(Comparison::letterOf(place), comparison_->nameOf(side).toHtmlEscaped(),
                                  toQString(platform->node(node).name).toHtmlEscaped()));
     const bool there = decision != nullptr && decision->has_value();

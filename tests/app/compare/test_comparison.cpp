@@ -63,6 +63,30 @@ private slots:
         QVERIFY(DifferenceSeries({}, {}).empty());
     }
 
+    // Both begin on n0, which crashes at 1 s. Then fifo takes the next node and heft's recovery the faster one.
+    void runsAlsoPartAfterACrash() {
+        const auto under = [](const char* scheduler) {
+            ScenarioFile file = *parseScenario("{\"clusterloom\": 1, \"workload\": \"chain[tasks=1,work=12]\"}", "s");
+            file.platform = *parseSpec("star[nodes=3,speeds=3;1;2]");
+            file.failures.crashes.push_back({"n0", Time::fromSeconds(1)});
+            file.scheduler = {scheduler, {}};
+            RunControl control;
+            return *simulate(*resolveScenario(file), control);
+        };
+        const RunDifferencePtr difference = makeDifference(under("fifo"), under("heft"), Progress());
+        QCOMPARE(difference->partings.size(), std::size_t{1});
+        const Parting& parting = difference->partings[0];
+        QVERIFY(parting.later && parting.a == NodeId(1) && parting.b == NodeId(2));
+        bool explained = false;
+        const QObject listener;
+        connect(&studio_->engine(), &Engine::bothExplained, &listener,
+                [&](quint64, TaskId, const std::optional<Decision>& a, const std::optional<Decision>& b) {
+                    explained = a && b && a->chosen == parting.a && b->chosen == parting.b;
+                });
+        studio_->engine().explainBoth(difference->a, difference->b, parting);
+        QTRY_VERIFY(explained);
+    }
+
     void partingsAreTheTasksOnOtherNodes() {
         const RunPtr a = runUnder("heft"), b = runUnder("round-robin");
         const Progress progress;
