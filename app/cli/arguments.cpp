@@ -102,6 +102,25 @@ CLI::Validator wholeNumber(std::uint64_t low, std::uint64_t high) {
             ""};
 }
 
+void addAssume(CLI::App& command, std::vector<std::string>& assume) {
+    command.add_option("--assume", assume, "what stands in for what a workload's file leaves out: runtime=10s|mean|median, size=1MB, cores=4; "
+                       "sizeFactor=1000 multiplies the sizes it states")
+        ->take_all()->allow_extra_args(false);
+}
+
+void addLanguage(CLI::App& command, std::string& language) {
+    command.add_option("--language,--lang", language, "of the HTML pages")
+        ->transform(CLI::IsMember({"en", "zh"}, CLI::ignore_case))
+        ->transform([](const std::string& word) { return word == "zh_CN" ? std::string("zh") : word; })
+        ->capture_default_str();
+}
+
+void joinRepeatedLists(CLI::App& app) {
+    for (CLI::App* command : app.get_subcommands({}))
+        for (const char* name : {"--schedulers", "--platforms", "--networks"})
+            if (CLI::Option* option = command->get_option_no_throw(name)) option->join(',');
+}
+
 Status checkOptions(const CLI::App& command, const std::vector<std::string>& words) {
     std::vector<std::string> known;
     for (const CLI::Option* option : command.get_options())

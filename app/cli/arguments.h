@@ -22,6 +22,18 @@ CLI::Validator outputFile();
 // another than was asked for.
 CLI::Validator wholeNumber(std::uint64_t low, std::uint64_t high);
 
+// Options that several commands have.
+void addAssume(CLI::App& command, std::vector<std::string>& assume);
+void addLanguage(CLI::App& command, std::string& language);
+// In every command of `app` that takes lists, "--scheduler a --scheduler b" becomes "--schedulers a,b"; platforms and networks too.
+void joinRepeatedLists(CLI::App& app);
+
+inline constexpr const char* kWhichStudy =
+    "Which of the three:\n"
+    "  compare     a first look at schedulers; its tests take the cases as a sample of others like them\n"
+    "  sweep       how a result changes with a number, such as nodes or bandwidth\n"
+    "  tournament  a ranking to publish, with file, figures and citation; its tests hold for the chosen cases only\n\n";
+
 // An Error for the first option that the command does not have; it names the nearest one.
 Status checkOptions(const CLI::App& command, const std::vector<std::string>& words);
 

@@ -18,12 +18,12 @@ using Json = nlohmann::ordered_json;
 constexpr double kFactors[] = {1, 1.01, 1.02, 1.05, 1.1, 1.2, 1.5, 2, 3, 5, 10};
 constexpr std::size_t kMostHeadToHead = 12;
 
-std::string percent(double share, int digits = 3) { return std::isfinite(share) ? formatNumber(share * 100, digits) + " %" : kNoFigure; }
+std::string percent(double share) { return std::isfinite(share) ? formatNumber(share * 100, 3) + " %" : kNoFigure; }
 
 std::string times(double ratio) { return std::isfinite(ratio) ? formatNumber(ratio, 4) + "x" : kNoFigure; }
 // "+12 % ± 3.4"
 std::string differenceText(const PairedDifference& d) {
-    return (d.mean > 0 ? "+" : "") + percent(d.mean, 2) + " ± " + formatNumber(d.half95 * 100, 2);
+    return percentDifference(1 + d.mean, 1) + " ± " + formatNumber(d.half95 * 100, 2);
 }
 
 // Best mean rank first.
@@ -39,11 +39,11 @@ void printStandings(const Contest& contest, const std::vector<Standing>& standin
     for (const std::size_t c : order) {
         const Standing& s = standings[c];
         table.add({contest.contestants()[c], formatNumber(s.meanRank, 3), std::to_string(s.best) + " of " + std::to_string(contest.cases().size()),
-                   times(s.meanRatio), formatNumber(s.ratio95, 2), times(s.worstRatio), times(s.boundRatio),
+                   percentDifference(s.meanRatio, 1), percent(s.ratio95), percentDifference(s.worstRatio, 1), times(s.boundRatio),
                    c == order.front() ? "" : differenceText(contest.difference(c, order.front()))});
     }
     table.print();
-    std::printf("\nvs best, worst, vs bound: the makespan as a multiple of the best of the case (mean, largest) and of its lower bound (mean);\n"
+    std::printf("\nvs best, worst: how much longer than the best of the case (arithmetic mean, largest); vs bound: mean multiple of its lower bound;\n"
                 "vs first: the mean difference to the first row, paired by case\n");
     const double apart = contest.criticalDifference();
     if (std::isfinite(apart))

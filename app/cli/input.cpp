@@ -14,6 +14,7 @@
 #include "core/scenario/stock_platforms.h"
 #include "core/scenario/workload_sources.h"
 #include "core/schedule/scheduler.h"
+#include "core/workloads/registry.h"
 #include "sim/script/lua_scheduler.h"
 
 namespace loom::cli {
@@ -135,6 +136,16 @@ Status placeScripts(std::vector<Spec>& schedulers, ScenarioFile& file) {
     return Done{};
 }
 
+// A file, or else a generator's text.
+Result<ScenarioFile> scenarioOfWord(const std::string& word) {
+    const Result<Spec> spec = parseSpec(word);
+    if (isFile(word) || !spec || !findEntry(workloadRegistry(), spec->name, "workload")) return loadScenarioFile(word);
+    ScenarioFile file;
+    file.name = spec->text();
+    file.workload = *spec;
+    return file;
+}
+
 // Each under the name of the file that it is about.
 void tellWarnings(const Scenario& scenario, const std::string& input, const std::string& platform) {
     const auto* reference = std::get_if<FileReference>(&scenario.file.platform);
@@ -154,7 +165,7 @@ Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overr
 }
 
 Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides, std::vector<Spec>& schedulers) {
-    Result<ScenarioFile> file = loadScenarioFile(path);
+    Result<ScenarioFile> file = scenarioOfWord(path);
     if (!file && !isFile(path)) return Error{path, {}, file.error().cause + hintForNoFile(path)};
     if (!file) return file.error().in(path);
     const std::string title = titleOf(path);

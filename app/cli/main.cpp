@@ -27,13 +27,7 @@ std::string typed;
 void addExample(CLI::App& command, const std::string& words) { command.footer("Example:\n  clusterloom " + command.get_name() + " " + words); }
 
 void addInput(CLI::App& command, std::string& input) {
-    command.add_option("INPUT", input, "scenario or workload file; - is standard input")->required()->transform(inputFile());
-}
-
-void addAssume(CLI::App& command, std::vector<std::string>& assume) {
-    command.add_option("--assume", assume, "what stands in for what a workload's file leaves out: runtime=10s|mean|median, size=1MB, cores=4; "
-                       "sizeFactor=1000 multiplies the sizes it states")
-        ->take_all()->allow_extra_args(false);
+    command.add_option("INPUT", input, "scenario, workload file or generator such as cholesky[tiles=7]; - is standard input")->required()->transform(inputFile());
 }
 
 void addSettings(CLI::App& command, Overrides& overrides) {
@@ -65,7 +59,7 @@ void addKeptFiles(CLI::App& command, KeptFiles& kept) {
     command.add_option("--save", kept.saveFile, "save the run (.loom); see 'clusterloom replay' and 'clusterloom convert'")->transform(outputFile());
     command.add_option("--report", kept.reportFile, "write a self-contained HTML report")->transform(outputFile());
     command.add_option("--player", kept.playerFile, "write an HTML page that plays and explains the run")->transform(outputFile());
-    command.add_option("--language", kept.language, "of the report and the player")->transform(CLI::IsMember({"en", "zh"}, CLI::ignore_case))->capture_default_str();
+    addLanguage(command, kept.language);
     kept.command = typed;
 }
 
@@ -113,7 +107,7 @@ void addGridOptions(CLI::App& command, Options& options) {
     command.add_option("--schedulers,--scheduler", options.schedulers, "comma-separated schedulers, or 'all'")->check(notEmpty());
     command.add_option("--networks,--network", options.networks, "comma-separated network models, or 'all'")->check(notEmpty());
     addConditions(command, options.overrides);
-    command.add_option("--repeat", options.repeat, "seeds per point, for a 95 % interval")->transform(wholeNumber(1, 100'000));
+    command.add_option("--repeat,--seeds", options.repeat, "seeds per case, for a 95 % interval (default: 1)")->transform(wholeNumber(1, 100'000));
     command.add_option("--jobs", options.jobs, "threads (default: one a core); results are the same for any number")->transform(wholeNumber(1, 1024));
     command.add_flag("--json", options.json, "one JSON object");
     command.add_flag("--csv", options.csv, "comma-separated values with a heading");
@@ -124,12 +118,12 @@ void addSweepCommands(CLI::App& app, int& status) {
     static CompareOptions compareOptions;
     static SweepOptions sweepOptions;
     compareOptions.schedulers = "fifo,round-robin,min-min,heft,peft";
-    CLI::App* compareCommand = app.add_subcommand("compare", "Run scenarios under several schedulers and say who wins");
-    compareCommand->add_option("INPUT", compareOptions.inputs, "scenario or workload files")->required()->transform(inputFile());
+    CLI::App* compareCommand = app.add_subcommand("compare", "Put schedulers side by side, with all measures");
+    compareCommand->add_option("INPUT", compareOptions.inputs, "scenarios, workload files or generators such as cholesky[tiles=7]")->required()->transform(inputFile());
     addGridOptions(*compareCommand, compareOptions);
     compareCommand->get_option("--schedulers")->capture_default_str();
     compareCommand->add_option("--platforms,--platform", compareOptions.platforms, "comma-separated platforms; every input runs on each")->check(notEmpty());
-    compareCommand->footer(
+    compareCommand->footer(std::string(kWhichStudy) +
         "All schedulers of a case run under the same random numbers. Several cases (inputs, platforms, networks, seeds) are\n"
         "summed up: mean ranks with the Nemenyi test, ratios to the best and to the lower bound, wins and paired differences\n"
         "with 95 % intervals, performance profiles. Seeds make cases of their own only where something is drawn from them.\nExamples:\n"
@@ -143,7 +137,7 @@ void addSweepCommands(CLI::App& app, int& status) {
     sweepCommand->add_option("--platform", sweepOptions.overrides.platform, "platform file or text form, e.g. star[nodes=16]")->transform(inputFile());
     sweepCommand->add_option("--vary", sweepOptions.vary, "PATH=a..b, PATH=a..b:step, PATH=a..b*factor or PATH=a,b,c; several make a grid")
         ->take_all()->allow_extra_args(false);
-    sweepCommand->footer(
+    sweepCommand->footer(std::string(kWhichStudy) +
         "PATH names a key of the scenario file or a parameter of a text form in it, e.g. platform.nodes,\n"
         "platform.bandwidth, network.tcp, failures.random.0.mttf, retry.attempts, seed. Values may have units.\n"
         "cluster.nodes, .bandwidth, .mttf and .mttr fit any platform; one from a file or without 'nodes' becomes a star.\n"
@@ -199,7 +193,7 @@ void addAdversaryCommand(CLI::App& app, int& status) {
     command->add_option("--evaluations", options.evaluations, "instances to try")->transform(wholeNumber(1, 1'000'000'000))->capture_default_str();
     command->add_option("--restarts", options.restarts, "searches to share them out among")->transform(wholeNumber(1, 100'000))->capture_default_str();
     command->add_option("--seed", options.seed, "seed of the search")->transform(wholeNumber(0, UINT64_MAX))->capture_default_str();
-    command->add_option("--out", options.outFile, "write the worst instance as a scenario");
+    command->add_option("--out", options.outFile, "write the worst instance as a scenario")->transform(outputFile());
     command->add_flag("--json", options.json, "one JSON object");
     command->footer("Ctrl+C stops and gives the worst instance so far.\nExample:\n  clusterloom adversary heft cpop --evaluations 20000 --out hard.json");
     command->callback([&status] { status = adversary(options); });
@@ -272,7 +266,7 @@ void addConvertCommand(CLI::App& app, int& status) {
     command->add_option("--to", options.format, "format; without it the extension of OUT says");
     addSettings(*command, options.overrides);
     command->add_option("--table", options.table, "the table of a saved run to write as CSV");
-    command->add_option("--language", options.language, "of the HTML report and player")->transform(CLI::IsMember({"en", "zh"}, CLI::ignore_case))->capture_default_str();
+    addLanguage(*command, options.language);
     command->add_flag("--json", options.json, "one JSON object");
     command->footer(formatsHelp() +
                     "\nWhat the target cannot carry and the input has is a warning. Files are written whole or not at all.\n"
@@ -348,6 +342,9 @@ int parseAndRun(int argc, const char* const* argv) {
     addLessonCommand(app, status);
     addRegistryCommands(app, status);
     addDocumentCommands(app);
+    joinRepeatedLists(app);
+    // Set last, or every command would inherit it.
+    app.footer(std::string(kWhichStudy) + "Exit status: 0 done; 1 a run failed, was interrupted or did not verify; 2 bad input or usage.");
     std::vector<std::string> words(argv + 1, argv + argc);
     if (const loom::Status settled = settleCommandWords(app, words); !settled) return reportError(settled.error());
     std::reverse(words.begin(), words.end());  // as the parser takes them

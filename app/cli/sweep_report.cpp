@@ -75,7 +75,6 @@ Json rowJson(const SweepRow& row, bool times) {
     return json;
 }
 
-// RFC 4180: quotes around what holds a comma, a quote or a line end.
 std::string csvCell(const Json& value) {
     if (value.is_null() || (value.is_number_float() && !std::isfinite(value.get<double>()))) return "";
     if (!value.is_string()) return value.dump();
@@ -211,8 +210,14 @@ void printRows(const SweepPlan& plan, const SweepResult& result) {
         for (const Setting& setting : row.settings) cells.push_back(setting.value);
         if (!plan.schedulers.empty()) cells.push_back(row.schedulers);
         if (plan.networks.size() > 1) cells.push_back(row.network.text());
+        if (row.makespans.empty()) {
+            cells.insert(cells.end(), {kNoFigure, kNoFigure, "failed"});
+            cells.resize(heading.size(), kNoFigure);
+            table.add(std::move(cells));
+            continue;
+        }
         const double makespan = mean(row.makespans);
-        for (const std::string& cell : {row.makespans.empty() ? "-" : seconds(makespan), row.makespans.size() > 1 ? secondsBeside(halfWidth95(row.makespans), makespan) : "-",
+        for (const std::string& cell : {seconds(makespan), row.makespans.size() > 1 ? secondsBeside(halfWidth95(row.makespans), makespan) : "-",
                                         row.failure.empty() ? percentDifference(makespan, best) : "failed", figure(row.metrics.speedup, 4),
                                         figure(row.metrics.efficiency, 4), figure(row.metrics.slr, 4),
                                         figure(row.metrics.utilisation * 100, 3) + " %", formatQuantity(row.metrics.bytesMoved, Dimension::bytes)})

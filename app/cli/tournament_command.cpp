@@ -14,6 +14,7 @@
 #include "app/cli/watched.h"
 #include "app/paced_checkpoint.h"
 #include "app/version.h"
+#include "core/base/shell_text.h"
 #include "core/scenario/scenario_paths.h"
 #include "core/schedule/scheduler.h"
 #include "core/tournament/tournament_file.h"
@@ -23,18 +24,23 @@ namespace loom::cli {
 
 namespace {
 
+constexpr const char* kRunAnew = "; --again --replace runs it anew";
+
 struct TournamentOptions {
     std::vector<std::string> inputs;
-    std::optional<std::string> schedulers, platforms, network, name;
+    std::optional<std::string> schedulers, platforms, network, compute, name;
+    std::vector<std::string> assume;
     std::optional<std::uint64_t> seed;
     std::optional<std::uint32_t> repeat;
-    std::string outFile;
+    std::string outFile, table;
     unsigned jobs = 0;
-    bool again = false, verify = false, json = false, csv = false;
+    bool again = false, replace = false, verify = false, json = false, csv = false;
 };
 
 Result<Tournament> askedTournament(const TournamentOptions& options) {
-    if (options.again || options.verify) return Error{options.inputs.front(), {}, "--again and --verify need a tournament file"};
+    if (options.again || options.verify)
+        return Error{
+            options.inputs.front(), {}, "--again and --verify need a tournament file; --replace overwrites that of --out"};
     TournamentQuestion question{options.name.value_or("")};
     Result<std::vector<Spec>> schedulers = schedulerList("--schedulers", options.schedulers.value_or(kUsualSchedulers));
     if (!schedulers) return schedulers.error();
@@ -47,6 +53,10 @@ Result<Tournament> askedTournament(const TournamentOptions& options) {
         const Result<Spec> network = parseOption("--network", options.network.value_or(workflow->network.text()));
         if (!network) return network.error();
         workflow->network = *network;
+        const Result<Spec> compute = parseOption("--compute", options.compute.value_or(workflow->compute.text()));
+        if (!compute) return compute.error();
+        workflow->compute = *compute;
+        if (const Status assumed = applyAssumptions(options.assume, *workflow); !assumed) return assumed.error().in(input);
         question.workflows.push_back(std::move(*workflow));
     }
     for (const std::string& word : splitList(options.platforms.value_or(kOwnCluster))) {
@@ -61,22 +71,32 @@ Result<Tournament> askedTournament(const TournamentOptions& options) {
 
 Result<Tournament> storedTournament(const TournamentOptions& options) {
     if (options.inputs.size() > 1 || options.schedulers || options.platforms || options.network || options.name || options.seed ||
-        options.repeat)
-        return Error{options.inputs.front(),
-                     {},
-                     "holds the whole question; it takes no other input, schedulers, platforms, network, name or seeds"};
+        options.repeat || options.compute || !options.assume.empty())
+        return Error{
+            options.inputs.front(),
+            {},
+            "holds the whole question; it takes no other input, schedulers, platforms, models, assumptions, name or seeds"};
     Result<Tournament> tournament = loadTournament(options.inputs.front());
     if (tournament && options.again) tournament->results.clear();
     return tournament;
 }
 
-// A file at `path` must be the same tournament; its results are taken over, so that the same command resumes.
-Status resumeFrom(const std::string& path, Tournament& tournament, const Progress& progress) {
+// Where the file of --out is the same tournament its results are taken over, so that the same command resumes.
+Status resumeFrom(const TournamentOptions& options, Tournament& tournament, const Progress& progress) {
+    const std::string& path = options.outFile;
     std::error_code failed;
     if (!std::filesystem::exists(path, failed)) return Done{};
     Result<Tournament> there = isTournamentFile(path) ? loadTournament(path) : Result<Tournament>(Error{});
-    if (!there || questionDigest(*there) != questionDigest(tournament))
-        return Error{path, {}, "is not this tournament and would be lost; write to another file"};
+    if (!there) return Error{path, {}, "is not this tournament and would be lost; write to another file"};
+    const bool same = questionDigest(*there) == questionDigest(tournament);
+    if (options.replace && (!same || options.again || there->version != tournament.version)) return Done{};
+    if (!same) {
+        const Status inputs = there->runsDone() > 0 ? checkInputs(*there) : Done{};
+        return Error{path,
+                     {},
+                     "its results would be lost (" + (inputs ? "they answer another question" : inputs.error().text()) +
+                         "); add --replace, or write to another file"};
+    }
     if (there->runsDone() <= tournament.runsDone()) return Done{};
     tournament.results = std::move(there->results);
     tournament.version = there->version;
@@ -88,15 +108,19 @@ Status computeTournament(Tournament& tournament, const std::string& own, const T
     Progress progress;
     const Watched watched(progress, "tournament");
     if (tournament.runsDone() == 0 || !tournament.complete())
-        if (const Status prepared = prepareTournament(tournament, programVersion(), progress); !prepared)
-            return prepared.error().in(own);
+        if (const Status prepared = prepareTournament(tournament, programVersion(), progress, reportWarning); !prepared) {
+            Error error = prepared.error().in(own);
+            if (tournament.runsDone() > 0) error.cause += kRunAnew;
+            return error;
+        }
     std::error_code failed;
-    if (options.again && std::filesystem::equivalent(own, options.outFile, failed))
-        return Error{own, {}, "its results would be lost; write to another file"};
+    if (options.again && !options.replace && std::filesystem::equivalent(own, options.outFile, failed))
+        return Error{own, {}, "its results would be lost; add --replace, or write to another file"};
     if (!options.outFile.empty())
-        if (const Status resumed = resumeFrom(options.outFile, tournament, progress); !resumed)
+        if (const Status resumed = resumeFrom(options, tournament, progress); !resumed)
             return resumed.error().in(options.outFile);
-    const std::string path = options.outFile.empty() && !options.again && !tournament.complete() ? own : options.outFile;
+    const std::string path =
+        options.outFile.empty() && (!options.again || options.replace) && !tournament.complete() ? own : options.outFile;
     const auto save = [&] { return path.empty() ? Status(Done{}) : saveTournament(tournament, path); };
     return tournament.complete() ? save() : runTournament(tournament, options.jobs, progress, pacedCheckpoint(save));
 }
@@ -123,7 +147,20 @@ int verifyAndPrint(const Tournament& tournament, const TournamentOptions& option
     return differences->empty() ? kDone : kRunFailed;
 }
 
-int holdTournament(const TournamentOptions& options) {
+void printHowToRepeat(const TournamentOptions& options, bool stored) {
+    const bool inPlace = options.outFile.empty() && stored && (!options.again || options.replace);
+    const std::string& path = inPlace ? options.inputs.front() : options.outFile;
+    if (path.empty())
+        std::printf("not saved: --out FILE keeps it for figures and --verify\n");
+    else
+        std::printf(
+            "repeat: clusterloom tournament %s --verify\nfigure: clusterloom-gui %s --figure tournament-ranks --width 85mm --out "
+            "ranks.pdf\n",
+            shellLine({path}).c_str(), shellLine({path}).c_str());
+}
+
+int holdTournament(TournamentOptions options) {
+    options.csv = options.csv || !options.table.empty();
     if (options.json && options.csv) return reportError(failure("give either --json or --csv"));
     if (options.verify && (options.again || options.csv || !options.outFile.empty()))
         return reportError(failure("--verify goes with none of --again, --csv and --out"));
@@ -131,15 +168,23 @@ int holdTournament(const TournamentOptions& options) {
     Result<Tournament> tournament = stored ? storedTournament(options) : askedTournament(options);
     if (!tournament) return reportError(tournament.error());
     if (options.verify) return verifyAndPrint(*tournament, options);
+    if (stored && tournament->complete())
+        if (const Status inputs = checkInputs(*tournament); !inputs)
+            reportWarning("these are the recorded results; " + inputs.error().text() + kRunAnew);
     if (const Status done = computeTournament(*tournament, stored ? options.inputs.front() : "", options); !done)
         return reportError(done.error());
-    if (options.json)
+    const int status = reportFailedRuns(*tournament);
+    if (options.json) {
         printJson(tournamentJson(*tournament));
-    else if (options.csv)
-        printCsv(tournamentRows(*tournament));
-    else
+    } else if (options.csv) {
+        printCsv(options.table == "ranks"   ? rankRows(*tournament)
+                 : options.table == "cases" ? caseRows(*tournament)
+                                            : tournamentRows(*tournament));
+    } else {
         printTournament(*tournament);
-    if (tournament->complete()) return kDone;
+        printHowToRepeat(options, stored);
+    }
+    if (tournament->complete()) return status;
     return reportError(failure("cancelled; " + std::to_string(tournament->runsDone()) + " of " +
                                std::to_string(tournament->question.runs()) + " runs are done"),
                        kRunFailed);
@@ -164,21 +209,30 @@ void addTournamentCommand(CLI::App& app, int& status) {
         ->check(notEmpty());
     command->add_option("--network", options.network, "network model of all inputs; see 'clusterloom networks'")
         ->check(notEmpty());
+    command->add_option("--compute", options.compute, "compute model of all inputs; see 'clusterloom compute'")
+        ->check(notEmpty());
+    addAssume(*command, options.assume);
     command->add_option("--seed", options.seed, "the first seed (default: 1)")->transform(wholeNumber(0, UINT64_MAX));
-    command->add_option("--repeat", options.repeat, "seeds per case (default: 20)")->transform(wholeNumber(1, 100'000));
+    command->add_option("--repeat,--seeds", options.repeat, "seeds per case (default: 20)")->transform(wholeNumber(1, 100'000));
     command->add_option("--name", options.name, "a title for the citation");
     command->add_option("--out", options.outFile, "the tournament file, written as runs end; the same command resumes it")
         ->transform(outputFile());
-    command->add_flag("--again", options.again, "run a file's question from the start; the file stays as it is");
+    command->add_flag("--again", options.again,
+                      "run a file's question from the start; without --replace the file stays as it is");
+    command->add_flag("--replace", options.replace, "overwrite an earlier tournament, as after editing a script");
     command->add_flag("--verify", options.verify, "repeat a file's runs and compare fingerprints; status 1 if any differs");
     command->add_option("--jobs", options.jobs, "threads (default: one a core); results are the same for any number")
         ->transform(wholeNumber(1, 1024));
     command->add_flag("--json", options.json, "one JSON object");
     command->add_flag("--csv", options.csv, "every run as comma-separated values with a heading");
+    command->add_option("--table", options.table, "as CSV, a row for each scheduler, each case and scheduler, or each run")
+        ->transform(CLI::IsMember({"ranks", "cases", "runs"}, CLI::ignore_case));
     command->footer(
+        std::string(kWhichStudy) +
         "Ranks are 95 % intervals from paired t-tests over the seeds with Holm's correction; they hold for the chosen cases.\n"
         "An unfinished file is resumed in place.\nExamples:\n"
         "  clusterloom tournament SCENARIO montage --platforms 'own,star[nodes=16]' --schedulers heft,fifo,my.lua --out t.json\n"
+        "  clusterloom tournament t.json --again --replace\n  clusterloom tournament t.json --table ranks\n"
         "  clusterloom tournament t.json --verify");
     command->callback([&status] { status = holdTournament(options); });
 }

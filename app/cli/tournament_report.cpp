@@ -1,6 +1,8 @@
 #include "app/cli/tournament_report.h"
 
+#include <algorithm>
 #include <cstdio>
+#include <set>
 
 #include <nlohmann/json.hpp>
 
@@ -69,26 +71,69 @@ void printRankTable(const TournamentQuestion& question, const Ranking& ranking) 
     table.print();
 }
 
-void printFirstFailures(const Tournament& tournament) {
+void printRankNotes(const TournamentQuestion& question, const Ranking& ranking) {
+    std::set<std::string> networks;
+    std::string names;
+    for (const ScenarioFile& workflow : question.workflows)
+        if (networks.insert(workflow.network.text()).second) names += (names.empty() ? "" : "; ") + workflow.network.text();
+    std::printf("\nbehind: how much longer than the first (geometric mean)\nnetwork: %s\n", names.c_str());
+    if (const auto steady = std::ranges::count(ranking.ranks, true, &SchedulerRank::steady); steady > 1)
+        std::printf(
+            "the seeds change nothing for %td of %zu schedulers: any difference between those counts, but for these cases only;\n"
+            "a platform such as star[heterogeneity=uniform] draws other speeds under each seed\n",
+            steady, ranking.ranks.size());
+}
+
+// Every row begins as `start` and has all columns, also where a scheduler has no rank.
+void addRankRows(const TournamentQuestion& question, const Ranking& ranking, ordered_json start, ordered_json& rows) {
+    for (const char* key :
+         {"scheduler", "bestRank", "worstRank", "makespan", "ratio", "ratioLow", "ratioHigh", "fastest", "failures"})
+        start[key] = nullptr;
+    const ordered_json all = rankingJson(question, ranking);
+    for (const ordered_json& rank : all["ranks"]) {
+        rows.push_back(start);
+        rows.back().update(rank);
+        if (!rank.contains("bestRank")) rows.back()["failure"] = "did not finish every run";
+    }
+}
+
+}  // namespace
+
+int reportFailedRuns(const Tournament& tournament) {
     const TournamentQuestion& question = tournament.question;
     std::vector<bool> told(question.schedulers.size());
     for (std::size_t run = 0; run < tournament.results.size(); ++run) {
         const TournamentCell cell = question.cellOf(run);
         if (tournament.results[run].failure.empty() || told[cell.scheduler]) continue;
         told[cell.scheduler] = true;
-        reportWarning(question.schedulerName(cell.scheduler) + " failed on " + question.caseName(cell.caseIndex) + ": " +
-                      tournament.results[run].failure);
+        reportError(failureAt(question.caseName(cell.caseIndex) + ", " + question.schedulerName(cell.scheduler),
+                              "the run failed: " + tournament.results[run].failure));
     }
+    return std::ranges::count(told, true) > 0 ? kRunFailed : kDone;
 }
 
-}  // namespace
+ordered_json rankRows(const Tournament& tournament) {
+    ordered_json rows = ordered_json::array();
+    addRankRows(tournament.question, rankTournament(tournament).overall, {}, rows);
+    return rows;
+}
+
+ordered_json caseRows(const Tournament& tournament) {
+    const TournamentQuestion& question = tournament.question;
+    const TournamentRanking ranking = rankTournament(tournament);
+    ordered_json rows = ordered_json::array();
+    for (std::size_t c = 0; c < question.cases(); ++c)
+        addRankRows(question, ranking.cases[c],
+                    {{"workflow", question.workflowOf(c).name}, {"cluster", clusterName(question.clusterOf(c))}}, rows);
+    return rows;
+}
 
 void printTournament(const Tournament& tournament) {
     const TournamentQuestion& question = tournament.question;
     const TournamentRanking ranking = rankTournament(tournament);
-    printFirstFailures(tournament);
     std::printf("%s\n\n", verdictOf(question, ranking.overall).c_str());
     printRankTable(question, ranking.overall);
+    printRankNotes(question, ranking.overall);
     if (ranking.overall.lostTrials > 0)
         std::printf("left out: %zu pairs of case and seed that no scheduler finished\n", ranking.overall.lostTrials);
     if (question.cases() > 1) {

@@ -11,5 +11,10 @@ void printTournament(const Tournament& tournament);
 nlohmann::ordered_json tournamentJson(const Tournament& tournament);
 // One object for each run that is done.
 nlohmann::ordered_json tournamentRows(const Tournament& tournament);
+// One for each scheduler, best first; the same for each case.
+nlohmann::ordered_json rankRows(const Tournament& tournament);
+nlohmann::ordered_json caseRows(const Tournament& tournament);
+// An error line for the first failure of each scheduler. Returns the exit status.
+int reportFailedRuns(const Tournament& tournament);
 
 }  // namespace loom::cli

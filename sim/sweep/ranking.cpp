@@ -60,6 +60,7 @@ std::vector<SeedScores> scoreField(const std::vector<std::vector<TrialResults>>&
         const SeedScores& own = scores[field[i]];
         ranking.ranks[field[i]] = {
             .bestRank = 1, .worstRank = field.size(), .makespan = std::exp(mean(own)), .fastest = standings[i].best};
+        ranking.ranks[field[i]].steady = own.size() > 1 && std::ranges::min(own) == std::ranges::max(own);
         ranking.seedsMatter |= std::ranges::min(own) != std::ranges::max(own);
     }
     return scores;

@@ -18,6 +18,7 @@ struct SchedulerRank {
     double ratioLow = 1, ratioHigh = 1;       // 95 % interval of that, paired by seed
     std::size_t fastest = 0;                  // trials in which no ranked scheduler was faster
     std::size_t failures = 0;                 // trials that it did not finish and another did
+    bool steady = false;                      // its score is the same under each of several seeds
     [[nodiscard]] bool ranked() const { return bestRank > 0; }
 };
 

@@ -38,7 +38,8 @@ std::string outcomeText(const TournamentResult& result) {
 
 }  // namespace
 
-Status prepareTournament(Tournament& tournament, const std::string& version, const Progress& progress) {
+Status prepareTournament(Tournament& tournament, const std::string& version, const Progress& progress,
+                         const std::function<void(const std::string&)>& warn) {
     if (tournament.runsDone() > 0) {
         if (tournament.version != version)
             return failureAt("version", "begun by version '" + tournament.version + "'; this is '" + version +
@@ -60,6 +61,8 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
         // A case that only some schedulers refuse is a result about those.
         for (std::size_t s = 1; !scenario && s < question.schedulers.size() && !progress.cancelled(); ++s) scenario = build(s);
         if (!scenario) return failureAt(question.caseName(c), scenario.error().text());
+        if (warn)
+            for (const std::string& warning : (*scenario)->warnings) warn(question.workflowOf(c).name + ": " + warning);
     }
     tournament.inputs = std::move(*inputs);
     tournament.version = version;

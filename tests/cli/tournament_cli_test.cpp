@@ -36,5 +36,74 @@ TEST(TournamentCommand, WritesOneFileThatMovesVerifiesAndKeepsItsInputs) {
     EXPECT_THAT(changed.errors, testing::HasSubstr("my.lua: has changed"));
 }
 
+using testing::HasSubstr;
+
+// A task of 6 flop takes 2 s on the first node and 6 s on the second.
+constexpr const char* kOneTask = " 'chain[tasks=1,work=6]' --platform 'star[nodes=2,speeds=3;1]' ";
+
+TEST(TournamentCommand, AnEditedScriptIsNoticedAndRunsAgain) {
+    const ScratchFolder folder;
+    const auto call = [&](const std::string& words) { return clusterloom("tournament " + words, folder.path()); };
+    const std::string ask = std::string(kOneTask) + "--scheduler heft --scheduler my.lua --seeds 5 --compute slots --out ";
+    folder.write("my.lua", "function plan() schedule.place(1, 1) end");
+    EXPECT_THAT(call(ask + "t.json").output,
+                testing::AllOf(HasSubstr("change nothing for 2 of 2"), HasSubstr("t.json --verify")));
+    folder.write("my.lua", "function plan() schedule.place(1, 2) end");
+    EXPECT_THAT(call("t.json").errors, HasSubstr("my.lua: has changed"));
+    EXPECT_THAT(call(ask + "t.json").errors, testing::AllOf(HasSubstr("my.lua: has changed"), HasSubstr("--replace")));
+    EXPECT_EQ(call(ask + "my.lua --replace").status, 2);
+    EXPECT_THAT(call(ask + "t.json --replace").output, HasSubstr("heft wins; next is my.lua, +200 %"));
+    EXPECT_THAT(call("t.json --table ranks").output, HasSubstr("\nmy.lua,2,2,"));
+    EXPECT_THAT(call("t.json --table cases").output,
+                testing::StartsWith("workflow,cluster,scheduler,bestRank,worstRank,makespan,"));
+    folder.write("my.lua", "function plan() schedule.place(1, 1) end");
+    EXPECT_EQ(call("t.json --again --replace").status, 0);
+    EXPECT_EQ(call("t.json --verify").status, 0);
+}
+
+TEST(AllCommands, AScriptThatFailsIsStatusOneAndOneThatDoesNotLoadTwo) {
+    const ScratchFolder folder;
+    for (const auto& [script, status] : {std::pair("function plan() error('no') end", 1), {"function plan(", 2}}) {
+        folder.write("my.lua", script);
+        for (const std::string command :
+             {"run", "schedule", "answers", "ties", "compare", "sweep", "tournament --scheduler heft"}) {
+            const CommandResult result = clusterloom(command + kOneTask + "--scheduler my.lua", folder.path());
+            EXPECT_EQ(result.status, status) << command;
+            EXPECT_THAT(result.errors, HasSubstr("my.lua:1"));
+            EXPECT_THAT(result.output, testing::Not(HasSubstr("0 B")));
+        }
+        EXPECT_EQ(clusterloom("adversary my.lua heft", folder.path()).status, status);
+    }
+}
+
+TEST(AllCommands, ShareHelpSpellingsAndWarnings) {
+    const ScratchFolder folder;
+    folder.write("w.dot", "digraph { a -> b }");
+    for (const std::string command : {"compare", "sweep", "tournament"}) {
+        EXPECT_THAT(clusterloom(command + " --help").output, HasSubstr("Which of the three"));
+        EXPECT_THAT(clusterloom(command + " w.dot", folder.path()).errors, HasSubstr("warning: w")) << command;
+        EXPECT_THAT(clusterloom(command + " w.dot --assume runtime=7s --seeds 2 --csv", folder.path()).output,
+                    HasSubstr(",14.0,"));
+    }
+    EXPECT_EQ(clusterloom("run chain --lang zh_CN").status, 0);
+}
+
+TEST(DivergeCommand, SeesSecondAttemptsAndOtherStarts) {
+    const ScratchFolder folder;
+    const std::string fifo = readFile(LOOM_SOURCE_DIR "/examples/10-write-your-own/fifo.lua");
+    folder.write("a.lua", fifo);
+    folder.write("b.lua", fifo + "function second_attempt() end");
+    EXPECT_THAT(
+        clusterloom("diverge '" LOOM_SOURCE_DIR "/examples/16-backup-copies/scenario.json' a.lua b.lua", folder.path()).output,
+        HasSubstr("a.lua: a second attempt at"));
+    // c fits into the gap before b, or is appended.
+    folder.write("w.dot", "digraph { a -> b; c }");
+    const std::string plan = "function plan() schedule.place(1, 1) schedule.place(2, 2) schedule.place(3, 2) end";
+    folder.write("a.lua", plan);
+    folder.write("b.lua", plan + " insertion = false");
+    EXPECT_THAT(clusterloom("diverge w.dot a.lua b.lua --assume runtime=1s", folder.path()).output,
+                HasSubstr("the first 2 decisions"));
+}
+
 }  // namespace
 }  // namespace loom::test
