@@ -159,7 +159,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     if (role == Qt::TextAlignmentRole && index.column() == timeColumn) return QVariant(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     const Record& r = record(index.row());
-    const QString text = index.column() == timeColumn ? secondsText(r.time.seconds()) : cell(r, *run_->scenario, index.column()).toString();
+    const QString text = index.column() == timeColumn ? quantityText(r.time.seconds(), Dimension::time) : cell(r, *run_->scenario, index.column()).toString();
     return role == Qt::ToolTipRole ? plainTip(text) : text;
 }
 

@@ -54,7 +54,7 @@ QVariant RatiosModel::data(const QModelIndex& index, int role) const {
         case schedulerColumn:
             return row.scheduler;
         case makespanColumn:
-            return secondsText(std::stod(formatNumber(row.meanMakespan, 4)));
+            return secondsText(row.meanMakespan);
         case ratioColumn:
             return QStringLiteral("%1 ± %2").arg(number(row.meanRatio, 3), number(row.ratio95, 3));
         case worstColumn:

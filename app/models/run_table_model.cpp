@@ -135,7 +135,8 @@ QString RunTableModel::text(std::size_t place, std::size_t column) const {
     const Scenario& scenario = *table_->run->scenario;
     if (def.type == CellType::real) {
         if (name == "utilisation" || name == "share") return tr("%1 %").arg(value * 100, 0, 'f', 1);
-        return quantityText(value, dimensionOf(def.unit));
+        const Dimension dimension = dimensionOf(def.unit);
+        return dimension == Dimension::time ? secondsText(value) : quantityText(value, dimension);
     }
     const auto id = static_cast<std::uint32_t>(value);
     if (name == "task" || name.ends_with("_task")) return RecordText::task(TaskId(id), *scenario.graph);
@@ -150,6 +151,8 @@ QVariant RunTableModel::data(const QModelIndex& index, int role) const {
     const bool words = table_->def->columns[column].type == CellType::text;
     if (role == Qt::TextAlignmentRole) return QVariant((words ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter);
     if (role == kBareRole && !words) return table_->columns[column].numbers[place];
+    if (role == Qt::ToolTipRole && dimensionOf(table_->def->columns[column].unit) == Dimension::time)
+        if (const double exact = table_->columns[column].numbers[place]; std::isfinite(exact)) return toQString(formatNumber(exact, 12) + " s");
     if (role == Qt::ToolTipRole) return plainTip(text(place, column));
     if (role == Qt::DisplayRole || role == kBareRole) return text(place, column);
     return {};

@@ -125,7 +125,7 @@ int SearchModel::columnCount(const QModelIndex& parent) const { return parent.is
 QString SearchModel::text(const Found& found) const {
     switch (found.kind) {
         case FoundKind::moment:
-            return tr("Go to %1").arg(secondsText(moment_.seconds()));
+            return tr("Go to %1").arg(quantityText(moment_.seconds(), Dimension::time));
         case FoundKind::command:
             return commands_[found.index].text;
         case FoundKind::node:

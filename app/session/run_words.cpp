@@ -89,16 +89,8 @@ QStringList matchPlaces(const char* pattern, const QString& text) {
 }  // namespace
 
 QString briefSeconds(double seconds, double other) {
-    const auto rounded = [](double value) {
-        QStringList parts = secondsText(value).split(QLatin1Char(' '));
-        const double shown = parts[0].toDouble();
-        // From the value itself: rounding the four digits again would turn 12.749 into 12.8.
-        for (const double unit : {1e-9, 1e-6, 1e-3, 1.0, 60.0, 3600.0, 86400.0})
-            if (shown < 999 && std::abs(value / unit - shown) < shown / 100) parts[0] = toQString(formatNumber(value / unit, 3));
-        return parts.join(QLatin1Char(' '));
-    };
-    if (other < 0 || other == seconds || rounded(seconds) != rounded(other)) return rounded(seconds);
-    if (secondsText(seconds) != secondsText(other)) return secondsText(seconds);
+    if (other < 0 || other == seconds || secondsText(seconds) != secondsText(other)) return secondsText(seconds);
+    if (QString longer = quantityText(seconds, Dimension::time); longer != quantityText(other, Dimension::time)) return longer;
     int digits = 5;
     while (digits < 17 && formatNumber(seconds, digits) == formatNumber(other, digits)) ++digits;
     return toQString(formatNumber(seconds, digits) + " s");

@@ -1,5 +1,7 @@
 #include "app/views/tables/tables_panel.h"
 
+#include <algorithm>
+
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -20,6 +22,18 @@ constexpr std::size_t kMostRows = 1'000'000;
 
 bool hasEnded(const RunPtr& run) {
     return run && !run->trace->empty() && (*run->trace)[run->trace->size() - 1].kind == RecordKind::runEnd;
+}
+
+// Qt would lay out a thousand cells of each column. Rows spread over the table also find the long names and numbers at its end.
+void fitColumnsToSample(QTableView& table) {
+    constexpr int kMostMeasured = 64, kPadding = 16;
+    const QAbstractItemModel& model = *table.model();
+    for (int column = 0; column < model.columnCount(); ++column) {
+        int width = table.horizontalHeader()->sectionSizeHint(column);
+        for (int row = model.rowCount() - 1; row >= 0; row -= 1 + model.rowCount() / kMostMeasured)
+            width = std::max(width, table.fontMetrics().horizontalAdvance(model.index(row, column).data().toString()) + kPadding);
+        table.setColumnWidth(column, width);
+    }
 }
 
 // Tables are of the whole run; tasks that have not been added at the cursor are grey.
@@ -55,7 +69,7 @@ TablesPanel::TablesPanel(ViewState* state, QWidget* parent)
           asked_ = {};
           if (!table || table->run != state_->run()) return;
           model_->setTable(table);
-          table_->resizeColumnsToContents();
+          fitColumnsToSample(*table_);
           showWords();
           followSelection();
       }) {

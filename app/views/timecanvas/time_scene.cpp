@@ -68,13 +68,18 @@ std::vector<TimeScene::PlacedBar> TimeScene::place(const std::vector<TimeBar>& f
     const bool anyJoins = std::ranges::any_of(found, &TimeBar::joinsAbove);
     std::map<std::pair<std::uint64_t, std::uint8_t>, std::size_t> latest;  // by id and look
     std::vector<PlacedBar> placed;
+    std::map<std::uint32_t, QRectF> thinOfRow;  // around its thin bars, which come before its others
     for (const TimeBar& bar : found) {
         const QRectF box = layout.boxOf(bar, looks[bar.look].shape);
         if (box.isEmpty()) continue;
         if (anyJoins) {
             const auto [above, isFirst] = latest.try_emplace({bar.id, bar.look}, placed.size());
             const std::uint32_t row = bar.place.row;
-            if (bar.joinsAbove && !isFirst && row > 0 && layout.bandOf(row - 1).bottom() >= layout.bandOf(row).top) {
+            QRectF& thin = thinOfRow[row];
+            if (bar.place.track == TimeTrack::thin) thin |= box;
+            const bool thinBetween = thin.left() + 1 < box.right() && box.left() + 1 < thin.right();
+            if (bar.joinsAbove && !thinBetween && !isFirst && row > 0 &&
+                layout.bandOf(row - 1).bottom() >= layout.bandOf(row).top) {
                 placed[above->second].box |= box;
                 continue;
             }

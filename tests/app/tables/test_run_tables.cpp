@@ -44,6 +44,15 @@ private slots:
         }
     }
 
+    void timesHaveThreeDigitsAndAllInTheTip() {
+        const auto table = std::make_shared<RunTable>(*read(choleskyRun(), "attempts"));
+        table->columns[5].numbers[0] = 12.749;
+        RunTableModel model;
+        model.setTable(table);
+        QCOMPARE(model.index(0, 5).data().toString(), "12.7 s");
+        QCOMPARE(model.index(0, 5).data(Qt::ToolTipRole).toString(), "12.749 s");
+    }
+
     void aLongTableIsCutAndSaysSo() {
         const RunTablePtr table = read(choleskyRun(), "tasks", 10);
         QVERIFY(table->cut);

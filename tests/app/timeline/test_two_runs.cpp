@@ -9,6 +9,7 @@
 #include "app/theme.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/timeline_view.h"
+#include "core/runfile/load_scenario.h"
 #include "tests/app/support/sample_run.h"
 
 namespace loom {
@@ -91,6 +92,20 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(view_.get()));
     }
     void cleanup() { view_.reset(); }
+
+    void noThinBarCrossesAWideJob() {
+        ScenarioFile file = *loadScenarioFile(LOOM_SOURCE_DIR "/examples/15-wide-jobs/scenario.json");
+        RunControl control;
+        state_->setRun(*simulate(*resolveScenario(file), control));
+        file.failures = {};
+        state_->setGhost(*simulate(*resolveScenario(file), control));
+        state_->fitRange();
+        view_->finishRendering();
+        QVERIFY(thinBars().size() > 4);
+        for (const auto& thin : thinBars())
+            for (const auto& other : scene().bars)
+                QVERIFY(other.bar.place.track != TimeTrack::main || !other.box.intersects(thin.box.adjusted(1, 1, -1, -1)));
+    }
 
     void lostWorkIsCountedAndCalledOut() {
         QCOMPARE(scene().callouts.size(), std::size_t{1});
