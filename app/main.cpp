@@ -99,6 +99,7 @@ int runWindow(const QCommandLineParser& parser, bool picture) {
 
     const auto remembered = [&](const char* key) { return picture ? QVariant() : QSettings().value(QLatin1String(key)); };
     QString language = parser.value(QStringLiteral("lang"));
+    if (language == "zh") language = "zh_CN";
     if (!language.isEmpty() && !languages().contains(language)) {
         return fail(
             QStringLiteral("--lang: unknown language '%1'; known: %2").arg(language, languages().join(QStringLiteral(", "))));

@@ -6,6 +6,7 @@
 
 #include "app/main_window.h"
 #include "app/session/examples.h"
+#include "app/session/study/tournament_study.h"
 #include "app/session/text.h"
 #include "app/views/export/export_jobs.h"
 #include "app/views/export/figure_sheet.h"
@@ -70,6 +71,7 @@ void MainWindow::copyFigure() {
 void MainWindow::showExport() {
     if (remember_ == Remember::yes) exports_ = remembered();
     const QString& path = studio_.document().path();
+    if (exports_.folder.isEmpty()) exports_.folder = studio_.tournament().ownFolder();
     if (exports_.folder.isEmpty() && !path.isEmpty() && !cameWithTheProgram(path)) exports_.folder = QFileInfo(path).absolutePath();
     auto* dialog = new ExportDialog(&studio_, rooms_, &exports_);
     dialog->setAttribute(Qt::WA_DeleteOnClose);

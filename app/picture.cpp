@@ -1,6 +1,7 @@
 #include "app/picture.h"
 
 #include <algorithm>
+#include <cstdio>
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -10,10 +11,12 @@
 
 #include "app/main_window.h"
 #include "app/rooms/watch/watch_page.h"
+#include "app/session/study/tournament_study.h"
 #include "app/views/compare/compare_view.h"
 #include "app/views/export/export_jobs.h"
 #include "app/views/export/export_widget.h"
 #include "app/views/export/figure_sheet.h"
+#include "core/base/units.h"
 
 namespace loom {
 
@@ -82,6 +85,10 @@ Status takeFigure(MainWindow& window, const FigureOrder& order) {
     awaitPage(window);
     Result<Sheet> sheet = recordFigure(window.page(), order);
     if (!sheet) return sheet.error();
+    if (isHardToRead(*sheet))
+        std::fprintf(stderr, "warning: the smallest text has %s pt, too small for print; give a larger --width or --height\n", formatNumber(smallestText(*sheet), 2).c_str());
+    if (const std::optional<Error>& input = window.studio().tournament().outdated())
+        std::fprintf(stderr, "warning: these are the recorded results; %s\n", input->text().c_str());
     Progress progress;
     const auto written = sheetJob(std::move(*sheet), pictureFormatOf(order.output).value_or(PictureFormat::pdf))(order.output.toStdString(), progress);
     return written ? Status(Done{}) : written.error();

@@ -23,7 +23,6 @@
 namespace loom {
 
 namespace {
-constexpr qsizetype kMostEarlier = 25;
 constexpr int kChoiceWidth = 322;
 }  // namespace
 
@@ -81,6 +80,7 @@ void TournamentPage::makeTools() {
     connect(earlier, &QMenu::aboutToShow, this, [this, earlier] { listEarlier(earlier); });
     stop_ = addSentenceAction("stopTournament", tr("Stop"), [this] { study_->stop(); });
     resume_ = addSentenceAction("resumeTournament", tr("Go on"), [this] { study_->resume(); });
+    again_ = addSentenceAction("repeatTournament", tr("Run it again"), [this] { start_->trigger(); });
     reversal_ = addSentenceAction("showReversal", tr("Show that case"), [this] { selectReversal(); });
     watch_ = addSentenceAction("watchCell", tr("Watch one of its runs"), [this] { cases_->openSelected(); });
     for (QAction* action : {save_, cite_, resume_, reversal_}) action->setEnabled(false);
@@ -112,7 +112,14 @@ bool TournamentPage::idle() const { return !study_->busy() && !studio().engine()
 
 void TournamentPage::showEvent(QShowEvent* event) {
     Page::showEvent(event);
+    study_->checkInputsAgain();
     refresh();
+}
+
+// A script may have been edited in another window.
+bool TournamentPage::event(QEvent* event) {
+    if (event->type() == QEvent::WindowActivate && isVisible()) study_->checkInputsAgain();
+    return Page::event(event);
 }
 
 // The ranks stay in sight where the cases of many schedulers scroll sideways.
@@ -123,7 +130,7 @@ void TournamentPage::resizeEvent(QResizeEvent* event) {
 
 void TournamentPage::listEarlier(QMenu* menu) {
     menu->clear();
-    for (const QFileInfo& file : TournamentStudy::earlier().mid(0, kMostEarlier))
+    for (const QFileInfo& file : TournamentStudy::earlier().mid(0, TournamentStudy::kMostEarlier))
         menu->addAction(
             listed({file.completeBaseName().section('-', 0, -2), locale().toString(file.lastModified(), QLocale::ShortFormat)}),
             this, [this, file] { studio().open({file.filePath()}); });
@@ -132,7 +139,7 @@ void TournamentPage::listEarlier(QMenu* menu) {
 }
 
 void TournamentPage::saveAs() {
-    const QString beside = studio().document().path();
+    const QString beside = study_->ownFolder().isEmpty() ? studio().document().path() : shown_->path;
     const QString start = freePlace(beside.isEmpty() ? QString() : QFileInfo(beside).absolutePath(), "tournament", "json");
     const QString path =
         askWhereToSave(studio(), {tr("Save the tournament"), start, tr("Tournament (*.json)"), {"json"}, shown_->path}, this);
@@ -164,7 +171,9 @@ void TournamentPage::showReport() {
     if (table_ != nullptr) table_->setTable(figure.table);
     if (runs_ != nullptr) runs_->setTable(TournamentText::runs(shown_));
     if (citation_ != nullptr) citation_->setPlainText(TournamentText::citation(*shown_));
-    setNotice(shown_->unsaved ? tr("The tournament is not saved.") : tr("The tournament is saved as it goes."));
+    setNotice(shown_->unsaved                 ? tr("The tournament is not saved.")
+              : study_->ownFolder().isEmpty() ? tr("Kept under Earlier for at least 30 days.")
+                                              : tr("Saved in %1.").arg(QFileInfo(shown_->path).fileName()));
 }
 
 Headline TournamentPage::headline() const {
@@ -173,6 +182,9 @@ Headline TournamentPage::headline() const {
         return TournamentText::cell(*shown_, selected / order.size(), order[selected % order.size()]);
     }
     if (const std::optional<Error>& error = study_->error()) return {tr("That did not work."), registryText(error->text())};
+    if (const std::optional<Error>& input = study_->outdated(); input && shown_)
+        return {TournamentText::headline(*shown_).text,
+                "⚠ " + tr("Out of date: %1 has changed or is missing.").arg(QFileInfo(toQString(input->file)).fileName())};
     if (shown_) return TournamentText::headline(*shown_);
     return {tr("Which scheduler is best here?"),
             study_->busy() ? tr("Reading the inputs…")
@@ -187,8 +199,9 @@ void TournamentPage::refresh() {
     start_->setEnabled(!busy && form_->objection().isEmpty());
     for (QAction* action : {save_, cite_, resume_, reversal_}) action->setEnabled(shown_ && !busy);
     stop_->setVisible(busy);
-    resume_->setVisible(shown_ && !complete && !busy);
-    reversal_->setVisible(complete && shown_->ranking.reversal && !selected && !study_->error());
+    again_->setVisible(study_->outdated() && !busy);
+    resume_->setVisible(shown_ && !complete && !busy && !study_->outdated());
+    reversal_->setVisible(complete && shown_->ranking.reversal && !selected && !study_->error() && !study_->outdated());
     watch_->setVisible(selected);
     setSentence(headline());
 }

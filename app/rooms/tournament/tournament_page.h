@@ -28,6 +28,7 @@ public:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    bool event(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
@@ -48,7 +49,7 @@ private:
     CellTableView *table_ = nullptr, *runs_ = nullptr;
     QPlainTextEdit* citation_ = nullptr;
     QAction *start_ = nullptr, *stop_ = nullptr, *resume_ = nullptr, *save_ = nullptr, *cite_ = nullptr;
-    QAction *reversal_ = nullptr, *watch_ = nullptr;
+    QAction *reversal_ = nullptr, *watch_ = nullptr, *again_ = nullptr;
 };
 
 }  // namespace loom

@@ -27,6 +27,12 @@ QString excessText(double ratio) {
 
 QString signedExcess(double ratio) { return (ratio > 1 ? "+" : ratio < 1 ? "−" : "") + excessText(ratio); }
 
+// Percent, in four characters where possible.
+QString briefExcess(double ratio) {
+    const double percent = (ratio - 1) * 100;
+    return percent <= 0 ? "0" : percent < 0.05 ? "<0.1" : QString::number(percent, 'f', percent < 99.95 ? 1 : 0);
+}
+
 QString rankInterval(const SchedulerRank& rank) {
     if (!rank.ranked()) return QStringLiteral("–");
     return countText(rank.bestRank) + (rank.bestRank == rank.worstRank ? QString() : "–" + countText(rank.worstRank));
@@ -101,6 +107,9 @@ Headline TournamentText::headline(const TournamentReport& report) {
     if (const auto failed = std::ranges::count_if(overall.ranks, [](const SchedulerRank& rank) { return rank.failures > 0; });
         failed > 0)
         details << tr("Schedulers without a rank after failed runs: %1.").arg(failed);
+    const std::vector<TournamentResult>& results = report.tournament.results;
+    if (const auto failed = std::ranges::find(results, false, &TournamentResult::finished); failed != results.end())
+        details << tr("First failure: %1.").arg(registryText(failed->failure).left(kLongestName));
     if (overall.lostTrials > 0)
         details << tr("Pairs of case and seed that nobody finished, left out: %1.").arg(countText(overall.lostTrials));
     return {text, joinedSentences(details)};
@@ -136,6 +145,8 @@ RankFigure TournamentText::ranks(const TournamentReportPtr& report) {
     notes << (overall.seedsMatter || overall.seeds < kLeastRankedSeeds
                   ? tr("95 % intervals (ranks with Holm's correction, percentages without)")
                   : tr("the same result under every seed"));
+    if (const auto steady = std::ranges::count(overall.ranks, true, &SchedulerRank::steady); steady > 1 && overall.seedsMatter)
+        notes << tr("the seeds change nothing for %1 of %2 schedulers").arg(steady).arg(overall.ranks.size());
     RankFigure figure{{tr("Ranks"), listed(notes)}, tr("Possible ranks"), tr("Longer than the first, geometric mean")};
     for (const std::size_t s : overall.order) {
         const SchedulerRank& rank = overall.ranks[s];
@@ -147,13 +158,16 @@ RankFigure TournamentText::ranks(const TournamentReportPtr& report) {
         const RankRow& shown = rows[index];
         const SchedulerRank& rank = report->ranking.overall.ranks[report->ranking.overall.order[index]];
         const auto excess = [&](double ratio) { return rank.ranked() ? TwinCell{signedExcess(ratio), ratio - 1} : TwinCell{}; };
+        const auto place = [&](int value) { return rank.ranked() ? TwinCell{QString::number(value)} : TwinCell{}; };
         return {{shown.name},
                 {shown.rankText},
                 excess(rank.ratio),
                 excess(rank.ratioLow),
                 excess(rank.ratioHigh),
                 {QString::number(rank.fastest)},
-                {QString::number(rank.failures)}};
+                {QString::number(rank.failures)},
+                place(shown.bestRank),
+                place(shown.worstRank)};
     };
     figure.table = {{{tr("Scheduler")},
                      {tr("Possible ranks")},
@@ -161,7 +175,9 @@ RankFigure TournamentText::ranks(const TournamentReportPtr& report) {
                      {tr("At least")},
                      {tr("At most")},
                      {tr("Times fastest")},
-                     {tr("Failed runs")}},
+                     {tr("Failed runs")},
+                     {tr("Best rank")},
+                     {tr("Worst rank")}},
                     static_cast<int>(figure.rows.size()),
                     row};
     return figure;
@@ -169,26 +185,29 @@ RankFigure TournamentText::ranks(const TournamentReportPtr& report) {
 
 HeatFigure TournamentText::cases(const TournamentReportPtr& report) {
     const TournamentQuestion& question = report->tournament.question;
-    HeatFigure figure{
-        {tr("Who wins where"), tr("makespan, geometric mean; bold on blue: nobody is shown to be faster in this case")},
-        question.workflows.size() == 1 && question.cases() > 1 ? nameOf(question.workflows.front()).left(kLongestName)
-                                                               : tr("Case"),
-        tr("Scheduler"),
-        {tr("Makespan"), "s"}};
+    HeatFigure figure{{tr("Who wins where"), tr("makespan, geometric mean; framed: the fastest; *: not shown to be slower")},
+                      question.workflows.size() == 1 && question.cases() > 1
+                          ? nameOf(question.workflows.front()).left(kLongestName)
+                          : tr("Case"),
+                      tr("Scheduler"),
+                      {tr("Makespan"), "s"}};
     for (std::size_t c = 0; c < question.cases(); ++c) figure.rows << caseName(question, c);
     for (const std::size_t s : report->ranking.overall.order) figure.columns << contestantName(question, s);
+    figure.briefNote = tr("percent longer than the fastest (framed), geometric mean; *: not shown to be slower");
     figure.cell = [report](int row, int column) {
         const std::size_t scheduler = report->ranking.overall.order[column];
         const Ranking& ranking = report->ranking.cases[row];
         const SchedulerRank& rank = ranking.ranks[scheduler];
         const Headline said = cell(*report, row, scheduler);
         const QString tip = said.text + '\n' + said.detail;
+        const QString doubt = rank.ratio > 1 && rank.bestRank == 1 ? "*" : "";
         if (rank.ranked())
             return HeatCell{{secondsText(rank.makespan), rank.makespan},
-                            rank.ratio > 1 ? signedExcess(rank.ratio) : tr("fastest"),
+                            rank.ratio > 1 ? signedExcess(rank.ratio) + doubt : tr("fastest"),
                             tip,
                             std::log2(rank.ratio),
-                            rank.bestRank == 1 && ranking.seeds >= kLeastRankedSeeds};
+                            rank.ratio <= 1,
+                            briefExcess(rank.ratio) + doubt};
         return rank.failures + ranking.lostTrials > 0 ? HeatCell{{tr("failed")}, {}, tip, 1} : HeatCell{.tip = tip};
     };
     return figure;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <QCoreApplication>
+#include <QDateTime>
 #include <QDir>
 #include <QRegularExpression>
 
@@ -32,6 +33,20 @@ QString automaticPath(const Tournament& tournament) {
     const QRegularExpression unsafe("\\W+", QRegularExpression::UseUnicodePropertiesOption);
     return tournamentFolder() + '/' + toQString(tournament.question.name).left(40).replace(unsafe, "-") + '-' +
            toQString(hex64(hasher.value())) + ".json";
+}
+
+// Only files that automaticPath() named.
+void pruneEarlier() {
+    constexpr int kDaysKept = 30;
+    const QRegularExpression automatic("-[0-9a-f]{16}\\.json$");
+    for (const QFileInfo& file : TournamentStudy::earlier().mid(TournamentStudy::kMostEarlier))
+        if (file.fileName().contains(automatic) && file.lastModified().daysTo(QDateTime::currentDateTime()) > kDaysKept)
+            QFile::remove(file.filePath());
+}
+
+std::optional<Error> changedInput(const Tournament& tournament) {
+    const Status inputs = tournament.runsDone() > 0 ? checkInputs(tournament) : Done{};
+    return inputs ? std::nullopt : std::optional(inputs.error());
 }
 
 Result<ScenarioFile> chosenWorkflow(const TournamentEntry& entry, const FilePtr& open) {
@@ -102,6 +117,7 @@ TournamentStudy::TournamentStudy(Studio* studio) : studio_(studio), choice_(usua
     connect(studio, &Studio::opened, this, [this] {
         if (busy() || !report_ || report_->unsaved) return;
         report_ = nullptr;  // it is about another scenario, and safe in its file
+        outdated_.reset();
         if (choice_.workflows.front().held) {
             choice_ = usualChoice();
             hadTasks_ = true;
@@ -115,6 +131,22 @@ TournamentStudy::TournamentStudy(Studio* studio) : studio_(studio), choice_(usua
 }
 
 QFileInfoList TournamentStudy::earlier() { return QDir(tournamentFolder()).entryInfoList({"*.json"}, QDir::Files, QDir::Time); }
+
+QString TournamentStudy::ownFolder() const {
+    const QString folder = report_ ? QFileInfo(report_->path).absolutePath() : QString();
+    return folder == QDir::cleanPath(tournamentFolder()) ? QString() : folder;
+}
+
+void TournamentStudy::checkInputsAgain() {
+    if (!report_ || busy()) return;
+    checking_.start([this, report = report_](Progress&, const StudyJob::Post& post) {
+        post([this, report, found = changedInput(report->tournament)] {
+            if (report != report_) return;
+            outdated_ = found;
+            emit changed();
+        });
+    });
+}
 
 // The document's scheduler takes part; without tasks of its own the other workflows do.
 void TournamentStudy::followDocument() {
@@ -156,6 +188,7 @@ void TournamentStudy::publish(const Tournament& tournament, const QString& path,
 }
 
 Status TournamentStudy::run(Tournament& tournament, const QString& path, Progress& progress, const StudyJob::Post& post) {
+    post([this] { outdated_.reset(); });
     const auto keep = [&]() -> Status {
         publish(tournament, path, saveTournament(tournament, path.toStdString()), post);
         return Done{};  // what cannot be written here can still be saved elsewhere
@@ -176,6 +209,7 @@ void TournamentStudy::start() {
         if (Result<Tournament> begun = loadTournament(path.toStdString());
             begun && questionDigest(*begun) == questionDigest(tournament))
             tournament.results = std::move(begun->results);
+        pruneEarlier();
         return run(tournament, path, progress, post);
     });
 }
@@ -199,6 +233,7 @@ void TournamentStudy::show(const std::shared_ptr<const Tournament>& tournament, 
     ownScheduler_.clear();
     emit choiceReplaced();
     work([this, tournament, path](Progress&, const StudyJob::Post& post) -> Status {
+        post([this, found = changedInput(*tournament)] { outdated_ = found; });
         publish(*tournament, path, Done{}, post);
         return Done{};
     });

@@ -46,6 +46,7 @@ class TournamentStudy : public QObject {
 public:
     explicit TournamentStudy(Studio* studio);
 
+    static constexpr qsizetype kMostEarlier = 25;
     // Those that were started in a window, newest first.
     [[nodiscard]] static QFileInfoList earlier();
 
@@ -54,6 +55,10 @@ public:
     [[nodiscard]] const TournamentReportPtr& report() const { return report_; }
     // Of what was asked for last.
     [[nodiscard]] const std::optional<Error>& error() const { return error_; }
+    // The input that is no longer what the report was computed from.
+    [[nodiscard]] const std::optional<Error>& outdated() const { return outdated_; }
+    // Where the report's file lies; empty while it is only among the earlier ones.
+    [[nodiscard]] QString ownFolder() const;
     [[nodiscard]] bool busy() const { return job_.busy(); }
 
     // Runs what is chosen; goes on with an earlier tournament of the same question.
@@ -66,6 +71,7 @@ public:
     void setOptions(const QMap<QString, QString>& options);
     // These do nothing without a report.
     void resume();
+    void checkInputsAgain();
     void saveAs(const QString& path);
 
 signals:
@@ -83,8 +89,8 @@ private:
     QString ownScheduler_;  // the entry that was added for the document's
     bool hadTasks_ = true;
     TournamentReportPtr report_;
-    std::optional<Error> error_;
-    StudyJob job_, opening_;
+    std::optional<Error> error_, outdated_;
+    StudyJob job_, opening_, checking_;
 };
 
 }  // namespace loom

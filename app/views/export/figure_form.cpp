@@ -18,18 +18,6 @@ namespace {
 
 QString spacedLength(const FigureLength& length) { return length.text().replace(length.unit, ' ' + length.unit); }
 
-// Points on paper; 0 without text. Some figures shrink as a whole to fit a narrow column.
-double smallestText(const Sheet& sheet) {
-    double least = 0;
-    for (const RecordedGroup& group : sheet.recording)
-        for (const auto& shape : group.shapes)
-            if (const auto* text = std::get_if<RecordedText>(&shape)) {
-                const double pixels = text->font.pixelSize() * std::sqrt(std::abs(group.style.transform.determinant()));
-                least = least > 0 ? std::min(least, pixels) : pixels;
-            }
-    return least * sheet.inches * 72 / sheet.size.width();
-}
-
 }  // namespace
 
 FigureForm::FigureForm(const FigureStyle& style, QWidget* parent)
@@ -147,6 +135,7 @@ void FigureForm::showSheet(Sheet sheet, const QStringList& notes) {
     QStringList facts{sides(sheet.inches * 25.4, "mm")};
     if (dpi_->isEnabled()) facts << sides(sheet.pixels, "px");
     if (const double least = smallestText(sheet); least > 0) facts << tr("smallest text %1 pt").arg(least, 0, 'f', 1);
+    if (isHardToRead(sheet)) facts << "⚠ " + tr("too small for print: make the figure larger");
     facts << notes;
     facts_->setText(facts.join(" · "));
     command_->setText(sheet.command);

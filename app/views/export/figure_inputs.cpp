@@ -12,6 +12,7 @@
 #include "app/views/canvas/task_groups.h"
 #include "core/base/file.h"
 #include "core/runfile/run_file.h"
+#include "core/tournament/tournament_file.h"
 
 namespace loom {
 
@@ -36,8 +37,9 @@ struct FilesBeside {
     QString addTournament(const QString& file) {
         if (QFileInfo(file).absoluteDir() == figure.absoluteDir()) return file;
         return add("tournament." + QFileInfo(file).suffix(), [from = file.toStdString()](const std::string& path) -> Status {
-            const Result<std::string> content = readWholeFile(from, 1u << 30);
-            return content ? writeFileAtomically(path, *content) : content.error();
+            const Result<Tournament> tournament =
+                loadTournament(from);  // its paths start at its folder, so a copy would lose them
+            return tournament ? saveTournament(*tournament, path) : tournament.error();
         });
     }
     QString addScenario(const FilePtr& file) {

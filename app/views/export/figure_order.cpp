@@ -123,8 +123,11 @@ QString commandOf(const FigureOrder& order) {
 }
 
 void addDesktopOptions(QCommandLineParser& parser) {
-    for (const DesktopOption& option : kDesktopOptions)
-        parser.addOption({QString::fromLatin1(option.name), QString::fromLatin1(option.help), QString::fromLatin1(option.value)});
+    for (const DesktopOption& option : kDesktopOptions) {
+        QStringList names{QString::fromLatin1(option.name)};
+        if (names[0] == "lang") names << "language";  // as clusterloom spells it
+        parser.addOption({names, QString::fromLatin1(option.help), QString::fromLatin1(option.value)});
+    }
 }
 
 Status checkFigureOptions(const QCommandLineParser& parser) {

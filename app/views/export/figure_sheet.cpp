@@ -59,7 +59,9 @@ Result<QSize> layoutSize(const VectorPaintable& figure, const FigureStyle& style
     const int given = style.height ? qRound(style.height->inches() * anInch) : 0;
     if (std::max(width, given) > kMostEms * em)
         return failure(FigureSheet::tr("The text is too small for a figure of this size.").toStdString());
-    const int height = style.height ? given : std::min(figure.figureHeight(width), 2 * width);
+    constexpr double kColumnInches = 9;  // the height of a page's text
+    const int height =
+        style.height ? given : std::min(figure.figureHeight(width), std::max(2 * width, qRound(kColumnInches * anInch)));
     return QSize(width, height > 0 ? height : std::max(width / 2, kLeastHeight * em));
 }
 

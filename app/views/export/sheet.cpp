@@ -1,6 +1,7 @@
 #include "app/views/export/sheet.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include <QBuffer>
 #include <QCoreApplication>
@@ -76,6 +77,22 @@ void writePdf(const Sheet& sheet, QBuffer& file, const Progress* progress) {
 std::optional<PictureFormat> pictureFormatOf(const QString& name) {
     const qsizetype index = QStringList{"png", "svg", "pdf"}.indexOf(name.section('.', -1).toLower());
     return index < 0 ? std::nullopt : std::optional(static_cast<PictureFormat>(index));
+}
+
+double smallestText(const Sheet& sheet) {
+    double least = 0;
+    for (const RecordedGroup& group : sheet.recording)
+        for (const auto& shape : group.shapes)
+            if (const auto* text = std::get_if<RecordedText>(&shape)) {
+                const double pixels = text->font.pixelSize() * std::sqrt(std::abs(group.style.transform.determinant()));
+                least = least > 0 ? std::min(least, pixels) : pixels;
+            }
+    return least * sheet.inches * 72 / sheet.size.width();
+}
+
+bool isHardToRead(const Sheet& sheet) {
+    const double least = smallestText(sheet);
+    return least > 0 && least < 5.5;
 }
 
 Result<QImage> sheetImage(const Sheet& sheet, int width, const Progress* progress) {

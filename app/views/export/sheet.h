@@ -25,6 +25,11 @@ struct Sheet {
     [[nodiscard]] double aspect() const { return static_cast<double>(size.height()) / size.width(); }
 };
 
+// Points on paper; 0 without text. Some figures shrink as a whole to fit a narrow column.
+double smallestText(const Sheet& sheet);
+// Some text is well below 6 pt.
+bool isHardToRead(const Sheet& sheet);
+
 // `width` in pixels. Refuses more than 100 million pixels.
 Result<QImage> sheetImage(const Sheet& sheet, int width, const Progress* progress);
 // The file holds no date, so that equal sheets give equal files. A PDF's page is rounded to whole points.

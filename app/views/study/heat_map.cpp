@@ -8,6 +8,7 @@
 #include <QScrollArea>
 
 #include "app/theme.h"
+#include "app/views/study/heat_bands.h"
 
 namespace loom {
 
@@ -15,11 +16,18 @@ namespace {
 
 constexpr double kHeatMargin = 14, kWidestRowLabel = 260, kWidestColumnLabel = 110, kTallestCell = 64;
 
+}  // namespace
+
 void paintHeatCell(QPainter& painter, const QRectF& box, const HeatCell& cell, bool withText) {
     const ThemeColors& colors = Theme::instance().colors();
     painter.fillRect(box, cell.good ? tintOfPanel(colors.accent, 0.22)
                                     : tintOfPanel(colors.warning, 0.04 + 0.34 * std::clamp(cell.heat, 0.0, 1.0)));
     if (!withText) return;
+    if (cell.good) {  // in grey, blue looks like any other tint
+        painter.setPen(QPen(colors.accent, 1));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRect(box.adjusted(0.5, 0.5, -0.5, -0.5));
+    }
     const QFont font = painter.font();
     const double line = QFontMetricsF(font).height(), shift = !cell.note.isEmpty() && box.height() >= 2 * line + 2 ? line / 2 : 0;
     if (shift > 0) paintIfFits(painter, box.translated(0, shift), cell.note, colors.text);
@@ -30,7 +38,16 @@ void paintHeatCell(QPainter& painter, const QRectF& box, const HeatCell& cell, b
     painter.setFont(font);
 }
 
-}  // namespace
+HeatFigure HeatFigure::transposed() const {
+    return {heading,
+            columnTitle,
+            rowTitle,
+            valueColumn,
+            columns,
+            rows,
+            [own = cell](int row, int column) { return own(column, row); },
+            briefNote};
+}
 
 void HeatMap::setFigure(HeatFigure figure) {
     const bool reshaped = figure.rows != figure_.rows || figure.columns != figure_.columns;
@@ -125,18 +142,28 @@ std::unique_ptr<HeatMap> HeatMap::transposedFor(int room) const {
     if (room >= minimumWidth()) return nullptr;
     auto other = std::make_unique<HeatMap>();
     other->setFont(font());
-    other->setFigure({figure_.heading, figure_.columnTitle, figure_.rowTitle, figure_.valueColumn, figure_.columns, figure_.rows,
-                      [cell = figure_.cell](int row, int column) { return cell(column, row); }});
+    other->setFigure(figure_.transposed());
     return other->minimumWidth() < minimumWidth() ? std::move(other) : nullptr;
 }
 
+// More cells than a page holds are only a pattern, and shrink as a whole.
+bool HeatMap::needsBands(int room) const {
+    constexpr int kMostCells = 1000;
+    constexpr double kLeastScale = 0.9;
+    if (twinRowCount() == 0 || twinRowCount() > kMostCells) return false;
+    const auto other = transposedFor(room);
+    return room < kLeastScale * (other ? other->minimumWidth() : minimumWidth());
+}
+
 int HeatMap::figureHeight(int room) const {
+    if (needsBands(room)) return heatBandsHeight(figure_, font(), room);
     if (const auto other = transposedFor(room)) return other->figureHeight(room);
     return (minimumHeight() + static_cast<int>(figure_.rows.size()) * fontMetrics().height()) * room /
            std::max({1, room, minimumWidth()});
 }
 
 void HeatMap::paintVector(QPainter& painter, const QRect& target) {
+    if (needsBands(target.width())) return paintHeatBands(painter, target, figure_, font());
     if (const auto other = transposedFor(target.width())) return other->paintVector(painter, target);
     paintFitted(painter, target, font(), minimumSize(), [&](QSizeF size) { paintGrid(painter, size, {{}, size}); });
 }
@@ -147,7 +174,7 @@ QList<TwinColumn> HeatMap::twinColumns() const {
 
 TwinCell HeatMap::twinCell(int row, int column) const {
     if (column < 2) return {column == 0 ? figure_.rows[row / columnCount()] : figure_.columns[row % columnCount()]};
-    return column == 2 ? cellOf(row).value : TwinCell{cellOf(row).tip};
+    return column == 2 ? cellOf(row).value : TwinCell{cellOf(row).tip.replace('\n', " · ")};
 }
 
 void HeatMap::selectTwinRow(int row) {

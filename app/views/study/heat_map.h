@@ -15,7 +15,8 @@ struct HeatCell {
     QString note{};  // a second line, where there is room
     QString tip{};
     double heat = 0;    // 0 to 1
-    bool good = false;  // bold and blue, whatever its heat
+    bool good = false;  // bold, blue and framed, whatever its heat
+    QString brief{};    // for narrow figures; empty: the value
 };
 
 struct HeatFigure {
@@ -24,7 +25,11 @@ struct HeatFigure {
     TwinColumn valueColumn{};
     QStringList rows{}, columns{};
     std::function<HeatCell(int row, int column)> cell{};  // owns what it reads
+    QString briefNote{};                                  // the heading's note where cells are brief; empty: the same
+    [[nodiscard]] HeatFigure transposed() const;
 };
+
+void paintHeatCell(QPainter& painter, const QRectF& box, const HeatCell& cell, bool withText);
 
 // Arrow keys move the selection; Enter and a double click open it.
 class HeatMap : public Canvas {
@@ -69,6 +74,7 @@ private:
     void measure();
     // With rows and columns exchanged, where this map is wider than `room` and that one is narrower; otherwise null.
     [[nodiscard]] std::unique_ptr<HeatMap> transposedFor(int room) const;
+    [[nodiscard]] bool needsBands(int room) const;
     void paintGrid(QPainter& painter, QSizeF size, const QRectF& visible) const;
 
     HeatFigure figure_;

@@ -11,7 +11,7 @@ namespace loom {
 
 namespace {
 constexpr double kRankMargin = 14, kWidestName = 220, kRankTextWidth = 56, kTallestRankRow = 40, kNameGap = 16, kTrackGap = 40,
-                 kLeastBar = 50;
+                 kLeastBar = 50, kNarrowestName = 90;
 }
 
 void RankChart::setFigure(RankFigure figure) {
@@ -30,13 +30,24 @@ void RankChart::setFigure(RankFigure figure) {
 
 QRectF RankChart::rowBox(int row, QSizeF size) const {
     const double room = size.width() - 2 * kRankMargin, top = 16 + figure_.heading.height(font(), room) + fontMetrics().height();
-    const double each = std::max(leastRow_, std::min(kTallestRankRow, (size.height() - top - 8) / std::max(1, twinRowCount())));
+    double least = leastRow_;
+    if (const double names = nameWidthIn(size.width()); names < nameWidth_)
+        for (const RankRow& each : figure_.rows) least = std::max(least, wrappedHeight(emphasised(font()), each.name, names) + 2);
+    const double each = std::max(least, std::min(kTallestRankRow, (size.height() - top - 8) / std::max(1, twinRowCount())));
     return {kRankMargin, top + row * each, room, each};
 }
 
-QSizeF RankChart::leastSizeIn(int room) const {
+double RankChart::leastWidthBesideNames() const {
     const double behind = std::max(kLeastBar + textWidth_, QFontMetricsF(font()).horizontalAdvance(figure_.behindTitle) + 2);
-    const double least = std::max<double>(room, 2 * kRankMargin + nameWidth_ + kNameGap + kRankTextWidth + kTrackGap + behind);
+    return std::ceil(2 * kRankMargin + kNameGap + kRankTextWidth + kTrackGap + behind);
+}
+
+double RankChart::nameWidthIn(double room) const {
+    return std::min(nameWidth_, std::max(kNarrowestName, room - leastWidthBesideNames()));
+}
+
+QSizeF RankChart::leastSizeIn(int room) const {
+    const double least = std::max<double>(room, nameWidthIn(room) + leastWidthBesideNames());
     return {least, std::floor(rowBox(twinRowCount(), {least, 0}).top() + 8)};
 }
 
@@ -53,7 +64,8 @@ void RankChart::paintRows(QPainter& painter, QSizeF size) const {
     const ThemeColors& colors = Theme::instance().colors();
     figure_.heading.paint(painter, QRectF({}, size).adjusted(kRankMargin, 10, -kRankMargin, 0));
     QRectF box = rowBox(0, size);
-    const double rankLeft = box.left() + nameWidth_ + kNameGap, trackLeft = rankLeft + kRankTextWidth;
+    const double names = nameWidthIn(size.width());
+    const double rankLeft = box.left() + names + kNameGap, trackLeft = rankLeft + kRankTextWidth;
     const double room = box.right() - trackLeft - textWidth_ - kTrackGap;
     const double track = size.width() < minimumWidth() ? 0 : room * 0.4, barLeft = trackLeft + track + kTrackGap;
     double low = 0, high = 0.01;
@@ -73,7 +85,7 @@ void RankChart::paintRows(QPainter& painter, QSizeF size) const {
         painter.setPen(colors.grid);
         painter.drawLine(box.topLeft(), box.topRight());
         if (row.bestRank == 1) painter.setFont(emphasised(font()));
-        paintWrapped(painter, {box.left(), box.top(), nameWidth_, box.height()}, row.name, colors.text, Qt::AlignVCenter);
+        paintWrapped(painter, {box.left(), box.top(), names, box.height()}, row.name, colors.text, Qt::AlignVCenter);
         paintIfFits(painter, from(rankLeft), row.rankText, colors.text, Qt::AlignLeft);
         painter.setFont(font());
         paintIfFits(painter, from(row.bestRank > 0 ? x(row.high) + 8 : trackLeft), row.behindText,

@@ -42,6 +42,9 @@ private:
     [[nodiscard]] QRectF rowBox(int row, QSizeF size) const;
     // In less room than its minimum on the screen, a figure leaves out the tracks of the ranks before its text shrinks.
     [[nodiscard]] QSizeF leastSizeIn(int room) const;
+    // Long names wrap before the text shrinks.
+    [[nodiscard]] double nameWidthIn(double room) const;
+    [[nodiscard]] double leastWidthBesideNames() const;
     void paintRows(QPainter& painter, QSizeF size) const;
 
     RankFigure figure_;

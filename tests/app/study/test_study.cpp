@@ -17,8 +17,12 @@
 #include "app/session/study/tournament_study.h"
 #include "app/theme.h"
 #include "app/views/charts/charts_panel.h"
+#include "app/views/export/figure_inputs.h"
+#include "app/views/export/figure_sheet.h"
+#include "core/base/file.h"
 #include "core/runfile/load_scenario.h"
 #include "core/scenario/workload_sources.h"
+#include "core/tournament/tournament_file.h"
 #include "sim/sweep/sweep.h"
 
 using namespace loom;
@@ -248,6 +252,60 @@ private slots:
         }
         click("tournament-cases", 0);
         QVERIFY(said().contains("3 h on average"));
+    }
+
+    void longNamesStayLegibleInOneColumn() {
+        open<TournamentPage>(twelveHours());
+        TournamentChoice& choice = studio_->tournament().choice();
+        for (const char* name : {"random", "heft[average=bandwidth,insertion=false]"}) choice.schedulers.push_back({name});
+        for (int nodes = 2; nodes < 9; ++nodes)
+            choice.clusters.push_back({QString("star[nodes=%1,speed=1,bandwidth=1Gbps]").arg(nodes)});
+        type("tournamentSeeds", "2");
+        press("startTournament");
+        settle();
+        QVERIFY(canvas("tournament-ranks")->summary().contains("nothing for 7 of 8"));
+        for (const char* key : {"tournament-ranks", "tournament-cases"}) {
+            QVERIFY2(!isHardToRead(*recordFigure(*page_, {.key = key, .style = {{85, "mm"}}})), key);
+            QVERIFY2(isHardToRead(*recordFigure(*page_, {.key = key, .style = {{85, "mm"}, FigureLength{20, "mm"}}})), key);
+        }
+    }
+
+    void anEditedScriptIsNoticedAndAnExportStillFindsIt() {
+        const QString script = folder_.filePath("my.lua");
+        QVERIFY(writeFileAtomically(script.toStdString(), "function plan() schedule.place(0, 1) end"));
+        open<TournamentPage>(twelveHours());
+        TournamentStudy& study = studio_->tournament();
+        study.choice().schedulers = {{"heft"}, {script}};
+        press("startTournament");
+        settle();
+        QVERIFY(page_->sentence().detail.contains("my.lua:1"));
+        QVERIFY(writeFileAtomically(script.toStdString(), "function plan() for t = 1, #tasks do schedule.place(t, 1) end end"));
+        page_->hide();
+        page_->show();
+        QTRY_VERIFY(page_->sentence().detail.contains("Out of date: my.lua"));
+        press("repeatTournament");
+        QVERIFY(said().startsWith("heft is best") && !study.outdated());
+        FigureOrder order{.output = folder_.filePath("ranks.pdf"), .key = "tournament-ranks", .options = study.options()};
+        for (const auto& [path, write] : describeScene(*studio_, order)) QVERIFY(write(path.toStdString()));
+        QVERIFY(checkInputs(*loadTournament(order.input.toStdString())));
+    }
+
+    void oldTournamentsBeyondTheListArePruned() {
+        const QTemporaryDir state;
+        qputenv("XDG_STATE_HOME", state.path().toUtf8());
+        const QDir kept(state.filePath("clusterloom/tournaments"));
+        QVERIFY(kept.mkpath("."));
+        for (int age = 1; age <= 40; ++age) {
+            QFile file(kept.filePath(age == 40 ? "mine.json" : QString("t-%1.json").arg(age, 16, 10, QChar('0'))));
+            QVERIFY(file.open(QFile::WriteOnly));
+            QVERIFY(
+                file.setFileTime(QDateTime::currentDateTime().addDays(age < 28 ? -age : -2 * age), QFile::FileModificationTime));
+        }
+        open<TournamentPage>(twelveHours());
+        press("startTournament");
+        settle();
+        QCOMPARE(TournamentStudy::earlier().size(), 1 + 27 + 1);  // the new one, the recent ones, mine.json
+        qputenv("XDG_STATE_HOME", folder_.path().toUtf8());
     }
 
     void aStoppedTournamentGoesOnAndAFailedSaveIsSaid() {
