@@ -88,7 +88,7 @@ std::string repeatedText(const Contest& contest, std::uint32_t seeds) {
     if (repeated == 0) return {};
     return std::string(static_cast<std::size_t>(repeated) == contest.cases().size() ? "nothing in the scenarios is drawn"
                                                                                     : "in " + std::to_string(repeated) + " cases nothing in the scenario is drawn") +
-           ": the " + std::to_string(seeds) + " seeds change only schedulers that draw, and count as one case of mean makespans\n";
+           ": the " + std::to_string(seeds) + " seeds differ only for schedulers that draw, and count as one case of mean makespans\n";
 }
 
 // What all cases have in common; the rows of --csv and --json say it one by one.

@@ -201,7 +201,9 @@ Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overr
         reportWarning("--set: --schedulers replaces the scheduler and its parameters; write them there");
     Result<ScenarioPtr> scenario = resolveScenario(std::move(*file));
     if (!scenario) return saidBy(overrides, scenario.error()).in(path);
-    for (const Spec& scheduler : schedulersInUse((*scenario)->file))
+    std::vector<Spec> all = schedulersInUse((*scenario)->file);
+    all.insert(all.end(), schedulers.begin(), schedulers.end());
+    for (const Spec& scheduler : all)
         if (namesScript(scheduler))
             if (const auto script = openScheduler(scheduler, (*scenario)->file.baseFolder); !script) return script.error();
     tellWarnings(**scenario, path, overrides.platform);

@@ -11,7 +11,7 @@ namespace loom {
 
 namespace {
 constexpr double kRankMargin = 14, kWidestName = 220, kRankTextWidth = 56, kTallestRankRow = 40, kNameGap = 16, kTrackGap = 40,
-                 kLeastBar = 50, kNarrowestName = 90;
+                 kLeastBar = 50, kNarrowestName = 110;
 }
 
 void RankChart::setFigure(RankFigure figure) {

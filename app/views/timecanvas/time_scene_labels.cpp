@@ -120,8 +120,11 @@ void TimeScene::placeNames() {
 }
 
 bool TimeScene::placeNameInside(std::size_t bar, const QStringList& candidates) {
-    // The second run lies across a bar that spans several rows, so the name stays in the first of them.
-    const QRectF room = layout.hasThin ? layout.boxOf(bars[bar].bar) : bars[bar].box;
+    // The part above has the name; here it would hide the save points, which follow their bar.
+    if (bars[bar].bar.joinsAbove && layout.hasThin && bar + 1 < bars.size() &&
+        looks[bars[bar + 1].bar.look].shape == BarShape::triangle)
+        return false;
+    const QRectF room = bars[bar].box;
     const bool isSequence = source.outline().isSequence;
     for (const QString& name : candidates) {
         for (const QFont* font : {isSequence ? &layout.boldFont : &layout.largeFont, &layout.font, &layout.smallFont}) {

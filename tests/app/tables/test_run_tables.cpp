@@ -53,6 +53,18 @@ private slots:
         QCOMPARE(model.index(0, 5).data(Qt::ToolTipRole).toString(), "12.749 s");
     }
 
+    void columnsFitTheLastRowOfALongTable() {
+        ViewState state;
+        state.setRun(choleskyRun(20, false));
+        TablesPanel panel(&state);
+        panel.show();
+        const auto* table = panel.findChild<QTableView*>();
+        const QAbstractItemModel& model = *table->model();
+        QTRY_VERIFY_WITH_TIMEOUT(model.rowCount() > 1000, 20'000);
+        for (int column = 0; column < model.columnCount(); ++column)
+            QVERIFY(table->columnWidth(column) >= table->sizeHintForIndex(model.index(model.rowCount() - 1, column)).width());
+    }
+
     void aLongTableIsCutAndSaysSo() {
         const RunTablePtr table = read(choleskyRun(), "tasks", 10);
         QVERIFY(table->cut);
