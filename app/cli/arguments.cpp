@@ -14,6 +14,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/cli/input.h"
 #include "app/cli/output.h"
 #include "core/base/nearest.h"
 #include "core/base/units.h"
@@ -105,6 +106,11 @@ CLI::Validator wholeNumber(std::uint64_t low, std::uint64_t high) {
 void addAssume(CLI::App& command, std::vector<std::string>& assume) {
     command.add_option("--assume", assume, "what stands in for what a workload's file leaves out: runtime=10s|mean|median, size=1MB, cores=4; "
                        "sizeFactor=1000 multiplies the sizes it states")
+        ->take_all()->allow_extra_args(false);
+}
+
+void addSettings(CLI::App& command, Overrides& overrides) {
+    command.add_option("--set", overrides.settings, "PATH=VALUE changes the scenario, e.g. platform.nodes=5; VALUE may be JSON; repeatable")
         ->take_all()->allow_extra_args(false);
 }
 

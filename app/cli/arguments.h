@@ -11,6 +11,8 @@
 
 namespace loom::cli {
 
+struct Overrides;
+
 // For options and files whose value is empty more often by mistake (an unset variable) than on purpose.
 CLI::Validator notEmpty();
 // A file to read: not empty, and "-" is standard input. That and other pipes are read at once and kept in memory, so that they
@@ -24,6 +26,7 @@ CLI::Validator wholeNumber(std::uint64_t low, std::uint64_t high);
 
 // Options that several commands have.
 void addAssume(CLI::App& command, std::vector<std::string>& assume);
+void addSettings(CLI::App& command, Overrides& overrides);
 void addLanguage(CLI::App& command, std::string& language);
 // In every command of `app` that takes lists, "--scheduler a --scheduler b" becomes "--schedulers a,b"; platforms and networks too.
 void joinRepeatedLists(CLI::App& app);

@@ -30,11 +30,6 @@ void addInput(CLI::App& command, std::string& input) {
     command.add_option("INPUT", input, "scenario, workload file or generator such as cholesky[tiles=7]; - is standard input")->required()->transform(inputFile());
 }
 
-void addSettings(CLI::App& command, Overrides& overrides) {
-    command.add_option("--set", overrides.settings, "PATH=VALUE changes the scenario, e.g. platform.nodes=5; VALUE may be JSON; repeatable")
-        ->take_all()->allow_extra_args(false);
-}
-
 // What every command that resolves a scenario can replace in it.
 void addConditions(CLI::App& command, Overrides& overrides) {
     command.add_option("--compute", overrides.compute, "slots or sharing[degree=4]; see 'clusterloom compute'")->check(notEmpty());

@@ -29,7 +29,7 @@ constexpr const char* kRunAnew = "; --again --replace runs it anew";
 struct TournamentOptions {
     std::vector<std::string> inputs;
     std::optional<std::string> schedulers, platforms, network, compute, name;
-    std::vector<std::string> assume;
+    Overrides overrides;  // only --assume and --set
     std::optional<std::uint64_t> seed;
     std::optional<std::uint32_t> repeat;
     std::string outFile, table;
@@ -41,6 +41,9 @@ Result<Tournament> askedTournament(const TournamentOptions& options) {
     if (options.again || options.verify)
         return Error{
             options.inputs.front(), {}, "--again and --verify need a tournament file; --replace overwrites that of --out"};
+    if (const Overrides& set = options.overrides;
+        set.sets("scheduler") || set.sets("seed") || (options.platforms && set.sets("platform")))
+        return failure("--set: --schedulers, --seed and --platforms replace that; write it there");
     TournamentQuestion question{options.name.value_or("")};
     Result<std::vector<Spec>> schedulers = schedulerList("--schedulers", options.schedulers.value_or(kUsualSchedulers));
     if (!schedulers) return schedulers.error();
@@ -56,8 +59,10 @@ Result<Tournament> askedTournament(const TournamentOptions& options) {
         const Result<Spec> compute = parseOption("--compute", options.compute.value_or(workflow->compute.text()));
         if (!compute) return compute.error();
         workflow->compute = *compute;
-        if (const Status assumed = applyAssumptions(options.assume, *workflow); !assumed) return assumed.error().in(input);
-        question.workflows.push_back(std::move(*workflow));
+        if (const Status assumed = applyAssumptions(options.overrides.assume, *workflow); !assumed)
+            return assumed.error().in(input);
+        if (const Status set = applySettings(options.overrides, *workflow); !set) return set.error();
+        question.workflows.push_back(asTournamentWorkflow(std::move(*workflow)));
     }
     for (const std::string& word : splitList(options.platforms.value_or(kOwnCluster))) {
         Result<TournamentCluster> cluster = parseTournamentCluster(word, {});
@@ -71,11 +76,10 @@ Result<Tournament> askedTournament(const TournamentOptions& options) {
 
 Result<Tournament> storedTournament(const TournamentOptions& options) {
     if (options.inputs.size() > 1 || options.schedulers || options.platforms || options.network || options.name || options.seed ||
-        options.repeat || options.compute || !options.assume.empty())
-        return Error{
-            options.inputs.front(),
-            {},
-            "holds the whole question; it takes no other input, schedulers, platforms, models, assumptions, name or seeds"};
+        options.repeat || options.compute || !options.overrides.assume.empty() || !options.overrides.settings.empty())
+        return Error{options.inputs.front(),
+                     {},
+                     "holds the whole question; it takes no other input, schedulers, platforms, models, changes, name or seeds"};
     Result<Tournament> tournament = loadTournament(options.inputs.front());
     if (tournament && options.again) tournament->results.clear();
     return tournament;
@@ -211,7 +215,8 @@ void addTournamentCommand(CLI::App& app, int& status) {
         ->check(notEmpty());
     command->add_option("--compute", options.compute, "compute model of all inputs; see 'clusterloom compute'")
         ->check(notEmpty());
-    addAssume(*command, options.assume);
+    addSettings(*command, options.overrides);
+    addAssume(*command, options.overrides.assume);
     command->add_option("--seed", options.seed, "the first seed (default: 1)")->transform(wholeNumber(0, UINT64_MAX));
     command->add_option("--repeat,--seeds", options.repeat, "seeds per case (default: 20)")->transform(wholeNumber(1, 100'000));
     command->add_option("--name", options.name, "a title for the citation");

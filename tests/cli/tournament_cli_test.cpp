@@ -85,6 +85,8 @@ TEST(AllCommands, ShareHelpSpellingsAndWarnings) {
         EXPECT_THAT(clusterloom(command + " w.dot --assume runtime=7s --seeds 2 --csv", folder.path()).output,
                     HasSubstr(",14.0,"));
     }
+    EXPECT_THAT(clusterloom(std::string("tournament --csv --set workload.work=21") + kOneTask).output, HasSubstr(",heft,1,7.0,"));
+    EXPECT_EQ(clusterloom("tournament chain --set seed=2").status, 2);
     EXPECT_EQ(clusterloom("run chain --lang zh_CN").status, 0);
 }
 

@@ -8,6 +8,7 @@
 #include <QRegularExpression>
 
 #include "app/paced_checkpoint.h"
+#include "app/session/recent_files.h"
 #include "app/session/recovery.h"
 #include "app/session/studio.h"
 #include "app/session/text.h"
@@ -182,7 +183,9 @@ void TournamentStudy::publish(const Tournament& tournament, const QString& path,
     post([this, report = std::make_shared<const TournamentReport>(std::move(made))] {
         if (report->unsaved && !(report_ && report_->unsaved && report_->path == report->path))
             emit studio_->failed(tr("The tournament is not saved: %1").arg(registryText(report->unsaved->text())));
+        const bool otherFile = !report_ || report_->path != report->path;
         report_ = report;
+        if (otherFile && !ownFolder().isEmpty()) studio_->recent().add(report->path);
         emit changed();
     });
 }

@@ -12,6 +12,7 @@
 #include "app/language.h"
 #include "app/rooms/plan/plan_page.h"
 #include "app/rooms/tournament/tournament_page.h"
+#include "app/session/recent_files.h"
 #include "app/session/studio.h"
 #include "app/session/study/planner.h"
 #include "app/session/study/tournament_study.h"
@@ -288,6 +289,8 @@ private slots:
         FigureOrder order{.output = folder_.filePath("ranks.pdf"), .key = "tournament-ranks", .options = study.options()};
         for (const auto& [path, write] : describeScene(*studio_, order)) QVERIFY(write(path.toStdString()));
         QVERIFY(checkInputs(*loadTournament(order.input.toStdString())));
+        study.saveAs(folder_.filePath("paper.json"));
+        QTRY_COMPARE(studio_->recent().paths(), QStringList{folder_.filePath("paper.json")});
     }
 
     void oldTournamentsBeyondTheListArePruned() {
