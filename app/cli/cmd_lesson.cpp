@@ -16,6 +16,7 @@
 #include "core/base/file.h"
 #include "core/base/shell_text.h"
 #include "core/base/trim.h"
+#include "core/text/lines.h"
 #include "core/text/text_escape.h"
 #include "course/catalogue/catalogue.h"
 #include "course/play/check_lesson.h"
@@ -82,6 +83,7 @@ void printLessonLine(const std::string& text) { std::printf("%s\n", oneLine(text
 int checkLessons(const LessonCommandOptions& options) {
     int status = kDone;
     auto all = nlohmann::ordered_json::array();
+    RealRunCache realRuns;
     std::set<std::string> said;  // two translations find the same difference
     for (const std::string& file : options.lessons.empty() ? shippedLessons() : lessonFilesOf(options.lessons, status)) {
         const Result<std::string> bytes = lessonBytes(file);
@@ -89,7 +91,7 @@ int checkLessons(const LessonCommandOptions& options) {
             status = reportError(bytes.error());
             continue;
         }
-        const LessonCheck check = checkLesson(*bytes, file, options.seconds);
+        const LessonCheck check = checkLesson(*bytes, file, options.seconds, &realRuns);
         if (!check.faults.empty()) status = std::max(status, kRunFailed);
         if (options.json) {
             all.push_back(lessonCheckJson(file, check));
@@ -108,12 +110,12 @@ int checkLessons(const LessonCommandOptions& options) {
     return status;
 }
 
-Result<FilledLesson> fillLessonFile(const std::string& file) {
+Result<FilledLesson> fillLessonFile(const std::string& file, RealRunCache& realRuns) {
     if (isShippedLesson(file))
         return Error{file, "", "a shipped lesson cannot be changed; 'clusterloom lesson new NAME --from LESSON' copies it"};
     const Result<std::string> bytes = lessonBytes(file);
     if (!bytes) return bytes.error();
-    FilledLesson filled = fillLesson(*bytes, file);
+    FilledLesson filled = fillLesson(*bytes, file, &realRuns);
     if (filled.changed == 0) return filled;
     if (const Result<std::string> now = lessonBytes(file); !now || *now != *bytes)
         return Error{file, "", "the file was changed meanwhile; fill it again"};
@@ -122,10 +124,11 @@ Result<FilledLesson> fillLessonFile(const std::string& file) {
 }
 
 int fillLessons(const LessonCommandOptions& options) {
+    RealRunCache realRuns;
     int status = kDone;
     auto all = nlohmann::ordered_json::array();
     for (const std::string& file : lessonFilesOf(options.lessons, status)) {
-        const Result<FilledLesson> filled = fillLessonFile(file);
+        const Result<FilledLesson> filled = fillLessonFile(file, realRuns);
         if (!filled) {
             status = reportError(filled.error());
             continue;
@@ -274,7 +277,9 @@ void addLessonCommand(CLI::App& app, int& status) {
         ->check(notEmpty());
     check->add_flag("--answers", options.answers, "also print the right answers");
     check->add_option("--seconds", options.seconds, "processor time that a lesson's simulated runs may take; 0: no limit")
-        ->check(CLI::Range(0.0, 86400.0).description(""))
+        ->check([](const std::string& word) {
+            return finiteNumber(word).value_or(-1) >= 0 ? std::string() : "must be a number of seconds, not " + shown(word);
+        })
         ->capture_default_str();
     check->footer(
         "The exit status is 1 if something does not hold.\nExample:\n  clusterloom lesson check queues.en.md --answers");

@@ -148,7 +148,8 @@ RunBlock BlockReader::run() {
             block.recipe = recipe(line.number, text);
         } else {
             // A JSON value goes on until its brackets are closed.
-            for (int open = openBrackets(text); open > 0 && i + 1 < body.size() && !settingOf(body[i + 1].text);) {
+            for (int open = openBrackets(text);
+                 open > 0 && i + 1 < body.size() && !settingOf(body[i + 1].text) && keyedLine(body[i + 1]).key != "label";) {
                 text.append(" ").append(trim(body[++i].text));
                 open += openBrackets(body[i].text);
             }

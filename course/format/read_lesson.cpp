@@ -1,6 +1,7 @@
 // A lesson's file as a whole: its head, the order and the names of its blocks, its steps.
 #include <algorithm>
 #include <map>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -35,7 +36,9 @@ std::string meantKind(const SourcePiece& fence) {
     if (word.empty() ||
         isListed(word, " text txt plain md markdown yaml yml json console bash sh zsh awk asm rust ruby lua go dot "))
         return {};
-    const std::string near = nearestWord(word, lessonBlockKinds());
+    std::string near = nearestWord(word, lessonBlockKinds());
+    for (const std::string& kind : lessonBlockKinds())
+        if (std::is_permutation(word.begin(), word.end(), kind.begin(), kind.end())) near = kind;
     for (const SourceLine& source : fence.body) {
         const KeyedLine line = keyedLine(source);
         if (line.key == "until") return "do";
@@ -149,7 +152,9 @@ private:
     }
 
     void declare(const SourcePiece& piece) {
-        if (!piece.name.empty()) names_[meantKind(piece)].emplace(piece.name, piece.first.number);
+        const std::string kind = meantKind(piece);
+        const bool named = !piece.name.empty() && names_[kind].emplace(piece.name, piece.first.number).second;
+        if (!named && (kind == "run" || kind == "scenario")) ++unnamed_;
     }
 
     // Why the block cannot have its name; empty: it can.
@@ -175,6 +180,10 @@ private:
         const NameLines &runs = names_["run"], &scenarios = names_["scenario"];
         if (runs.contains(name) || (orScenario && scenarios.contains(name))) return true;
         if (name.empty() || draft_.faults.size() >= kMostLessonFaults) return false;
+        if (excused_.contains(name) || excused_.size() < unnamed_) {
+            if (excused_.insert(name).second) draft_.broken.push_back(name);
+            return false;
+        }
         std::vector<std::string> known;
         for (const auto& run : runs) known.push_back(run.first);
         if (orScenario)
@@ -274,6 +283,8 @@ private:
     LessonDraft& draft_;
     Lesson& lesson_;
     std::map<std::string, NameLines> names_;  // by kind of block: where each name first stands
+    std::size_t unnamed_ = 0;                 // scenarios and runs without a name of their own
+    std::set<std::string> excused_;           // unknown names that those were probably meant to have
     ProseBlock prose_;
     std::string opened_, lastAsk_;
     bool asked_ = false;

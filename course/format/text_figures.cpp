@@ -50,8 +50,9 @@ bool isAuthorsRemark(std::string_view comment) {
     if (comment.find_first_not_of(" -*") == std::string_view::npos) return true;
     for (const std::string_view call : {"law(", "(\"", "('", "[\""})
         if (comment.find(call) != std::string_view::npos) return false;
-    for (std::size_t at = 1; at + 2 < comment.size(); ++at)
-        if (comment[at] == '.' && comment[at + 1] >= 'A' && comment[at + 1] <= 'z' && comment[at + 2] != '.') return false;
+    for (std::size_t at = 1; at + 1 < comment.size(); ++at)
+        if (comment[at] == '.' && comment[at + 1] >= 'A' && comment[at + 1] <= 'z' && !comment.substr(at + 2).starts_with('.'))
+            return false;
     return comment.substr(0, comment.find('|')).find_first_not_of("0123456789.e+-*/^() ") != std::string_view::npos;
 }
 
@@ -94,7 +95,8 @@ void addFiguresOfLine(const SourceLine& line, std::string_view markdown, std::ve
         }
         const std::size_t close = text.find("-->", at + 4);
         if (close == std::string_view::npos) return;
-        if (const std::string_view comment = text.substr(at + 4, close - at - 4); !isAuthorsRemark(comment)) {
+        const bool loneMark = text.substr(0, at) == "?" || text.substr(0, at).ends_with(" ?");  // it ends no question
+        if (const std::string_view comment = text.substr(at + 4, close - at - 4); loneMark || !isAuthorsRemark(comment)) {
             TextFigure& figure = figures.emplace_back(figureOfComment(comment, line.number));
             figure.comment = offset + at;
             figure.begin = figure.comment - figureLength(text.substr(from, at - from), figure.unit);
@@ -139,6 +141,13 @@ Status checkUnitFits(std::string_view natural, std::string_view unit) {
     if (!has || !strict || has->dimension == wanted->dimension) return Done{};
     const std::string what = natural == "s" ? "a time" : natural == "B" ? "a size" : "a share";
     return failure("the value is " + what + " and cannot be given in " + shown(unit));
+}
+
+bool isInAnotherUnit(std::string_view written, double value, std::string_view natural) {
+    const std::size_t blank = written.find(' ');
+    if (blank == std::string_view::npos) return false;
+    const std::optional<LessonUnit> has = lessonUnit(natural), unit = lessonUnit(written.substr(blank + 1));
+    return has && unit && has->dimension == unit->dimension && written.substr(0, blank) == formatNumber(value / unit->size, 4);
 }
 
 Result<std::string> figureText(const TextFigure& figure, double value, std::string_view natural) {

@@ -29,6 +29,9 @@ std::vector<TextFigure> findFigures(std::string_view markdown);
 // all of the result again.
 Result<std::string> figureText(const TextFigure& figure, double value, std::string_view natural);
 
+// Whether `written` is that value, to four digits, in any unit that fits: "0.092 s" where figureText() gives "92 ms".
+bool isInAnotherUnit(std::string_view written, double value, std::string_view natural);
+
 // An error if a value of the base unit `natural` cannot be given in `unit`.
 Status checkUnitFits(std::string_view natural, std::string_view unit);
 

@@ -19,16 +19,17 @@ namespace {
 // A lesson that is somewhat too slow is still checked to its end.
 RunLimit limitOfCheck(double mostSeconds) {
     constexpr double kNone = std::numeric_limits<double>::infinity();
-    return mostSeconds > 0 ? RunLimit{3 * std::max(mostSeconds, 1.0), 60} : RunLimit{kNone, kNone};
+    return mostSeconds > 0 ? RunLimit{3 * std::max(mostSeconds, 1.0), 120} : RunLimit{kNone, kNone};
 }
 
 class LessonChecker {
 public:
-    LessonChecker(LessonDraft draft, double mostSeconds)
-        : mostSeconds_(mostSeconds), rehearsal_(std::move(draft), limitOfCheck(mostSeconds)) {}
+    LessonChecker(LessonDraft draft, double mostSeconds, RealRunCache* cache)
+        : mostSeconds_(mostSeconds), rehearsal_(std::move(draft), limitOfCheck(mostSeconds), cache) {}
 
     LessonCheck check() {
         checkTime();
+        for (const RunBlock& block : lesson().runs) rehearsal_.makeRealRun(block.name);
         for (const TextFigure& figure : findFigures(lesson().text))
             if (figure.placed()) figureLines_.emplace(withoutBlanks(figure.value.code), figure.value.line);
         for (const LessonPart& part : lesson().parts) std::visit([this](const auto& block) { this->checkBlock(block); }, part);
@@ -108,11 +109,16 @@ private:
     bool checkControl(const LessonControl& control, const RunRecipe& play, const ScenarioVariation& solved) {
         const bool set = std::any_of(play.settings.begin(), play.settings.end(),
                                      [&](const Setting& each) { return each.path == control.path; });
-        if (const Result<std::string> value = solved.valueAt(control.path); !value && !set && control.values.empty()) {
-            rehearsal_.fault(control.line, value.error().text());
-            return false;
+        std::vector<std::string> values = control.values;
+        if (values.empty() && !set) {
+            const Result<std::string> present = solved.valueAt(control.path);
+            if (!present) {
+                rehearsal_.fault(control.line, present.error().text());
+                return false;
+            }
+            values.push_back(*present);
         }
-        return std::all_of(control.values.begin(), control.values.end(), [&](const std::string& value) {
+        return std::all_of(values.begin(), values.end(), [&](const std::string& value) {
             const Setting setting{control.path, value};
             const Result<ScenarioFile> file = solved.with({&setting, 1});
             if (!file) rehearsal_.fault(control.line, file.error().text());
@@ -213,11 +219,11 @@ private:
 
 }  // namespace
 
-LessonCheck checkLesson(std::string bytes, const std::string& file, double mostSeconds) {
+LessonCheck checkLesson(std::string bytes, const std::string& file, double mostSeconds, RealRunCache* cache) {
     LessonDraft draft = draftLesson(std::move(bytes), file);
     std::vector<Error> others = draft.faults.empty() ? translationFaults(draft.lesson) : std::vector<Error>();
     others.insert(others.end(), draft.objections.begin(), draft.objections.end());
-    LessonCheck check = LessonChecker(std::move(draft), mostSeconds).check();
+    LessonCheck check = LessonChecker(std::move(draft), mostSeconds, cache).check();
     check.faults.insert(check.faults.end(), others.begin(), others.end());
     sortFaults(check.faults);
     return check;

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "course/play/lesson_run.h"
 
 namespace loom {
 
@@ -24,6 +25,6 @@ struct LessonCheck {
 };
 
 // `mostSeconds`: the processor time that its simulated runs may take together, and each `play` and `try`; 0: no limit.
-LessonCheck checkLesson(std::string bytes, const std::string& file, double mostSeconds);
+LessonCheck checkLesson(std::string bytes, const std::string& file, double mostSeconds, RealRunCache* cache = nullptr);
 
 }  // namespace loom

@@ -40,8 +40,8 @@ std::string encodedLike(std::string text, std::string_view original) {
 
 }  // namespace
 
-FilledLesson fillLesson(const std::string& bytes, const std::string& file) {
-    LessonRehearsal rehearsal(draftLesson(bytes, file), {});
+FilledLesson fillLesson(const std::string& bytes, const std::string& file, RealRunCache* cache) {
+    LessonRehearsal rehearsal(draftLesson(bytes, file), {}, cache);
     const std::vector<StaleFigure> stale = rehearsal.staleFigures();
     sortFaults(rehearsal.faults());
     if (!rehearsal.faults().empty()) return {bytes, 0, rehearsal.faults()};

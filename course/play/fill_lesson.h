@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "course/play/lesson_run.h"
 
 namespace loom {
 
@@ -15,6 +16,6 @@ struct FilledLesson {
     std::vector<Error> faults{};  // with any, nothing is changed
 };
 
-FilledLesson fillLesson(const std::string& bytes, const std::string& file);
+FilledLesson fillLesson(const std::string& bytes, const std::string& file, RealRunCache* cache = nullptr);
 
 }  // namespace loom

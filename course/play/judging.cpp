@@ -13,7 +13,7 @@ namespace loom {
 
 namespace {
 
-// Whether the author has converted to the unit already: "a.makespan / 3600 h", "100 * a.busy %".
+// Whether the author has converted to the unit already: "a.makespan / 3600 h", "100 * a.utilisation %".
 bool convertsItself(const std::string& code, double size) {
     const std::string dense = withoutBlanks(code);
     const char sign = size > 1 ? '/' : '*';

@@ -41,6 +41,9 @@ using LessonRunPtr = std::shared_ptr<const LessonRun>;
 
 using LessonRuns = std::map<std::string, LessonRunPtr, std::less<>>;
 
+// Real runs take seconds, so translations of a lesson share them. By their scenario and its folder.
+using RealRunCache = std::map<std::string, LessonRun>;
+
 // When a run is stopped with an error.
 struct RunLimit {
     double simulated = 60;  // s of processor time

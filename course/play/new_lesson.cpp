@@ -58,7 +58,8 @@ show: timeline, cluster
 ```
 
 <!-- Never type a figure: write a question mark and the expression in a comment, and let "lesson fill" compute it.
-     A run has makespan, stay, late, attempts, moved, wasted, busy, nodes, planned, formula, crashed("n0") and task("branch_0").finish. -->
+     A run has makespan, stay, late, attempts, moved, wasted, busy, nodes, planned, formula, crashed("n0") and task("branch_0").finish;
+     "clusterloom measures" lists more. -->
 
 Twelve jobs take one second each. Four computers are done after ?<!--four.makespan-->.
 
@@ -94,7 +95,7 @@ show: eleven
 try: And twelve? | jobs, platform.nodes = 12
 ```
 
-?<!--eleven.makespan-->, and the computers are busy for only ?<!--eleven.busy | 0 %--> of that time.
+?<!--eleven.makespan-->, and the computers are busy for only ?<!--eleven.utilisation | 0 %--> of that time.
 
 ## Your turn
 
@@ -160,7 +161,8 @@ show: timeline, cluster
 ```
 
 <!-- 数字不要手写：写一个问号，紧跟写有表达式的注释，"lesson fill" 会算出来。
-     每次运行都有 makespan、stay、late、attempts、moved、wasted、busy、nodes、planned、formula、crashed("n0") 和 task("branch_0").finish。 -->
+     每次运行都有 makespan、stay、late、attempts、moved、wasted、busy、nodes、planned、formula、crashed("n0") 和 task("branch_0").finish；
+     更多指标见 "clusterloom measures"。 -->
 
 十二个任务，每个要算一秒。四台电脑用 ?<!--four.makespan--> 做完。
 
@@ -196,7 +198,7 @@ show: eleven
 try: 十二台呢？ | jobs, platform.nodes = 12
 ```
 
-要 ?<!--eleven.makespan-->，而且电脑只有 ?<!--eleven.busy | 0 %--> 的时间在干活。
+要 ?<!--eleven.makespan-->，而且电脑只有 ?<!--eleven.utilisation | 0 %--> 的时间在干活。
 
 ## 轮到你了
 

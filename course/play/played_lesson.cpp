@@ -128,14 +128,18 @@ std::vector<std::string> PlayedLesson::missingRealRuns(const LessonPart& part) c
     return missing;
 }
 
-Result<PlayedLesson> PlayedLesson::withRealRuns(std::span<const std::string> names, const Progress* progress) const {
+Result<PlayedLesson> PlayedLesson::withRealRuns(std::span<const std::string> names, const Progress* progress,
+                                                RealRunCache* cache) const {
     PlayedLesson more = *this;
     for (const RunBlock& block : lesson_->runs) {
         const LessonRunPtr named = run(block.name);
         if (named == nullptr || named->run != nullptr || std::find(names.begin(), names.end(), block.name) == names.end())
             continue;
-        Result<LessonRun> made = finishedRun(named->setup, progress, limit_);
+        const std::string key = formatScenario(named->setup.file) + named->setup.file.baseFolder;
+        Result<LessonRun> made =
+            cache != nullptr && cache->contains(key) ? cache->at(key) : finishedRun(named->setup, progress, limit_);
         if (!made) return lesson_->faultAt(block.line, "the real run " + shown(block.name) + " fails: " + made.error().text());
+        if (cache != nullptr) cache->emplace(key, *made);
         made->label = named->label;
         more.runs_[block.name] = std::make_shared<const LessonRun>(std::move(*made));
     }

@@ -57,7 +57,8 @@ public:
     // The real runs that a part shows or computes with and that are not made yet.
     [[nodiscard]] std::vector<std::string> missingRealRuns(const LessonPart& part) const;
     // A copy that has these real runs, too. Blocks while they run, one after another.
-    [[nodiscard]] Result<PlayedLesson> withRealRuns(std::span<const std::string> names, const Progress* progress = nullptr) const;
+    [[nodiscard]] Result<PlayedLesson> withRealRuns(std::span<const std::string> names, const Progress* progress = nullptr,
+                                                    RealRunCache* cache = nullptr) const;
 
     // Markdown or a block's words with the runs' figures and without their comments. A figure that cannot be computed, such
     // as one of a missing real run, stays as written.

@@ -8,25 +8,25 @@
 
 namespace loom {
 
-LessonRehearsal::LessonRehearsal(LessonDraft draft, RunLimit limit)
-    : faults_(std::move(draft.faults)), missing_(draft.broken.begin(), draft.broken.end()) {
+LessonRehearsal::LessonRehearsal(LessonDraft draft, RunLimit limit, RealRunCache* cache)
+    : cache_(cache), faults_(std::move(draft.faults)), missing_(draft.broken.begin(), draft.broken.end()) {
     played_ = PlayedLesson::playPossible(std::move(draft.lesson), limit, faults_);
     for (const std::string& name : draft.broken)
         if (const std::vector<NameUse> uses = namesIn(name); uses.empty() || uses[0].name != name) misnamed_.push_back(name);
     for (const ScenarioBlock& block : played_.lesson().scenarios)
         if (!played_.hasBase(block.name)) missing_.insert(block.name);
-    for (const RunBlock& block : played_.lesson().runs) {
-        const LessonRunPtr run = played_.run(block.name);
-        if (run == nullptr || missing_.contains(block.recipe.base)) {
-            missing_.insert(block.name);
-        } else if (run->run != nullptr) {
-            continue;
-        } else if (Result<PlayedLesson> more = played_.withRealRuns({&block.name, 1})) {
-            played_ = std::move(*more);
-        } else {
-            faults_.push_back(more.error());
-            missing_.insert(block.name);
-        }
+    for (const RunBlock& block : played_.lesson().runs)
+        if (played_.run(block.name) == nullptr || missing_.contains(block.recipe.base)) missing_.insert(block.name);
+}
+
+void LessonRehearsal::makeRealRun(const std::string& name) {
+    const LessonRunPtr run = played_.run(name);
+    if (run == nullptr || run->run != nullptr || missing_.contains(name)) return;
+    if (Result<PlayedLesson> more = played_.withRealRuns({&name, 1}, nullptr, cache_)) {
+        played_ = std::move(*more);
+    } else {
+        faults_.push_back(more.error());
+        missing_.insert(name);
     }
 }
 
@@ -45,8 +45,15 @@ std::vector<StaleFigure> LessonRehearsal::staleFigures() {
     std::vector<StaleFigure> stale;
     for (const TextFigure& figure : findFigures(text)) {
         const auto& [line, code] = figure.value;
+        const bool measured = differsByComputer(code, played_.runs());
+        bool unmade = false;
+        for (const NameUse& use : namesIn(code)) {
+            if (!measured) makeRealRun(use.name);
+            const LessonRunPtr run = played_.run(use.name);
+            unmade = unmade || (run != nullptr && run->run == nullptr);
+        }
         if (skips(code)) continue;
-        const Result<LessonMeasure> value = numberOf(code, played_.runs());
+        const Result<LessonMeasure> value = unmade ? LessonMeasure{} : numberOf(code, played_.runs());
         if (!figure.placed()) {
             if (value && !namesIn(code).empty())
                 fault(line, "no figure stands directly before the comment " + shown(code) +
@@ -54,10 +61,12 @@ std::vector<StaleFigure> LessonRehearsal::staleFigures() {
             continue;
         }
         Result<std::string> now = value ? figureText(figure, value->value, value->unit) : value.error();
-        if (now && differsByComputer(code, played_.runs())) *now = "?";
+        const std::string written = text.substr(figure.begin, figure.comment - figure.begin);
+        if (now && figure.unit.empty() && !figure.decimals && isInAnotherUnit(written, value->value, value->unit)) *now = written;
+        if (now && measured) *now = "?";
         if (!now)
             fault(line, now.error().cause);
-        else if (*now != text.substr(figure.begin, figure.comment - figure.begin))
+        else if (*now != written)
             stale.push_back({figure, *now});
     }
     return stale;

@@ -17,8 +17,10 @@ struct StaleFigure {
 
 class LessonRehearsal {
 public:
-    // Makes the real runs, too.
-    LessonRehearsal(LessonDraft draft, RunLimit limit);
+    // Makes the simulated runs. `cache` may be null.
+    LessonRehearsal(LessonDraft draft, RunLimit limit, RealRunCache* cache);
+    // Does nothing unless the name is that of a real run that is not made yet.
+    void makeRealRun(const std::string& name);
 
     [[nodiscard]] const PlayedLesson& played() const { return played_; }
     std::vector<Error>& faults() { return faults_; }
@@ -26,10 +28,12 @@ public:
 
     // Whether an expression or a name uses a scenario or run whose fault is reported already, or there are faults enough.
     [[nodiscard]] bool skips(const std::string& code) const;
-    // The figures that are not the runs'. Those that cannot be computed are faults.
+    // The figures that are not the runs'. Those that cannot be computed are faults. Makes the real runs whose figures are
+    // written.
     std::vector<StaleFigure> staleFigures();
 
 private:
+    RealRunCache* cache_;
     std::vector<Error> faults_;
     PlayedLesson played_;
     std::set<std::string> missing_;

@@ -48,6 +48,8 @@ constexpr LessonMistake kMistakes[] = {
     {"= 5\n```", "= 5\n", 13, "not closed"},
     {"= 6\n```", "= 6\n", 37, "not closed"},
     {"ask long", "ask more", 32, "taken by the ask in line 23"},
+    {"run five", "run", 13, "needs a name"},
+    {"= 6", "= 6\nchange: retyr.attempts | Tries", 41, "did you mean 'retry'"},
     {"ask long", "ask", 32, "needs a name"},
     {"## Numbers", "```run four\njobs\n```", 31, "taken by the run in line 10"},
     {"## Numbers", "```run a-b\njobs\n```\n?<!--a-b.makespan-->", 31, "cannot use the name"},
@@ -66,6 +68,7 @@ constexpr LessonMistake kMistakes[] = {
     {"four.makespan-->", "four.makspan-->", 22, "did you mean 'makespan'"},
     {"four.makespan-->", "four.makespan / 0-->", 22, "no finite value"},
     {"four.makespan-->", "five.makespan-->", 22, "gives away the answer to 'long'"},
+    {"3 s<!--four.", "?<!--", 22, "unknown run 'makespan'"},
     {"< four", "<= four", 23, "choices 1 and 2 are right"},
     {"== four", "> four", 23, "no choice is right"},
     {"== four", "= four", 26, "is written =="},
@@ -103,6 +106,7 @@ TEST(CheckLesson, AllMistakesAreFoundInOneGo) {
 
 TEST(CheckLesson, AcceptsWhatTeachersAlsoWrite) {
     for (const LessonMistake& fine : {LessonMistake{"And five?", "Remember: think of the\nfollowing: five?"},
+                                      {"3 s<", "3000 ms<"},
                                       {"show: four, five", "show：four，five"},
                                       {"seed = 2", "failures = {\"crashes\": [\n {\"node\": \"n0\", \"at\": 9}\n]}"},
                                       {"## Numbers", "Why?<!-- ask the class --> Now?<!--pause here--> 12<!--check-->"},

@@ -3,6 +3,7 @@
 // before you commit a difference.
 #include <cstdlib>
 #include <fstream>
+#include <set>
 
 #include <gtest/gtest.h>
 
@@ -16,26 +17,33 @@ namespace {
 
 class ShippedLessonAnswers : public testing::TestWithParam<std::string> {};
 
-TEST_P(ShippedLessonAnswers, HoldAndAreThePinnedOnes) {
-    const Lesson named = lessonNamed(GetParam());
-    EXPECT_TRUE(lessonBytes(std::string(kShippedLessonFolder) + named.id + (named.language == "en" ? ".zh.md" : ".en.md")));
-    const LessonCheck check = checkLesson(*lessonBytes(named.file), named.file, 0);
-    for (const Error& fault : check.faults) ADD_FAILURE() << fault.text();
-    std::string answers;
-    for (const CheckedAnswer& answer : check.answers)
-        answers += answer.ask + ": " +
-                   (answer.measured ? "measured" : (answer.choice ? "choice " : "") + formatNumber(answer.right, 3)) + "\n";
-    const std::string pinned = LOOM_SOURCE_DIR "/tests/course/play/right_answers/" + named.id + ".txt";
-    if (std::getenv("LOOM_UPDATE_LESSONS") != nullptr && named.language == "en" && check.faults.empty())
-        std::ofstream(pinned) << answers;
-    EXPECT_NE(answers, "");
-    EXPECT_EQ(answers, readFile(pinned)) << "LOOM_UPDATE_LESSONS=1 writes " << pinned;
+std::set<std::string> shippedIds() {
+    std::set<std::string> ids;
+    for (const std::string& file : shippedLessons()) ids.insert(lessonNamed(file).id);
+    return ids;
 }
 
-INSTANTIATE_TEST_SUITE_P(Course, ShippedLessonAnswers, testing::ValuesIn(shippedLessons()), [](const auto& each) {
-    const Lesson named = lessonNamed(each.param);
-    return named.id.substr(0, named.id.find('-')) + "_" + named.language;
-});
+TEST_P(ShippedLessonAnswers, HoldAndAreThePinnedOnes) {
+    const std::string pinned = LOOM_SOURCE_DIR "/tests/course/play/right_answers/" + GetParam() + ".txt";
+    RealRunCache realRuns;
+    for (const char* language : {".en.md", ".zh.md"}) {
+        const std::string file = std::string(kShippedLessonFolder) + GetParam() + language;
+        const Result<std::string> bytes = lessonBytes(file);
+        ASSERT_TRUE(bytes) << file;
+        const LessonCheck check = checkLesson(*bytes, file, 0, &realRuns);
+        for (const Error& fault : check.faults) ADD_FAILURE() << fault.text();
+        std::string answers;
+        for (const CheckedAnswer& answer : check.answers)
+            answers += answer.ask + ": " +
+                       (answer.measured ? "measured" : (answer.choice ? "choice " : "") + formatNumber(answer.right, 3)) + "\n";
+        if (std::getenv("LOOM_UPDATE_LESSONS") != nullptr && !HasFailure()) std::ofstream(pinned) << answers;
+        EXPECT_NE(answers, "");
+        EXPECT_EQ(answers, readFile(pinned)) << file << "; LOOM_UPDATE_LESSONS=1 writes " << pinned;
+    }
+}
+
+INSTANTIATE_TEST_SUITE_P(Course, ShippedLessonAnswers, testing::ValuesIn(shippedIds()),
+                         [](const auto& each) { return "lesson" + each.param.substr(0, each.param.find('-')); });
 
 }  // namespace
 }  // namespace loom::test
