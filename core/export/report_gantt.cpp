@@ -15,27 +15,25 @@ constexpr std::size_t kMostBars = 2000;  // drawn one by one
 constexpr std::size_t kMostRows = 96;    // lanes
 constexpr std::size_t kMapRows = 48;     // nodes or groups of nodes; a page
 constexpr std::size_t kMostKinds = 12;   // in the legend
-constexpr std::size_t kMapBins = 170;       // columns of the busy map
+constexpr std::size_t kMapBins = 170;    // columns of the busy map
 constexpr double kTop = 6, kRow = 15;
 constexpr std::uint32_t kMostBarLanes = 1024;  // drawn of one attempt
 constexpr const char* kHatch =
     "<defs><pattern id=\"lost\" width=\"6\" height=\"6\" patternUnits=\"userSpaceOnUse\">"
     "<rect width=\"6\" height=\"6\" fill=\"#f4c7c3\"/><path d=\"M0 6L6 0\" stroke=\"#b3261e\" stroke-width=\"1.5\"/></pattern>"
     "<pattern id=\"stopped\" width=\"9\" height=\"9\" patternUnits=\"userSpaceOnUse\">"
-    "<rect width=\"9\" height=\"9\" fill=\"#ececec\"/><path d=\"M0 9L9 0\" stroke=\"#9a9a9a\" stroke-width=\"1\"/></pattern></defs>\n";
+    "<rect width=\"9\" height=\"9\" fill=\"#ececec\"/><path d=\"M0 9L9 0\" stroke=\"#9a9a9a\" "
+    "stroke-width=\"1\"/></pattern></defs>\n";
 constexpr const char* kWorkFill = "#b9b4c7";
 
 using LaneKey = std::pair<NodeId, std::uint32_t>;
 
 bool isByWorkload(const ReportView& view) { return view.run.scenario->members.size() > 1; }
 
-double xOf(const ReportView& view, Time time) {
-    return view.end() > 0 ? kPlotLeft + kPlotWidth * time.seconds() / view.end() : kPlotLeft;
-}
-
 std::string box(double x, double y, double width, double height, const std::string& fill, const std::string& title) {
-    return "<rect x=\"" + svgNumber(x) + "\" y=\"" + svgNumber(y) + "\" width=\"" + svgNumber(std::max(width, 0.4)) + "\" height=\"" +
-           svgNumber(height) + "\" fill=\"" + fill + "\" stroke=\"#ffffff\" stroke-width=\"0.6\"><title>" + xmlText(title) + "</title></rect>\n";
+    return "<rect x=\"" + svgNumber(x) + "\" y=\"" + svgNumber(y) + "\" width=\"" + svgNumber(std::max(width, 0.4)) +
+           "\" height=\"" + svgNumber(height) + "\" fill=\"" + fill + "\" stroke=\"#ffffff\" stroke-width=\"0.6\"><title>" +
+           xmlText(title) + "</title></rect>\n";
 }
 
 // A dashed line for each, of those that would cover each other the first.
@@ -46,8 +44,10 @@ std::string additionLines(const ReportView& view, double height) {
         const double x = xOf(view, added.time);
         if (x - last < 8) continue;
         last = x;
-        out += "<path d=\"M" + svgNumber(x) + " 0v" + svgNumber(kTop + height) + "\" stroke=\"#1b1f24\" stroke-dasharray=\"3 3\"><title>" +
-               xmlText(view.say(Phrase::labelled, view.say(Phrase::tasksAdded), view.graph.additionOf(added.task())->name)) + "</title></path>\n";
+        out += "<path d=\"M" + svgNumber(x) + " 0v" + svgNumber(kTop + height) +
+               "\" stroke=\"#1b1f24\" stroke-dasharray=\"3 3\"><title>" +
+               xmlText(view.say(Phrase::labelled, view.say(Phrase::tasksAdded), view.graph.additionOf(added.task())->name)) +
+               "</title></path>\n";
     }
     return out;
 }
@@ -69,9 +69,14 @@ class Bars {
 public:
     explicit Bars(const ReportView& view) : view_(view) {
         for (const Bar& bar : view.bars)
-            for (std::uint32_t lane = 0; isComputing(bar) && lane < std::min(bar.lanes, kMostBarLanes) && lanes_.size() <= kMostRows; ++lane)
+            for (std::uint32_t lane = 0;
+                 isComputing(bar) && lane < std::min(bar.lanes, kMostBarLanes) && lanes_.size() <= kMostRows; ++lane)
                 lanes_.insert({bar.node, bar.lane + lane});
         attempts_ = static_cast<std::size_t>(std::count_if(view.bars.begin(), view.bars.end(), isComputing));
+    }
+    void addIdleNodes() {
+        for (std::size_t n = 0; view_.platform.nodeCount() <= kMapRows && n < view_.platform.nodeCount(); ++n)
+            if (view_.platform.computes(NodeId(n))) lanes_.insert({NodeId(n), 0});
     }
     [[nodiscard]] bool fit() const { return attempts_ <= kMostBars && lanes_.size() <= kMostRows; }
 
@@ -106,10 +111,15 @@ private:
 
     std::string fillOf(const Bar& bar) const {
         switch (bar.kind) {
-            case BarKind::lost: return "url(#lost)";
-            case BarKind::stopped: return "url(#stopped)";
-            case BarKind::work: return kWorkFill;
-            default: return colorOfKind(isByWorkload(view_) ? workloadOf(*view_.run.scenario, bar.task) : view_.graph.kind(bar.task).value);
+            case BarKind::lost:
+                return "url(#lost)";
+            case BarKind::stopped:
+                return "url(#stopped)";
+            case BarKind::work:
+                return kWorkFill;
+            default:
+                return colorOfKind(isByWorkload(view_) ? workloadOf(*view_.run.scenario, bar.task)
+                                                       : view_.graph.kind(bar.task).value);
         }
     }
 
@@ -144,8 +154,10 @@ private:
             const Bar& bar = view_.bars[save.bar];
             const auto row = rows_.find({bar.node, bar.lane + bar.lanes - 1});
             if (row == rows_.end()) continue;
-            out += "<path d=\"M" + svgNumber(xOf(view_, save.at)) + " " + svgNumber(y(row->second) + kRow - 5) + "l3 4h-6z\"><title>" +
-                   xmlText(view_.say(Phrase::labelled, view_.say(Phrase::stateSaved), view_.percent(save.done / 1e6))) + "</title></path>\n";
+            out += "<path d=\"M" + svgNumber(xOf(view_, save.at)) + " " + svgNumber(y(row->second) + kRow - 5) +
+                   "l3 4h-6z\"><title>" +
+                   xmlText(view_.say(Phrase::labelled, view_.say(Phrase::stateSaved), view_.percent(save.done / 1e6))) +
+                   "</title></path>\n";
         }
         return out;
     }
@@ -192,8 +204,8 @@ public:
                 const double share = std::min(1.0, busy_[row * kMapBins + bin] / (lanes_[row] * view_.end() / kMapBins));
                 if (share <= 0.004) continue;
                 out += "<rect x=\"" + svgNumber(kPlotLeft + static_cast<double>(bin) * width) + "\" y=\"" + svgNumber(top + 1) +
-                       "\" width=\"" + svgNumber(width) + "\" height=\"" + svgNumber(kRow - 2) + "\" fill=\"#1f5fa8\" fill-opacity=\"" +
-                       svgNumber(share) + "\"/>\n";
+                       "\" width=\"" + svgNumber(width) + "\" height=\"" + svgNumber(kRow - 2) +
+                       "\" fill=\"#1f5fa8\" fill-opacity=\"" + svgNumber(share) + "\"/>\n";
             }
         }
         return out + additionLines(view_, height) + svgClose();
@@ -205,7 +217,8 @@ private:
         if (!(bin > 0)) return;
         const auto first = static_cast<std::size_t>(begin / bin);
         for (std::size_t b = first; b < kMapBins && static_cast<double>(b) * bin < end; ++b) {
-            const double left = std::max(begin, static_cast<double>(b) * bin), right = std::min(end, static_cast<double>(b + 1) * bin);
+            const double left = std::max(begin, static_cast<double>(b) * bin),
+                         right = std::min(end, static_cast<double>(b + 1) * bin);
             busy_[rowOf_[bar.node.index()] * kMapBins + b] += bar.lanes * std::max(0.0, right - left);
         }
     }
@@ -225,10 +238,9 @@ private:
 };
 
 std::string legend(const ReportView& view) {
-    std::string out = "<p class=\"legend\">" + xmlText(view.say(Phrase::labelled, view.say(isByWorkload(view) ? Phrase::workload : Phrase::kinds), {}));
-    const auto swatch = [&](const std::string& color, const std::string& text) {
-        out += "<span><i style=\"background:" + color + "\"></i>" + xmlText(text) + "</span> ";
-    };
+    std::string out = "<p class=\"legend\">" +
+                      xmlText(view.say(Phrase::labelled, view.say(isByWorkload(view) ? Phrase::workload : Phrase::kinds), {}));
+    const auto swatch = [&](const std::string& color, const std::string& text) { out += legendSwatch(color, text); };
     if (isByWorkload(view)) {
         const std::vector<GraphMember>& members = view.run.scenario->members;
         for (std::size_t w = 0; w < std::min(members.size(), kMostKinds); ++w) swatch(colorOfKind(w), members[w].name);
@@ -237,8 +249,10 @@ std::string legend(const ReportView& view) {
         std::vector<std::size_t> kinds(view.graph.kindCount(), 0);
         for (std::size_t t = 0; t < view.graph.taskCount(); ++t) ++kinds[view.graph.kind(TaskId(t)).value];
         for (std::size_t k = 0; k < std::min(kinds.size(), kMostKinds); ++k)
-            swatch(colorOfKind(k), view.say(Phrase::counted, std::string(view.graph.kindName(KindId(k))), std::to_string(kinds[k])));
-        if (kinds.size() > kMostKinds) out += xmlText(view.say(Phrase::otherKinds, std::to_string(kinds.size() - kMostKinds))) + " ";
+            swatch(colorOfKind(k),
+                   view.say(Phrase::counted, std::string(view.graph.kindName(KindId(k))), std::to_string(kinds[k])));
+        if (kinds.size() > kMostKinds)
+            out += xmlText(view.say(Phrase::otherKinds, std::to_string(kinds.size() - kMostKinds))) + " ";
     }
     const auto drawn = [&](BarKind kind) {
         return std::any_of(view.bars.begin(), view.bars.end(), [kind](const Bar& bar) { return bar.kind == kind; });
@@ -254,10 +268,20 @@ std::string legend(const ReportView& view) {
 
 }  // namespace
 
-std::string ganttSvg(const ReportView& view) {
-    if (std::none_of(view.bars.begin(), view.bars.end(), isComputing)) return paragraph(view.say(Phrase::nothingRan));
+std::string bareGanttSvg(const ReportView& view) {
+    if (std::none_of(view.bars.begin(), view.bars.end(), isComputing)) return {};
     Bars bars(view);
-    if (bars.fit()) return paragraph(view.say(isByWorkload(view) ? Phrase::timelineByWorkload : Phrase::timelineNote)) + legend(view) + bars.draw();
+    bars.addIdleNodes();
+    return bars.fit() ? bars.draw() + legend(view) : BusyMap(view).draw() + paragraph(view.say(Phrase::timelineBinned));
+}
+
+std::string ganttSvg(const ReportView& view) {
+    if (std::none_of(view.bars.begin(), view.bars.end(), isComputing))
+        return view.graph.taskCount() == 0 && view.run.scenario->population ? "" : paragraph(view.say(Phrase::nothingRan));
+    Bars bars(view);
+    if (bars.fit())
+        return paragraph(view.say(isByWorkload(view) ? Phrase::timelineByWorkload : Phrase::timelineNote)) + legend(view) +
+               bars.draw();
     return paragraph(view.say(Phrase::timelineBinned)) + BusyMap(view).draw();
 }
 

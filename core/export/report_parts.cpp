@@ -137,6 +137,14 @@ std::string svgText(double x, double y, const std::string& text, const std::stri
            xmlText(text) + "</text>\n";
 }
 
+double xOf(const ReportView& view, Time time) {
+    return view.end() > 0 ? kPlotLeft + kPlotWidth * time.seconds() / view.end() : kPlotLeft;
+}
+
+std::string legendSwatch(const std::string& color, const std::string& text) {
+    return "<span><i style=\"background:" + color + "\"></i>" + xmlText(text) + "</span> ";
+}
+
 std::string timeAxis(double seconds, double top, double height) {
     if (!(seconds > 0)) return "";
     const TimeUnit unit = unitOf(seconds);

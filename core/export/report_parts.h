@@ -1,6 +1,7 @@
 // The pieces the report is made of. Inside core/export only.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -24,11 +25,12 @@ struct ReportView {
     Metrics metrics;
     Timeline timeline;             // of the whole run, without transfers
     const std::vector<Bar>& bars;  // its bars
+    double leastEnd = 0;           // s that the time axis has at least
     [[nodiscard]] std::string say(Phrase what) const { return phrase(what, language); }
     // With %1 and %2 filled in.
     [[nodiscard]] std::string say(Phrase what, const std::string& first, const std::string& second = {}) const;
-    [[nodiscard]] std::string percent(double share, int digits = 3) const;   // "12.3 %" of 0.123
-    [[nodiscard]] double end() const { return run.trace->end().seconds(); }  // s
+    [[nodiscard]] std::string percent(double share, int digits = 3) const;                       // "12.3 %" of 0.123
+    [[nodiscard]] double end() const { return std::max(leastEnd, run.trace->end().seconds()); }  // s
 };
 
 // An HTML table; cells are escaped. `kinds` has a letter a column: t for text, n for numbers, which are aligned right.
@@ -61,7 +63,11 @@ std::string colorOfKind(std::size_t kind);
 inline constexpr double kCurveTop = 12, kCurveHeight = 110;
 // report_gantt.cpp: the nodes' time line with its legend; report_charts.cpp: the curves. SVG without script.
 std::string ganttSvg(const ReportView& view);
+std::string bareGanttSvg(const ReportView& view);  // without the note, with rows for a few idle nodes
 std::string courseSvg(const ReportView& view);
+std::string queueSvg(const ReportView& view);
+// report_processes.cpp: the states and messages of processes; empty where there are none.
+std::string processesSvg(const ReportView& view);
 // report_overview.cpp: the figures to remember, what they say in a sentence or two, and the nodes one by one.
 std::string overviewSection(const ReportView& view);
 std::string nodesSection(const ReportView& view);
@@ -85,6 +91,8 @@ std::string reproduceSection(const ReportView& view, const ReportOptions& option
 
 // The frame that all drawings share: an axis of time, or of how many, under a plot of this height.
 inline constexpr double kPlotLeft = 130, kPlotWidth = 850, kPageWidth = 1000;
+double xOf(const ReportView& view, Time time);
+std::string legendSwatch(const std::string& color, const std::string& text);
 std::string timeAxis(double seconds, double top, double height);
 std::string countAxis(double count, double top, double height);
 std::string svgOpen(double height, const std::string& label);

@@ -197,6 +197,12 @@ constexpr PhraseTable phraseTable() {
         {planned, "planned by the scheduler", "调度器的预计"},
         {meanResponse, "Mean response time (release to finish)", "平均周转时间（从释放到完成）"},
         {p99Response, "Response time, 99th percentile", "周转时间的第 99 百分位数"},
+        {queueCourse, "Tasks in the queue", "排队的任务数"},
+        {processStates, "States of the processes", "各进程的状态"},
+        {networkCut, "network cut", "网络分区"},
+        {lostMessage, "lost message", "丢失的消息"},
+        {work, "Work", "计算量"},
+        {waitsFor, "Waits for", "前驱"},
     }};
 }
 constexpr PhraseTable kPhrases = phraseTable();

@@ -170,6 +170,12 @@ enum class Phrase : std::uint8_t {
     planned,
     meanResponse,
     p99Response,
+    queueCourse,
+    processStates,
+    networkCut,
+    lostMessage,
+    work,
+    waitsFor,
     count  // how many there are
 };
 

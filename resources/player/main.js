@@ -1,6 +1,6 @@
 // Playback, the changes of the view, and the start.
 
-const PLAYING_TIME = 25; // s that the whole run takes at most, at the first speed
+const PLAYING_TIME = framed ? 10 : 25; // s that the whole run takes at most, at the first speed
 let framePending = false;
 let lastFrame = null; // ms; null before the first frame of playing
 
@@ -21,7 +21,7 @@ function drawPage(now) {
   showProgress();
   showCluster();
   showDetails();
-  const clock = say("clock", timeText(view.cursor), timeText(run.end));
+  const clock = behindCurtain(run.end) ? timeText(view.cursor) : say("clock", timeText(view.cursor), timeText(run.end));
   setText(byId("clock"), clock);
   byId("scrubber").value = (1000 * view.cursor) / duration;
   byId("scrubber").setAttribute("aria-valuetext", clock);
@@ -73,7 +73,9 @@ function setPlaying(playing) {
 }
 
 function select(thing) {
+  if (framed?.until) return;
   view.selected = thing;
+  document.documentElement.classList.toggle("selecting", Boolean(thing));
   buildDetails();
   redraw();
 }
@@ -111,9 +113,23 @@ function setLanguage(index) {
   showTable();
 }
 
+function selectByName(name) {
+  const thing = tasks.find((task) => task.name === name)?.bars.filter(isAttempt).pop() ?? rows.find((row) => row.name === name);
+  if (thing) reveal(thing);
+}
+
+function startInFrame() {
+  document.documentElement.classList.add("framed", framed.until ? "cut" : "whole");
+  new ResizeObserver(() => (frameElement.style.height = `${document.body.offsetHeight + 1}px`)).observe(document.body);
+  addEventListener("keydown", framed.onkeydown);
+  if (framed.cursor !== undefined) seek(framed.cursor);
+  layOut();
+  selectByName(framed.select);
+}
+
 function start() {
   for (const factor of [0.001, 0.01, 0.1, 0.3, 1, 3, 10]) {
-    const wanted = (duration / PLAYING_TIME) * factor;
+    const wanted = ((framed ? axisEnd : duration) / PLAYING_TIME) * factor;
     const [size] = timeUnit(wanted);
     const value = roundStep(wanted / size) * size;
     byId("speed").append(element("option", { value, selected: factor === 1 }, `${timeText(value)}/s`));
@@ -150,6 +166,7 @@ function start() {
   setRange(0, axisEnd);
   if (matchMedia("(prefers-reduced-motion: reduce)").matches) seek(run.end);
   else setPlaying(true);
+  if (framed) startInFrame();
   drawPage(performance.now());
 }
 

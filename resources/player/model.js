@@ -1,7 +1,8 @@
 // The run as written by core/export/player, indexed for drawing. Times are seconds.
 
-const byId = (id) => document.getElementById(id);
-const run = JSON.parse(byId("run").textContent);
+const framed = window.frameElement?.playerSetup; // inside a lesson: see lesson_runs.js
+const run = JSON.parse(framed?.json ?? byId("run").textContent);
+if (framed?.until) run.end = Math.min(run.end, framed.until);
 run.before = run.before && { end: run.before[0], busy: run.before[1] }; // the same run without its crashes
 const duration = run.end || 1;
 const text = (index) => run.texts[index][language] ?? run.texts[index][0];

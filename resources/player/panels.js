@@ -2,12 +2,6 @@
 
 const MOST_TILES = 32;
 
-function element(tag, properties, ...children) {
-  const made = Object.assign(document.createElement(tag), properties);
-  made.append(...children);
-  return made;
-}
-
 const link = (words, onclick) => element("button", { type: "button", className: "link", onclick }, words);
 const tableRow = (cells, tag = "td") => element("tr", {}, ...cells.map((cell) => element(tag, {}, cell)));
 

@@ -2,7 +2,7 @@
 
 const canvas = byId("timeline");
 const layers = { key: "", past: document.createElement("canvas"), future: document.createElement("canvas") };
-const axisEnd = Math.max(duration, run.before?.end ?? 0);
+const axisEnd = Math.max(duration, run.before?.end ?? 0, framed?.axisEnd ?? 0);
 const deepest = rows.reduce((most, row) => Math.max(most, row.depth), 1);
 const longestName = rows.reduce((longest, row) => (row.name.length > longest.length ? row.name : longest), "");
 const MOST_ARROWS = 1500;
@@ -14,13 +14,14 @@ const timeOf = (x) => view.begin + ((x - plot.left) / plot.width) * (view.end - 
 const yOf = (row) => plot.top + (row.index - view.firstRow) * plot.rowHeight;
 const middleOf = (row) => yOf(row) + plot.above + plot.barHeight / 2;
 const inRange = (span) => span.begin <= view.end && (span.end ?? span.begin) >= view.begin;
+const behindCurtain = (time) => Boolean(framed?.curtain) && time > view.cursor;
 const visibleRows = () => rows.slice(Math.floor(view.firstRow), Math.ceil(view.firstRow + plot.height / plot.rowHeight));
 
 function layOut() {
-  const tall = clamp(deepest * 22, 54, 300);
+  const tall = clamp(deepest * 22, framed ? 32 : 54, 300);
   const count = Math.max(1, rows.length);
-  plot.top = marks.length > 0 || run.before ? 50 : 8;
-  plot.height = Math.min(count * tall, Math.max(220, document.documentElement.clientHeight - (innerWidth > 900 ? 350 : 560)));
+  plot.top = marks.length > 0 || run.before || framed?.flags.length > 0 ? 50 : 8;
+  plot.height = Math.min(count * tall, framed?.height ?? Math.max(220, document.documentElement.clientHeight - (innerWidth > 900 ? 350 : 560)));
   plot.bottom = plot.top + plot.height;
   plot.rowHeight = byId("tall").checked ? tall : plot.height / count;
   plot.above = plot.rowHeight < 6 ? 0 : Math.min(18, plot.rowHeight * (run.before ? 0.3 : 0.16));
@@ -31,7 +32,7 @@ function layOut() {
   canvas.style.height = `${plot.bottom + 44}px`;
   plot.size = [canvas.clientWidth, plot.bottom + 44];
   const pen = prepare(canvas, ...plot.size);
-  plot.left = Math.round(Math.min(pen.measureText(`✕ ${longestName}`).width + 12, plot.size[0] * 0.36));
+  plot.left = Math.round(Math.min(pen.measureText(`✕ ${framed?.longestName ?? longestName}`).width + 12, plot.size[0] * 0.36));
   plot.width = Math.max(1, plot.size[0] - plot.left - 10);
   return pen;
 }
@@ -193,11 +194,15 @@ function drawMarks(pen) {
     pen.globalCompositeOperation = "source-over";
     if (level) drawLine(pen, xOf(time), plot.top, xOf(time), plot.bottom, name, 1.5, dash);
   };
+  for (const [time, words] of framed?.flags ?? []) {
+    if (time > axisEnd) drawTag(pen, `${words} →`, plot.size[0], 12, "warning", taken);
+    else if (inRange({ begin: time })) flag(time, words, "warning", [5, 3]);
+  }
   const before = run.before?.end;
   if (inRange({ begin: before })) flag(before, say("labelled", say("before"), timeText(before)), "muted", [5, 3]);
   let last = -Infinity;
   for (const mark of marks) {
-    if (!inRange(mark) || xOf(mark.begin) < last + 2) continue;
+    if (!inRange(mark) || behindCurtain(mark.begin) || xOf(mark.begin) < last + 2) continue;
     last = xOf(mark.begin);
     flag(mark.begin, markText(mark), markText(mark).startsWith("✕") ? "failed" : "muted");
   }
@@ -237,6 +242,12 @@ function drawSelection(pen) {
   }
 }
 
+function drawCurtain(pen, x) {
+  const box = { x, y: plot.top, width: plot.size[0] - x, height: plot.height };
+  drawBar(pen, box, { fill: "panel" });
+  drawBar(pen, box, { fill: "border", hatch: true });
+}
+
 function drawTimeline() {
   const pen = layOut();
   renewLayers();
@@ -252,11 +263,12 @@ function drawTimeline() {
     }
     drawLosses(pen);
     drawSelection(pen);
+    if (framed?.until || behindCurtain(run.end)) drawCurtain(pen, x);
   });
   const taken = [];
   for (const input of plot.arrows) {
     const y = yOf(input.row) - 4;
-    if (!input.from && y >= plot.top - 4 && y < plot.bottom) drawTag(pen, text(input.body), xOf(input.begin), Math.max(11, y), "muted", taken);
+    if (!input.from && !behindCurtain(input.begin) && y >= plot.top - 4 && y < plot.bottom) drawTag(pen, text(input.body), xOf(input.begin), Math.max(11, y), "muted", taken);
   }
   drawMarks(pen);
   if (!inRange({ begin: view.cursor })) return;

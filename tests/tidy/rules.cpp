@@ -51,7 +51,7 @@ const std::vector<IncludeRule>& includeRules() {
         {"nlohmann/", {"core/import/", "core/runfile/", "core/scenario/", "core/tournament/", "app/cli/", "tests/"}},
         {"pugixml", {"core/text/"}},
         {"sqlite3", {"core/archive/", "tests/core/runfile/"}},
-        {"zlib", {"core/import/", "tests/"}},
+        {"zlib", {"core/import/", "course/pages/", "tests/"}},
         {"zstd", {"core/archive/", "core/import/", "tests/"}},
         {"lua", {"sim/script/"}},
         {"md4c", {"course/pages/"}},

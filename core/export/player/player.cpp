@@ -10,12 +10,12 @@ namespace loom {
 namespace {
 
 // They share one scope, in this order.
-constexpr const char* kPlayerScripts[]{"words.js",   "model.js", "shapes.js", "timeline.js", "panels.js",
-                                       "details.js", "table.js", "input.js",  "main.js"};
+constexpr const char* kPlayerScripts[]{"dom.js",    "words.js",   "model.js", "shapes.js", "timeline.js",
+                                       "panels.js", "details.js", "table.js", "input.js",  "main.js"};
 
 constexpr const char* kPlayerHead = R"(<meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:">
 )";
 
 // Of the whole run, also where the page ends earlier.
@@ -55,24 +55,41 @@ void addOrigin(PlayerData& data, const ReportOptions& options) {
 
 }  // namespace
 
-std::string writePlayer(const Run& run, const RunBackground& background, const ReportOptions& options, const Progress& progress,
-                        const PlayerLimits& limits) {
+std::string playerJson(const Run& run, const RunBackground& background, const ReportOptions& options, const Progress& progress,
+                       const PlayerLimits& limits) {
     PlayerData data(run, progress, limits);
     addOrigin(data, options);
     addTotals(data);
     addSchedule(data, background);
     addTasks(data, background);
     addPrograms(data);
-    const std::string language = options.language == ReportLanguage::chinese ? "zh" : "en";
-    std::string page = "<!DOCTYPE html>\n<html lang=\"" + language + "\">\n<head>\n" + kPlayerHead;
-    page += "<title>" + xmlText(wordsIn(run.scenario->file, language).name) + "</title>\n<style>\n";
-    page.append(playerFile("style.css")).append("</style>\n</head>\n<body>\n").append(playerFile("page.html"));
-    page.append(R"(<script id="run" type="application/json">)")
-        .append(data.json())
-        .append("</script>\n<script>\n\"use strict\";\n");
-    for (const char* script : kPlayerScripts) page.append(playerFile(script)).append("\n");
+    return data.json();
+}
+
+std::string pageOpening(const std::string& title, ReportLanguage language, std::initializer_list<const char*> styles) {
+    std::string page =
+        std::string("<!DOCTYPE html>\n<html lang=\"") + (language == ReportLanguage::chinese ? "zh" : "en") + "\">\n<head>\n";
+    page.append(kPlayerHead).append("<title>" + xmlText(title) + "</title>\n<style>\n");
+    for (const char* style : styles) page += playerFile(style);
+    return page + "</style>\n</head>\n<body>\n";
+}
+
+std::string pageClosing(const char* id, std::string_view json, std::span<const char* const> scripts) {
+    std::string page = std::string("<script id=\"") + id + R"(" type="application/json">)";
+    page.append(json).append("</script>\n<script>\n\"use strict\";\n");
+    for (const char* script : scripts) page.append(playerFile(script)).append("\n");
     page += "</script>\n</body>\n</html>\n";
     return page;
+}
+
+std::string playerPage(const std::string& title, ReportLanguage language, std::string_view json) {
+    return pageOpening(title, language, {"style.css"}).append(playerFile("page.html")) + pageClosing("run", json, kPlayerScripts);
+}
+
+std::string writePlayer(const Run& run, const RunBackground& background, const ReportOptions& options, const Progress& progress,
+                        const PlayerLimits& limits) {
+    return playerPage(wordsIn(run.scenario->file, options.language == ReportLanguage::chinese ? "zh" : "en").name,
+                      options.language, playerJson(run, background, options, progress, limits));
 }
 
 }  // namespace loom

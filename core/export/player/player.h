@@ -2,7 +2,10 @@
 #pragma once
 
 #include <cstddef>
+#include <initializer_list>
+#include <span>
 #include <string>
+#include <string_view>
 
 #include "core/base/progress.h"
 #include "core/export/report.h"
@@ -23,5 +26,13 @@ struct PlayerLimits {
 // The whole document, UTF-8. It holds both languages and opens in that of `options`. Incomplete once `progress` is cancelled.
 std::string writePlayer(const Run& run, const RunBackground& background, const ReportOptions& options, const Progress& progress,
                         const PlayerLimits& limits = {});
+// Its two halves. A player without `json` takes its run from the page in whose frame it stands.
+std::string playerJson(const Run& run, const RunBackground& background, const ReportOptions& options, const Progress& progress,
+                       const PlayerLimits& limits);
+std::string playerPage(const std::string& title, ReportLanguage language, std::string_view json);
+
+// What stands before and behind the body of a page that fetches nothing. Styles and scripts are files of resources/player.
+std::string pageOpening(const std::string& title, ReportLanguage language, std::initializer_list<const char*> styles);
+std::string pageClosing(const char* id, std::string_view json, std::span<const char* const> scripts);
 
 }  // namespace loom

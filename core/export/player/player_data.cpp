@@ -2,33 +2,13 @@
 
 #include <cmath>
 
-#include "core/base/phrasebook.h"
 #include "core/base/units.h"
-#include "core/export/player/player_files.h"
+#include "core/export/registry_chinese.h"
 #include "core/text/text_escape.h"
-#include "core/text/xml_tree.h"
 
 namespace loom {
 
 namespace {
-
-std::string childText(const XmlElement& parent, std::string_view name) {
-    for (const XmlElement& child : parent.children())
-        if (child.name() == name) return child.content();
-    return {};
-}
-
-std::map<std::string, std::string> registryInChinese() {
-    std::map<std::string, std::string> words;
-    const Result<XmlTree> tree = XmlTree::parse(playerFile("registry_zh_CN.ts"));
-    if (!tree) return words;
-    for (const XmlElement& context : tree->root().children()) {
-        if (childText(context, "name") != "registry") continue;
-        for (const XmlElement& message : context.children())
-            words[childText(message, "source")] = childText(message, "translation");
-    }
-    return words;
-}
 
 bool beginsSpan(RecordKind kind) {
     using enum RecordKind;
@@ -50,7 +30,7 @@ std::string playerValue(double number) { return std::isfinite(number) ? formatNu
 std::string playerValue(const PlayerList& list) { return "[" + list.items() + "]"; }
 
 PlayerData::PlayerData(const Run& ofRun, const Progress& watchedBy, const PlayerLimits& within)
-    : run(ofRun), progress(watchedBy), limits(within), chinese_(registryInChinese()) {
+    : run(ofRun), progress(watchedBy), limits(within) {
     const Trace& trace = *run.trace;
     for (std::size_t spans = 0; records < trace.size(); ++records) {
         // A plan places all its tasks at once, without holding a lane.
@@ -63,11 +43,7 @@ PlayerData::PlayerData(const Run& ofRun, const Progress& watchedBy, const Player
 
 std::size_t PlayerData::text(const std::string& english) {
     if (const auto known = numbers_.find(english); known != numbers_.end()) return known->second;
-    const auto book = [this](const std::string& words) {
-        const auto found = chinese_.find(words);
-        return found == chinese_.end() ? std::string() : found->second;
-    };
-    return numbers_[english] = text(english, translated(english, book));
+    return numbers_[english] = text(english, registryChinese(english));
 }
 
 std::size_t PlayerData::text(const std::string& english, const std::string& chinese) {

@@ -1,8 +1,7 @@
-// The JSON that resources/player/model.js reads: named lists of rows. Inside core/export/player only.
+// The JSON that the scripts of resources/player read: named lists of rows.
 #pragma once
 
 #include <concepts>
-#include <map>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -64,7 +63,6 @@ private:
     std::string members_;
     PlayerList texts_, leftOut_;
     std::unordered_map<std::string, std::size_t> numbers_;  // of texts
-    std::map<std::string, std::string> chinese_;
 };
 
 // player_schedule.cpp: nodes, bars, transfers and marks.

@@ -1,0 +1,16 @@
+// The drawings of the report, for other pages: HTML with inline SVG, styled by resources/player/prose.css.
+#pragma once
+
+#include <string>
+
+#include "core/export/report.h"
+
+namespace loom {
+
+// The time axis is at least `leastEnd` seconds long, so that runs can share it. Each is empty where the run has nothing to show.
+std::string timelinePicture(const Run& run, ReportLanguage language, double leastEnd);
+std::string queuePicture(const Run& run, ReportLanguage language, double leastEnd);
+// The work and predecessors of each task, for a graph of a few tasks with edges. It tells nothing of the schedule.
+std::string graphTable(const TaskGraph& graph, ReportLanguage language);
+
+}  // namespace loom

@@ -1,0 +1,19 @@
+// A lesson as one HTML page that fetches nothing, in the lesson's language. Neither page holds `cures`.
+#pragma once
+
+#include <string>
+
+#include "core/base/progress.h"
+#include "course/play/played_lesson.h"
+
+namespace loom {
+
+enum class PrintedAnswers : bool { none, end };
+
+// Both block while they simulate the solutions of requests. They make no real run: a question about a missing one has no
+// solution. For paper.
+Result<std::string> printedLesson(const PlayedLesson& played, PrintedAnswers answers, const Progress& progress);
+// For a browser, with the recorded runs.
+Result<std::string> exportedLesson(const PlayedLesson& played, const Progress& progress);
+
+}  // namespace loom

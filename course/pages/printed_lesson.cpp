@@ -1,0 +1,193 @@
+#include <set>
+#include <vector>
+
+#include "core/base/trim.h"
+#include "core/base/units.h"
+#include "core/export/player/player.h"
+#include "core/export/run_pictures.h"
+#include "core/text/text_escape.h"
+#include "course/format/lesson_units.h"
+#include "course/pages/lesson_pages.h"
+#include "course/pages/markdown.h"
+#include "course/pages/page_parts.h"
+#include "course/pages/worksheet_secrets.h"
+#include "course/play/lesson_stops.h"
+
+namespace loom {
+
+namespace {
+
+class LessonPrinter {
+public:
+    LessonPrinter(const PlayedLesson& played, PrintedAnswers answers, const Progress& progress)
+        : played_(played),
+          lesson_(played.lesson()),
+          progress_(progress),
+          language_(pageLanguage(lesson_)),
+          solved_(answers == PrintedAnswers::end),
+          secrets_(lesson_) {}
+
+    Result<std::string> page() {
+        const std::vector<bool> onSheet = worksheetParts(lesson_);
+        for (const LessonStop& stop : lessonStops(lesson_))
+            for (std::size_t i = stop.first; i < stop.end; ++i) {
+                if (progress_.cancelled()) return failure("cancelled");
+                if (onSheet[i]) addToSheet(stop, i);
+                if (!solved_) continue;
+                if (const Status added = addToSolutions(stop, lesson_.parts[i], onSheet[i]); !added) return added.error();
+            }
+        std::string html = pageOpening(lesson_.title, language_, {"prose.css", "paper.css"}) + head() + sheet_;
+        if (!solutions_.empty())
+            html += "<section id=\"solutions\"><h1>" + say("Solutions: ", "答案：") + xmlText(lesson_.title) + "</h1>\n" +
+                    solutions_ + "</section>\n";
+        return html + "</body>\n</html>\n";
+    }
+
+private:
+    [[nodiscard]] std::string say(const std::string& english, const std::string& chinese) const {
+        return language_ == ReportLanguage::chinese ? chinese : english;
+    }
+    [[nodiscard]] std::string words(std::string_view markdown) const { return markdownInlineHtml(played_.filled(markdown)); }
+    [[nodiscard]] std::string numbered(std::string_view markdown) const {
+        return "<p><b class=\"number\">" + std::to_string(number_) + "</b> " + words(markdown) + "</p>\n";
+    }
+    [[nodiscard]] std::string needsProgram() const {
+        return "<p class=\"aside\">" + say("With Clusterloom", "需要用 Clusterloom") + "</p>";
+    }
+    static std::string letter(std::size_t choice) { return {static_cast<char>('A' + choice), '.', ' '}; }
+
+    [[nodiscard]] std::string head() const {
+        const std::string number = std::to_string(lesson_.number);
+        std::string facts = "Clusterloom";
+        if (lesson_.number > 0) facts += say(" · Lesson " + number, " · 第 " + number + " 课");
+        if (lesson_.minutes > 0) facts += " · " + std::to_string(lesson_.minutes) + say(" min", " 分钟");
+        return "<header><span>" + facts + "</span><span>" + say("Name: ", "姓名：") +
+               "<i class=\"blank\"></i></span></header>\n<h1>" + xmlText(lesson_.title) + "</h1>\n";
+    }
+
+    [[nodiscard]] std::string pictures(const std::vector<LessonRunPtr>& runs, const ViewBlock* view) const {
+        std::string html;
+        for (const LessonRunPtr& each : runs) {
+            if (!each->run) continue;
+            const std::string seeds = std::to_string(each->setup.repeat);
+            html += "<figure><figcaption>" + words(each->label);
+            if (each->setup.repeat > 1) html += say(" (the first of " + seeds + " runs)", "（" + seeds + " 次运行中的第一次）");
+            html += "</figcaption>" + timelinePicture(*each->run, language_, latestEnd(runs));
+            if (viewShows(view, "charts")) html += queuePicture(*each->run, language_, latestEnd(runs));
+            html += "</figure>\n";
+        }
+        return html;
+    }
+
+    // The runs that the window shows at this stop, each once.
+    void drawKnownRuns(const LessonStop& stop) {
+        std::vector<LessonRunPtr> runs;
+        for (const StopRun& each : stop.runs)
+            if (each.sight != RunSight::hidden && secrets_.mayDraw(each.name) && drawn_.insert(each.name).second)
+                runs.push_back(played_.run(each.name));
+        sheet_ += pictures(runs, stop.view);
+    }
+
+    void addToSheet(const LessonStop& stop, std::size_t index) {
+        const LessonPart& part = lesson_.parts[index];
+        if (const auto* prose = std::get_if<ProseBlock>(&part)) {
+            const bool title = index == 0 && trim(prose->markdown).starts_with("# ");
+            sheet_ += markdownHtml(played_.filled(secrets_.masked(title ? withoutHeading(prose->markdown) : prose->markdown)));
+        } else if (const auto* view = std::get_if<ViewBlock>(&part)) {
+            const LessonRunPtr open = played_.run(view->open);
+            if (open && open->run && viewShows(view, "graph") && number_ == 0)
+                sheet_ += graphTable(*open->run->scenario->graph, language_);
+        } else if (const auto* request = std::get_if<DoBlock>(&part)) {
+            const bool puzzle = !request->play.settings.empty();
+            const std::string text = secrets_.masked(request->request);
+            if (puzzle) ++number_;
+            sheet_ += "<div class=\"task\">" + needsProgram() +
+                      (puzzle ? numbered(text) + kLines : "<p>" + words(text) + "</p>") + "</div>\n";
+            drawKnownRuns(stop);
+        } else if (const auto* ask = std::get_if<AskBlock>(&part)) {
+            drawKnownRuns(stop);
+            addQuestion(*ask, !played_.missingRealRuns(part).empty());
+        }
+        if (index + 1 == stop.end && number_ == 0) drawKnownRuns(stop);
+    }
+
+    void addQuestion(const AskBlock& ask, bool real) {
+        ++number_;
+        sheet_ += "<div class=\"task\">" + (real ? needsProgram() : "") + numbered(secrets_.masked(ask.question));
+        WorksheetSecrets ofChoices = secrets_;  // a figure in a choice is an offer, not a given
+        for (std::size_t i = 0; i < ask.choices.size(); ++i)
+            sheet_ += "<p class=\"choice\">" + letter(i) + words(ofChoices.masked(ask.choices[i].words)) + "</p>\n";
+        if (ask.number)
+            sheet_ += "<p>" + say("My guess: ", "我猜：") + "<i class=\"blank\"></i> " + xmlText(ask.number->unit) + "</p>\n";
+        sheet_ += "<p class=\"aside\">" + say("How sure?", "有多大把握？");
+        for (const std::string& level :
+             {say("just guessing", "随便猜的"), say("fairly sure", "比较有把握"), say("certain", "很有把握")})
+            sheet_ += " <span class=\"choice\">" + level + "</span>";
+        sheet_ += "</p><p class=\"aside\">" + say("Because:", "理由：") + "</p>" + kLines + "</div>\n";
+        secrets_.ask(ask, number_);
+    }
+
+    Status addToSolutions(const LessonStop& stop, const LessonPart& part, bool onSheet) {
+        if (const auto* ask = std::get_if<AskBlock>(&part)) return addAnswer(*ask, !played_.missingRealRuns(part).empty());
+        const auto* request = std::get_if<DoBlock>(&part);
+        if (request != nullptr && !request->play.settings.empty()) {
+            const Result<LessonRunPtr> run = recordedRun(played_, request->play, progress_);
+            if (!run) return run.error();
+            solutions_ += "<div class=\"task\">" + numbered(request->request) + "<p>" + say("One solution: ", "一种解法：") +
+                          solutionHtml(played_, *request) + "</p></div>\n" + pictures({*run}, stop.view);
+        }
+        if (onSheet) return Done{};
+        if (request != nullptr)
+            solutions_ += "<div class=\"task\">" + needsProgram() + "<p>" + words(request->request) + "</p></div>\n";
+        if (const auto* prose = std::get_if<ProseBlock>(&part)) solutions_ += markdownHtml(played_.filled(prose->markdown));
+        if (const auto* reveal = std::get_if<RevealBlock>(&part)) {
+            std::vector<LessonRunPtr> runs;
+            for (const std::string& name : reveal->show) runs.push_back(played_.run(name));
+            solutions_ += pictures(runs, stop.view);
+            for (const LessonRemark& note : reveal->notes)
+                solutions_ += "<p class=\"aside\">" + (note.task.empty() ? "" : xmlText(note.task) + say(": ", "：")) +
+                              words(note.words) + "</p>\n";
+        }
+        return Done{};
+    }
+
+    Status addAnswer(const AskBlock& ask, bool real) {
+        solutions_ += "<div class=\"task\">" + numbered(ask.question) + "<p><b>";
+        if (real) {
+            solutions_ += say("Every computer has its own answer: measure it with Clusterloom.",
+                              "每台电脑的答案都不一样：请用 Clusterloom 实测。") +
+                          "</b></p></div>\n";
+            return Done{};
+        }
+        const Result<AskSolution> solution = played_.solve(ask);
+        if (!solution) return solution.error();
+        solutions_ += (ask.number ? "" : letter(static_cast<std::size_t>(solution->right) - 1)) + words(solution->text) + "</b>";
+        if (ask.number && ask.number->tolerance > 0)
+            solutions_ += " ± " + formatNumber(100 * ask.number->tolerance) + say(" %", "%");
+        for (std::size_t i = 0; ask.number && i < solution->tempting.size(); ++i)
+            solutions_ += "</p><p class=\"aside\">" + xmlText(numberWithUnit(solution->tempting[i], ask.number->unit)) +
+                          say("? ", "？") + words(ask.number->tempting[i].reply);
+        solutions_ += "</p></div>\n";
+        return Done{};
+    }
+
+    static constexpr const char* kLines = R"(<div class="rule"></div><div class="rule"></div>)";
+
+    const PlayedLesson& played_;
+    const Lesson& lesson_;
+    const Progress& progress_;
+    ReportLanguage language_;
+    bool solved_;
+    WorksheetSecrets secrets_;
+    std::set<std::string> drawn_;
+    int number_ = 0;  // of the last question or puzzle
+    std::string sheet_, solutions_;
+};
+
+}  // namespace
+
+Result<std::string> printedLesson(const PlayedLesson& played, PrintedAnswers answers, const Progress& progress) {
+    return LessonPrinter(played, answers, progress).page();
+}
+
+}  // namespace loom
