@@ -21,6 +21,8 @@ inline constexpr auto kDesktopOptions = std::to_array<DesktopOption>({
     {"view", "NAME", "room, page or panel to show; an unknown name lists all",
      "start build workflow failures scheduler text watch graph compare script answers tournament plan"},
     {"play", nullptr, "without a scenario, play the first example instead of showing the start page", nullptr},
+    {"lesson", "LESSON", "play a lesson: its number or name in the course, or its file", nullptr},
+    {"step", "N", "step of the lesson to begin at; N.2 is its second screen, such as the answer", nullptr},
     {"dark", nullptr, "dark theme", nullptr},
     {"lang", "CODE", "language: en or zh_CN", "en zh_CN"},
     {"figure", "NAME", "write this figure alone and leave; an unknown name lists all",

@@ -63,6 +63,7 @@ QString openFilters() {
     return filters(FileFilters::tr("Everything that can be opened"),
                    QList<Format>{{FileFilters::tr("Scenarios"), one("*.json"), false},
                                  {FileFilters::tr("Saved runs"), one("*.loom"), false},
+                                 {FileFilters::tr("Lessons"), one("*.md"), false},
                                  {FileFilters::tr("WfFormat workflows"), one("*.json")},
                                  {FileFilters::tr("Pegasus workflows"), {QStringLiteral("*.dax"), QStringLiteral("*.xml")}},
                                  {FileFilters::tr("Task graphs in DOT"), {QStringLiteral("*.dot"), QStringLiteral("*.gv")}},

@@ -6,15 +6,18 @@
 #include <QCommandLineParser>
 #include <QDir>
 #include <QFontDatabase>
+#include <QRegularExpression>
 #include <QSettings>
 
 #include "app/language.h"
 #include "app/main_window.h"
 #include "app/picture.h"
+#include "app/session/lesson/lesson_player.h"
 #include "app/session/text.h"
 #include "app/theme.h"
 #include "app/version.h"
 #include "app/views/export/figure_inputs.h"
+#include "course/catalogue/catalogue.h"
 
 namespace {
 
@@ -51,7 +54,7 @@ void addOptions(QCommandLineParser& parser) {
     parser.setApplicationDescription(QStringLiteral("Clusterloom: one scenario, three answers."));
     parser.addHelpOption();
     parser.addVersionOption();
-    parser.addPositionalArgument(QStringLiteral("SCENARIO"), QStringLiteral("scenario or workflow file to open"),
+    parser.addPositionalArgument(QStringLiteral("SCENARIO"), QStringLiteral("scenario, workflow or lesson file to open"),
                                  QStringLiteral("[SCENARIO]"));
     addDesktopOptions(parser);
     parser.addOption(takeOverOption());
@@ -87,6 +90,20 @@ QString readOrder(const QCommandLineParser& parser, PictureOrder& order) {
     return {};
 }
 
+// --lesson, or --step with the lesson that was named as a file.
+Status openOrderedLesson(MainWindow& window, const QCommandLineParser& parser, const QString& language) {
+    if (!parser.isSet("lesson") && !window.inLesson()) return parser.isSet("step") ? failure("--step needs a lesson") : Status(Done{});
+    if (parser.isSet("figure")) return failure("--figure needs a scenario; --screenshot pictures a lesson");
+    if (!parser.positionalArguments().isEmpty() && parser.isSet("lesson")) return failure("give either --lesson or a file");
+    const Result<std::string> path = parser.isSet("lesson") ? findLesson(parser.value("lesson").toStdString(), language.toStdString()) : window.studio().lesson().path().toStdString();
+    if (!path) return failure("--lesson: " + path.error().text());
+    const QRegularExpressionMatch step = QRegularExpression("^([1-9][0-9]{0,5})(?:\\.([1-9]))?$").match(parser.value("step"));
+    if (parser.isSet("step") && !step.hasMatch()) return failure("--step: expected a number such as 3 or 3.2, got '" + parser.value("step").toStdString() + "'");
+    const LessonPlace place{step.captured(1).toUInt(), std::max(1u, step.captured(2).toUInt())};
+    window.openLesson(toQString(*path), step.hasMatch() ? &place : nullptr);
+    return Done{};
+}
+
 // `picture`: it writes a file and leaves. Returns the exit status.
 int runWindow(const QCommandLineParser& parser, bool picture) {
     const QStringList files = parser.positionalArguments();
@@ -114,6 +131,7 @@ int runWindow(const QCommandLineParser& parser, bool picture) {
         window.takeOver(parser.value(QStringLiteral("take-over")));
     else if (!files.isEmpty())
         window.openPaths({files.first()});
+    if (const Status lesson = openOrderedLesson(window, parser, language); !lesson) return fail(lesson.error());
     if (picture || !files.isEmpty() || parser.isSet(QStringLiteral("play"))) {
         if (window.rooms().current().room == Room::start) window.showView(QStringLiteral("watch"));
     }

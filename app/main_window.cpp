@@ -13,6 +13,7 @@
 #include "app/icons.h"
 #include "app/language.h"
 #include "app/rooms/watch/watch_page.h"
+#include "app/session/lesson/lesson_player.h"
 #include "app/session/text.h"
 #include "app/system_motion.h"
 #include "app/theme.h"
@@ -43,6 +44,7 @@ MainWindow::MainWindow(Remember remember, QWidget* parent) : QMainWindow(parent)
     rebuild();
     connectStudio();
     connectOpening();
+    connectLesson();
     restoreRemembered();
     watchUnsaved();
 }
@@ -90,13 +92,14 @@ void MainWindow::rebuild() {
     words_ = new QObject(this);
     top_ = new TopRow;
     setMenuWidget(top_);
-    connect(top_, &TopRow::roomChosen, this, [this](Room room) { showView(rooms_->lastPage(room).key); });
+    connect(top_, &TopRow::roomChosen, this, &MainWindow::showRoom);
     connect(top_, &TopRow::searchRequested, this, &MainWindow::showSearch);
     status_ = new StatusLine(&studio_);
     setStatusBar(status_);
     messageBar_->findChild<QToolButton*>()->setAccessibleName(tr("Close the message"));
     buildMenus();
     rooms_->remake();
+    followLesson();
     showTitle();
     showRecovery();
     followWorkloads();
@@ -110,7 +113,13 @@ void MainWindow::showView(const QString& key) {
     const ViewInfo* view = findView(key);
     if (view == nullptr) return;
     rooms_->showView(*view);
+    if (inLesson()) return;
     if (pageOf(*view).room != Room::start && studio_.document().empty() && !studio_.engine().busy()) studio_.openFirstExample();
+}
+
+void MainWindow::showRoom(Room room) {
+    const ViewInfo& last = rooms_->lastPage(room);
+    showView(&last == findView("lesson") && studio_.lesson().path().isEmpty() ? "watch" : last.key);
 }
 
 void MainWindow::runCommand(const QString& name) {
@@ -130,6 +139,7 @@ void MainWindow::connectPage(Page* added) {
 void MainWindow::followPage() {
     const Room room = rooms_->current().room;
     top_->setRoom(room);
+    followLesson();
     status_->setNotice(page().notice());
     // Neither the window itself nor a closed menu ever has the focus, so WidgetShortcut switches the keys off.
     for (QAction* action : watchActions_) action->setShortcutContext(room == Room::watch ? Qt::WindowShortcut : Qt::WidgetShortcut);
@@ -166,6 +176,7 @@ void MainWindow::connectStudio() {
 }
 
 bool MainWindow::ready() {
+    if (inLesson()) return page().idle();
     const RunEntry* entry = studio_.runs().byRun(studio_.view().run());
     return entry != nullptr && !studio_.engine().busy() && page().idle();
 }
@@ -190,6 +201,7 @@ void MainWindow::showTitle() {
 
 void MainWindow::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) rebuild();
+    if (event->type() == QEvent::WindowStateChange) followLesson();
     QMainWindow::changeEvent(event);
 }
 
@@ -201,6 +213,7 @@ void MainWindow::setDark(bool dark) {
 void MainWindow::setLanguage(const QString& code) {
     if (code == language_) return;
     language_ = code;
+    studio_.lesson().followLanguage(code);
     rooms_->dropHiddenPages();  // half the work of the change, whose event comes later
     if (!installLanguage(code)) return showMessage(tr("The translation for %1 is not there.").arg(languageName(code)));
 }

@@ -22,6 +22,7 @@ class ScriptPanel;
 class StatusLine;
 class TopRow;
 class WatchPage;
+struct LessonPlace;
 struct SearchCommand;
 
 // Whether geometry, recent files, theme and language are remembered. Tests and pictures remember nothing.
@@ -50,6 +51,9 @@ public:
     // Replaces what is open, asking before changes are lost; a platform goes into it. Several together: a workload and its
     // platform. What cannot be read leaves everything as it is and is said in a dialog.
     void openPaths(const QStringList& paths);
+    // Leaves the document as it is. Without a place it goes on where the student was.
+    void openLesson(const QString& path, const LessonPlace* place = nullptr);
+    [[nodiscard]] bool inLesson() const;
     // Goes on with what a program that started this one had open.
     void takeOver(const QString& folder);
     void showMessage(const QString& sentence);
@@ -85,6 +89,7 @@ private:
     void storeRemembered();
     void showTitle();
     void connectPage(Page* added);
+    void showRoom(Room room);
     void followPage();
     void followWorkloads();
     [[nodiscard]] ScriptPanel& scriptPanel() const;
@@ -130,6 +135,18 @@ private:
     void buildStepMenu(QMenu* menu);
     void buildCompareMenu(QMenu* menu);
 
+    // main_window_lesson.cpp
+    void connectLesson();
+    void buildLessonMenu();
+    void followLesson();
+    void openLessonDialog();
+    [[nodiscard]] QString lessonFolder();  // empty for a shipped lesson
+    void restartLesson();
+    void copyLessonRun();
+    void saveAnswers();
+    // Asks where; `make` runs on another thread.
+    void writeLessonFile(const QString& suffix, const QString& ending, const std::function<Result<std::string>(const Progress&)>& make);
+
     // main_window_search.cpp
     void showSearch();
     [[nodiscard]] std::vector<SearchCommand> searchCommands();
@@ -156,7 +173,8 @@ private:
     QObject* words_ = nullptr;  // owns actions and everything else that is made anew for a language
     TopRow* top_ = nullptr;
     StatusLine* status_ = nullptr;
-    QList<QAction*> watchActions_;
+    QList<QAction*> watchActions_, lessonActions_;
+    QMenu* lessonKeys_ = nullptr;
     bool oneFileFromStart_ = false;  // is being opened; a cluster is then shown in the Build room
     bool severalWorkloads_ = false;  // of the run on show
 };

@@ -43,6 +43,7 @@ void MainWindow::buildMenus() {
     buildEditMenu();
     buildViewMenu();
     buildRunMenu();
+    buildLessonMenu();
     buildHelpMenu();
 }
 
@@ -52,6 +53,7 @@ void MainWindow::buildFileMenu() {
         menu, QStringLiteral("open"), tr("&Open…"), {QKeySequence::Open}, [this] { openDialog(); }, QStringLiteral("open"));
     addTo(menu, QStringLiteral("openPlatform"), tr("Open &platform…"), {QKeySequence(QStringLiteral("Ctrl+Shift+O"))},
           [this] { openPlatformDialog(); });
+    addTo(menu, "openLesson", tr("Open &lesson…"), {}, [this] { openLessonDialog(); });
     QMenu* recent = menu->addMenu(tr("Open &recent"));
     recent->setObjectName(QStringLiteral("recentMenu"));
     recent->setToolTipsVisible(true);
@@ -109,7 +111,7 @@ void MainWindow::buildViewMenu() {
     for (const Room room : kRooms) {
         const QString number = QString::number(static_cast<int>(room) + 1);
         addTo(menu, "room" + number, roomTitle(room), {QKeySequence("Ctrl+" + number)},
-              [this, room] { showView(rooms_->lastPage(room).key); });
+              [this, room] { showRoom(room); });
     }
     menu->addSeparator();
     for (const Room room : std::span(kRooms).subspan(1)) {

@@ -45,6 +45,7 @@ void MainWindow::connectOpening() {
 }
 
 void MainWindow::openPaths(const QStringList& paths) {
+    if (!paths.isEmpty() && paths.first().endsWith(QLatin1String(".md"), Qt::CaseInsensitive)) return openLesson(paths.first());
     // A scheduler's script is no scenario: it is opened where it is written.
     const bool script = paths.size() == 1 && paths.first().endsWith(QLatin1String(".lua"), Qt::CaseInsensitive);
     oneFileFromStart_ = paths.size() == 1 && rooms_->current().room == Room::start;

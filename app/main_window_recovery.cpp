@@ -11,6 +11,7 @@
 #include <QSettings>
 
 #include "app/main_window.h"
+#include "app/session/lesson/lesson_player.h"
 
 namespace loom {
 
@@ -112,7 +113,10 @@ void MainWindow::startAgain(double scale) {
     const QVariant before = QSettings().value(QStringLiteral("scale"));
     QSettings().setValue(QStringLiteral("scale"), scale);
     storeRemembered();
-    if (!QProcess::startDetached(QApplication::applicationFilePath(), {QStringLiteral("--take-over"), folder})) {
+    QStringList arguments{QStringLiteral("--take-over"), folder};
+    if (inLesson() && studio_.lesson().stop()) arguments << "--lesson" << studio_.lesson().path();
+    studio_.lesson().progress().flush();
+    if (!QProcess::startDetached(QApplication::applicationFilePath(), arguments)) {
         QSettings().setValue(QStringLiteral("scale"), before);
         recovery_->takeBack(folder);
         return showMessage(tr("The program cannot be started again."));

@@ -40,6 +40,7 @@ std::vector<SearchCommand> MainWindow::searchCommands() {
         emit menu->menu()->aboutToShow();
         addCommands(menu->menu()->actions(), {}, commands);
     }
+    if (inLesson()) return commands;
     addCommands(page().findChildren<QAction*>(Qt::FindDirectChildrenOnly), {}, commands);
     if (studio_.document().empty()) return commands;
     for (const RegistryEntry& scheduler : schedulerRegistry()) {
@@ -58,7 +59,7 @@ std::vector<SearchCommand> MainWindow::searchCommands() {
 
 void MainWindow::showSearch() {
     if (const auto* open = findChild<SearchPopup*>(); open != nullptr && open->isVisible()) return;
-    auto* popup = new SearchPopup(searchCommands(), studio_.view().run(), this);
+    auto* popup = new SearchPopup(searchCommands(), inLesson() ? nullptr : studio_.view().run(), this);
     connect(popup, &SearchPopup::momentChosen, this, [this](Time time) {
         enterWatch();
         studio_.playback().setPlaying(false);

@@ -27,7 +27,7 @@ void checkBy(QMenu* menu, QAction* action, const std::function<bool()>& on) {
 }  // namespace
 
 void MainWindow::enterWatch() {
-    if (rooms_->current().room != Room::watch) showView("watch");
+    if (rooms_->current().room != Room::watch || inLesson()) showView("watch");
 }
 
 QAction* MainWindow::addWatchAction(QMenu* menu, const QString& name, const QString& text, const QList<QKeySequence>& keys,
@@ -59,6 +59,7 @@ void MainWindow::buildPictureMenu(QMenu* menu) {
 }
 
 void MainWindow::buildColorMenu(QMenu* menu) {
+    menu->setObjectName("watchMenu");
     auto* group = new QActionGroup(words_);
     const auto add = [&](const QString& name, const QString& text, Qt::Key key, ColorBy by) {
         QAction* action = addWatchAction(menu, name, text, {key}, [by] { setColorBy(by); });
@@ -72,6 +73,7 @@ void MainWindow::buildColorMenu(QMenu* menu) {
 
 void MainWindow::buildRunMenu() {
     QMenu* menu = top_->menus()->addMenu(tr("&Run"));
+    menu->setObjectName("watchMenu");
     Playback* playback = &studio_.playback();
     addWatchAction(
         menu, "play", tr("&Play or pause"), {Qt::Key_Space, Qt::Key_Period}, [playback] { playback->toggle(); }, "play");

@@ -12,6 +12,8 @@
 #include "app/main_window.h"
 #include "app/rooms/watch/watch_page.h"
 #include "app/session/study/tournament_study.h"
+#include "app/session/lesson/lesson_player.h"
+#include "app/session/lesson/lesson_stage.h"
 #include "app/views/compare/compare_view.h"
 #include "app/views/export/export_jobs.h"
 #include "app/views/export/export_widget.h"
@@ -60,6 +62,17 @@ void awaitPage(MainWindow& window) {
     while (waitFor(150, busy)) waitFor(1000, [&] { return !busy(); });
 }
 
+bool takeLessonPicture(MainWindow& window, const PictureOrder& order, QString* error) {
+    LessonPlayer& player = window.studio().lesson();
+    *error = player.problem();
+    if (!error->isEmpty()) return false;
+    if (order.at) player.stage().studio().view().setCursor(Time::fromSeconds(*order.at));
+    player.stage().select(order.select.toStdString());
+    awaitPage(window);
+    window.finishRendering();
+    return exportWidget(&window, order.file, error);
+}
+
 }  // namespace
 
 Status takeFigure(MainWindow& window, const FigureOrder& order) {
@@ -99,6 +112,7 @@ bool takePicture(MainWindow& window, const PictureOrder& order, QString* error) 
         *error = QString::fromStdString(opened.error().text());
         return false;
     }
+    if (window.inLesson()) return takeLessonPicture(window, order, error);
     Studio& studio = window.studio();
     if (!studio.view().run()) {
         if (const ViewInfo* view = findView(order.view)) window.rooms().showView(*view);

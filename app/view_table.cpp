@@ -11,6 +11,7 @@
 #include "app/rooms/build/text_page.h"
 #include "app/rooms/editor/cluster_page.h"
 #include "app/rooms/editor/workflow_page.h"
+#include "app/rooms/lesson/lesson_page.h"
 #include "app/rooms/plan/plan_page.h"
 #include "app/rooms/start/start_page.h"
 #include "app/rooms/tournament/tournament_page.h"
@@ -68,6 +69,10 @@ constexpr ViewInfo kViewTable[]{
     panelRow("what-if", QT_TRANSLATE_NOOP("Views", "What if")),
     panelRow("runs", QT_TRANSLATE_NOOP("Views", "Runs")),
     panelRow("summary", QT_TRANSLATE_NOOP("Views", "Scenario")),
+
+    pageRow<LessonPage>(Room::watch, "lesson", QT_TRANSLATE_NOOP("Views", "Lesson")),
+    panelRow("lesson-text", QT_TRANSLATE_NOOP("Views", "Text of the lesson")),
+    panelRow("lesson-runs", QT_TRANSLATE_NOOP("Views", "Runs of the lesson")),
 
     pageRow<AnswersPage>(Room::answers, "answers", QT_TRANSLATE_NOOP("Views", "Three answers")),
     figureRow("answer-bars", QT_TRANSLATE_NOOP("Views", "Formula, simulation and real run")),

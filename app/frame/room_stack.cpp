@@ -53,6 +53,7 @@ QList<Page*> RoomStack::madePages() const {
 }
 
 void RoomStack::addPageSwitch(Page* page, const ViewInfo& info) {
+    if (info.room == Room::watch) return;  // a lesson is entered by opening it
     const QList<const ViewInfo*> siblings = pagesOf(info.room);
     if (siblings.size() < 2) return;
     QStringList titles;

@@ -54,6 +54,7 @@ void StatusLine::setNotice(const QString& notice) {
 
 // The most important first.
 QStringList StatusLine::facts() const {
+    if (!subject_.isEmpty()) return {subject_};
     const Document& document = studio_->document();
     if (document.empty()) return {studio_->engine().busy() ? tr("Loading …") : tr("Ready")};
     const QString origin = studio_->cameOfARun() ? tr("saved run") : tr("example");

@@ -18,6 +18,8 @@ public:
     explicit StatusLine(Studio* studio, QWidget* parent = nullptr);
 
     void setNotice(const QString& notice);
+    // Stands in place of the facts about the document, unless it is empty.
+    void setSubject(const QString& subject) { subject_ = subject; }
     // Reads the studio; a timer does so ten times a second.
     void refresh();
 
@@ -25,6 +27,7 @@ private:
     [[nodiscard]] QStringList facts() const;
 
     Studio* studio_;
+    QString subject_;
     QLabel* facts_;
     QLabel* notice_;
     QProgressBar* progress_;

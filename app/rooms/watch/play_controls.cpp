@@ -82,6 +82,11 @@ void PlayControls::editTime() {
     time_->selectAll();
 }
 
+void PlayControls::showEssentials() {
+    end_->hide();
+    speedText_->hide();
+}
+
 void PlayControls::takeTime() {
     if (!time_->isModified()) return;
     time_->setModified(false);

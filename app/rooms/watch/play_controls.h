@@ -22,6 +22,8 @@ public:
 
     // Stops playing and gives the keyboard to the field of the time.
     void editTime();
+    // Leaves out the end of the axis and the speed in figures, which are not those of one run in a lesson.
+    void showEssentials();
 
 signals:
     void timeEntered();

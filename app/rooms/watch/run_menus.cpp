@@ -50,7 +50,7 @@ QMenu* makeFaultsMenu(Studio* studio, QWidget* parent) {
     });
 }
 
-QMenu* makeCutMenu(Studio* studio, Page* parent) {
+QMenu* makeCutMenu(Studio* studio, QWidget* parent) {
     return menuFilledBy(parent, [studio, parent](QMenu& menu) {
         if (!studio->view().run()) return;
         const Platform& platform = *studio->view().run()->scenario->platform;
@@ -65,7 +65,8 @@ QMenu* makeCutMenu(Studio* studio, Page* parent) {
                         cutNetwork(*studio, {NodeId(one), NodeId(other)});
                     });
         }
-        menu.addAction(RunMenus::tr("Other groups…"), studio, [parent] { emit parent->viewRequested("failures"); });
+        if (auto* page = qobject_cast<Page*>(parent))
+            menu.addAction(RunMenus::tr("Other groups…"), studio, [page] { emit page->viewRequested("failures"); });
     });
 }
 

@@ -11,8 +11,8 @@ class Studio;
 
 // What can be done to each node at the cursor.
 QMenu* makeFaultsMenu(Studio* studio, QWidget* parent);
-// One node, or two, cut off from the others at the cursor.
-QMenu* makeCutMenu(Studio* studio, Page* parent);
+// One node, or two, cut off from the others at the cursor. On a page it also leads to the list of failures.
+QMenu* makeCutMenu(Studio* studio, QWidget* parent);
 // The runs that can go into the thin lane.
 QMenu* makeCompareMenu(Studio* studio, Page* parent);
 

@@ -1,16 +1,136 @@
-// The lesson that is being played.
+// The lesson that is being played: where the student is, what was guessed, and what is on show.
 #pragma once
 
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include <QElapsedTimer>
+#include <QObject>
+#include <QTimer>
+
 #include "app/session/lesson/lesson_progress.h"
+#include "app/session/lesson/prepared_stop.h"
+#include "course/format/answer_sheet.h"
 
 namespace loom {
 
-class LessonPlayer {
+class Lane;
+class LessonStage;
+
+// Both count from 1.
+struct LessonPlace {
+    std::size_t step = 1, stop = 1;
+};
+
+// GUI thread. Reading, running and judging happen on a thread of its own.
+class LessonPlayer : public QObject {
+    Q_OBJECT
+
 public:
+    LessonPlayer();
+    ~LessonPlayer() override;
+
     [[nodiscard]] LessonProgress& progress() { return progress_; }
+    [[nodiscard]] LessonStage& stage();
+
+    // Goes on where the student was, unless a place is given. The file is read again whenever it changes.
+    void open(const QString& path, std::optional<LessonPlace> place = {});
+    // Changes to the translation beside the file, if there is one.
+    void followLanguage(const QString& code);
+    void close();
+    void startAgain();
+    [[nodiscard]] const QString& path() const { return path_; }  // empty while closed
+    // Why the lesson cannot be played, with file and line.
+    [[nodiscard]] const QString& problem() const { return problem_; }
+    [[nodiscard]] bool busy() const { return working_ != 0; }
+    // Null until a lesson is ready. Everything below needs one.
+    [[nodiscard]] const PreparedStopPtr& stop() const { return stop_; }
+    [[nodiscard]] const PlayedLesson& played() const { return *played_; }
+
+    [[nodiscard]] std::size_t step() const { return stops_[stop_->index].step; }
+    [[nodiscard]] std::size_t furthestStep() const;
+    [[nodiscard]] bool atEnd() const { return stop_->index + 1 == stops_.size(); }
+    // The request is done, or the reveal has been seen: the text below it may be read.
+    [[nodiscard]] bool settled() const;
+    // At a question it commits the guess; nothing happens without one, nor before a request is done.
+    void next();
+    void back();
+    void goToStep(std::size_t step);
+
+    // lesson_player_guess.cpp. Of the question that the stop asks or judges.
+    [[nodiscard]] const StudentGuess& guess() const;
+    void setGuess(std::optional<double> value);
+    void setSure(int sure);
+    [[nodiscard]] bool countsHands() const { return countsHands_; }
+    void setCountsHands(bool counts);
+    // The guess of a class is its commonest choice, or the median of its numbers.
+    void addHands(double value, std::size_t count = 1);
+    void undoHand();
+    // Commits the guess and tells whether it is right, without the answer: `guessChecked` follows.
+    void checkGuess();
+    // Where a guess lies on the time axis, if it does.
+    [[nodiscard]] std::optional<Time> momentOf(double value) const;
+    [[nodiscard]] AnswerSheet answers(const QString& name) const;
+
+    // lesson_player_request.cpp
+    [[nodiscard]] bool helpOffered() const { return !patience_.isActive(); }
+    void offerHelp();
+    void showMe();
+    // The student's run as the request's condition sees it; null until it is known.
+    [[nodiscard]] const LessonRunPtr& attempt() const { return attempt_; }
+    void tryRun(std::size_t index);
+
+signals:
+    // Another stop, or none.
+    void stopChanged();
+    // The guess, the request or the reveal of the same stop.
+    void stateChanged();
+    void guessChecked(bool right, const QString& reply);
+    void message(const QString& sentence);
 
 private:
+    // A job returns what is to be done with its result on the GUI thread. A newer job replaces it.
+    using Finish = std::function<void()>;
+    void work(std::function<Finish(const Progress&)> job);
+    void load(std::optional<LessonPlace> place);
+    void take(const PlayedLesson& played, std::optional<LessonPlace> place);
+    void drop(const QString& problem);
+    [[nodiscard]] QString fileStamp() const;
+    [[nodiscard]] std::size_t firstStopOf(std::size_t step) const;
+    void goTo(std::size_t index);
+    void prepare(std::size_t index, bool withRealRuns = false);
+    void enter(const PreparedStopPtr& stop);
+    void store();
+
+    void dropStaleGuesses();
+    [[nodiscard]] const StudentGuess& guessOf(const AskBlock* ask) const;
+    void changeGuess(const std::function<void(StudentGuess&)>& change);
+    void commitGuess();
+    void reachGuesses();
+
+    [[nodiscard]] QString requestKey() const;
+    void judgeRequest();
+    void tickOff();
+
     LessonProgress progress_;
+    std::unique_ptr<LessonStage> stage_;  // made on first use
+    QString path_, problem_, stamp_;
+    std::optional<PlayedLesson> played_;
+    std::vector<LessonStop> stops_;
+    PreparedStopPtr stop_;
+    LessonRecord record_;
+    std::map<std::size_t, FilePtr> edits_;  // the student's scenario, by stop
+    LessonRunPtr attempt_;
+    std::optional<double> committed_;  // the guess that was last counted as a try
+    bool countsHands_ = false, revealed_ = false;
+    bool moving_ = false;  // the stop on show is about to be replaced
+    QTimer patience_, fileWatch_;
+    QElapsedTimer sinceStored_;
+    quint64 jobs_ = 0, working_ = 0;
+    std::unique_ptr<Lane> lane_;  // last, so that it is joined first
 };
 
 }  // namespace loom

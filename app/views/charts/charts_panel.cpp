@@ -18,11 +18,6 @@ namespace {
 
 constexpr int kValueGutter = 70;
 
-const Series& plottedSeries(const DigestPtr& digest, int plot) {
-    static const Series none;
-    return !digest ? none : plot == 0 ? digest->throughput : digest->utilisation;
-}
-
 double stepValue(const Series& series, Time time) {
     if (series.time.empty() || time > Time::fromSeconds(series.time.back())) return 0;
     const auto after = std::ranges::upper_bound(series.time, time, {}, Time::fromSeconds);
@@ -57,6 +52,20 @@ ChartsPanel::ChartsPanel(Studio* studio, QWidget* parent) : Canvas(parent), stud
     connect(&studio_->view(), &ViewState::rangeChanged, this, &ChartsPanel::contentChanged);
     followDigest();
 }
+
+void ChartsPanel::setQueueShown(bool shown) {
+    queueShown_ = shown;
+    setAccessibleName(listed({titleOf(0), titleOf(1)}));
+    followDigest();
+}
+
+const Series& ChartsPanel::plottedSeries(const DigestPtr& digest, int plot) const {
+    static const Series none;
+    if (!digest) return none;
+    return plot == 1 ? digest->utilisation : queueShown_ ? digest->ready : digest->throughput;
+}
+
+QString ChartsPanel::titleOf(int plot) const { return plot == 1 ? tr("Busy cores") : queueShown_ ? tr("Waiting tasks") : tr("Tasks per second"); }
 
 void ChartsPanel::followDigest() {
     steps_.clear();
@@ -93,7 +102,7 @@ void ChartsPanel::paintPlot(QPainter& painter, int plot, const QRect& box) const
         for (const double value : plottedSeries(digest, plot).value) top = std::max(top, value);
     const double power = top > 0 ? std::pow(10, std::floor(std::log10(top))) : 1;
     top = plot == 0 && top > 0 ? std::ceil(top / power) * power : 1;
-    const QString title = plot == 0 ? tr("Tasks per second") : tr("Busy cores");
+    const QString title = titleOf(plot);
     const QRectF head(box.left(), box.top() - line - 6, box.width(), line);
     painter.setFont(emphasised(font()));
     paintIfFits(painter, head, title, colors.text, Qt::AlignLeft);
@@ -137,6 +146,7 @@ void ChartsPanel::paintCanvas(QPainter& painter) {
 QString ChartsPanel::valuesAt(Time time) const {
     const DigestPtr digest = studio_->digest();
     const auto value = [&](int plot) { return plottedText(stepValue(plottedSeries(digest, plot), time), plot); };
+    if (digest && queueShown_) return tr("At %1: %2 tasks wait, %3 of the cores busy").arg(momentText(time), value(0), value(1));
     return digest ? tr("At %1: %2 tasks per second, %3 of the cores busy").arg(momentText(time), value(0), value(1)) : QString();
 }
 
@@ -147,7 +157,7 @@ void ChartsPanel::zoomAt(QPointF position, double factor) { zoomRange(studio_->v
 void ChartsPanel::pan(QPointF pixels) { panRange(studio_->view(), -pixels.x() / std::max(1, plotBox(0, rect()).width())); }
 void ChartsPanel::fit() { studio_->view().fitRange(); }
 
-QList<TwinColumn> ChartsPanel::twinColumns() const { return {{tr("Time"), "s"}, {tr("Tasks per second")}, {tr("Busy cores")}}; }
+QList<TwinColumn> ChartsPanel::twinColumns() const { return {{tr("Time"), "s"}, {titleOf(0)}, {titleOf(1)}}; }
 
 TwinCell ChartsPanel::twinCell(int row, int column) const {
     if (column == 0) return {momentText(steps_[row]), steps_[row].seconds()};

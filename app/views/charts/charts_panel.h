@@ -1,6 +1,7 @@
 // Throughput and utilisation over time, with the previous run as a ghost behind them.
 #pragma once
 
+#include <memory>
 #include <vector>
 
 #include "app/views/canvas/canvas.h"
@@ -9,6 +10,8 @@
 namespace loom {
 
 class Studio;
+struct Digest;
+struct Series;
 
 // The two plots stand side by side in a flat panel, else one above the other. They share the timeline's range and cursor.
 class ChartsPanel : public Canvas {
@@ -16,6 +19,9 @@ class ChartsPanel : public Canvas {
 
 public:
     explicit ChartsPanel(Studio* studio, QWidget* parent = nullptr);
+
+    // Plots the tasks that wait in place of the throughput.
+    void setQueueShown(bool shown);
 
     void paintVector(QPainter& painter, const QRect& target) override;
     [[nodiscard]] QString tipAt(QPointF position) const override;
@@ -40,9 +46,12 @@ private:
     [[nodiscard]] Time timeAt(QPointF position) const;
     [[nodiscard]] QString valuesAt(Time time) const;
     void paintPlot(QPainter& painter, int plot, const QRect& box) const;
+    [[nodiscard]] const Series& plottedSeries(const std::shared_ptr<const Digest>& digest, int plot) const;
+    [[nodiscard]] QString titleOf(int plot) const;
     void followDigest();
 
     Studio* studio_;
+    bool queueShown_ = false;
     std::vector<Time> steps_;  // where a step of either series begins
 };
 

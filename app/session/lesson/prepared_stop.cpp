@@ -1,0 +1,173 @@
+#include "app/session/lesson/prepared_stop.h"
+
+#include <algorithm>
+#include <map>
+
+#include <QRegularExpression>
+#include <QTextDocumentFragment>
+
+#include "app/session/text.h"
+#include "course/format/lesson_units.h"
+#include "course/pages/markdown.h"
+
+namespace loom {
+
+namespace {
+
+// Plan, totals, figures and outcome stay behind. At zero no record is kept, because a static scheduler places every task then.
+RunPtr pastOfRun(const Run& run, Time cut) {
+    auto past = std::make_shared<Run>();
+    past->scenario = run.scenario;
+    past->messages = run.messages;  // reached only through records
+    past->trace = std::make_shared<Trace>();
+    const std::size_t count = cut > Time::zero() ? run.trace->upperBound(cut) : 0;
+    for (std::size_t i = 0; i < count; ++i) past->trace->append((*run.trace)[i]);
+    return past;
+}
+
+template <class Worded>
+void fillWordsOf(const PlayedLesson& played, std::vector<Worded>& all) {
+    for (Worded& each : all) each.words = played.filled(each.words);
+}
+
+AskBlock filledAsk(const PlayedLesson& played, AskBlock ask) {
+    ask.question = played.filled(ask.question);
+    fillWordsOf(played, ask.choices);
+    fillWordsOf(played, ask.hints);
+    return ask;
+}
+
+// Choices that each begin with a time, as "9 s: a quarter less" does.
+std::vector<double> secondsOfChoices(const AskBlock& ask) {
+    static const QRegularExpression leading(
+        QStringLiteral("^[*… ]*(?:[Aa]bout |大?约 ?)?([0-9.]+ ?\\p{L}+)\\**(?:$|[:：,，.。])"));
+    if (!codeMentions(codeOfAsk(ask), "makespan")) return {};
+    std::vector<double> seconds;
+    for (const AskChoice& choice : ask.choices) {
+        const Result<double> time = parseGuess(leading.match(toQString(choice.words)).captured(1).toStdString(), "s");
+        if (!time) return {};
+        seconds.push_back(*time);
+    }
+    return seconds;
+}
+
+void prepareQuestion(const PlayedLesson& played, const LessonStop& stop, const StudentGuess& guess, PreparedStop& out) {
+    const AskBlock& ask = stop.ask != nullptr ? *stop.ask : *stop.judged;
+    out.choiceSeconds = secondsOfChoices((stop.ask != nullptr ? out.ask : out.judged).emplace(filledAsk(played, ask)));
+    const Result<GuessVerdict> verdict = played.judge(ask, guess.value.value_or(1));
+    if (verdict && verdict->solution.moment && ask.number)
+        out.unitSeconds = lessonUnit(ask.number->unit).value_or(LessonUnit{}).size;
+    if (stop.ask != nullptr) return;
+    if (!verdict) {
+        out.problem = toQString(verdict.error().text());
+        return;
+    }
+    out.verdict = *verdict;
+    std::map<double, int> hands;
+    for (const double hand : guess.hands) ++hands[hand];
+    for (const auto& [value, count] : hands)
+        if (const Result<GuessVerdict> each = played.judge(ask, value); each && each->right) out.rightHands += count;
+}
+
+// A `play` that only names a run offers what that run sets. Values in JSON get no field: crashes and cuts are made in the
+// picture.
+std::vector<LessonControl> controlsOfRequest(const Lesson& lesson, const DoBlock& request) {
+    if (request.restricted) return request.controls;
+    const auto named = std::ranges::find(lesson.runs, request.play.base, &RunBlock::name);
+    const bool borrows = request.play.settings.empty() && named != lesson.runs.end() && named->name != request.opened;
+    std::vector<LessonControl> controls;
+    for (const Setting& setting : borrows ? named->recipe.settings : request.play.settings)
+        if (!setting.value.starts_with('{') && !setting.value.starts_with('[')) controls.push_back({.path = setting.path});
+    return controls;
+}
+
+Status prepareRequest(const PlayedLesson& played, const DoBlock& request, const Progress& progress, PreparedStop& out) {
+    DoBlock& filled = out.request.emplace(request);
+    filled.request = played.filled(request.request);
+    filled.controls = controlsOfRequest(played.lesson(), request);
+    fillWordsOf(played, filled.controls);
+    fillWordsOf(played, filled.hints);
+    const Result<RunSetup> solution = played.setupOf(request.play), start = played.startOf(request);
+    if (!solution || !start) return (solution ? start : solution).error();
+    out.solution = *solution;
+    if (!out.runs.empty() && out.runs.front().sight == RunSight::hidden) return Done{};
+    const LessonRunPtr opened = played.run(request.opened);
+    const bool same = opened && opened->setup.file == start->file;
+    const Result<LessonRunPtr> made = same ? opened : makeLessonRun({start->file}, &progress);
+    if (!made) return made.error();
+    out.runs = {stageRun(**made, out.wantsWatching() ? RunSight::fresh : RunSight::seen)};
+    out.runs.front().label = toQString(played.filled((*made)->label));
+    if (!request.play.select.empty() && !out.views.contains("inspector")) out.views << "inspector";
+    return Done{};
+}
+
+}  // namespace
+
+QString plainLessonWords(std::string_view markdown) {
+    return QTextDocumentFragment::fromHtml(toQString(markdownInlineHtml(markdown))).toPlainText();
+}
+
+QString lessonSeconds(double seconds) { return quantityText(seconds, Dimension::time); }
+
+StagedRun stageRun(const LessonRun& made, RunSight sight, Time cut) {
+    StagedRun staged{.label = toQString(made.label), .sight = sight, .cut = cut};
+    if (!made.run) return staged;
+    const bool hidden = sight == RunSight::hidden;
+    staged.run = hidden ? pastOfRun(*made.run, cut) : made.run;
+    staged.digest = makeDigest(*staged.run, hidden ? WithFormulas::no : WithFormulas::yes);
+    if (hidden || made.setup.repeat == 1) return staged;
+    staged.repeat = made.setup.repeat;
+    if (const auto mean = made.measures.find("makespan"); mean != made.measures.end()) staged.mean = mean->second.value;
+    return staged;
+}
+
+std::vector<std::string> realRunsOfStop(const PlayedLesson& played, const LessonStop& stop) {
+    std::vector<std::string> names;
+    const auto add = [&](const LessonPart& part) {
+        for (const std::string& name : played.missingRealRuns(part))
+            if (std::ranges::count(names, name) == 0) names.push_back(name);
+    };
+    for (std::size_t i = stop.first; i < stop.end - (stop.ask != nullptr ? 1 : 0); ++i) add(played.lesson().parts[i]);
+    if (stop.ask != nullptr) add(ProseBlock{.markdown = stop.ask->question});
+    if (stop.judged != nullptr) add(*stop.judged);
+    for (const StopRun& run : stop.runs)
+        if (run.sight != RunSight::hidden) add(RevealBlock{.show = {run.name}});
+    return names;
+}
+
+PreparedStop prepareStop(const PlayedLesson& played, const LessonStop& stop, const StudentGuess& guess,
+                         const Progress& progress) {
+    const Lesson& lesson = played.lesson();
+    PreparedStop out;
+    if (stop.step < lesson.steps.size()) out.heading = played.filled(lesson.steps[stop.step].heading);
+    std::string* text = &out.before;
+    for (std::size_t i = stop.first; i < stop.end; ++i) {
+        if (const auto* prose = std::get_if<ProseBlock>(&lesson.parts[i]))
+            *text += played.filled(prose->markdown) + "\n\n";
+        else if (!std::holds_alternative<ViewBlock>(lesson.parts[i]))
+            text = &out.after;
+    }
+    if (stop.view != nullptr)
+        for (const std::string& key : stop.view->show) out.views << toQString(key);
+    for (const StopRun& run : stop.runs) {
+        const bool opened = stop.view != nullptr && stop.view->open == run.name;
+        const bool timed = opened && stop.view->at && stop.reveal == nullptr;
+        if (timed) out.at = Time::fromSeconds(*stop.view->at);
+        const LessonRunPtr made = played.run(run.name);
+        if (!made) continue;
+        StagedRun& staged = out.runs.emplace_back(stageRun(*made, run.sight, timed ? *out.at : Time::zero()));
+        staged.label = run.introduced ? toQString(played.filled(made->label)) : QString();
+        staged.opened = opened;
+    }
+    if (stop.ask != nullptr || stop.judged != nullptr) prepareQuestion(played, stop, guess, out);
+    if (stop.reveal != nullptr) {
+        fillWordsOf(played, out.reveal.emplace(*stop.reveal).tries);
+        fillWordsOf(played, out.reveal->notes);
+    }
+    if (stop.request != nullptr)
+        if (const Status ready = prepareRequest(played, *stop.request, progress, out); !ready)
+            out.problem = toQString(ready.error().text());
+    return out;
+}
+
+}  // namespace loom

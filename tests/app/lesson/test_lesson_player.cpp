@@ -1,0 +1,306 @@
+// The lesson player, by clicks and keys at 1280 x 720.
+#include "app/theme.h"
+#include "course/catalogue/catalogue.h"
+#include "tests/app/lesson/lesson_student.h"
+#include "tests/app/support/answer_dialogs.h"
+
+using namespace loom;
+using namespace loom::test;
+
+namespace {
+
+// Tasks of 3, 3 and 11 s in this order take 17 s on one node, 14 s on two and 11 s on three.
+const QByteArray kShopLesson = R"(---
+title: The shop
+---
+# Two machines
+```scenario shop
+{"clusterloom": 1, "scheduler": "fifo", "platform": "star[nodes=2]",
+ "workload": {"tasks": [{"id": "a", "work": "3 Gf"}, {"id": "b", "work": "3 Gf"}, {"id": "long", "work": "11 Gf"}]}}
+```
+```run two
+shop
+label: Two
+```
+```run one
+shop
+platform.nodes = 1
+```
+```view
+open: two
+show: timeline
+```
+```ask when
+When is it done?
+number: two.makespan s, within 5 %
+tempting: 8.5 | That is half of the work.
+hint: Look at the long one. | long
+```
+```reveal
+show: two
+note: It begins late. | long
+try: And three? | shop, platform.nodes = 3
+```
+It took ?<!--two.makespan-->.
+# One machine
+```ask alone
+And alone?
+- 17 s: a little later | one.makespan < 20
+- 28 s: twice as long | one.makespan >= 20
+```
+```reveal
+show: two, one
+```
+# Your turn
+```do
+Finish within 12 s.
+until: shown.makespan < 12
+play: shop, platform.nodes = 3
+```
+The moral.
+)";
+
+QByteArray shopWith(const QByteArray& old, const QByteArray& now) { return QByteArray(kShopLesson).replace(old, now); }
+
+}  // namespace
+
+class TestLessonPlayer : public LessonStudent {
+    Q_OBJECT
+
+    bool beginShop() { return begin(write("shop.en.md", kShopLesson)); }
+    void answer(const QString& number) {
+        type(number);
+        press("F3 Return");
+    }
+
+    // Drawn, spoken, in tooltips and in tables.
+    QString everythingReadable() {
+        QStringList all{words(), window_->windowTitle()};
+        for (QWidget* widget : window_->page().findChildren<QWidget*>()) {
+            all << widget->accessibleName() << widget->accessibleDescription() << widget->toolTip()
+                << widget->property("text").toString();
+            const auto* table = qobject_cast<QAbstractItemView*>(widget);
+            auto* canvas = qobject_cast<Canvas*>(widget);
+            const QAbstractItemModel* model = canvas != nullptr ? canvas->twin() : table != nullptr ? table->model() : nullptr;
+            for (int row = 0; model != nullptr && row < model->rowCount(); ++row)
+                for (int column = 0; column < model->columnCount(); ++column) all << model->index(row, column).data().toString();
+            if (canvas == nullptr) continue;
+            all << canvas->summary();
+            for (int x = 0; x < canvas->width(); x += 40)
+                for (int y = 0; y < canvas->height(); y += 20) all << canvas->tipAt(QPointF(x, y));
+        }
+        return all.join('\n');
+    }
+
+private slots:
+    void init() {
+        Theme::instance().setDark(false);
+        Theme::instance().setReducedMotion(pictures_.isEmpty());
+        QVERIFY(installLanguage("en") && show());
+        window_->setGeometry(0, 0, 1280, 720);
+        pictured_ = 0;
+    }
+    void cleanup() { closeWindow(); }
+
+    void aGuessComesBeforeTheAnswerAndIsNeverLost() {
+        QVERIFY(beginShop());
+        QVERIFY(!inSight("lessonReveal")->isEnabled() && !inSight("lessonNext")->isEnabled());
+        press("PgDown PgDown Space F2");
+        QVERIFY(stop().ask && words().contains("Look at the long one.") && player().stage().selectedName() == "long");
+        type("8500 ms");
+        hit("lessonCheck");
+        QVERIFY(words().contains("Say how sure") && !player().guess().first);
+        hit("lessonSure3");
+        hit("lessonCheck");
+        QVERIFY(words().contains("That is half of the work.") && !words().contains("14"));
+        press("Ctrl+A");
+        type("14,2");
+        hit("lessonReveal");
+        for (const char* text :
+             {"✓ Right", "It took 14 s", "done at", "your guess: 14.2 s", "It begins late.", "The first guess: 8.5 s"})
+            QVERIFY2(words().contains(text), text);
+        hit("lessonTry1");
+        QVERIFY(words().contains("done at 11 s"));
+        hit("lessonBack");
+        QCOMPARE(inSight<QLineEdit>("lessonNumber")->text(), "14.2");
+        press("F3 Return");
+
+        window_->runCommand("saveAnswers");
+        QTest::keyClicks(dialog("studentName")->focusWidget(), "Li/Na");
+        QTest::keyClick(dialog("studentName"), Qt::Key_Return);
+        DialogAnswers answers;
+        answers.name("mine");
+        QFile file(folder_->filePath("mine.json"));
+        QTRY_VERIFY(file.exists());
+        QVERIFY(file.open(QIODevice::ReadOnly) && answers.proposed.first().endsWith("shop-Li-Na.json"));
+        const Result<AnswerSheet> sheet = parseAnswerSheet(file.readAll().toStdString(), {});
+        QVERIFY(sheet && sheet->name == "Li/Na" && sheet->answers == std::vector<SheetAnswer>({{"when", 8.5, 3, 2}}));
+    }
+
+    void theCurtainGivesWayWithTheCursorAndTheTextWaits() {
+        QVERIFY(beginShop());
+        Theme::instance().setReducedMotion(false);
+        Playback& playback = player().stage().studio().playback();
+        connect(&playback, &Playback::playingChanged, window_.get(), [&playback] { playback.setPlaying(false); });
+        answer("9");
+        player().stage().studio().view().setCursor(Time::fromSeconds(5));
+        QVERIFY(stop().reveal && player().stage().curtainOf(0) == Time::fromSeconds(5));
+        QVERIFY(!words().contains("It took") && !words().contains("done at"));
+        press("PgDown");
+        QVERIFY(player().stage().curtainOf(0).isNever() && words().contains("It took 14 s"));
+    }
+
+    // Two runs that differ only behind the curtain must look alike in every view, whatever is pressed.
+    void nothingBehindTheCurtainCanBeRead_data() {
+        QTest::addColumn<QByteArray>("view");
+        QByteArrayList all;
+        for (const std::string& key : lessonViews()) all << QByteArray::fromStdString(key);
+        QTest::newRow("from the start") << "show: " + all.join(", ");
+        QTest::newRow("from 4 s") << "at: 4 s\nshow: " + all.join(", ");
+    }
+    void nothingBehindTheCurtainCanBeRead() {
+        QFETCH(QByteArray, view);
+        QStringList before, after;
+        QList<QImage> looks;
+        for (const QByteArray moment : {"6", "9"}) {  // the long task begins again then: 17 s and 20 s
+            const QByteArray crash = R"(failures = {"crashes": [{"node": "n0", "at": ")" + moment + " s\"}]}";
+            QVERIFY(begin(write(moment + ".md", shopWith("show: timeline", view).replace("label: Two", crash))));
+            inSight("scheduleCanvas")->setFocus();
+            press("F2 X Right Right End Right S Z Ctrl+E Ctrl+S Ctrl+Shift+C Ctrl+R");
+            QVERIFY(window_->inLesson() && window_->findChildren<QDialog*>().isEmpty());
+            player().stage().studio().injectFault({NodeId(1), Time::zero()});
+            window_->runCommand("copyLessonRun");
+            settle();
+            QVERIFY(!player().stage().studio().document().modified());
+            QCOMPARE(document().title(), "before");
+            before << everythingReadable();
+            looks << inSight("scheduleCanvas")->parentWidget()->grab().toImage();
+            press("5 F3 Return");
+            after << everythingReadable();
+        }
+        QCOMPARE(before[0].split('\n'), before[1].split('\n'));
+        QCOMPARE(looks[0], looks[1]);
+        QVERIFY(after[0].contains("It took 17 s") && after[1].contains("It took 20 s"));
+    }
+
+    void aClassIsCountedByKeys() {
+        QVERIFY(beginShop());
+        press("F11 F4");
+        QVERIFY(window_->menuWidget()->isHidden() && window_->statusBar()->isHidden());
+        for (const char* typed : {"8.5 x 5", "14 x 2", "20", "many"}) {
+            type(typed);
+            press("Return");
+        }
+        press("Ctrl+A Del Backspace Esc");
+        QVERIFY(window_->inLesson() && window_->menuWidget()->isVisible());
+        QVERIFY(words().contains("5 hands") && player().guess().hands.size() == 7);
+        picture();
+        press("Space");
+        QVERIFY(words().contains("right: 2 of 7") && words().contains("The class guessed: 8.5 s"));
+        picture();
+        hit("lessonNext");
+        press("1 2 2 2 4 1 Backspace");
+        QVERIFY(words().contains("3 hands") && player().momentOf(2) == Time::fromSeconds(28));
+        picture();
+        press("PgDown");
+        QVERIFY(words().contains("right: 1 of 4"));
+        picture();
+    }
+
+    void aRequestTicksItselfOffAndLeavesTheDocumentAlone() {
+        studio().nextSeed();
+        const Model own = document().model();
+        QVERIFY(beginShop());
+        answer("9");
+        press("PgDown 1 F3 Space Space");
+        QVERIFY(stop().request && !words().contains("The moral") && inSight("lessonShowMe") == nullptr);
+        setControl({"platform.nodes", "1"});
+        press("PgUp PgDown");
+        QVERIFY(!player().settled() && words().contains("Time to finish: 17 s"));
+        press("Ctrl+Z Ctrl+Z");
+        QVERIFY(words().contains("Time to finish: 14 s"));
+        auto* patience = player().findChild<QTimer*>();
+        QCOMPARE(patience->interval(), 60'000);
+        patience->start(0);
+        settle();
+        hit("lessonShowMe");
+        QVERIFY(words().contains("The moral") && words().contains("Time to finish: 11 s"));
+        press("Esc Ctrl+3");
+        QVERIFY(!window_->inLesson() && document().model() == own && document().modified());
+        press("Ctrl+Z");
+        QVERIFY(!document().modified());
+    }
+
+    void placeAndGuessesOutlastLanguageEditsAndTheProgram() {
+        qputenv("XDG_STATE_HOME", folder_->path().toUtf8());
+        player().progress().persist();
+        const QString chinese = write("shop.zh.md", shopWith("It took", "用了"));
+        QVERIFY(beginShop());
+        QVERIFY(player().progress().standing(chinese) == LessonStanding::notBegun);
+        answer("9");
+        window_->setLanguage("zh_CN");
+        settle();
+        QVERIFY(words().contains("用了 14 s") && player().guess().value == 9);
+        write("shop.zh.md", shopWith("open: two", "open: too"));
+        QTRY_VERIFY(window_->page().sentence().detail.contains("shop.zh.md:18:"));
+        write("shop.zh.md", shopWith("11 Gf", "120 Gf"));
+        QTRY_VERIFY(words().contains("It took 123 s"));
+
+        player().progress().flush();
+        LessonPlayer later;  // the first has not been closed
+        later.progress().persist();
+        later.open(folder_->filePath("shop.en.md"));
+        QTRY_VERIFY(later.stop() != nullptr);
+        QVERIFY(later.stop()->reveal && later.guess().first == 9 && later.guess().sure == 1);
+
+        write("shop.zh.md", shopWith("number: two.makespan", "number: two.stay"));
+        QTRY_VERIFY(player().stop() && stop().ask && !player().guess().value);
+    }
+
+    void randomInputBreaksNothing() {
+        QVERIFY(beginShop());
+        const QStringList keys =
+            QString("PgDown PgDown PgDown PgUp Space 1 2 9 0 F2 F3 F4 Backspace Home End Left X . Down W Ctrl+Z").split(' ');
+        QRandomGenerator dice(1);
+        for (int i = 0; i < 400; ++i) {
+            QTest::keySequence(window_->windowHandle(), QKeySequence(keys[dice.bounded(keys.size())]));
+            if (i % 4 == 0)
+                QTest::mouseDClick(window_->windowHandle(), Qt::LeftButton, {}, {dice.bounded(450, 1280), dice.bounded(80, 640)});
+            if (i % 130 == 0) player().startAgain();
+            QTest::qWait(dice.bounded(2));
+        }
+    }
+
+    void everyLessonIsPlayedToItsEnd_data() {
+        QTest::addColumn<QString>("path");
+        for (const std::string& path : shippedLessons())
+            QTest::newRow(qPrintable(QFileInfo(toQString(path)).completeBaseName())) << toQString(path);
+    }
+    void everyLessonIsPlayedToItsEnd() {
+        QFETCH(QString, path);
+        if (path.endsWith(".zh.md")) window_->setLanguage("zh_CN");
+        window_->setDark(path.endsWith(".zh.md"));
+        QVERIFY2(begin(path), qPrintable(player().problem()));
+        QStringList findings;
+        for (std::size_t index = 0; player().stop() && !QTest::currentTestFailed(); ++index) {
+            QCOMPARE(stop().index, index);
+            QCOMPARE(stop().problem, QString());
+            QVERIFY(!stop().request || !player().settled());
+            if (stop().request) picture();
+            if (stop().request) fulfilRequest();
+            if (stop().ask) guessSomething();
+            finishPlaying();
+            QVERIFY(!stop().judged || inSight("lessonVerdict") != nullptr);
+            picture();
+            for (const QString& finding : unreadableTexts(*window_))
+                findings << QStringLiteral("stop %1: %2").arg(index).arg(finding);
+            hit(stop().ask ? "lessonReveal" : "lessonNext");
+        }
+        QVERIFY2(findings.isEmpty(), qPrintable(findings.join('\n')));
+        QCOMPARE(window_->size(), QSize(1280, 720));
+        QVERIFY(player().progress().standing(path) == LessonStanding::done);
+    }
+};
+
+QTEST_MAIN(TestLessonPlayer)
+#include "test_lesson_player.moc"
