@@ -66,7 +66,9 @@ bool takeLessonPicture(MainWindow& window, const PictureOrder& order, QString* e
     LessonPlayer& player = window.studio().lesson();
     *error = player.problem();
     if (!error->isEmpty()) return false;
+    player.stage().studio().playback().setPlaying(false);
     if (order.at) player.stage().studio().view().setCursor(Time::fromSeconds(*order.at));
+    else if (player.stop()->reveal) player.stage().finish();
     player.stage().select(order.select.toStdString());
     awaitPage(window);
     window.finishRendering();

@@ -60,6 +60,8 @@ QLayout* GuessForm::makeNumberRow() {
     field_->setPlaceholderText(tr("Your guess"));
     field_->setMaxLength(60);
     field_->installEventFilter(this);
+    setFocusPolicy(Qt::ClickFocus);  // typing goes on after a click on any of the buttons
+    setFocusProxy(field_);
     if (player_->guess().value && !player_->countsHands()) field_->setText(toQString(formatNumber(*player_->guess().value)));
     connect(field_, &QLineEdit::textEdited, this, &GuessForm::takeTyped);
     connect(field_, &QLineEdit::returnPressed, this, [this] {
@@ -70,6 +72,7 @@ QLayout* GuessForm::makeNumberRow() {
     });
     check_ = lessonButton("lessonCheck", tr("Am I close?"), [this] {
         if (confirm()) player_->checkGuess();
+        field_->selectAll();
     });
     QLabel* unit = plainLabel(toQString(ask_.number->unit));
     unit->setWordWrap(false);

@@ -8,6 +8,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QShortcut>
 #include <QTimer>
 
 #include "app/frame/controls.h"
@@ -58,6 +59,9 @@ LessonColumn::LessonColumn(LessonPlayer* player, QWidget* parent)
     addRow({more_, reveal_, play_, showMe_, hint_}, nullptr);
     addRow({back_, dots_, next_}, dots_);
 
+    for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
+        new QShortcut(
+            key, scroll_, [this] { turnPage(1); }, Qt::WidgetShortcut);
     connect(dots_, &StepDots::chosen, this, [this](int step) { player_->goToStep(static_cast<std::size_t>(step)); });
     connect(player, &LessonPlayer::stateChanged, this, &LessonColumn::refresh);
     connect(scroll_->verticalScrollBar(), &QScrollBar::rangeChanged, this, &LessonColumn::showButtons);

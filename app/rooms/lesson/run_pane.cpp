@@ -34,6 +34,7 @@ RunPane::RunPane(LessonPlayer* player, std::size_t index, bool selectable, QWidg
     const bool programs = scenario != nullptr && scenario->population &&
                           (scenario->graph->taskCount() == 0 || player->stop()->views.contains("programs"));
     picture_ = programs ? makePrograms() : makeSchedule();
+    picture_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     canvas_->setEmptyText({});
     canvas_->setMarksMovable(!stage_->studio().document().locked());
     title_->setFont(boldLessonFont(font(), 1.1));
@@ -44,7 +45,7 @@ RunPane::RunPane(LessonPlayer* player, std::size_t index, bool selectable, QWidg
     head->setSpacing(16);
     head->addWidget(title_, title_->wordWrap() ? 3 : 0);
     head->addWidget(remark_, 1);
-    if ((selectable || programs) && index != stage_->focus() && staged.run && staged.sight != RunSight::hidden) {
+    if (selectable && index != stage_->focus() && staged.run && staged.sight != RunSight::hidden) {
         QPushButton* focus = lessonButton("lessonFocus", tr("Details"), [stage = stage_, index] {
             QMetaObject::invokeMethod(
                 stage, [stage, index] { stage->setFocus(index); }, Qt::QueuedConnection);
@@ -83,7 +84,7 @@ QWidget* RunPane::makePrograms() {
     auto* picture = new QWidget;
     auto* row = new QHBoxLayout(picture);
     row->setContentsMargins(0, 0, 0, 0);
-    if (index_ == stage_->focus() && stage_->runs().size() <= 2) {
+    if (stage_->runs().size() == 1) {
         auto* view = new ProgramsView(&stage_->studio());
         view->showSide(false, false);
         canvas_ = view->canvas();
@@ -116,7 +117,7 @@ QWidget* RunPane::makePrograms() {
 
 int RunPane::weight() const {
     const int rows = std::clamp(static_cast<int>(canvas_->source().outline().rows.size()), 3, 12);
-    return rows + (records_ && !rows_ ? 9 : 2);
+    return rows + (canvas_->source().outline().hasMarks ? 3 : 2);
 }
 
 void RunPane::addNote(const LessonRemark& note) {
@@ -126,7 +127,8 @@ void RunPane::addNote(const LessonRemark& note) {
     QSizePolicy policy = label->sizePolicy();
     policy.setRetainSizeWhenHidden(true);
     label->setSizePolicy(policy);
-    noteRow_->addWidget(label);
+    label->setWordWrap(fontMetrics().horizontalAdvance(plainLessonWords(note.words)) > 20 * fontMetrics().height());
+    noteRow_->addWidget(label, 0, label->wordWrap() ? Qt::Alignment() : Qt::AlignHCenter);
     notes_.push_back({label, run ? run->scenario->graph->find(note.task).value_or(TaskId::none()) : TaskId::none()});
     refresh();
 }

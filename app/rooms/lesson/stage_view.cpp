@@ -63,7 +63,6 @@ StageView::StageView(LessonPlayer* player, bool compact, QWidget* parent)
     whole->setSpacing(2);
     whole->addLayout(row, 1);
     if (stage_->latest() > Time::zero()) whole->addLayout(makeControls());
-    addNotes();
     for (RunCanvas* canvas : findChildren<RunCanvas*>()) {
         canvas->setFaultsOffered(!stage_->studio().document().locked());
         if (canvas->state() == &stage_->studio().view()) connect(canvas, &RunCanvas::opened, this, &StageView::showInspector);
@@ -116,10 +115,14 @@ QWidget* StageView::makeCompanion(const QString& key) {
 
 void StageView::addPanes(QBoxLayout* column, bool selectable) {
     for (std::size_t i = 0; i < stage_->runs().size(); ++i) {
-        RunPane* pane = panes_.emplace_back(new RunPane(player_, i, selectable, this));
-        const bool isLast = i + 1 == stage_->runs().size(), marked = isLast && player_->momentOf(1).has_value();
+        panes_.push_back(new RunPane(player_, i, selectable, this));
+    }
+    addNotes();
+    for (RunPane* pane : panes_) {
+        const bool isLast = pane == panes_.back(), marked = isLast && player_->momentOf(1).has_value();
         if (marked) pane->layout()->setContentsMargins(0, 0, 0, fontMetrics().height() + 10);
-        column->addWidget(pane, pane->weight() + (isLast ? 1 : 0) + (marked ? 1 : 0));
+        column->addWidget(pane, pane->weight() + (isLast && !player_->stop()->ask ? 1 : 0) + (marked ? 1 : 0) +
+                                    (pane->notes().empty() ? 0 : 1));
     }
 }
 

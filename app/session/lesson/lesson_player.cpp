@@ -19,9 +19,7 @@ constexpr int kHelpAfter = 60'000, kFileWatchPause = 500;  // ms
 constexpr qint64 kLongestPause = 300'000;                  // ms that count as work on the lesson
 
 Result<PlayedLesson> readAndPlayLesson(const std::string& path, const Progress& progress) {
-    Result<std::string> bytes = lessonBytes(path);
-    if (!bytes) return bytes.error();
-    Result<Lesson> lesson = parseLesson(std::move(*bytes), path);
+    Result<Lesson> lesson = readLesson(path);
     if (!lesson) return lesson.error();
     return PlayedLesson::play(std::move(*lesson), &progress);
 }

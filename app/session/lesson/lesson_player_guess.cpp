@@ -25,7 +25,8 @@ std::optional<double> guessOfClass(std::vector<double> hands, bool numbers) {
     if (hands.empty()) return std::nullopt;
     std::ranges::sort(hands);
     if (numbers) return hands[(hands.size() - 1) / 2];
-    return std::ranges::max(hands, {}, [&](double hand) { return std::ranges::upper_bound(hands, hand) - std::ranges::lower_bound(hands, hand); });
+    return std::ranges::max(
+        hands, {}, [&](double hand) { return std::ranges::upper_bound(hands, hand) - std::ranges::lower_bound(hands, hand); });
 }
 
 }  // namespace

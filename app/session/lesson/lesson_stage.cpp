@@ -100,6 +100,11 @@ void LessonStage::followCursor() {
     if (arranging_) return;
     const Time cursor = studio_.view().cursor();
     if (cursor >= latest_ && studio_.playback().playing()) return finish();
+    // Only a request needs moments after the end, to put a crash there.
+    if (cursor > latest_ && studio_.document().locked()) {
+        for (std::size_t i = 0; i < runs_.size(); ++i) stateOf(i).setCursor(latest_);
+        return;
+    }
     const bool before = watched();
     uncovered_ = std::max(uncovered_, cursor);
     if (watched() && !before) emit watchedToEnd();

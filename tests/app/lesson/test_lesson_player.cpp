@@ -2,67 +2,11 @@
 #include "app/theme.h"
 #include "course/catalogue/catalogue.h"
 #include "tests/app/lesson/lesson_student.h"
+#include "tests/app/lesson/shop_lesson.h"
 #include "tests/app/support/answer_dialogs.h"
 
 using namespace loom;
 using namespace loom::test;
-
-namespace {
-
-// Tasks of 3, 3 and 11 s in this order take 17 s on one node, 14 s on two and 11 s on three.
-const QByteArray kShopLesson = R"(---
-title: The shop
----
-# Two machines
-```scenario shop
-{"clusterloom": 1, "scheduler": "fifo", "platform": "star[nodes=2]",
- "workload": {"tasks": [{"id": "a", "work": "3 Gf"}, {"id": "b", "work": "3 Gf"}, {"id": "long", "work": "11 Gf"}]}}
-```
-```run two
-shop
-label: Two
-```
-```run one
-shop
-platform.nodes = 1
-```
-```view
-open: two
-show: timeline
-```
-```ask when
-When is it done?
-number: two.makespan s, within 5 %
-tempting: 8.5 | That is half of the work.
-hint: Look at the long one. | long
-```
-```reveal
-show: two
-note: It begins late. | long
-try: And three? | shop, platform.nodes = 3
-```
-It took ?<!--two.makespan-->.
-# One machine
-```ask alone
-And alone?
-- 17 s: a little later | one.makespan < 20
-- 28 s: twice as long | one.makespan >= 20
-```
-```reveal
-show: two, one
-```
-# Your turn
-```do
-Finish within 12 s.
-until: shown.makespan < 12
-play: shop, platform.nodes = 3
-```
-The moral.
-)";
-
-QByteArray shopWith(const QByteArray& old, const QByteArray& now) { return QByteArray(kShopLesson).replace(old, now); }
-
-}  // namespace
 
 class TestLessonPlayer : public LessonStudent {
     Q_OBJECT
@@ -163,7 +107,7 @@ private slots:
         QStringList before, after;
         QList<QImage> looks;
         for (const QByteArray moment : {"6", "9"}) {  // the long task begins again then: 17 s and 20 s
-            const QByteArray crash = R"(failures = {"crashes": [{"node": "n0", "at": ")" + moment + " s\"}]}";
+            const QByteArray crash = "failures = {\"crashes\": [{\"node\": \"n0\", \"at\": \"" + moment + " s\"}]}";
             QVERIFY(begin(write(moment + ".md", shopWith("show: timeline", view).replace("label: Two", crash))));
             inSight("scheduleCanvas")->setFocus();
             press("F2 X Right Right End Right S Z Ctrl+E Ctrl+S Ctrl+Shift+C Ctrl+R");
@@ -220,7 +164,7 @@ private slots:
         press("Ctrl+Z Ctrl+Z");
         QVERIFY(words().contains("Time to finish: 14 s"));
         auto* patience = player().findChild<QTimer*>();
-        QCOMPARE(patience->interval(), 60'000);
+        QCOMPARE(patience->interval(), 60000);
         patience->start(0);
         settle();
         hit("lessonShowMe");
