@@ -19,6 +19,7 @@
 #include "app/views/save/save_dialog.h"
 #include "core/base/file.h"
 #include "course/catalogue/catalogue.h"
+#include "course/pages/lesson_pages.h"
 
 namespace loom {
 
@@ -67,6 +68,17 @@ void MainWindow::buildLessonMenu() {
     add("saveAnswers", tr("&Save my answers…"), [this] { saveAnswers(); });
     add("restartLesson", tr("Start a&gain…"), [this] { restartLesson(); });
     add("copyLessonRun", tr("Open a &copy of the run"), [this] { copyLessonRun(); });
+    menu->addSeparator();
+    const auto addPage = [&](const char* name, const QString& text, const char* suffix, std::optional<PrintedAnswers> answers) {
+        add(name, text, [this, suffix, answers] {
+            writeLessonFile(suffix, "html", [played = studio_.lesson().played(), answers](const Progress& progress) {
+                return answers ? printedLesson(played, *answers, progress) : exportedLesson(played, progress);
+            });
+        });
+    };
+    addPage("printLesson", tr("Page to &print: questions only…"), "questions", PrintedAnswers::none);
+    addPage("printSolutions", tr("Page to print: with s&olutions…"), "solutions", PrintedAnswers::end);
+    addPage("exportLesson", tr("&Export for a browser…"), "lesson", std::nullopt);
     menu->addSeparator();
     addTo(menu, "leaveLesson", tr("&Leave the lesson"), {Qt::Key_Escape}, [this] {
         if (isFullScreen()) return runCommand("fullScreen");
