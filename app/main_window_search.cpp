@@ -6,7 +6,9 @@
 #include "app/action_text.h"
 #include "app/frame/top_row.h"
 #include "app/main_window.h"
+#include "app/rooms/start/lesson_cards.h"
 #include "app/rooms/watch/watch_page.h"
+#include "app/session/lesson/lesson_player.h"
 #include "app/session/text.h"
 #include "app/views/search/search_popup.h"
 #include "core/schedule/scheduler.h"
@@ -42,6 +44,10 @@ std::vector<SearchCommand> MainWindow::searchCommands() {
     }
     if (inLesson()) return commands;
     addCommands(page().findChildren<QAction*>(Qt::FindDirectChildrenOnly), {}, commands);
+    for (const CourseEntry& entry : suggestedLessons(shownCourse(), studio_.lesson().progress())) {
+        const LessonCard lesson(entry, studio_.lesson().progress());
+        commands.push_back({tr("Lesson %1").arg(lesson.title), {}, lesson.path, [this, path = lesson.path] { openPaths({path}); }});
+    }
     if (studio_.document().empty()) return commands;
     for (const RegistryEntry& scheduler : schedulerRegistry()) {
         const QString name = toQString(scheduler.name);

@@ -13,6 +13,7 @@
 #include "app/rooms/editor/workflow_page.h"
 #include "app/rooms/lesson/lesson_page.h"
 #include "app/rooms/plan/plan_page.h"
+#include "app/rooms/start/course_page.h"
 #include "app/rooms/start/start_page.h"
 #include "app/rooms/tournament/tournament_page.h"
 #include "app/rooms/watch/watch_page.h"
@@ -30,6 +31,7 @@ constexpr ViewInfo panelRow(const char* key, const char* english) { return {key,
 
 constexpr ViewInfo kViewTable[]{
     pageRow<StartPage>(Room::start, "start", QT_TRANSLATE_NOOP("Views", "Start")),
+    pageRow<CoursePage>(Room::start, "course", QT_TRANSLATE_NOOP("Views", "All lessons")),
 
     pageRow<ClusterPage>(Room::build, "build", QT_TRANSLATE_NOOP("Views", "Cluster")),
     figureRow("cluster-drawing", QT_TRANSLATE_NOOP("Views", "Drawing of the cluster")),
@@ -69,6 +71,7 @@ constexpr ViewInfo kViewTable[]{
     panelRow("what-if", QT_TRANSLATE_NOOP("Views", "What if")),
     panelRow("runs", QT_TRANSLATE_NOOP("Views", "Runs")),
     panelRow("summary", QT_TRANSLATE_NOOP("Views", "Scenario")),
+    panelRow("hints", QT_TRANSLATE_NOOP("Views", "Look for and try")),
 
     pageRow<LessonPage>(Room::watch, "lesson", QT_TRANSLATE_NOOP("Views", "Lesson")),
     panelRow("lesson-text", QT_TRANSLATE_NOOP("Views", "Text of the lesson")),

@@ -56,6 +56,16 @@ bool cameWithTheProgram(const QString& path) {
 
 QString exampleName(const QString& path) { return QFileInfo(path).dir().dirName(); }
 
+QString exampleOf(const Document& document) {
+    if (document.empty() || !document.source().isEmpty()) return {};
+    if (!document.path().isEmpty()) return cameWithTheProgram(document.path()) ? exampleName(document.path()) : QString();
+    // A compiled-in example has no path.
+    for (const QString& path : exampleFiles())
+        if (const FilePtr file = path.startsWith(':') ? readCompiledIn(path) : nullptr; file && file->name == document.model().file->name)
+            return exampleName(path);
+    return {};
+}
+
 QString exampleTitle(const QString& path) {
     const FilePtr file = readCompiledIn(path);
     const QString folder = exampleName(path);

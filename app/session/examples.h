@@ -19,6 +19,8 @@ bool isExample(const QString& path);
 bool cameWithTheProgram(const QString& path);
 // The folder's name, for menus.
 QString exampleName(const QString& path);
+// The same of the example that the document was opened from; empty for any other document.
+QString exampleOf(const Document& document);
 // What a menu calls it: the name it has in the window's language, with its number, else the folder's.
 QString exampleTitle(const QString& path);
 // A compiled-in scenario; null when it cannot be read.

@@ -6,6 +6,7 @@
 #include <QPainter>
 
 #include "app/frame/controls.h"
+#include "app/rooms/start/lesson_cards.h"
 #include "app/rooms/start/miniature.h"
 #include "app/theme.h"
 
@@ -16,9 +17,23 @@ namespace {
 constexpr int kLoopMs = 6000;
 constexpr double kStillFraction = 0.55;
 
+void paintCardCurtain(QPainter& painter, const QRectF& area) {
+    const ThemeColors& colors = Theme::instance().colors();
+    painter.fillRect(area, colors.window);
+    painter.setPen(colors.border);
+    painter.setBrush(QBrush(colors.border, Qt::BDiagPattern));
+    painter.drawRoundedRect(area, 3, 3);
+    QFont font = painter.font();
+    font.setPixelSize(30);
+    font.setBold(true);
+    painter.setFont(font);
+    painter.setPen(colors.accent);
+    painter.drawText(area, Qt::AlignCenter, QStringLiteral("?"));
+}
+
 }  // namespace
 
-Card::Card(const QString& title, const QString& sentence)
+Card::Card(const QString& title, const QString& sentence, const QString& action)
     : Tile(title),
       sentence_(sentence),
       picture_(new Illustration([this](QPainter& painter, const QRectF& area) { paintPicture(painter, area); })),
@@ -32,7 +47,7 @@ Card::Card(const QString& title, const QString& sentence)
     words->setSpacing(4);
     words->addWidget(headingLabel(title, 1.15));
     words->addWidget(text);
-    words->addWidget(facts_);
+    words->addLayout(tileFoot(facts_, action));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(2, 2, 2, 2);
     column->addWidget(picture_, 1);
@@ -46,10 +61,15 @@ Card::Card(const QString& title, const QString& sentence)
     connect(&Theme::instance(), &Theme::changed, this, &Card::updatePlaying);
 }
 
+Card::Card(const LessonCard& lesson) : Card(lesson.title, lesson.sentence, lesson.action) {
+    curtain_ = true;
+    setRun(nullptr, lesson.facts);
+}
+
 void Card::setRun(std::shared_ptr<Miniature> miniature, const QString& facts) {
     miniature_ = std::move(miniature);
-    facts_->setText(facts);
-    setAccessibleDescription(sentence_ + ' ' + facts);
+    if (!facts.isEmpty()) facts_->setText(facts);
+    setAccessibleDescription(sentence_ + ' ' + facts_->text());
     updatePlaying();
 }
 
@@ -69,8 +89,10 @@ void Card::updatePlaying() {
 
 void Card::paintPicture(QPainter& painter, const QRectF& area) {
     painter.fillRect(QRectF(0, area.bottom() - 1, area.width(), 1), Theme::instance().colors().grid);
-    if (miniature_)
-        miniature_->paint(painter, area.adjusted(11, 12, -11, -13), playing() ? loop_.currentValue().toDouble() : kStillFraction);
+    const QRectF inner = area.adjusted(11, 12, -11, -13);
+    const QRectF run = inner.adjusted(0, 0, 0, curtain_ ? -0.44 * inner.height() : 0);
+    if (miniature_) miniature_->paint(painter, run, playing() ? loop_.currentValue().toDouble() : kStillFraction);
+    if (curtain_) paintCardCurtain(painter, inner.adjusted(0, miniature_ ? run.height() + 8 : 0, 0, 0));
 }
 
 }  // namespace loom

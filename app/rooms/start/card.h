@@ -11,6 +11,7 @@ class QLabel;
 
 namespace loom {
 
+class LessonCard;
 class Miniature;
 
 // The miniature plays in a loop while the card has the mouse or the focus, unless less motion is asked for.
@@ -18,9 +19,11 @@ class Card : public Tile {
     Q_OBJECT
 
 public:
-    Card(const QString& title, const QString& sentence);
+    Card(const QString& title, const QString& sentence, const QString& action = {});
+    // Has a curtain below its miniature.
+    explicit Card(const LessonCard& lesson);
 
-    // `miniature` may be null.
+    // `miniature` may be null. Empty `facts` leave those that are shown.
     void setRun(std::shared_ptr<Miniature> miniature, const QString& facts);
     [[nodiscard]] bool playing() const { return loop_.state() == QAbstractAnimation::Running; }
 
@@ -32,6 +35,7 @@ private:
     void paintPicture(QPainter& painter, const QRectF& area);
 
     QString sentence_;
+    bool curtain_ = false;
     std::shared_ptr<Miniature> miniature_;
     QVariantAnimation loop_;
     Illustration* picture_;

@@ -14,11 +14,11 @@
 
 namespace loom {
 
-CardSection::CardSection(const Words& words, const QList<Card*>& cards, int rows)
-    : cards_(cards), rows_(rows), grid_(new QGridLayout), showAll_(linkButton(words.showAll)) {
+CardSection::CardSection(const Words& words, const std::function<void()>& showAll)
+    : unfolds_(!showAll), grid_(new QGridLayout), showAll_(linkButton(words.showAll)) {
     QLabel* title = headingLabel(words.title, 1.3);
     title->setWordWrap(false);
-    showAll_->setObjectName("showAllCards");
+    showAll_->setObjectName(unfolds_ ? "showAllCards" : "showAllElsewhere");
     auto* heading = new QHBoxLayout;
     heading->setSpacing(14);
     heading->addWidget(title);
@@ -29,12 +29,22 @@ CardSection::CardSection(const Words& words, const QList<Card*>& cards, int rows
     column->setContentsMargins(0, 0, 0, 0);
     column->addLayout(heading);
     column->addLayout(grid_, 1);
-    for (Card* card : cards_) card->setParent(this);
-    connect(showAll_, &QPushButton::clicked, this, [this, text = words.showAll] {
+    connect(showAll_, &QPushButton::clicked, this, [this, showAll, text = words.showAll] {
+        if (showAll) return showAll();
         all_ = !all_;
         showAll_->setText(all_ ? tr("Show fewer") : text);
         arrange();
     });
+}
+
+void CardSection::setCards(const QList<Card*>& cards) {
+    qDeleteAll(std::exchange(cards_, cards));
+    QWidget* before = showAll_;
+    for (Card* card : cards_) {
+        card->setParent(this);
+        setTabOrder(std::exchange(before, card), card);
+    }
+    arrange();
 }
 
 void CardSection::resizeEvent(QResizeEvent*) {
@@ -45,13 +55,13 @@ void CardSection::resizeEvent(QResizeEvent*) {
 
 void CardSection::arrange() {
     for (int index = 0; index < cards_.size(); ++index) {
-        const bool shown = all_ || index < rows_ * columns_;
+        const bool shown = all_ || index < columns_;
         grid_->removeWidget(cards_[index]);
         if (shown) grid_->addWidget(cards_[index], index / columns_, index % columns_);
         cards_[index]->setVisible(shown);
     }
     for (int column = 0; column < grid_->columnCount(); ++column) grid_->setColumnStretch(column, column < columns_ ? 1 : 0);
-    showAll_->setVisible(cards_.size() > qsizetype{rows_} * columns_);
+    showAll_->setVisible(!unfolds_ || cards_.size() > columns_);
 }
 
 }  // namespace loom

@@ -1,5 +1,7 @@
-// A heading over a grid of cards: as many columns as fit, and the first rows until all are asked for.
+// A heading over a grid of cards: as many columns as fit, and the first row until all are asked for.
 #pragma once
+
+#include <functional>
 
 #include <QList>
 #include <QWidget>
@@ -18,8 +20,11 @@ public:
     struct Words {
         QString title{}, subtitle{}, showAll{};
     };
-    // Takes the cards.
-    CardSection(const Words& words, const QList<Card*>& cards, int rows);
+    // The link calls `showAll`; without one it unfolds the other rows.
+    explicit CardSection(const Words& words, const std::function<void()>& showAll = {});
+
+    // Takes the cards and deletes those before.
+    void setCards(const QList<Card*>& cards);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -28,7 +33,7 @@ private:
     void arrange();
 
     QList<Card*> cards_;
-    int rows_;
+    bool unfolds_;
     int columns_ = 0;
     bool all_ = false;
     QGridLayout* grid_;

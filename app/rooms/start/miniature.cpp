@@ -16,7 +16,7 @@ Miniature::Miniature(RunPtr run, Kind kind)
     if (scenario.graph->taskCount() == 0) kind_ = Kind::processes;
     if (kind_ == Kind::processes && !scenario.population) kind_ = Kind::schedule;
     if (kind_ == Kind::network && scenario.platform->topology().empty()) kind_ = Kind::schedule;
-    if (kind_ == Kind::graph) placeTasks();
+    if (kind_ == Kind::graph || kind_ == Kind::unplayedGraph) placeTasks();
     if (kind_ == Kind::schedule) readSchedule();
     if (kind_ == Kind::processes) readProcesses();
 }

@@ -18,7 +18,7 @@ namespace loom {
 // Made on any thread, then painted on the GUI thread. Every task and message is drawn, so the run should be small.
 class Miniature {
 public:
-    enum class Kind : std::uint8_t { graph, schedule, network, processes };
+    enum class Kind : std::uint8_t { graph, unplayedGraph, schedule, network, processes };
 
     // A run without tasks is always drawn as processes, and a kind that the run cannot give as a schedule.
     Miniature(RunPtr run, Kind kind);

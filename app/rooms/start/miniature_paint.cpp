@@ -36,6 +36,7 @@ QBrush miniatureBrush(const Bar& bar, Time now) {
 
 void Miniature::paint(QPainter& painter, const QRectF& area, double fraction) {
     constexpr std::size_t kMostProcessRows = 16;
+    if (kind_ == Kind::unplayedGraph) return paintGraph(painter, area);
     replay_.seekTime(Time::fromSeconds(end_.seconds() * fraction));
     if (kind_ == Kind::graph) return paintGraph(painter, area);
     if (kind_ == Kind::schedule) return paintSchedule(painter, area);
@@ -81,7 +82,7 @@ void Miniature::paintGraph(QPainter& painter, const QRectF& area) const {
 }
 
 void Miniature::paintSchedule(QPainter& painter, const QRectF& area) const {
-    const double pitch = area.height() / firstRow_.back();
+    const double pitch = std::min(40.0, area.height() / firstRow_.back());
     for (const Bar& bar : bars_) {
         const bool wholeNode = bar.lane == Record::kNone;
         const std::uint32_t row = firstRow_[bar.node.index()] + (wholeNode ? 0 : bar.lane);

@@ -1,26 +1,37 @@
 #include "app/rooms/start/start_page.h"
 
+#include <algorithm>
+#include <utility>
+#include <vector>
+
 #include <QBoxLayout>
 #include <QFontInfo>
 #include <QTimer>
 
-#include "app/rooms/start/card.h"
 #include "app/rooms/start/card_section.h"
+#include "app/rooms/start/example_cards.h"
+#include "app/rooms/start/lesson_cards.h"
 #include "app/rooms/start/open_column.h"
 #include "app/rooms/start/questions.h"
 #include "app/session/examples.h"
+#include "app/session/lesson/lesson_player.h"
+#include "app/session/studio.h"
 #include "app/session/text.h"
 #include "app/views/form/scrolled.h"
 
 namespace loom {
 
 StartPage::StartPage(Studio* studio, QWidget* parent)
-    : Page(studio, parent), examples_(exampleCards()), job_([this](const ExampleRun& result) { takeExample(result); }) {
+    : Page(studio, parent), job_([this](const CardRun& result) { takeRun(result); }) {
     auto* own = new OpenColumn(studio);
     auto* questions = new Questions;
     auto* offers = new QWidget;
     auto* column = new QVBoxLayout(offers);
     column->setContentsMargins(20, 12, 20, 14);
+    const std::size_t written = suggestedLessons(shownCourse(), studio->lesson().progress()).size();
+    lessons_ = new CardSection({tr("Lessons"), tr("Guess first, then watch what happens."), tr("All %1 lessons ›").arg(written)},
+                               [this] { emit viewRequested("course"); });
+    column->addWidget(lessons_, 1);
     column->addWidget(makeExamples(), 1);
     column->addWidget(questions);
 
@@ -47,40 +58,78 @@ StartPage::StartPage(Studio* studio, QWidget* parent)
     connect(own, &OpenColumn::openRequested, this, &Page::openRequested);
     connect(own, &OpenColumn::drawRequested, this, [this] { emit viewRequested("build"); });
     connect(questions, &Questions::asked, this, &Page::viewRequested);
+    const auto unfoldHints = [this, studio] {
+        const QString chosen = std::exchange(chosenExample_, {});
+        if (!chosen.isEmpty() && !compact() && chosen == exampleOf(studio->document())) emit viewRequested("hints");
+    };
+    connect(studio, &Studio::opened, this, unfoldHints, Qt::QueuedConnection);  // after the window has changed the room
 }
 
 QWidget* StartPage::makeExamples() {
-    for (const ExampleCard& example : examples_) {
+    QList<Card*> cards;
+    for (const ExampleCard& example : exampleCards()) {
         auto* card = new Card(example.title, example.sentence);
         card->setObjectName(exampleName(example.path));
-        connect(card, &Card::clicked, this, [this, path = example.path] { emit openRequested({path}); });
-        cards_ << card;
+        connect(card, &Card::clicked, this, [this, path = example.path] {
+            chosenExample_ = exampleName(path);
+            emit openRequested({path});
+        });
+        const auto work = [example](const Progress* progress) {
+            const Result<RunPtr> run = simulateExample(example.path, *progress);
+            if (progress->cancelled()) return CardRun{};
+            return run ? CardRun{std::make_shared<Miniature>(*run, example.kind), {}, true} : CardRun{nullptr, run.error()};
+        };
+        waiting_.push_back({card, work});
+        cards << card;
     }
-    return new CardSection(
-        {tr("Examples"), tr("Open, play, change anything: you work on a copy."), tr("All %1 examples ›").arg(cards_.size())},
-        cards_, 2);
+    auto* section = new CardSection(
+        {tr("Examples"), tr("Open, play, change anything: you work on a copy."), tr("All %1 examples ›").arg(cards.size())});
+    section->setCards(cards);
+    return section;
+}
+
+void StartPage::showLessons() {
+    constexpr std::size_t kMostCards = 8;
+    const LessonProgress& progress = studio().lesson().progress();
+    std::vector<LessonCard> lessons;
+    QStringList words;
+    for (const CourseEntry& entry : suggestedLessons(shownCourse(), progress)) {
+        if (lessons.size() == kMostCards) break;
+        const LessonCard& lesson = lessons.emplace_back(entry, progress);
+        words << lesson.title << lesson.facts;
+    }
+    if (std::exchange(lessonsShown_, words) == words) return;
+    QList<Card*> cards;
+    for (const LessonCard& lesson : lessons) {
+        auto* card = new Card(lesson);
+        card->setObjectName("lessonCard");
+        connect(card, &Card::clicked, this, [this, path = lesson.path] { emit openRequested({path}); });
+        waiting_.push_back(
+            {card, [path = lesson.path](const Progress* watched) { return CardRun{lessonMiniature(path, *watched)}; }});
+        cards << card;
+    }
+    lessons_->setCards(cards);
 }
 
 void StartPage::showEvent(QShowEvent*) {
     constexpr int kFirstPictureMs = 30;
-    QTimer::singleShot(kFirstPictureMs, this, &StartPage::runNextExample);
+    showLessons();
+    QTimer::singleShot(kFirstPictureMs, this, &StartPage::runNextCard);
 }
 
-void StartPage::runNextExample() {
-    if (idle() || job_.busy()) return;
-    const auto work = [example = examples_[done_]](const Progress* progress) {
-        const Result<RunPtr> run = simulateExample(example.path, *progress);
-        if (progress->cancelled()) return ExampleRun{};
-        return run ? ExampleRun{std::make_shared<Miniature>(*run, example.kind)} : ExampleRun{nullptr, run.error()};
-    };
-    job_.request(work, false);
+void StartPage::runNextCard() {
+    if (job_.busy()) return;
+    std::erase_if(waiting_, [](const WaitingCard& each) { return each.card.isNull(); });
+    std::stable_partition(waiting_.begin(), waiting_.end(), [](const WaitingCard& each) { return each.card->isVisible(); });
+    if (!idle()) job_.request(waiting_.front().work, false);
 }
 
-void StartPage::takeExample(const ExampleRun& result) {
-    Card* card = cards_[static_cast<qsizetype>(done_++)];
-    card->setRun(result.miniature,
-                 result.miniature ? factsOfRun(*result.miniature) : withBreakPoints(registryText(result.error.cause)));
-    runNextExample();
+void StartPage::takeRun(const CardRun& result) {
+    if (Card* card = waiting_.front().card)
+        card->setRun(result.miniature,
+                     result.example ? factsOfRun(*result.miniature) : withBreakPoints(registryText(result.error.cause)));
+    waiting_.pop_front();
+    runNextCard();
 }
 
 }  // namespace loom

@@ -1,16 +1,19 @@
-// Where to begin: the user's own files, the examples, three questions.
+// Where to begin: the user's own files, lessons, examples, three questions.
 #pragma once
 
+#include <deque>
 #include <memory>
-#include <vector>
+
+#include <QPointer>
 
 #include "app/frame/page.h"
-#include "app/rooms/start/example_cards.h"
+#include "app/rooms/start/card.h"
 #include "app/views/canvas/latest_job.h"
+#include "core/base/result.h"
 
 namespace loom {
 
-class Card;
+class CardSection;
 
 class StartPage : public Page {
     Q_OBJECT
@@ -18,24 +21,31 @@ class StartPage : public Page {
 public:
     explicit StartPage(Studio* studio, QWidget* parent = nullptr);
 
-    [[nodiscard]] bool idle() const override { return !isVisible() || done_ == examples_.size(); }
+    [[nodiscard]] bool idle() const override { return !isVisible() || waiting_.empty(); }
 
 protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    struct ExampleRun {
+    struct CardRun {
         std::shared_ptr<Miniature> miniature{};
-        Error error{};  // why there is none
+        Error error{};  // why an example has none
+        bool example = false;
+    };
+    struct WaitingCard {
+        QPointer<Card> card{};
+        LatestJob<CardRun>::Work work{};
     };
     QWidget* makeExamples();
-    void runNextExample();
-    void takeExample(const ExampleRun& result);
+    void showLessons();
+    void runNextCard();
+    void takeRun(const CardRun& result);
 
-    std::vector<ExampleCard> examples_;
-    QList<Card*> cards_;
-    std::size_t done_ = 0;  // examples that were run
-    LatestJob<ExampleRun> job_;
+    CardSection* lessons_ = nullptr;
+    QStringList lessonsShown_;         // their titles and facts
+    QString chosenExample_;            // its folder, from the click until it is open
+    std::deque<WaitingCard> waiting_;  // for their miniatures; the job works on the first
+    LatestJob<CardRun> job_;
 };
 
 }  // namespace loom

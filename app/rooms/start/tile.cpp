@@ -1,8 +1,11 @@
 #include "app/rooms/start/tile.h"
 
+#include <QBoxLayout>
 #include <QKeyEvent>
+#include <QLabel>
 #include <QPainter>
 
+#include "app/frame/controls.h"
 #include "app/theme.h"
 
 namespace loom {
@@ -55,6 +58,17 @@ void Illustration::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     paint_(painter, rect());
+}
+
+QLayout* tileFoot(QLabel* facts, const QString& action) {
+    auto* row = new QHBoxLayout;
+    row->addWidget(facts, 1);
+    if (action.isEmpty()) return row;
+    QLabel* label = headingLabel(action);
+    label->setWordWrap(false);
+    label->setForegroundRole(QPalette::Link);
+    row->addWidget(label, 0, Qt::AlignBottom);
+    return row;
 }
 
 QString withBreakPoints(const QString& text) {

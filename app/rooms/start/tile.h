@@ -5,6 +5,8 @@
 
 #include <QAbstractButton>
 
+class QLabel;
+
 namespace loom {
 
 // A button whose face is the widgets in its layout. Enter and Space click it.
@@ -34,6 +36,9 @@ protected:
 private:
     Paint paint_;
 };
+
+// The last line of a tile: `facts`, and in the accent colour what a click does, unless `action` is empty.
+QLayout* tileFoot(QLabel* facts, const QString& action);
 
 // Lets a label wrap inside long file names and paths.
 QString withBreakPoints(const QString& text);

@@ -12,6 +12,7 @@
 #include "app/rooms/watch/model_choices.h"
 #include "app/rooms/watch/play_controls.h"
 #include "app/rooms/watch/run_menus.h"
+#include "app/session/examples.h"
 #include "app/session/network_cuts.h"
 #include "app/session/run_headline.h"
 #include "app/session/studio.h"
@@ -24,6 +25,7 @@
 #include "app/views/log/log_panel.h"
 #include "app/views/programs/programs_view.h"
 #include "app/views/runs/runs_panel.h"
+#include "app/views/scenario/example_hints.h"
 #include "app/views/scenario/scenario_panel.h"
 #include "app/views/tables/tables_panel.h"
 #include "app/views/timecanvas/time_canvas.h"
@@ -67,6 +69,10 @@ WatchPage::WatchPage(Studio* studio, QWidget* parent)
         connect(summary, &ScenarioPanel::editRequested, this, &Page::viewRequested);
         return summary;
     });
+    addFold("hints", [studio] { return makeExampleHints(&studio->document()); });
+    const auto offerHints = [this, studio] { foldBar()->offer("hints", !exampleHints(exampleOf(studio->document())).isEmpty()); };
+    connect(&studio->document(), &Document::pathChanged, this, offerHints);
+    offerHints();
     makeTools();
     makeSentenceActions();
     followStudio();

@@ -1,0 +1,94 @@
+#include "app/cli/cmd_lesson_pages.h"
+
+#include <unistd.h>
+
+#include <cstdio>
+#include <filesystem>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+#include "app/cli/arguments.h"
+#include "app/cli/output.h"
+#include "core/base/file.h"
+#include "course/catalogue/catalogue.h"
+#include "course/pages/lesson_pages.h"
+
+namespace loom::cli {
+
+namespace {
+
+struct LessonPageOptions {
+    std::string lesson{}, out{}, language = "en", answers = "end";
+    bool json = false, noReal = false;
+};
+
+PlayedLesson withRecordedRealRuns(const PlayedLesson& played) {
+    std::vector<std::string> names;
+    for (const RunBlock& run : played.lesson().runs) names.push_back(run.name);
+    const Result<PlayedLesson> more = played.withRealRuns(names);
+    if (!more) reportWarning(more.error().text() + "; the page goes without real runs");
+    return more ? *more : played;
+}
+
+int writeLessonPage(const LessonPageOptions& options, bool paper) {
+    const Result<std::string> file = findLesson(options.lesson, options.language);
+    Result<Lesson> lesson = file ? readLesson(*file) : file.error();
+    if (!lesson) return reportError(lesson.error());
+    const std::string named = std::filesystem::path(*file).stem().string() + (!paper                     ? ".html"
+                                                                              : options.answers == "end" ? ".solved.html"
+                                                                                                         : ".worksheet.html");
+    const std::string out = !options.out.empty()                         ? options.out
+                            : options.json || isatty(STDOUT_FILENO) != 0 ? named
+                                                                         : "/dev/stdout";
+    if (const Status allowed = checkOutput(out, options.json); !allowed) return reportError(allowed.error());
+    if (std::error_code ignored; std::filesystem::equivalent(out, *file, ignored))
+        return reportError({out, "", "this is the lesson itself; give the page another name"});
+
+    const Result<PlayedLesson> played = PlayedLesson::play(std::move(*lesson));
+    if (!played) return reportError(played.error(), kRunFailed);
+    const Progress progress;
+    const Result<std::string> page =
+        paper ? printedLesson(*played, options.answers == "end" ? PrintedAnswers::end : PrintedAnswers::none, progress)
+              : exportedLesson(options.noReal ? *played : withRecordedRealRuns(*played), progress);
+    if (!page) return reportError(page.error(), kRunFailed);
+    if (const Status written = writeFileAtomically(out, *page); !written) return reportError(written.error());
+    if (options.json)
+        printJson({{"file", out}, {"bytes", page->size()}});
+    else if (!isStandardOutput(out))
+        std::printf("wrote %s\n", oneLine(out).c_str());
+    return kDone;
+}
+
+}  // namespace
+
+void addLessonPageCommands(CLI::App& lesson, int& status) {
+    static LessonPageOptions options;
+    const auto add = [&](const char* name, const char* summary, bool paper) {
+        CLI::App* command = lesson.add_subcommand(name, summary);
+        command->add_option("LESSON", options.lesson, "a file, or a shipped lesson's number or name")
+            ->required()
+            ->check(notEmpty());
+        command
+            ->add_option("-o,--out", options.out,
+                         "the page; else standard output, or on a terminal a file named after the lesson")
+            ->transform(outputFile());
+        command->add_option("--language,--lang", options.language, "of a shipped lesson")
+            ->transform(CLI::IsMember({"en", "zh"}, CLI::ignore_case));
+        command->add_flag("--json", options.json, "write a file, and print one JSON object");
+        return command->callback([&status, paper] { status = writeLessonPage(options, paper); });
+    };
+    CLI::App* print = add("print", "Write a lesson as a worksheet: one HTML page for paper", true);
+    print->add_option("--answers", options.answers, "solutions at the end, or none")
+        ->transform(CLI::IsMember({"end", "none"}, CLI::ignore_case))
+        ->capture_default_str();
+    print->footer("Example:\n  clusterloom lesson print 1 --answers none --out worksheet.html");
+
+    CLI::App* page = add("export", "Write a lesson as one HTML page that plays in a browser", false);
+    page->add_flag("--no-real", options.noReal, "do not record the lesson's real runs on this computer");
+    page->footer("Example:\n  clusterloom lesson export 6 --lang zh --out lesson.html");
+}
+
+}  // namespace loom::cli

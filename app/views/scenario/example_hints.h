@@ -1,0 +1,17 @@
+// "Look for" and "Try" of the example that is open, from its README in the window's language.
+#pragma once
+
+#include <QStringList>
+
+class QWidget;
+
+namespace loom {
+
+class Document;
+
+// The README's paragraphs that begin in bold, as HTML. `example` is the folder's name; none for any other.
+QStringList exampleHints(const QString& example);
+// Shows them side by side and follows the document.
+QWidget* makeExampleHints(const Document* document);
+
+}  // namespace loom
