@@ -40,7 +40,7 @@ Page* RoomStack::page(const ViewInfo& view) {
     made->hide();
     layout()->addWidget(made);
     made->setCompact(compact_);
-    addPageSwitch(made, info);
+    if (info.room != Room::start) addPageSwitch(made, info);  // its pages link to each other
     keepSizes(made);
     emit pageMade(made);
     return made;

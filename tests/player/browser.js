@@ -54,6 +54,12 @@ exports.launch = async (profile) => {
     async click(place) {
       for (const type of ["mousePressed", "mouseReleased"]) await send("Input.dispatchMouseEvent", { type, ...place, button: "left", clickCount: 1 });
     },
+    async clickOn(selector) {
+      await read(`document.querySelector("${selector}").scrollIntoView({ block: "center" })`);
+      const box = await read(`document.querySelector("${selector}").getBoundingClientRect().toJSON()`);
+      await this.click({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
+    },
+    downloadInto: (downloadPath) => send("Browser.setDownloadBehavior", { behavior: "allow", downloadPath }),
     // Each step lists the places of all fingers.
     async touch(...steps) {
       for (const [index, touchPoints] of steps.entries()) await send("Input.dispatchTouchEvent", { type: index ? "touchMove" : "touchStart", touchPoints });

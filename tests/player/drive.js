@@ -19,12 +19,6 @@ function pageOf(name, scenario = path.join(examples, name, "scenario.json")) {
 const textOf = (id) => browser.read(`byId("${id}").textContent`);
 const onTimeline = (x, y) => browser.read(`{ x: canvas.getBoundingClientRect().x + ${x}, y: canvas.getBoundingClientRect().y + ${y} }`);
 
-async function click(selector) {
-  await browser.read(`document.querySelector("${selector}").scrollIntoView({ block: "center" })`);
-  const box = await browser.read(`document.querySelector("${selector}").getBoundingClientRect().toJSON()`);
-  await browser.click({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
-}
-
 async function aCrashByMouseAndKeys() {
   await browser.open(pageOf("05-node-crash"), { still: false });
   ok(await browser.read("view.playing"));
@@ -39,8 +33,8 @@ async function aCrashByMouseAndKeys() {
   await browser.press("ArrowUp");
   await browser.press("ArrowLeft", true);
   match(await textOf("details"), /^map_24 on n0/);
-  await click("#twin summary");
-  await click("#filter");
+  await browser.clickOn("#twin summary");
+  await browser.clickOn("#filter");
   await browser.type("map_10");
   equal(await textOf("page"), "1 to 2 of 2");
 }
@@ -48,7 +42,7 @@ async function aCrashByMouseAndKeys() {
 async function aCrashOnAPhone() {
   await browser.open(pageOf("05-node-crash"), { phone: true, dark: true });
   ok(await browser.read("!view.playing && view.cursor === run.end"));
-  await click("#language");
+  await browser.clickOn("#language");
   await browser.touch([await onTimeline("xOf(39)", "middleOf(rows[1])")]);
   match(await textOf("details"), /^map_2 在 n1 上重新运行/);
   const { x, y } = await onTimeline("xOf(39)", "middleOf(rows[1])");

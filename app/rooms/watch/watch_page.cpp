@@ -71,7 +71,7 @@ WatchPage::WatchPage(Studio* studio, QWidget* parent)
     });
     addFold("hints", [studio] { return makeExampleHints(&studio->document()); });
     const auto offerHints = [this, studio] { foldBar()->offer("hints", !exampleHints(exampleOf(studio->document())).isEmpty()); };
-    connect(&studio->document(), &Document::pathChanged, this, offerHints);
+    connect(&studio->document(), &Document::pathChanged, this, offerHints, Qt::QueuedConnection);
     offerHints();
     makeTools();
     makeSentenceActions();

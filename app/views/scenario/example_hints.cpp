@@ -37,7 +37,8 @@ QWidget* makeExampleHints(const Document* document) {
         label->setAlignment(Qt::AlignTop);
         row->addWidget(label, 1);
         const auto follow = [=] { label->setText(exampleHints(exampleOf(*document)).value(index)); };
-        QObject::connect(document, &Document::pathChanged, label, follow);
+        QObject::connect(document, &Document::pathChanged, label, follow,
+                         Qt::QueuedConnection);  // the model changes after the path
         follow();
     }
     return squeezable(content);

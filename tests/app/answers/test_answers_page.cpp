@@ -9,14 +9,17 @@
 #include "app/language.h"
 #include "app/rooms/answers/answers_page.h"
 #include "app/rooms/start/card.h"
+#include "app/rooms/start/course_page.h"
 #include "app/rooms/start/start_page.h"
 #include "app/session/examples.h"
+#include "app/session/lesson/lesson_player.h"
 #include "app/session/recent_files.h"
 #include "app/session/run_headline.h"
 #include "app/theme.h"
 #include "app/views/answers/answer_bars.h"
 #include "app/views/answers/image_wall.h"
 #include "app/views/answers/laws_panel.h"
+#include "app/views/scenario/example_hints.h"
 #include "core/runfile/run_file.h"
 #include "tests/app/support/network_studio.h"
 
@@ -202,7 +205,7 @@ private slots:
         QVERIFY(show<StartPage>() && settle());
         QVERIFY(says("10 tasks · 3 nodes · 80 s"));
         QVERIFY(!click("18-shared-cluster") && click("showAllCards"));
-        const QList<Card*> cards = page_->findChildren<Card*>();
+        const QList<Card*> cards = page_->findChildren<Card*>(QRegularExpression("^[0-9]"));
         QCOMPARE(cards.size(), exampleFiles().size());
         for (const Card* card : cards)
             QVERIFY2(card->isVisible() && card->accessibleDescription().contains(" · "), qPrintable(card->objectName()));
@@ -216,6 +219,47 @@ private slots:
         const QSignalSpy views(page_.get(), &Page::viewRequested);
         QVERIFY(click("planLink") && click("tournamentLink") && click("answersLink") && click("drawCluster"));
         QCOMPARE(views[0] + views[1] + views[2] + views[3], QVariantList({"plan", "tournament", "answers", "build"}));
+    }
+
+    void aBegunLessonComesFirst() {
+        const QString begun = "course:/06-shortest-first.en.md";
+        studio_->lesson().progress().store("course:/01-fifth-computer.zh.md", {.finished = true});
+        studio_->lesson().progress().store(begun, {.step = 2, .furthest = 2});
+        QVERIFY(show<StartPage>() && says("Go on") && says("15 min · step 2 of") && !says("The fifth computer"));
+        page_->disconnect(studio_.get());
+        const QSignalSpy opened(page_.get(), &Page::openRequested), views(page_.get(), &Page::viewRequested);
+        QVERIFY(click("lessonCard") && click("showAllElsewhere"));
+        QCOMPARE(opened[0] + views[0], QVariantList({QStringList{begun}, "course"}));
+
+        const CourseUnit unit{
+            "2",
+            "Rules",
+            {{1, "course:/01-fifth-computer.en.md"}, {2, "course:/none.md"}, {6, begun.toStdString(), "more"}, {7, "", "Later"}}};
+        page_ = std::make_unique<CoursePage>(studio_.get(), std::vector{unit});
+        page_->show();
+        QCOMPARE(page_->sentence().text, "You have done 1 of 3 lessons.");
+        for (const char* text : {"Week 2 · Rules", "✓ done", "no such lesson", "Builds on: 1 ✓ · 4", "Still to come: more",
+                                 "7. Later\nStill to come"})
+            QVERIFY2(says(text), text);
+        const QSignalSpy again(page_.get(), &Page::openRequested);
+        QVERIFY(click("lesson/6") && click("Go on with lesson 6"));
+        QVERIFY(again[0] == opened[0] && again[1] == opened[0]);
+    }
+
+    void everyExampleHasItsHintsInBothLanguages() {
+        for (const auto& [language, word] : {std::pair{"zh_CN", "试一试"}, {"en", "Try."}}) {
+            QVERIFY(installLanguage(language));
+            for (const QString& path : exampleFiles()) {
+                const QStringList hints = exampleHints(exampleName(path));
+                QVERIFY2(hints.size() == 2 && hints[1].contains(word) && hints[1].size() > 60, qPrintable(path));
+            }
+        }
+        QVERIFY(show<StartPage>());
+        page_->setCompact(false);
+        const QSignalSpy views(page_.get(), &Page::viewRequested);
+        QVERIFY(click("05-node-crash"));
+        QTRY_VERIFY(views.contains(QVariantList{"hints"}));
+        QVERIFY(adopt(threeTasks()) && exampleOf(studio_->document()).isEmpty());
     }
 
     void recentFilesMayBeMissingOrUnreadable() {

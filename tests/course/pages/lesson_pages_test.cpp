@@ -1,0 +1,95 @@
+#include "course/pages/lesson_pages.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace loom {
+
+namespace {
+
+using testing::HasSubstr;
+
+// Three tasks of 37 s: one node needs 111 s, two need 74 s, three 37 s.
+constexpr const char* kThreeTasksLesson = R"(---
+title: Three <u>tasks</script>
+cures: MISCONCEPTION
+---
+One node needs ?<!--one.makespan-->. <!-- TEACHER -->
+
+```scenario s
+{"clusterloom": 1, "platform": "star[nodes=1]", "workload": {"tasks": [{"id": "a", "work": 37e9}, {"id": "b", "work": 37e9}, {"id": "c", "work": 37e9}]}}
+```
+```run one
+s
+label: LONELY
+```
+```run two
+s
+platform.nodes = 2
+label: PAIR
+```
+```view
+open: one
+```
+```ask second
+And two? </script><u>
+number: two.makespan s, within 5 %
+tempting: 55 | REPLY
+```
+```reveal
+show: one, two
+```
+EXPLANATION
+
+## WHY
+THEORY
+
+## Your turn
+CONTEXT: two saved ?<!--one.makespan - two.makespan--> and needed ?<!--two.makespan-->.
+```view
+open: two
+```
+```do
+Be quicker.
+until: shown.makespan < 50
+change: platform.nodes | Computers
+play: s, platform.nodes = 3
+```
+MORAL
+)";
+
+PlayedLesson threeTasksPlayed() { return *PlayedLesson::play(*parseLesson(kThreeTasksLesson, "three.en.md")); }
+
+}  // namespace
+
+TEST(PrintedLesson, NothingBeforeTheSolutionsAnswers) {
+    const std::string sheet = *printedLesson(threeTasksPlayed(), PrintedAnswers::none, {});
+    const std::string solved = *printedLesson(threeTasksPlayed(), PrintedAnswers::end, {});
+    EXPECT_TRUE(sheet.starts_with(solved.substr(0, solved.find("<section"))));
+    for (const char* given : {"needs 111 s", "LONELY", "<svg", "And two?", "CONTEXT: two saved ___", "needed ___", "Be quicker."})
+        EXPECT_THAT(sheet, HasSubstr(given));
+    for (const char* answer : {"<b>74 s", "PAIR", "REPLY", "EXPLANATION", "WHY", "THEORY", "Computers = <b>3", "MORAL"}) {
+        EXPECT_THAT(sheet, Not(HasSubstr(answer)));
+        EXPECT_THAT(solved, HasSubstr(answer));
+    }
+}
+
+TEST(LessonPages, HoldNeitherTheTeachersNotesNorTheirMarkup) {
+    for (const std::string& page :
+         {*printedLesson(threeTasksPlayed(), PrintedAnswers::end, {}), *exportedLesson(threeTasksPlayed(), {})})
+        for (const char* word : {"MISCONCEPTION", "TEACHER", "<u>", "\\u003cu>"})
+            EXPECT_EQ(page.find(word), std::string::npos) << word;
+}
+
+TEST(LessonPages, DrawProgramsInTheLessonsLanguage) {
+    for (const std::string nodes : {"3", "40"}) {
+        const std::string text =
+            "---\ntitle: 消息\n---\n```scenario s\n"
+            R"({"clusterloom": 1, "programs": [{"name": "news", "run": "gossip"}], "platform": "star[nodes=)" +
+            nodes + "]\"}\n```\n```run r\ns\n```\n```view\nopen: r\n```\n";
+        EXPECT_THAT(*printedLesson(*PlayedLesson::play(*parseLesson(text, "news.md")), PrintedAnswers::none, {}),
+                    HasSubstr("各进程的状态"));
+    }
+}
+
+}  // namespace loom
