@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/cli/arguments.h"
+#include "app/cli/cmd_lesson_pages.h"
 #include "app/cli/lesson_results_report.h"
 #include "app/cli/output.h"
 #include "core/base/file.h"
@@ -289,6 +290,8 @@ void addLessonCommand(CLI::App& app, int& status) {
     fill->footer(
         "?<!--five.makespan--> becomes 13.38 s<!--five.makespan-->; nothing else changes.\nExample:\n  clusterloom lesson fill "
         "queues.en.md");
+
+    addLessonPageCommands(lesson, status);
 
     CLI::App* results = add("results", "Judge the answer files of a class and sum them up", reportLessonResults);
     results->add_option("FOLDER", options.path, "of the students' files; subfolders are read too")->required()->check(notEmpty());

@@ -120,8 +120,7 @@ private:
         if (ask.number)
             sheet_ += "<p>" + say("My guess: ", "我猜：") + "<i class=\"blank\"></i> " + xmlText(ask.number->unit) + "</p>\n";
         sheet_ += "<p class=\"aside\">" + say("How sure?", "有多大把握？");
-        for (const std::string& level :
-             {say("just guessing", "随便猜的"), say("fairly sure", "比较有把握"), say("certain", "很有把握")})
+        for (const std::string& level : {say("not at all", "没把握"), say("fairly", "有一些"), say("very", "很有把握")})
             sheet_ += " <span class=\"choice\">" + level + "</span>";
         sheet_ += "</p><p class=\"aside\">" + say("Because:", "理由：") + "</p>" + kLines + "</div>\n";
         secrets_.ask(ask, number_);
