@@ -24,6 +24,7 @@ constexpr const char* kHatch =
     "<pattern id=\"stopped\" width=\"9\" height=\"9\" patternUnits=\"userSpaceOnUse\">"
     "<rect width=\"9\" height=\"9\" fill=\"#ececec\"/><path d=\"M0 9L9 0\" stroke=\"#9a9a9a\" "
     "stroke-width=\"1\"/></pattern></defs>\n";
+constexpr const char* kReceivingFill = "#1f5fa8";
 constexpr const char* kWorkFill = "#b9b4c7";
 
 using LaneKey = std::pair<NodeId, std::uint32_t>;
@@ -78,6 +79,21 @@ public:
         for (std::size_t n = 0; view_.platform.nodeCount() <= kMapRows && n < view_.platform.nodeCount(); ++n)
             if (view_.platform.computes(NodeId(n))) lanes_.insert({NodeId(n), 0});
     }
+    // False where no node receives for long enough to be seen.
+    bool addReceiving() {
+        Timeline timeline(view_.graph, view_.platform, *view_.run.trace, TransferBars::yes);
+        timeline.update();
+        bool visible = false;
+        for (const Bar& bar : timeline.bars()) {
+            if (bar.kind != BarKind::transfer) continue;
+            auto& spans = receiving_[bar.node];
+            const double left = xOf(view_, bar.begin), right = xOf(view_, bar.end);
+            if (spans.empty() || left > spans.back().second + 0.5) spans.emplace_back(left, right);
+            spans.back().second = std::max(spans.back().second, right);
+            visible = visible || spans.back().second > spans.back().first + 1;
+        }
+        return visible;
+    }
     [[nodiscard]] bool fit() const { return attempts_ <= kMostBars && lanes_.size() <= kMostRows; }
 
     std::string draw() {
@@ -85,7 +101,7 @@ public:
         for (const LaneKey& lane : lanes_) rows_[lane] = row++;
         const double height = static_cast<double>(rows_.size()) * kRow;
         std::string out = svgOpen(kTop + height + 20, view_.say(Phrase::timeline)) + kHatch + timeAxis(view_.end(), kTop, height);
-        for (const auto& [lane, number] : rows_) out += label(lane, y(number));
+        for (const auto& [lane, number] : rows_) out += label(lane, y(number)) + receiving(lane, y(number));
         for (std::size_t i = 0; i < view_.bars.size(); ++i) {
             if (view_.bars[i].kind == BarKind::down) out += down(view_.bars[i]);
             if (isComputing(view_.bars[i]) && !view_.bars[i].isPart) out += computing(i);
@@ -100,6 +116,14 @@ private:
         std::string name = shortened(view_.platform.node(lane.first).name, 16);
         if (view_.platform.lanes(lane.first) > 1) name += " · " + std::to_string(lane.second);
         return svgText(kPlotLeft - 6, top + 11, name, "text-anchor=\"end\"");
+    }
+
+    std::string receiving(const LaneKey& lane, double top) const {
+        if (lane.second > 0 || !receiving_.contains(lane.first)) return {};
+        std::string path;
+        for (const auto& [left, right] : receiving_.at(lane.first))
+            path += "M" + svgNumber(left) + " " + svgNumber(top + kRow / 2) + "H" + svgNumber(right);
+        return "<path d=\"" + path + "\" stroke=\"" + kReceivingFill + "\" stroke-width=\"3\"/>\n";
     }
 
     std::string nameOf(const Bar& bar) const {
@@ -174,6 +198,7 @@ private:
     const ReportView& view_;
     std::set<LaneKey> lanes_;
     std::map<LaneKey, std::size_t> rows_;
+    std::map<NodeId, std::vector<std::pair<double, double>>> receiving_;  // left and right ends
     std::size_t attempts_ = 0;
 };
 
@@ -237,7 +262,7 @@ private:
     std::size_t perRow_ = 1, rows_ = 0;
 };
 
-std::string legend(const ReportView& view) {
+std::string legend(const ReportView& view, bool receiving = false) {
     std::string out = "<p class=\"legend\">" +
                       xmlText(view.say(Phrase::labelled, view.say(isByWorkload(view) ? Phrase::workload : Phrase::kinds), {}));
     const auto swatch = [&](const std::string& color, const std::string& text) { out += legendSwatch(color, text); };
@@ -257,6 +282,7 @@ std::string legend(const ReportView& view) {
     const auto drawn = [&](BarKind kind) {
         return std::any_of(view.bars.begin(), view.bars.end(), [kind](const Bar& bar) { return bar.kind == kind; });
     };
+    if (receiving) swatch(kReceivingFill, view.say(Phrase::receiving));
     if (drawn(BarKind::lost)) swatch("#b3261e", view.say(Phrase::lost));
     if (drawn(BarKind::stopped)) swatch("#9a9a9a", view.say(Phrase::stopped));
     if (drawn(BarKind::work)) swatch(kWorkFill, view.say(Phrase::computedWork));
@@ -272,7 +298,9 @@ std::string bareGanttSvg(const ReportView& view) {
     if (std::none_of(view.bars.begin(), view.bars.end(), isComputing)) return {};
     Bars bars(view);
     bars.addIdleNodes();
-    return bars.fit() ? bars.draw() + legend(view) : BusyMap(view).draw() + paragraph(view.say(Phrase::timelineBinned));
+    if (!bars.fit()) return BusyMap(view).draw() + paragraph(view.say(Phrase::timelineBinned));
+    const bool receiving = bars.addReceiving();
+    return bars.draw() + legend(view, receiving);
 }
 
 std::string ganttSvg(const ReportView& view) {

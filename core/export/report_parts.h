@@ -63,7 +63,7 @@ std::string colorOfKind(std::size_t kind);
 inline constexpr double kCurveTop = 12, kCurveHeight = 110;
 // report_gantt.cpp: the nodes' time line with its legend; report_charts.cpp: the curves. SVG without script.
 std::string ganttSvg(const ReportView& view);
-std::string bareGanttSvg(const ReportView& view);  // without the note, with rows for a few idle nodes
+std::string bareGanttSvg(const ReportView& view);  // without the note, with idle nodes and incoming data
 std::string courseSvg(const ReportView& view);
 std::string queueSvg(const ReportView& view);
 // report_processes.cpp: the states and messages of processes; empty where there are none.

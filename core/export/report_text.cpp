@@ -203,6 +203,7 @@ constexpr PhraseTable phraseTable() {
         {lostMessage, "lost message", "丢失的消息"},
         {work, "Work", "计算量"},
         {waitsFor, "Waits for", "前驱"},
+        {receiving, "receiving data", "接收输入"},
     }};
 }
 constexpr PhraseTable kPhrases = phraseTable();

@@ -176,6 +176,7 @@ enum class Phrase : std::uint8_t {
     lostMessage,
     work,
     waitsFor,
+    receiving,
     count  // how many there are
 };
 

@@ -125,7 +125,7 @@ private:
             parts.addRow("prose", markdownHtml(played_.filled(withoutHeading(prose->markdown))));
         if (const auto* ask = std::get_if<AskBlock>(&part)) addAsk(*ask, played_.missingRealRuns(part).empty());
         if (const auto* request = std::get_if<DoBlock>(&part)) {
-            const bool changes = !request->play.settings.empty() || request->play.base != request->opened;
+            const bool changes = changesTheRun(*request);
             parts.addRow("request", words(request->request), remarks(request->hints), changes, solutionHtml(played_, *request),
                          numberOf(request->play), request->play.select);
         }

@@ -39,7 +39,8 @@ std::string solutionHtml(const PlayedLesson& played, const DoBlock& request) {
     std::string html = xmlText(request.play.select);
     for (const Setting& setting : request.play.settings) {
         const auto control = std::ranges::find(request.controls, setting.path, &LessonControl::path);
-        const bool named = control != request.controls.end() && !control->words.empty();
+        if (control == request.controls.end()) continue;
+        const bool named = !control->words.empty();
         if (!html.empty()) html += " · ";
         html += (named ? markdownInlineHtml(played.filled(control->words)) : xmlText(setting.path)) + " = <b>" +
                 xmlText(setting.value) + "</b>";

@@ -70,7 +70,7 @@ private:
         for (const LessonRunPtr& each : runs) {
             if (!each->run) continue;
             const std::string seeds = std::to_string(each->setup.repeat);
-            html += "<figure><figcaption>" + words(each->label);
+            html += "<figure><figcaption>" + (each->label.empty() ? say("One solution", "一种解法") : words(each->label));
             if (each->setup.repeat > 1) html += say(" (the first of " + seeds + " runs)", "（" + seeds + " 次运行中的第一次）");
             html += "</figcaption>" + timelinePicture(*each->run, language_, latestEnd(runs));
             if (viewShows(view, "charts")) html += queuePicture(*each->run, language_, latestEnd(runs));
@@ -98,7 +98,7 @@ private:
             if (open && open->run && viewShows(view, "graph") && number_ == 0)
                 sheet_ += graphTable(*open->run->scenario->graph, language_);
         } else if (const auto* request = std::get_if<DoBlock>(&part)) {
-            const bool puzzle = !request->play.settings.empty();
+            const bool puzzle = changesTheRun(*request);
             const std::string text = secrets_.masked(request->request);
             if (puzzle) ++number_;
             sheet_ += "<div class=\"task\">" + needsProgram() +
@@ -129,11 +129,11 @@ private:
     Status addToSolutions(const LessonStop& stop, const LessonPart& part, bool onSheet) {
         if (const auto* ask = std::get_if<AskBlock>(&part)) return addAnswer(*ask, !played_.missingRealRuns(part).empty());
         const auto* request = std::get_if<DoBlock>(&part);
-        if (request != nullptr && !request->play.settings.empty()) {
+        if (request != nullptr && changesTheRun(*request)) {
             const Result<LessonRunPtr> run = recordedRun(played_, request->play, progress_);
             if (!run) return run.error();
-            solutions_ += "<div class=\"task\">" + numbered(request->request) + "<p>" + say("One solution: ", "一种解法：") +
-                          solutionHtml(played_, *request) + "</p></div>\n" + pictures({*run}, stop.view);
+            solutions_ += "<div class=\"task\">" + numbered(request->request) + "<p>" + solutionHtml(played_, *request) +
+                          "</p></div>\n" + pictures({*run}, stop.view);
         }
         if (onSheet) return Done{};
         if (request != nullptr)

@@ -30,7 +30,7 @@ std::vector<bool> worksheetParts(const Lesson& lesson) {
         }
         const auto* request = std::get_if<DoBlock>(&parts[i]);
         const bool question = std::holds_alternative<AskBlock>(parts[i]);
-        const bool puzzle = request != nullptr && !request->play.settings.empty();
+        const bool puzzle = request != nullptr && changesTheRun(*request);
         onSheet[i] = !asked || question || puzzle || (request != nullptr && !answered);
         for (const std::size_t each : leadIn) onSheet[each] = onSheet[i];
         leadIn.clear();

@@ -118,11 +118,21 @@ function selectByName(name) {
   if (thing) reveal(thing);
 }
 
+function playOnceInSight() {
+  setPlaying(false);
+  new IntersectionObserver((entries, observer) => {
+    if (!entries.some((entry) => entry.isIntersecting)) return;
+    observer.disconnect();
+    if (view.cursor === 0) setPlaying(true);
+  }).observe(canvas);
+}
+
 function startInFrame() {
   document.documentElement.classList.add("framed", framed.until ? "cut" : "whole");
   new ResizeObserver(() => (frameElement.style.height = `${document.body.offsetHeight + 1}px`)).observe(document.body);
   addEventListener("keydown", framed.onkeydown);
   if (framed.cursor !== undefined) seek(framed.cursor);
+  else if (view.playing) playOnceInSight();
   layOut();
   selectByName(framed.select);
 }

@@ -288,7 +288,7 @@ function distanceToBox(x, y, box) {
 // The nearest thing within `reach` pixels, or the row whose name is there.
 function thingAt(x, y, reach) {
   const row = rows[Math.floor((y - plot.top) / plot.rowHeight + view.firstRow)];
-  if (!row || y < plot.top || y > plot.bottom) return null;
+  if (!row || y < plot.top || y > plot.bottom || behindCurtain(timeOf(x))) return null;
   if (x < plot.left) return row;
   const nearest = (things, distance) => {
     let [best, least] = [null, reach];
