@@ -64,6 +64,7 @@ QString openFilters() {
                    QList<Format>{{FileFilters::tr("Scenarios"), one("*.json"), false},
                                  {FileFilters::tr("Saved runs"), one("*.loom"), false},
                                  {FileFilters::tr("Lessons"), one("*.md"), false},
+                                 {FileFilters::tr("Spreadsheets of tasks"), one("*.xlsx") + one("*.csv") + one("*.tsv"), false},
                                  {FileFilters::tr("WfFormat workflows"), one("*.json")},
                                  {FileFilters::tr("Pegasus workflows"), {QStringLiteral("*.dax"), QStringLiteral("*.xml")}},
                                  {FileFilters::tr("Task graphs in DOT"), {QStringLiteral("*.dot"), QStringLiteral("*.gv")}},

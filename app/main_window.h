@@ -64,6 +64,9 @@ public slots:
     void openDialog();
     void openPlatformDialog();
     void showImportReport();
+    void offerImportReport();
+    void askWhatItIs(const QString& path);
+    void pasteWorkflow();
     void setDark(bool dark);
     // "en" or "zh_CN"; at run time.
     void setLanguage(const QString& code);

@@ -97,6 +97,7 @@ void MainWindow::buildEditMenu() {
     menu->addActions({undo, redo});
     addActions({undo, redo});
     menu->addSeparator();
+    addTo(menu, QStringLiteral("pasteWorkflow"), tr("&Paste tasks from a spreadsheet"), {QKeySequence::Paste}, [this] { pasteWorkflow(); });
     addTo(menu, QStringLiteral("search"), tr("&Find a command, task or node…"),
           {QKeySequence(QStringLiteral("Ctrl+K")), QKeySequence::Find, QKeySequence(Qt::Key_Slash)}, [this] { showSearch(); });
     menu->addSeparator();

@@ -1,15 +1,25 @@
 // Opening: dialogs, dropped files, what was opened before, what went wrong and what an importer did.
+#include <QBoxLayout>
+#include <QClipboard>
 #include <QDir>
 #include <QDragEnterEvent>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QFrame>
+#include <QGuiApplication>
 #include <QMenu>
+#include <QMessageBox>
 #include <QMimeData>
+#include <QPushButton>
 
 #include "app/file_filters.h"
 #include "app/main_window.h"
+#include "app/session/import_text.h"
+#include "app/session/marks.h"
+#include "app/session/pasted_workflow.h"
 #include "app/session/recent_files.h"
+#include "app/session/study/study_job.h"
+#include "app/session/text.h"
 #include "app/views/import/import_dialog.h"
 #include "app/views/import/open_failure.h"
 #include "app/views/script/script_panel.h"
@@ -38,9 +48,52 @@ void MainWindow::connectOpening() {
         if (std::exchange(oneFileFromStart_, false)) showView("build");
     });
     connect(&studio_, &Studio::openFailed, this, &MainWindow::showOpenFailure);
-    connect(&studio_, &Studio::imported, this, [this] {
-        const ScenarioPtr scenario = studio_.scenario();
-        if (scenario && wantsReading(scenario->report)) showImportReport();
+    connect(&studio_, &Studio::imported, this, &MainWindow::offerImportReport);
+    connect(&studio_, &Studio::ambiguous, this, &MainWindow::askWhatItIs);
+}
+
+void MainWindow::offerImportReport() {
+    auto* button = new QPushButton(tr("Import report…"));
+    button->setObjectName(QStringLiteral("messageImportReport"));
+    static_cast<QBoxLayout*>(messageBar_->layout())->insertWidget(1, button);
+    connect(button, &QPushButton::clicked, this, &MainWindow::showImportReport);
+    connect(&studio_.document(), &Document::pathChanged, button, &QObject::deleteLater);
+}
+
+void MainWindow::askWhatItIs(const QString& path) {
+    auto* box = new QMessageBox(QMessageBox::Question, tr("Workflow or cluster?"),
+                                tr("%1 holds a workflow and the machines it ran on. Which do you want?").arg(QFileInfo(path).fileName()), QMessageBox::Cancel, this);
+    box->setObjectName(QStringLiteral("whatItIs"));
+    box->setTextFormat(Qt::PlainText);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    QPushButton* workflow = box->addButton(tr("Open the workflow"), QMessageBox::AcceptRole);
+    QPushButton* cluster = box->addButton(tr("Use the machines as the cluster"), QMessageBox::ActionRole);
+    cluster->setObjectName(QStringLiteral("useMachines"));
+    box->setDefaultButton(workflow);
+    connect(workflow, &QPushButton::clicked, this, [this, path] { openPaths({path}); });
+    connect(cluster, &QPushButton::clicked, this, [this, path] { studio_.usePlatform(path); });
+    box->open();
+}
+
+void MainWindow::pasteWorkflow() {
+    const QMimeData* copied = QGuiApplication::clipboard()->mimeData();
+    if (copied != nullptr && !localFiles(copied).isEmpty()) return openPaths(localFiles(copied));
+    auto* job = findChild<StudyJob*>({}, Qt::FindDirectChildrenOnly);
+    if (job == nullptr) (job = new StudyJob)->setParent(this);
+    const auto take = [this](const Result<PastedWorkflow>& pasted) {
+        if (!pasted) {
+            const Error& error = pasted.error();
+            const QString lead = toQString(error.place).toInt() > 0 ? tr("Not pasted, line %1").arg(toQString(error.place)) : tr("Not pasted");
+            return showMessage(labelled(lead, registryText(error.cause)));
+        }
+        if (!studio_.document().empty() && !mayDiscard()) return;
+        studio_.adopt(Document::blank(), {});  // the tasks are in no file, so they come as an unsaved edit
+        studio_.document().edit({pasted->file, {}}, tr("paste tasks"));
+        emit studio_.opened({});
+        showMessage(importWarningsText(pasted->warnings));
+    };
+    job->start([take, text = QGuiApplication::clipboard()->text()](Progress&, const StudyJob::Post& post) {
+        post([take, pasted = readPastedWorkflow(text.toStdString())] { take(pasted); });
     });
 }
 
@@ -95,6 +148,7 @@ void MainWindow::dropEvent(QDropEvent* event) {
     if (paths.isEmpty()) return;
     event->acceptProposedAction();
     openPaths(paths);
+    if (paths.size() == 1 && !oneFileFromStart_) studio_.askIfAmbiguous();
 }
 
 void MainWindow::fillRecent(QMenu* menu) {

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/cli/commands.h"
+#include "app/cli/deadline_report.h"
 #include "app/cli/output.h"
 #include "app/cli/sweep_report.h"
 
@@ -12,20 +13,28 @@ namespace loom::cli {
 namespace {
 
 int runAndPrint(const SweepPlan& plan, const SweepOptions& options) {
+    const Result<std::optional<DeadlineTerms>> terms = readDeadlineTerms(options.deadline, options.price);
+    if (!terms) return reportError(terms.error());
     const Result<SweepResult> result = runSweep(plan, options.jobs);
     if (!result) return reportError(result.error().in(options.input));
+    const auto rows = [&] {
+        nlohmann::ordered_json all = rowsJson(*result, options.times);
+        if (*terms) addDeadlineColumns(all, *result, **terms);
+        return all;
+    };
     if (options.json) {
         nlohmann::ordered_json json;
         json["scenario"] = plan.base->file.name;
         json["seed"] = plan.base->file.seed;
         json["points"] = result->points;
-        json["rows"] = rowsJson(*result, options.times);
+        json["rows"] = rows();
         printJson(json);
     } else if (options.csv) {
-        printCsv(rowsJson(*result, options.times));
+        printCsv(rows());
     } else {
         printHeading(*plan.base, plan);
-        printRows(plan, *result);
+        if (*terms) printDeadlineRows(plan, *result, **terms);
+        else printRows(plan, *result);
     }
     return sweepStatus(*result, options.input);
 }

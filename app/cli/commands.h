@@ -32,6 +32,7 @@ struct SweepOptions {
     std::string input;
     Overrides overrides;
     std::vector<std::string> vary;  // PATH=VALUES; see sim/sweep/axis.h
+    std::string deadline, price;    // as typed; may be empty
     std::string schedulers;         // comma-separated text forms, or "all"; empty = the scenario's
     std::string networks;           // the same
     unsigned repeat = 1;            // seeds seed .. seed + repeat - 1

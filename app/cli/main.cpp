@@ -132,12 +132,15 @@ void addSweepCommands(CLI::App& app, int& status) {
     sweepCommand->add_option("--platform", sweepOptions.overrides.platform, "platform file or text form, e.g. star[nodes=16]")->transform(inputFile());
     sweepCommand->add_option("--vary", sweepOptions.vary, "PATH=a..b, PATH=a..b:step, PATH=a..b*factor or PATH=a,b,c; several make a grid")
         ->take_all()->allow_extra_args(false);
+    CLI::Option* deadline = sweepCommand->add_option("--deadline", sweepOptions.deadline, "say how many of a point's runs end within this time, e.g. 6h")->check(notEmpty());
+    sweepCommand->add_option("--price", sweepOptions.price, "of a node for an hour: say what a run costs")->needs(deadline);
     sweepCommand->footer(std::string(kWhichStudy) +
         "PATH names a key of the scenario file or a parameter of a text form in it, e.g. platform.nodes,\n"
         "platform.bandwidth, network.tcp, failures.random.0.mttf, retry.attempts, seed. Values may have units.\n"
-        "cluster.nodes, .bandwidth, .mttf and .mttr fit any platform; one from a file or without 'nodes' becomes a star.\n"
+        "cluster.nodes, .cores, .memory, .bandwidth, .mttf and .mttr fit any platform and keep its topology.\n"
         "Ctrl+C stops and prints the points that were run; the exit status is then 1.\nExamples:\n"
         "  clusterloom sweep SCENARIO --vary platform.nodes=2..64*2 --schedulers fifo,heft --csv\n"
+        "  clusterloom sweep SCENARIO --vary cluster.nodes=2..8 --repeat 20 --deadline 6h --price 1.20\n"
         "  clusterloom sweep SCENARIO --vary platform.bandwidth=100Mbps,1Gbps,10Gbps --vary seed=1..20 --json");
     sweepCommand->callback([&status] { status = sweep(sweepOptions); });
 }

@@ -42,6 +42,14 @@ QString importLine(std::string_view line) {
     return ImportText::tr("%1 (first: %2)").arg(translated(parts.captured(1) + parts.captured(3)), parts.captured(2));
 }
 
+QString importWarningsText(const std::vector<std::string>& warnings) {
+    QStringList lines;
+    for (const std::string& warning : warnings)
+        if (lines.size() < 2) lines << importLine(warning);
+    if (warnings.size() > 2) lines << ImportText::tr("and %1 more").arg(warnings.size() - 2);
+    return lines.join(QStringLiteral(" · "));
+}
+
 QString importCounts(const Scenario& scenario) {
     const TaskGraph& graph = *scenario.graph;
     double bytes = 0;

@@ -19,5 +19,7 @@ QString importCounts(const Scenario& scenario);
 // What was read, assumed and dropped: as rich text, and as plain text for the clipboard, under `title` and the counts.
 QString importReportHtml(const Scenario& scenario);
 QString importReportText(const QString& title, const Scenario& scenario);
+// The first two, and how many more there are; empty for none.
+QString importWarningsText(const std::vector<std::string>& warnings);
 
 }  // namespace loom

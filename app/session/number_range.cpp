@@ -44,7 +44,7 @@ QString fieldText(double value, const NumberRange& range) {
     if (range.dimension == Dimension::number) return toQString(formatNumber(value));
     if (range.dimension == Dimension::time && value > 60 && value < 1e12) {
         if (std::fmod(value, 86400) == 0) return FieldWords::tr("%n day(s)", nullptr, static_cast<int>(value / 86400));
-        if (std::fmod(value, 3600) == 0) return toQString(formatNumber(value / 3600)) + " h";
+        if (std::fmod(value, value > 7200 && value < 1e6 ? 900 : 3600) == 0) return toQString(formatNumber(value / 3600)) + " h";
         if (std::fmod(value, 60) == 0 && value < 36'000) return toQString(formatNumber(value / 60)) + " min";
     }
     return quantityText(value, range.dimension);
@@ -56,6 +56,11 @@ Result<double> readField(const QString& typed, const NumberRange& range, const Q
     QString text = toQString(plainTyped(typed.toStdString())).trimmed();
     const bool negative = text.startsWith('-');
     if (negative) text.remove(0, 1);
+    // "1,500" could be two numbers and stays refused. "5:30" is minutes and seconds only where the field shows seconds.
+    static const QRegularExpression decimalComma(R"(^(\d+),(\d{1,2}|\d{4,})(?![\d,.]))"), clock(R"(^(\d+):([0-5]\d)$)");
+    text.replace(decimalComma, R"(\1.\2)");
+    if (range.dimension == Dimension::time && !shown.isEmpty())
+        text.replace(clock, shown.endsWith(" s") ? R"(\1min\2s)" : R"(\1h\2min)");
     if (bare.match(text).hasMatch()) text += withUnit.match(shown).captured(1);
     const Result<double> size = parseQuantity(text.toStdString(), range.dimension);
     if (!size) return refuse(expectedInField(range.dimension));

@@ -1,5 +1,7 @@
 #include "app/session/open_files.h"
 
+#include <algorithm>
+
 #include <QFileInfo>
 
 #include "app/session/file_place.h"
@@ -7,6 +9,7 @@
 #include "core/import/importer.h"
 #include "core/runfile/load_scenario.h"
 #include "core/runfile/run_file.h"
+#include "core/scenario/fold_cores.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/unfinished.h"
 #include "core/tournament/tournament_file.h"
@@ -56,6 +59,13 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
         opened.platform = platform;
     }
     Result<ScenarioPtr> scenario = resolveScenario(*read);
+    // The assumed nodes fit the widest task; else the first edit would write tasks of one core into the scenario.
+    if (scenario && opened.workload && platform.isEmpty() && std::ranges::any_of((*scenario)->warnings, tellsOfNarrowNodes)) {
+        const Result<ImportedWorkload> tasks = importWorkload(path);
+        if (!tasks) return tasks.error();
+        read->platform = assumedPlatform(*tasks->graph);
+        scenario = resolveScenario(*read);
+    }
     if (!scenario && opened.workload) return scenario.error().in(path);
     if (scenario && checkFinished(*read)) opened.scenario = std::move(*scenario);
     opened.file = std::make_shared<const ScenarioFile>(std::move(*read));
@@ -70,6 +80,14 @@ Status openTournament(const std::string& path, OpenedFiles& opened) {
 }
 
 }  // namespace
+
+PlatformSource assumedPlatform(const TaskGraph& tasks) {
+    std::uint32_t widest = 1;
+    for (const std::uint32_t cores : tasks.coreCounts()) widest = std::max(widest, cores);
+    PlatformSource platform = ScenarioFile{}.platform;
+    if (widest > 1) std::get<Spec>(platform).set("cores", std::to_string(widest));
+    return platform;
+}
 
 Result<OpenedFiles> openFiles(const QStringList& paths) {
     OpenedFiles opened;

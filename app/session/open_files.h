@@ -31,6 +31,9 @@ struct OpenedFiles {
 };
 using OpenedFilesPtr = std::shared_ptr<const OpenedFiles>;
 
+// For a workload that names none: the default one, with the cores of the widest task.
+PlatformSource assumedPlatform(const TaskGraph& tasks);
+
 // Any thread; at least one path. The first file that is no platform is opened; a platform beside it is taken when it is a
 // workload, which has none of its own. One of these that cannot be read refuses everything.
 Result<OpenedFiles> openFiles(const QStringList& paths);

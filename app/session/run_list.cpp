@@ -1,5 +1,7 @@
 #include "app/session/run_list.h"
 
+#include "core/scenario/capacity_question.h"
+
 #include <algorithm>
 
 namespace loom {
@@ -93,6 +95,11 @@ void RunList::setPinned(int serial, bool pinned) {
 const RunEntry* RunList::bySerial(int serial) const {
     const auto found = std::find_if(entries_.begin(), entries_.end(), [&](const RunEntry& e) { return e.serial == serial; });
     return found == entries_.end() ? nullptr : &*found;
+}
+
+void RunList::followQuestion(const Model& model) {
+    RunEntry* shown = find(current_);
+    if (shown != nullptr && shown->model.file && shown->model.whatIf == model.whatIf && differOnlyInPlan(*shown->model.file, *model.file)) shown->model = model;
 }
 
 const RunEntry* RunList::byModel(const Model& model) const {

@@ -53,6 +53,8 @@ public:
     void restore(std::vector<RunEntry> entries);
     // What came out of a run that was restored; nothing when it has gone meanwhile.
     void fill(int serial, RunPtr run, DigestPtr digest);
+    // The run on show becomes that of `model` where they differ only in the plan's question, on which no run depends.
+    void followQuestion(const Model& model);
     void setName(int serial, const QString& name);
     void setPinned(int serial, bool pinned);
     [[nodiscard]] const std::vector<RunEntry>& entries() const { return entries_; }

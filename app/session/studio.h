@@ -55,6 +55,8 @@ public:
     // Reads in the background, one file or several dropped together; `opened`, `platformOpened` or `openFailed` follows, and until
     // then everything stays as it is. A platform alone goes into the document.
     void open(const QStringList& paths);
+    // After open(): a workflow that also names its machines does not replace the document; `ambiguous` follows instead.
+    void askIfAmbiguous() { askingRequest_ = loadRequest_; }
     void openFirstExample();
     // Asked when something read is about to replace the document.
     void setMayReplace(std::function<bool()> mayReplace) { mayReplace_ = std::move(mayReplace); }
@@ -139,6 +141,7 @@ signals:
     void platformOpened(const QString& path);
     // What was opened is a workload of others, not a scenario.
     void imported();
+    void ambiguous(const QString& path);
     // Nothing has changed. `path` is what was to be opened, which the error need not lie in.
     void openFailed(const QString& path, const loom::Error& error);
     void failed(const QString& sentence);
@@ -203,7 +206,7 @@ private:
     bool playOn_ = false;   // play when the run is there
     QTimer throttle_;
     QTimer digestPause_;
-    quint64 runRequest_ = 0, realRequest_ = 0, whyRequest_ = 0, loadRequest_ = 0;
+    quint64 runRequest_ = 0, realRequest_ = 0, whyRequest_ = 0, loadRequest_ = 0, askingRequest_ = 0;
     QString loading_;  // the first path of what is being opened
     Trial trial_;      // of the check under way
     std::function<bool()> mayReplace_;

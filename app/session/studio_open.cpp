@@ -3,6 +3,7 @@
 #include <QFileInfo>
 
 #include "app/session/examples.h"
+#include "app/session/import_text.h"
 #include "app/session/studio.h"
 #include "app/session/study/tournament_study.h"
 #include "app/session/text.h"
@@ -16,6 +17,8 @@ QString assumedCluster(const Scenario& scenario) {
     return Studio::tr("Assumed: %1, network %2. The Build room changes it.")
         .arg(toQString(scenario.platform->description()), toQString(scenario.file.network.text()));
 }
+
+bool namesMachines(const Scenario& scenario) { return scenario.recorded && !scenario.recorded->machines.empty(); }
 
 }  // namespace
 
@@ -53,6 +56,8 @@ void Studio::take(quint64 request, const OpenedFilesPtr& files) {
     } else if (files->path.isEmpty()) {
         if (document_.empty()) adopt(plainExample(), {});
         usePlatform(files->platform);
+    } else if (request == askingRequest_ && !document_.empty() && files->workload && namesMachines(*files->scenario)) {
+        emit ambiguous(files->path);
     } else {
         if (!document_.empty() && mayReplace_ && !mayReplace_()) return;
         if (request != loadRequest_) return;  // something else was opened while that was asked
@@ -64,7 +69,9 @@ void Studio::take(quint64 request, const OpenedFilesPtr& files) {
         emit opened(files->path);
         if (files->workload) {
             emit imported();
-            if (files->platform.isEmpty() && files->ignored.isEmpty()) emit notice(assumedCluster(*files->scenario));
+            QStringList lines{importWarningsText(files->scenario->warnings), files->platform.isEmpty() ? assumedCluster(*files->scenario) : QString()};
+            lines.removeAll(QString());
+            if (!lines.isEmpty()) emit notice(lines.join(QStringLiteral(" · ")));
         }
     }
     if (files->ignored.isEmpty()) return;

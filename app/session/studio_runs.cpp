@@ -9,6 +9,7 @@ namespace loom {
 
 void Studio::modelChanged() {
     if (document_.empty()) return;
+    runs_.followQuestion(document_.model());
     if (const RunEntry* known = simulated()) {
         // The same inputs give the same run: nothing to compute.
         draft_ = {};

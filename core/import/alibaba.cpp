@@ -8,6 +8,7 @@
 #include "core/base/units.h"
 #include "core/import/alibaba_table.h"
 #include "core/import/formats.h"
+#include "core/import/task_heading.h"
 #include "core/import/workload_draft.h"
 #include "core/text/lines.h"
 #include "core/text/recognise.h"
@@ -51,7 +52,8 @@ double startOf(double start, double end) { return start > 0 || end > 0 ? start :
 
 class AlibabaReader {
 public:
-    AlibabaReader(std::string_view content, const AlibabaTable& table, WorkloadDraft& draft) : content_(content), table_(table), draft_(draft) {}
+    AlibabaReader(std::string_view content, const AlibabaTable& table, WorkloadDraft& draft)
+        : content_(content), table_(table), draft_(draft) {}
 
     Status read() {
         if (const Status jobs = eachTask(&AlibabaReader::readJob); !jobs) return jobs;
@@ -148,7 +150,9 @@ Status AlibabaReader::addTask(const Lines& lines) {
     const std::string unique = names_.take((alone ? "" : std::string(jobName) + "/") + std::string(name));
     DraftTask task;
     task.name = unique;
-    task.kind = name.substr(0, static_cast<std::size_t>(std::find_if_not(name.begin(), name.end(), [](unsigned char c) { return std::isalpha(c) != 0; }) - name.begin()));
+    task.kind = name.substr(
+        0, static_cast<std::size_t>(
+               std::find_if_not(name.begin(), name.end(), [](unsigned char c) { return std::isalpha(c) != 0; }) - name.begin()));
     const double start = values[AlibabaTable::start], end = values[AlibabaTable::end], requested = values[AlibabaTable::cpu];
     TaskRecord record;
     record.start = startOf(start, end);
@@ -188,7 +192,8 @@ void AlibabaReader::connect() {
         if (row == rows_.end() || row->job != parent.job || row->number != parent.number) absent.add(draft_.nameOf(parent.task));
         for (; row != rows_.end() && row->job == parent.job && row->number == parent.number && !draft_.failed(); ++row) {
             if (++repeated > kMostRepeated + parents_.size())
-                return draft_.fail(draft_.nameOf(parent.task), "tasks that share their numbers make more dependencies than are accepted");
+                return draft_.fail(draft_.nameOf(parent.task),
+                                   "tasks that share their numbers make more dependencies than are accepted");
             if (row->task == parent.task)
                 own.add(draft_.nameOf(parent.task));
             else
@@ -199,7 +204,8 @@ void AlibabaReader::connect() {
         draft_.tellDropped(absent.line("dependency names a task that its job does not have and is ignored",
                                        "dependencies name tasks that their jobs do not have and are ignored"));
     if (own.count() > 0)
-        draft_.tellDropped(own.line("task names itself as predecessor, which is ignored", "tasks name themselves as predecessors, which is ignored"));
+        draft_.tellDropped(own.line("task names itself as predecessor, which is ignored",
+                                    "tasks name themselves as predecessors, which is ignored"));
 }
 
 void AlibabaReader::say() {
@@ -209,25 +215,36 @@ void AlibabaReader::say() {
     if (jobs_.size() > 1) draft_.tellRead("a job begins when its first task started, as it was recorded");
     const std::size_t free = draft_.taskCount() - rows_.size();
     if (free > 0)
-        draft_.tellRead(std::to_string(free) + (free == 1 ? " task has" : " tasks have") + " a name without a place in the graph: independent");
+        draft_.tellRead(std::to_string(free) + (free == 1 ? " task has" : " tasks have") +
+                        " a name without a place in the graph: independent");
     if (instances_ > static_cast<double>(draft_.taskCount()))
         draft_.tellAssumed("the " + std::to_string(draft_.taskCount()) + " tasks stand for " + exactNumber(instances_) +
                            " instances that ran at once; each takes the cores of one");
     const std::string columns = std::to_string(table_.width());
-    if (odd_.count() > 0) draft_.tellDropped(odd_.line("line is no task of a job in " + columns + " fields and is ignored", "lines are no tasks of jobs in " + columns + " fields and are ignored"));
+    if (odd_.count() > 0)
+        draft_.tellDropped(odd_.line("line is no task of a job in " + columns + " fields and is ignored",
+                                     "lines are no tasks of jobs in " + columns + " fields and are ignored"));
     if (unended_.count() > 0)
-        draft_.tellAssumed(unended_.line("task did not end well and counts as any other", "tasks did not end well and count as any other"));
+        draft_.tellAssumed(
+            unended_.line("task did not end well and counts as any other", "tasks did not end well and count as any other"));
     if (uncounted_.count() > 0)
-        draft_.tellAssumed(uncounted_.line("task states no number of instances and counts as one", "tasks state no number of instances and count as one"));
+        draft_.tellAssumed(uncounted_.line("task states no number of instances and counts as one",
+                                           "tasks state no number of instances and count as one"));
     if (names_.repeated().count() > 0)
-        draft_.tellAssumed(names_.repeated().line("task's name is used again in its job; the task is kept under another name",
-                                                  "tasks' names are used again in their jobs; the tasks are kept under other names"));
+        draft_.tellAssumed(
+            names_.repeated().line("task's name is used again in its job; the task is kept under another name",
+                                   "tasks' names are used again in their jobs; the tasks are kept under other names"));
 }
 
 class Alibaba final : public WorkloadImporter {
 public:
     [[nodiscard]] std::string name() const override { return "Alibaba batch_task"; }
-    [[nodiscard]] bool recognises(std::string_view content) const override { return AlibabaTable::find(content, 20).has_value(); }
+    [[nodiscard]] bool recognises(std::string_view content) const override {
+        if (!AlibabaTable::find(content, 20)) return false;
+        // A spreadsheet may have columns for status, start and end, too; the trace has none for predecessors.
+        const std::optional<TaskHeading> heading = findTaskHeading(content);
+        return !heading || !heading->has(TaskHeading::parents) || !heading->has(TaskHeading::duration);
+    }
 
 private:
     Status fill(std::string_view content, WorkloadDraft& draft) const override {

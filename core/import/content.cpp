@@ -8,6 +8,7 @@
 #include "core/base/units.h"
 #include "core/import/formats.h"
 #include "core/import/unpacked_pieces.h"
+#include "core/import/workbook.h"
 #include "core/text/recognise.h"
 #include "core/text/text_encoding.h"
 
@@ -16,7 +17,8 @@ namespace {
 
 constexpr std::size_t kUnpackChunk = 1 << 16;
 
-// Counted at first, kept in a second pass, so that a bomb is refused in constant memory and an honest file takes exactly its size.
+// Counted at first, kept in a second pass, so that a bomb is refused in constant memory and an honest file takes exactly its
+// size.
 Result<std::string> unpack(std::string_view packed, std::uint64_t limit) {
     std::string content;
     for (const bool counts : {true, false}) {
@@ -28,7 +30,8 @@ Result<std::string> unpack(std::string_view packed, std::uint64_t limit) {
             if (!read) return read.error();
             count = *read;
             if (size + count > limit)
-                return failure("unpacks to more than " + formatQuantity(static_cast<double>(limit), Dimension::bytes) + ", which is refused");
+                return failure("unpacks to more than " + formatQuantity(static_cast<double>(limit), Dimension::bytes) +
+                               ", which is refused");
             if (!counts) content.append(chunk, 0, count);
         }
         if (counts) content.reserve(size);
@@ -44,8 +47,9 @@ const char* foreignPacking(std::string_view content) {
         std::string_view magic;
         const char* name;
     };
-    static constexpr Packing kAll[] = {{0, "\x82SNAPPY\0"sv, "Snappy"}, {0, "\x04\x22\x4D\x18"sv, "LZ4"}, {0, "BZh"sv, "bzip2"},
-                                       {0, "\xFD\x37zXZ\0"sv, "xz"},     {0, "PK\x03\x04"sv, "zip"},       {257, "ustar"sv, "tar"}};
+    static constexpr Packing kAll[] = {{0, "\x82SNAPPY\0"sv, "Snappy"}, {0, "\x04\x22\x4D\x18"sv, "LZ4"},
+                                       {0, "BZh"sv, "bzip2"},           {0, "\xFD\x37zXZ\0"sv, "xz"},
+                                       {0, "PK\x03\x04"sv, "zip"},      {257, "ustar"sv, "tar"}};
     for (const Packing& packing : kAll)
         if (content.size() > packing.at && content.substr(packing.at).starts_with(packing.magic)) return packing.name;
     return nullptr;
@@ -63,11 +67,16 @@ void forgetXmlEncoding(std::string& content) {
 }  // namespace
 
 Result<std::string> unpackContent(std::string packed, const ImportLimits& limits) {
-    Result<std::string> content = isPacked(packed) ? unpack(packed, std::min(limits.bytes, mostUnpacked(packed.size()))) : Result<std::string>(std::move(packed));
+    Result<std::string> content = isPacked(packed) ? unpack(packed, std::min(limits.bytes, mostUnpacked(packed.size())))
+                                                   : Result<std::string>(std::move(packed));
     if (!content) return content;
+    if (isWorkbook(*content)) return workbookAsCsv(*content, std::min(limits.bytes, mostUnpacked(content->size())));
+    if (content->starts_with("PK") && content->substr(0, 100).find("opendocument.spreadsheet") != std::string::npos)
+        return failure("an OpenDocument spreadsheet is not read; save it as .xlsx or CSV");
     if (const char* packing = foreignPacking(*content))
         return failure(std::string("packed with ") + packing + ", which is not read; unpack it first");
-    const bool marked = content->starts_with("\xEF\xBB\xBF") || content->starts_with("\xFF\xFE") || content->starts_with("\xFE\xFF");
+    const bool marked =
+        content->starts_with("\xEF\xBB\xBF") || content->starts_with("\xFF\xFE") || content->starts_with("\xFE\xFF");
     content = plainText(std::move(*content));
     if (content.ok() && marked) forgetXmlEncoding(*content);
     if (content.ok() && withoutLeadingBlanks(*content).empty()) return failure("the file is empty");

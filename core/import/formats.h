@@ -27,6 +27,7 @@ const WorkloadImporter& alibabaImporter();
 const WorkloadImporter& sparkImporter();
 const WorkloadImporter& daskImporter();
 const WorkloadImporter& chromeImporter();
+const WorkloadImporter& taskTableImporter();
 const WorkloadImporter& taskListImporter();
 // Formats that are told apart but not read: each gives one clear sentence instead of a parse error.
 const std::vector<const WorkloadImporter*>& recognisedOnly();

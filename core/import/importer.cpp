@@ -4,6 +4,7 @@
 #include "core/import/foreign_kind.h"
 #include "core/import/formats.h"
 #include "core/import/log_importer.h"
+#include "core/import/sheet_rows.h"
 #include "core/text/json_fault.h"
 
 namespace loom {
@@ -14,6 +15,7 @@ const std::vector<const WorkloadImporter*>& importers() {
             &wfformatImporter(), &daxImporter(),     &simulatorDagImporter(), &dotImporter(),  &graphmlImporter(), &stgImporter(),
             &swfImporter(),      &alibabaImporter(), &sparkImporter(),        &daskImporter(), &chromeImporter()};
         list.insert(list.end(), recognisedOnly().begin(), recognisedOnly().end());
+        list.push_back(&taskTableImporter());
         // Last: its first line alone is just a number.
         list.push_back(&taskListImporter());
         return list;
@@ -43,6 +45,7 @@ Result<ImportedWorkload> importWorkload(const std::string& path, const Assumptio
         if (const std::optional<Error> fault = grammarFault(*content)) return fault->in(path);
     const std::string known = joinTexts(importers(), ", ", &WorkloadImporter::name);
     const std::string kind = foreignKind(*content);
+    if (kind.empty() && looksLikeTable(*content)) return Error{path, {}, std::string("unknown format; ") + kNoTaskHeading};
     return Error{path, {}, (kind.empty() ? "unknown format" : "no workload: this is " + kind) + "; known: " + known};
 }
 

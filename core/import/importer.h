@@ -22,8 +22,8 @@ class WorkloadDraft;
 
 // Bounds on what one file may make us allocate.
 struct ImportLimits {
-    std::uint64_t bytes = 4ull << 30;      // unpacked: a workflow of a million tasks takes up to 1.5 GB of XML
-    std::uint32_t depth = 64;              // nesting
+    std::uint64_t bytes = 4ull << 30;  // unpacked: a workflow of a million tasks takes up to 1.5 GB of XML
+    std::uint32_t depth = 64;          // nesting
     std::uint64_t tasks = 4'000'000;
     std::uint64_t edges = 64'000'000;
 };
@@ -35,16 +35,16 @@ struct UnknownValues {
 
 // What a file turned out to hold, with the facts an importer learns that a graph does not carry.
 struct ImportedWorkload {
-    std::string format;                    // "wfformat 1.5", "task list"
+    std::string format;  // "wfformat 1.5", "task list"
     std::shared_ptr<const TaskGraph> graph;
-    std::uint64_t fileCount = 0;           // distinct files; dependencies that carry bytes, in formats without files
-    std::uint64_t fileBytes = 0;           // their sizes, summed in integers
+    std::uint64_t fileCount = 0;  // distinct files; dependencies that carry bytes, in formats without files
+    std::uint64_t fileBytes = 0;  // their sizes, summed in integers
     UnknownValues unknown;
-    std::shared_ptr<const RecordedRun> recorded;          // null: the file says nothing of a run
-    std::vector<std::pair<std::string, double>> facts;    // what only this format has, under plain names: jobs, stages, wall
-    bool spansNodes = false;               // its tasks are jobs whose processors may be those of several nodes
+    std::shared_ptr<const RecordedRun> recorded;        // null: the file says nothing of a run
+    std::vector<std::pair<std::string, double>> facts;  // what only this format has, under plain names: jobs, stages, wall
+    bool spansNodes = false;                            // its tasks are jobs whose processors may be those of several nodes
     ImportReport report;
-    std::vector<std::string> warnings;     // the lines of the report that change what is simulated
+    std::vector<std::string> warnings;  // the lines of the report that change what is simulated
 
     // s, as the file declares it.
     [[nodiscard]] std::optional<double> recordedMakespan() const {
@@ -70,6 +70,11 @@ private:
 const std::vector<const WorkloadImporter*>& importers();
 // The first that recognises the content, or null.
 const WorkloadImporter* importerOf(std::string_view content);
+
+// What is said of a table that no importer recognises.
+inline constexpr const char* kNoTaskHeading =
+    "a table of tasks needs a heading with the columns 'task' and 'duration', and may have 'depends on, cores, memory, output "
+    "size'";
 
 // Whether a folder is one that can be read as a file: a rolled Spark event log. The error says what is missing.
 Status checkRolledLog(const std::string& folder);

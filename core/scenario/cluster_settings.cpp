@@ -10,58 +10,43 @@
 #include "core/platform/computing_nodes.h"
 #include "core/platform/link_names.h"
 #include "core/platform/topologies.h"
-#include "core/scenario/inline_form.h"
+#include "core/scenario/adjustable_platform.h"
 #include "core/scenario/workload_sources.h"
 
 namespace loom {
 
 namespace {
 
-constexpr double kUnlinkedBandwidth = 1.25e9;  // B/s for a node that has no link to copy: the builders' default
-
 struct SizedBuilder {
     const RegistryEntry* entry;
     Params params;
 };
 
-// None unless the platform is a builder with the parameters `nodes` and `bandwidth`.
+// Of an adjustable platform; none where it is inline.
 std::optional<SizedBuilder> sizedBuilder(const PlatformSource& source) {
     const auto* spec = std::get_if<Spec>(&source);
     if (spec == nullptr) return std::nullopt;
     const Result<const RegistryEntry*> entry = findEntry(platformRegistry(), spec->name, "platform");
     if (!entry) return std::nullopt;
-    for (const char* name : {"nodes", "bandwidth"})
-        if (std::ranges::count((*entry)->params, name, &ParamDef::name) == 0) return std::nullopt;
     Result<Params> params = checkParams(*spec, **entry);
     return params ? std::optional(SizedBuilder{*entry, std::move(*params)}) : std::nullopt;
 }
 
-PathCost routeToNeighbour(const Platform& platform, std::size_t node) {
-    const std::size_t neighbour = (node ^ 1) < platform.nodeCount() ? node ^ 1 : 0;
-    const PathCost cost = platform.pathCost(NodeId(node), NodeId(neighbour));
-    return cost.reachable && std::isfinite(cost.bandwidth) ? cost : PathCost{0, kUnlinkedBandwidth};
-}
-
-InlinePlatform onOneSwitch(const Platform& platform) {
-    InlinePlatform star;
-    star.star = true;
-    star.nodes = inlineNodes(platform);
-    for (std::size_t i = 0; i < platform.nodeCount(); ++i) {
-        const PathCost cost = routeToNeighbour(platform, i);
-        star.bandwidth.push_back(cost.bandwidth);
-        star.latency.push_back(cost.latency / 2);
-    }
-    return star;
-}
-
-ClusterMeasures measuresOf(const ScenarioFile& file, const Platform& platform) {
+// Makes the file's platform adjustable.
+ClusterMeasures measuresOf(ScenarioFile& file, const Platform& platform) {
     ClusterMeasures measures{.nodes = static_cast<std::uint32_t>(computingNodeCount(platform)),
                              .bandwidth = routeToNeighbour(platform, 0).bandwidth};
+    measures.routesChange = !makeAdjustable(file.platform, file.failures, file.baseFolder, platform);
+    for (std::size_t i = 0; i < platform.nodeCount(); ++i)
+        if (const NodeInfo& node = platform.node(NodeId(i)); node.cores > measures.cores) {
+            measures.cores = node.cores;
+            measures.memory = node.memory;
+            measures.speed = node.speed;
+        }
     if (const std::optional<SizedBuilder> builder = sizedBuilder(file.platform)) {
-        measures.nodeStep = std::max(1u, measures.nodes / static_cast<std::uint32_t>(builder->params.integer("nodes")));
+        if (hasParameter(file.platform, "nodes"))
+            measures.nodeStep = std::max(1u, measures.nodes / static_cast<std::uint32_t>(builder->params.integer("nodes")));
         measures.bandwidth = builder->params.number("bandwidth");
-    } else {
-        measures.becomesStar = !keepsTopology(file.platform) || platform.nodeCount() == 1;
     }
     if (const auto all = std::ranges::find(file.failures.random, "*", &RandomFailures::nodes);
         all != file.failures.random.end()) {
@@ -181,6 +166,18 @@ void repeatRuntimes(ScenarioFile& file, const Platform& before, const Platform& 
     });
 }
 
+// An added node fails at random like the node it repeats. A crash at a stated time is one event, and stays one.
+void repeatFailureRates(std::vector<RandomFailures>& rules, const Platform& before, const Platform& after) {
+    std::multimap<std::string, RandomFailures> byNode;
+    for (const RandomFailures& rule : rules)
+        if (rule.nodes != "*") byNode.emplace(rule.nodes, rule);
+    if (byNode.empty()) return;
+    const std::vector<std::string> old = computingNames(before), now = computingNames(after);
+    for (std::size_t i = old.size(); i < now.size(); ++i)
+        for (auto [rule, last] = byNode.equal_range(old[i % old.size()]); rule != last && !byNode.contains(now[i]); ++rule)
+            rules.emplace_back(rule->second).nodes = now[i];
+}
+
 // Makes what names nodes and links fit the file's changed platform.
 Status fitToPlatform(ScenarioFile& file, const Platform& before) {
     auto* listed = std::get_if<InlinePlatform>(&file.platform);
@@ -190,6 +187,7 @@ Status fitToPlatform(ScenarioFile& file, const Platform& before) {
     if (!after) return after.error();
     repeatRuntimes(file, before, *after);
     FailurePlan& plan = file.failures;
+    repeatFailureRates(plan.random, before, *after);
     const auto noNode = [&](const std::string& name) { return name != "*" && !after->find(name).valid(); };
     std::erase_if(plan.crashes, [&](const NodeCrash& each) { return noNode(each.node); });
     std::erase_if(plan.slowdowns, [&](const Slowdown& each) { return noNode(each.node); });
@@ -210,7 +208,7 @@ Status fitToPlatform(ScenarioFile& file, const Platform& before) {
     return Done{};
 }
 
-Status resizePlatform(PlatformSource& source, double nodes, std::uint32_t step) {
+Status resizePlatform(PlatformSource& source, double nodes, std::uint32_t step, std::size_t places) {
     auto* listed = std::get_if<InlinePlatform>(&source);
     const std::size_t most = listed != nullptr && !listed->star && !listed->graph ? kMostFullNodes : kMostNodes;
     if (nodes < 1 || nodes > static_cast<double>(most) || nodes != std::floor(nodes))
@@ -219,9 +217,24 @@ Status resizePlatform(PlatformSource& source, double nodes, std::uint32_t step) 
     if (count % step != 0) return failure("the number of nodes of this platform must be a multiple of " + std::to_string(step));
     if (listed != nullptr)
         resizeListed(*listed, count);
+    else if (hasParameter(source, "used"))
+        useNodesOfShape(std::get<Spec>(source), sizedBuilder(source)->params, places, count);
     else
         std::get<Spec>(source).set("nodes", std::to_string(count / step));
     return Done{};
+}
+
+void setNodeSize(PlatformSource& source, std::optional<double> cores, std::optional<double> memory) {
+    if (auto* builder = std::get_if<Spec>(&source)) {
+        if (cores) builder->set("cores", formatNumber(*cores));
+        if (memory) builder->set("memory", exactNumber(*memory));
+        return;
+    }
+    for (InlineNode& node : std::get<InlinePlatform>(source).nodes) {
+        if (node.cores == 0) continue;
+        node.cores = static_cast<std::uint32_t>(cores.value_or(node.cores));
+        node.memory = memory.value_or(node.memory);
+    }
 }
 
 void setFailureRate(std::vector<RandomFailures>& rules, std::optional<double> mttf, std::optional<double> mttr) {
@@ -234,22 +247,20 @@ void setFailureRate(std::vector<RandomFailures>& rules, std::optional<double> mt
 
 }  // namespace
 
-Result<ClusterMeasures> measureCluster(const ScenarioFile& file) {
+Result<ClusterMeasures> measureCluster(ScenarioFile file) {
     const Result<Platform> platform = resolvePlatform(file.platform, file.baseFolder, file.seed);
     if (!platform) return platform.error();
     return measuresOf(file, *platform);
 }
 
-bool keepsTopology(const PlatformSource& source) {
-    return std::holds_alternative<InlinePlatform>(source) || sizedBuilder(source);
-}
-
 bool isClusterSetting(const Setting& setting) { return setting.path.starts_with("cluster."); }
 
 Status applyClusterSettings(ScenarioFile& file, std::span<const Setting> settings) {
-    const std::vector<std::string> paths{kClusterNodes, kClusterBandwidth, kClusterMttf, kClusterMttr};
-    constexpr Dimension kDimensions[]{Dimension::number, Dimension::bandwidth, Dimension::time, Dimension::time};
-    std::optional<double> values[4];
+    const std::vector<std::string> paths{kClusterNodes, kClusterBandwidth, kClusterMttf,
+                                         kClusterMttr,  kClusterCores,     kClusterMemory};
+    constexpr Dimension kDimensions[]{Dimension::number, Dimension::bandwidth, Dimension::time,
+                                      Dimension::time,   Dimension::number,    Dimension::memory};
+    std::optional<double> values[6];
     for (const Setting& setting : settings) {
         if (!isClusterSetting(setting)) continue;
         const auto known = std::ranges::find(paths, setting.path);
@@ -258,17 +269,20 @@ Status applyClusterSettings(ScenarioFile& file, std::span<const Setting> setting
         if (!value) return value.error();
         values[known - paths.begin()] = *value;
     }
-    const auto& [nodes, bandwidth, mttf, mttr] = values;
+    const auto& [nodes, bandwidth, mttf, mttr, cores, memory] = values;
     if (mttf || mttr) setFailureRate(file.failures.random, mttf, mttr);
-    if (!nodes && !bandwidth) return Done{};
+    if (!nodes && !bandwidth && !cores && !memory) return Done{};
+    if (cores && (*cores < 1 || *cores > kMostClusterCores || *cores != std::floor(*cores)))
+        return failure("the number of cores must be a whole number from 1 to " + formatNumber(kMostClusterCores));
     if (bandwidth == 0.0) return failure("the bandwidth must be positive");
     const Result<Platform> before = resolvePlatform(file.platform, file.baseFolder, file.seed);
     if (!before) return before.error();
     const ClusterMeasures measures = measuresOf(file, *before);
-    if (measures.becomesStar) file.platform = onOneSwitch(*before);
+    setNodeSize(file.platform, cores, memory);
     if (bandwidth) scaleLinks(file.platform, measures.bandwidth, *bandwidth);
     if (nodes)
-        if (Status resized = resizePlatform(file.platform, *nodes, measures.nodeStep); !resized) return resized;
+        if (Status resized = resizePlatform(file.platform, *nodes, measures.nodeStep, before->nodeCount()); !resized)
+            return resized;
     return fitToPlatform(file, *before);
 }
 

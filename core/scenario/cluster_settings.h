@@ -8,26 +8,30 @@
 
 namespace loom {
 
-// Computing nodes. A builder gets the parameter; listed nodes are cut off at the end or repeated, with their links and runtimes.
-// Failures of nodes and links that are gone are dropped.
+// Computing nodes. A builder gets the parameter; listed nodes are cut off at the end or repeated, with their links, runtimes and
+// failure rates. Failures of nodes and links that are gone are dropped.
 inline constexpr const char* kClusterNodes = "cluster.nodes";
 // Of the first node's link; all other links change in proportion.
 inline constexpr const char* kClusterBandwidth = "cluster.bandwidth";
 // Mean times to failure and to repair of every node; 0 is never.
 inline constexpr const char* kClusterMttf = "cluster.mttf";
 inline constexpr const char* kClusterMttr = "cluster.mttr";
+// Of every computing node; a memory of 0 is unlimited.
+inline constexpr const char* kClusterCores = "cluster.cores";
+inline constexpr const char* kClusterMemory = "cluster.memory";
+inline constexpr double kMostClusterCores = 65'535;
 
 // What those settings are in a scenario as it stands.
 struct ClusterMeasures {
     std::uint32_t nodes = 1;
-    std::uint32_t nodeStep = 1;  // sizes are multiples of this: the number of racks
-    double bandwidth = 0;        // B/s
-    double mttf = 0, mttr = 0;   // s
-    bool becomesStar = false;    // the platform has no size to set: other sizes and links put its nodes on one switch
+    std::uint32_t nodeStep = 1;    // sizes are multiples of this: the number of racks
+    double bandwidth = 0;          // B/s
+    double mttf = 0, mttr = 0;     // s
+    bool routesChange = false;     // settings turn the platform into cables, whose shortest routes are not its own
+    std::uint32_t cores = 0;       // of the widest node
+    double memory = 0, speed = 0;  // of that node: B, flop/s
 };
-Result<ClusterMeasures> measureCluster(const ScenarioFile& file);
-// False for files and for builders without `nodes`, whose nodes these settings put on one switch.
-bool keepsTopology(const PlatformSource& source);
+Result<ClusterMeasures> measureCluster(ScenarioFile file);
 
 bool isClusterSetting(const Setting& setting);
 // Ignores settings of other paths.

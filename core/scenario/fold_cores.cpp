@@ -9,6 +9,8 @@ namespace loom {
 
 namespace {
 
+constexpr const char* kAnyNodeHas = "any node has; ";
+
 // One core a part; memory is that of all cores together.
 void takeOneByOne(TaskAttributes& task, std::uint32_t cores) {
     task.terms.parts = std::min(task.cores, cores);
@@ -18,11 +20,13 @@ void takeOneByOne(TaskAttributes& task, std::uint32_t cores) {
 
 std::string foldedWarning(std::size_t folded, bool spansNodes) {
     return std::to_string(folded) + (folded == 1 ? " task asks" : " tasks ask") + " for more cores than " +
-           (spansNodes ? "there are; " : "any node has; ") + (folded == 1 ? "it takes" : "each takes") +
+           (spansNodes ? "there are; " : kAnyNodeHas) + (folded == 1 ? "it takes" : "each takes") +
            (spansNodes ? " all of them" : " a whole node") + " for the recorded time";
 }
 
 }  // namespace
+
+bool tellsOfNarrowNodes(const std::string& warning) { return warning.find(kAnyNodeHas) != std::string::npos; }
 
 std::uint32_t widestNode(const Platform& platform) {
     std::uint32_t cores = 0;

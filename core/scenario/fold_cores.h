@@ -19,5 +19,7 @@ std::uint32_t widestNode(const Platform& platform);
 // takes fewer than it asks for keeps its recorded time, and a warning counts it. Gives null when every task fits as it is.
 std::shared_ptr<const TaskGraph> foldCores(const TaskGraph& graph, const Platform& platform, bool spansNodes,
                                            std::vector<std::string>& warnings);
+// Whether that is its warning about tasks that were squeezed onto one node.
+bool tellsOfNarrowNodes(const std::string& warning);
 
 }  // namespace loom

@@ -122,6 +122,27 @@ Status readTranslations(ObjectReader& outer, std::map<std::string, ScenarioWords
     return Done{};
 }
 
+// Values are checked, and kept as written.
+Result<std::map<std::string, std::string>> readCapacityQuestion(const Json& value, const std::string& path) {
+    ObjectReader reader(value, path, keys::plan);
+    double checked = 0;
+    reader.quantity("deadline", Dimension::time, checked, 1e-9);
+    reader.quantity("share", Dimension::number, checked, 0.001, 1);
+    reader.quantity("price", Dimension::number, checked);
+    reader.quantity("memory", Dimension::memory, checked);
+    reader.quantity("link", Dimension::bandwidth, checked);
+    for (const char* key : {"mttf", "mttr"}) reader.quantity(key, Dimension::time, checked);
+    for (const char* key : {"nodes", "cores", "nights"}) reader.quantity(key, Dimension::number, checked, 1);
+    std::map<std::string, std::string> plan;
+    for (const std::string& key : keys::plan) {
+        const Json* member = reader.find(key);
+        if (member != nullptr && member->is_number()) plan[key] = member->dump();
+        else if (member != nullptr) reader.text(key, plan[key]);
+    }
+    if (!reader.ok()) return reader.error();
+    return plan;
+}
+
 // Moves a part into place, or notes its error.
 template <class T>
 void readPart(ObjectReader& reader, const std::string& key, T& out, Result<T> (*read)(const Json&, const std::string&)) {
@@ -178,6 +199,7 @@ Result<ScenarioFile> readScenario(const Json& root) {
     if (const Status status = readReal(reader, file.real); !status) reader.fail(status.error());
     if (!reader.ok()) return reader.error();
     file.fetchAhead = fetch == 1;
+    readPart(reader, "plan", file.plan, readCapacityQuestion);
     return file;
 }
 

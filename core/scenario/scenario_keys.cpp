@@ -4,7 +4,8 @@ namespace loom {
 
 namespace keys {
 const Keys scenario{"clusterloom", "name",     "description", "translations", "seed",      "scheduler", "network", "compute", "platform",
-                    "workload",    "additions", "workloads", "sharing", "secondAttempts", "programs", "until", "failures", "retry",       "information",  "viewDelay", "fetch",     "disks",   "real"};
+                    "workload",    "additions", "workloads", "sharing", "secondAttempts", "programs", "until", "failures", "retry",       "information",  "viewDelay", "fetch",     "disks",   "real", "plan"};
+const Keys plan{"deadline", "share", "price", "nodes", "cores", "memory", "link", "mttf", "mttr", "nights", "currency", "scheduler", "schedulers", "axis", "second", "answer", "seeds", "version"};
 const Keys translation{"name", "description"};
 const Keys file{"file"};
 const Keys workloadFile{"file", "assume"};
@@ -88,6 +89,7 @@ std::vector<KeyTable> scenarioKeyTables() {
         {"retry", &keys::retry},
         {"disks", &keys::disks},
         {"real", &keys::real},
+        {"plan", &keys::plan},
     };
 }
 

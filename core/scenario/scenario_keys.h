@@ -12,7 +12,7 @@ using Keys = std::vector<std::string>;
 extern const Keys scenario, translation, file, workloadFile, assume, workload, task, save, edge, dataFile, platform, node,
     accelerator, disk, links, linkProfiles, profile, network, failures, crash, randomFailures, slowdown, cut, randomCuts,
     messageFault, partition, program, input, retry, disks, real, workloadSpec, addition, schedulerHost, secondAttempts,
-    linkGraph, networkSwitch, cable, position;
+    linkGraph, networkSwitch, cable, position, plan;
 }  // namespace keys
 
 // Name in the schema's $defs ("" = the root) and keys of each object.

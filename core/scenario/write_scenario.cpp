@@ -149,6 +149,7 @@ std::string formatScenario(const ScenarioFile& file) {
     if (file.fetchAhead) out["fetch"] = fetchWords()[1];
     putPart(out, "disks", disksJson(file.disks));
     putPart(out, "real", realJson(file.real));
+    for (const auto& [key, value] : file.plan) out["plan"][key] = value;
     std::string text;
     write(out, 0, text);
     return text + "\n";

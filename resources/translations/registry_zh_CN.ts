@@ -340,6 +340,26 @@
             <translation>%1 个中断后又继续的作业没有自己的行，其各部分合计为一个作业</translation>
         </message>
         <message>
+            <source>numbers under %1 have no unit and count as seconds; a heading such as %2 gives them one</source>
+            <translation>%1 列的数字没有单位，按秒计；可在表头写明单位，如 %2</translation>
+        </message>
+        <message>
+            <source>numbers under %1 have no unit and count as bytes; a heading such as %2 gives them one</source>
+            <translation>%1 列的数字没有单位，按字节计；可在表头写明单位，如 %2</translation>
+        </message>
+        <message>
+            <source>columns that are not read: %1</source>
+            <translation>未读取的列：%1</translation>
+        </message>
+        <message>
+            <source>line %1 is taken for a total, not a task</source>
+            <translation>第 %1 行按合计行处理，不算任务</translation>
+        </message>
+        <message>
+            <source>the text is read as %1</source>
+            <translation>文本按 %1 编码读取</translation>
+        </message>
+        <message>
             <source>%1 file size is negative and counts as unknown</source>
             <translation>%1 个文件大小为负，按未知计</translation>
         </message>
@@ -2884,6 +2904,214 @@
         <message>
             <source>known</source>
             <translation>已知的有</translation>
+        </message>
+        <message>
+            <source>nodes that compute, from the first; the others only forward; 0 = all</source>
+            <translation>参与计算的节点数，从第一个算起；其余节点只转发；0 = 全部</translation>
+        </message>
+        <message>
+            <source>a table of tasks needs a heading with the columns %1 and %2, and may have %3</source>
+            <translation>任务表的表头需要有“任务”（%1）和“耗时”（%2）两列，还可以有“前置任务、核数、内存、输出大小”（%3）</translation>
+        </message>
+        <message>
+            <source>no column holds the durations; call it %1</source>
+            <translation>没有找到耗时列；请把它命名为“耗时”或 %1</translation>
+        </message>
+        <message>
+            <source>there is no task in the file</source>
+            <translation>文件中没有任务</translation>
+        </message>
+        <message>
+            <source>a quotation mark is not closed</source>
+            <translation>引号没有闭合</translation>
+        </message>
+        <message>
+            <source>the row has more cells than the heading; put a cell with separators in quotation marks</source>
+            <translation>这一行的单元格比表头多；含分隔符的单元格请加引号</translation>
+        </message>
+        <message>
+            <source>the task has no name</source>
+            <translation>任务没有名称</translation>
+        </message>
+        <message>
+            <source>two tasks are called %1</source>
+            <translation>有两个任务都叫 %1</translation>
+        </message>
+        <message>
+            <source>no task is called %1</source>
+            <translation>没有名为 %1 的任务</translation>
+        </message>
+        <message>
+            <source>the mark in %1 could group thousands or begin decimals</source>
+            <translation>%1 中的符号可能是千位分隔符，也可能是小数点</translation>
+        </message>
+        <message>
+            <source>write the number without grouping, or with another number of decimals</source>
+            <translation>请去掉千位分隔符，或改变小数位数</translation>
+        </message>
+        <message>
+            <source>the encoding of the text is not known</source>
+            <translation>无法识别文本的编码</translation>
+        </message>
+        <message>
+            <source>save it as UTF-8</source>
+            <translation>请另存为 UTF-8</translation>
+        </message>
+        <message>
+            <source>save it as .xlsx or CSV</source>
+            <translation>请另存为 .xlsx 或 CSV</translation>
+        </message>
+        <message>
+            <source>an OpenDocument spreadsheet is not read</source>
+            <translation>不支持 OpenDocument 电子表格</translation>
+        </message>
+        <message>
+            <source>the workbook is too large; save the sheet as CSV</source>
+            <translation>工作簿太大；请把工作表另存为 CSV</translation>
+        </message>
+        <message>
+            <source>the zip data are damaged</source>
+            <translation>zip 数据已损坏</translation>
+        </message>
+        <message>
+            <source>packed with zip, which is not read; unpack it first</source>
+            <translation>不支持 zip 压缩包；请先解压</translation>
+        </message>
+        <message>
+            <source>no workload</source>
+            <translation>不是工作负载</translation>
+        </message>
+        <message>
+            <source>this is an old Office document</source>
+            <translation>这是旧版 Office 文档</translation>
+        </message>
+        <message>
+            <source>this is a PDF document</source>
+            <translation>这是 PDF 文档</translation>
+        </message>
+        <message>
+            <source>this is a web page</source>
+            <translation>这是网页</translation>
+        </message>
+        <message>
+            <source>task %1</source>
+            <translation>任务 %1</translation>
+        </message>
+        <message>
+            <source>task %1 depends on itself</source>
+            <translation>任务 %1 依赖它自己</translation>
+        </message>
+        <message>
+            <source>no node can run it</source>
+            <translation>没有节点能运行它</translation>
+        </message>
+        <message>
+            <source>it needs %1 cores</source>
+            <translation>它需要 %1 个核心</translation>
+        </message>
+        <message>
+            <source>it needs %1 core, %2 of memory</source>
+            <translation>它需要 %1 个核心和 %2 内存</translation>
+        </message>
+        <message>
+            <source>it needs %1 cores, %2 of memory</source>
+            <translation>它需要 %1 个核心和 %2 内存</translation>
+        </message>
+        <message>
+            <source>it needs %1 core, a gpu</source>
+            <translation>它需要 %1 个核心和一个 gpu</translation>
+        </message>
+        <message>
+            <source>%1 is not a number</source>
+            <translation>%1 不是数字</translation>
+        </message>
+        <message>
+            <source>%1 is negative</source>
+            <translation>%1 是负数</translation>
+        </message>
+        <message>
+            <source>%1 is out of range</source>
+            <translation>%1 超出范围</translation>
+        </message>
+        <message>
+            <source>%1 is not a finite number</source>
+            <translation>%1 不是有限的数</translation>
+        </message>
+        <message>
+            <source>%1 is not a time</source>
+            <translation>%1 不是时间</translation>
+        </message>
+        <message>
+            <source>unknown unit %1 in %2</source>
+            <translation>%2 中的单位 %1 无法识别</translation>
+        </message>
+        <message>
+            <source>unknown task %1</source>
+            <translation>未知的任务 %1</translation>
+        </message>
+        <message>
+            <source>unknown link %1</source>
+            <translation>未知的链路 %1</translation>
+        </message>
+        <message>
+            <source>unknown platform %1</source>
+            <translation>未知的平台 %1</translation>
+        </message>
+        <message>
+            <source>unknown workload %1</source>
+            <translation>未知的工作负载 %1</translation>
+        </message>
+        <message>
+            <source>unknown network model %1</source>
+            <translation>未知的网络模型 %1</translation>
+        </message>
+        <message>
+            <source>%1 in %2 could be minutes or milliseconds</source>
+            <translation>%2 中的 %1 可能是分钟，也可能是毫秒</translation>
+        </message>
+        <message>
+            <source>write min or ms</source>
+            <translation>请写 min 或 ms</translation>
+        </message>
+        <message>
+            <source>%1 could be hours and minutes or minutes and seconds</source>
+            <translation>%1 可能是“时:分”，也可能是“分:秒”</translation>
+        </message>
+        <message>
+            <source>write h:min:s, as %1:%2:%3</source>
+            <translation>请写成“时:分:秒”，如 %1:%2:%3</translation>
+        </message>
+        <message>
+            <source>write h:min:s, as %1:%2:%3, or a number with a unit</source>
+            <translation>请写成“时:分:秒”，如 %1:%2:%3，或带单位的数字</translation>
+        </message>
+        <message>
+            <source>%1 has a decimal comma</source>
+            <translation>%1 用逗号作小数点</translation>
+        </message>
+        <message>
+            <source>write %1 with a point</source>
+            <translation>请写成 %1</translation>
+        </message>
+        <message>
+            <source>%1 could be %2 or %3</source>
+            <translation>%1 可能是 %2，也可能是 %3</translation>
+        </message>
+        <message>
+            <source>write one of these, without a comma</source>
+            <translation>请写其中一个，不要带逗号</translation>
+        </message>
+        <message>
+            <source>its digits stand in groups that are not of three</source>
+            <translation>数字不是三位一组</translation>
+        </message>
+        <message>
+            <source>the number of nodes must be a whole number from %1 to %2</source>
+            <translation>节点数必须是 %1 到 %2 之间的整数</translation>
+        </message>
+        <message>
+            <source>the number of nodes of this platform must be a multiple of %1</source>
+            <translation>这个平台的节点数必须是 %1 的倍数</translation>
         </message>
         <message>
             <source>the file is empty</source>

@@ -6,8 +6,10 @@
 #include <exception>
 #include <functional>
 #include <iterator>
+#include <limits>
 #include <string>
 
+#include "core/platform/computing_nodes.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/shapes_in_use.h"
 #include "sim/measured_run.h"
@@ -109,6 +111,7 @@ private:
         Result<ScenarioPtr> scenario = resolveScenario(std::move(*file), *last_);
         if (!scenario) return fail(slot, scenario.error().text());
         last_ = *scenario;
+        row.nodes = computingNodeCount(*last_->platform);
         const RecordDetail later = shapesInUse(**scenario).any() ? RecordDetail::tasks : RecordDetail::none;
         const Result<MeasuredRun> run = simulateMeasured(*scenario, control_, first ? RecordDetail::full : later);
         if (!run) return fail(slot, run.error().text());
@@ -182,6 +185,7 @@ SweepResult collect(PlanWork& work) {
         for (std::size_t i = point; i < work.slots.size() && work.slots[i].done; i += result.points, ++done) {
             RunSlot& slot = work.slots[i];
             row.cpuSeconds += slot.cpuSeconds;
+            row.everyMakespan.push_back(slot.failure.empty() ? slot.makespan : std::numeric_limits<double>::infinity());
             if (row.failure.empty()) row.failure = std::move(slot.failure);
             if (!row.failure.empty()) continue;
             row.makespans.push_back(slot.makespan);

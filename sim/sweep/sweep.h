@@ -52,6 +52,8 @@ struct SweepRow {
     // s, means over the seeds that were run; NaN: some run has none.
     double meanResponse = kNone, p99Response = kNone, planned = kNone;
     static constexpr double kNone = std::numeric_limits<double>::quiet_NaN();
+    std::vector<double> everyMakespan{};  // s, by seed, also after a failure; infinite where the run did not finish
+    int nodes = 0;                        // that compute
 };
 
 struct SweepResult {

@@ -29,6 +29,15 @@ TEST(SweepCli, GivesARowAPoint) {
     EXPECT_GT(rowsOf(clusterloom(command + "2 --times"))[0]["cpu"].get<double>(), 0);
 }
 
+// 30 min, six tasks of 2 h and 8 cores, 30 min: 7, 5 and 3 h on 1, 2 and 3 nodes of 16 cores, and seconds for data.
+TEST(SweepCli, SaysWhichSizesMeetADeadline) {
+    const json rows = rowsOf(clusterloom("sweep --json '" LOOM_SOURCE_DIR "/tests/core/import/nightly.xlsx' --vary cluster.cores=16 --vary cluster.nodes=1..3 --deadline 6h --price 2"));
+    ASSERT_EQ(rows.size(), 3u);
+    EXPECT_EQ(rows[0]["inTime"], 0);
+    EXPECT_EQ(rows[1]["inTime"], 1);
+    EXPECT_NEAR(rows[2]["cost"].get<double>(), 3 * 3 * 2, 0.01);
+}
+
 TEST(SweepCli, QuantitiesAreInBaseUnits) {
     const json rows = rowsOf(clusterloom("sweep --json " + cholesky() + " --platform 'star[nodes=4]' --vary platform.bandwidth=1Gbps..4Gbps*2 --vary platform.latency=20us"));
     ASSERT_EQ(rows.size(), 3u);

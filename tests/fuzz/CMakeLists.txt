@@ -27,7 +27,7 @@ loom_fuzzer(lesson lesson_fuzz.cpp)
 file(GLOB LOOM_LESSON_FORMAT CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/course/format/*.cpp)
 target_sources(lesson_fuzz PRIVATE ${LOOM_LESSON_FORMAT})  # all of loom_course would need sim built as well
 loom_fuzzer(simgrid simgrid_xml_fuzz.cpp)
-foreach(format wfformat dax simulatorDag dot graphml stg swf alibaba spark dask chrome taskList)
+foreach(format wfformat dax simulatorDag dot graphml stg swf alibaba spark dask chrome taskList taskTable)
   loom_fuzzer(${format} import_fuzz.cpp)
   target_compile_definitions(${format}_fuzz PRIVATE LOOM_FUZZED=${format}Importer)
 endforeach()

@@ -133,7 +133,7 @@ Headline BuildPage::jobSentence() const {
         return {tr("The cluster has no nodes yet.")};
     if (hasNoTasks(file()) && file().programs.empty()) return {tr("The workflow has no tasks yet.")};
     if (const std::optional<Error>& problem = studio().document().problem())
-        return {tr("This scenario cannot run yet. It can still be saved."), toQString(problem->text()).left(kLongestCause)};
+        return {tr("This scenario cannot run yet. It can still be saved."), registryText(problem->text()).left(kLongestCause)};
     const RunEntry* now = studio().simulated();
     if (now == nullptr) return {studio().engine().busy() ? tr("Simulating…") : tr("This scenario has not been simulated.")};
     const Metrics& metrics = now->digest->metrics;

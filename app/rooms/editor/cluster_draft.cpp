@@ -43,7 +43,7 @@ ClusterDraft::ClusterDraft(FilePtr from) : Draft(std::move(from), 0) {
     }
     const Result<Platform> platform = same ? buildInlinePlatform(cluster()) : Result<Platform>(same.error());
     if (!platform) {
-        problem = toQString(platform.error().text());
+        problem = registryText(platform.error().text());
         return;
     }
     if (!*same)

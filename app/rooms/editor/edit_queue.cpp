@@ -71,7 +71,7 @@ EditOutcome EditQueue::apply(const Waiting& waiting, const DraftPtr& before, Mak
     const ScenarioFile& original = edit.direct ? before->file : *before->source;
     auto file = std::make_shared<ScenarioFile>(original);
     const EditResult result = edit.change(*file, *before, before->partsOf(subjects));
-    if (!result) return refused(toQString(result.error().text()));
+    if (!result) return refused(registryText(result.error().text()));
     if (*file == original) return {before};
     if (edit.direct && !before->caveat.isEmpty() && before->onlyMoves(*file))
         return refused(
@@ -80,7 +80,7 @@ EditOutcome EditQueue::apply(const Waiting& waiting, const DraftPtr& before, Mak
     const bool converted = edit.direct && !before->restoreSource(*file);
     const Result<std::size_t> saved = checkReadsBack(*file, *before->source, allowance);
     if (!saved)
-        return refused(tr("The scenario could not be opened again after saving: %1").arg(toQString(saved.error().text())));
+        return refused(tr("The scenario could not be opened again after saving: %1").arg(registryText(saved.error().text())));
     EditOutcome outcome{make(file, before->workload), true};
     if (edit.direct && !outcome.draft->problem.isEmpty()) return refused(outcome.draft->problem);
     outcome.allowance = *saved;

@@ -39,6 +39,14 @@ void WorkflowDraft::addCostProperties() {
             {"work", tr("Work"), NumberRange{Dimension::work}},
             [](const InlineTask& task) { return task.runtimes.empty() ? task.work : QVariant(); },
             [](InlineTask& task, const QVariant& value) { task.work = value.toDouble(); });
+    double speed = 0;  // durations are on the fastest core
+    for (std::size_t node = 0; scenario->platform && node < scenario->platform->nodeCount(); ++node)
+        if (scenario->platform->computes(NodeId(node))) speed = std::max(speed, scenario->platform->node(NodeId(node)).speed);
+    if (speed > 0 && std::ranges::any_of(tasks_, byWork))
+        addTaskProperty(
+            {"duration", tr("Duration"), kAnyTime},
+            [speed](const InlineTask& task) { return task.runtimes.empty() ? task.work / speed : QVariant(); },
+            [speed](InlineTask& task, const QVariant& value) { task.work = value.toDouble() * speed; });
     const auto timed = std::ranges::find_if_not(tasks_, byWork);
     if (timed == tasks_.end()) return;
     addTaskProperty(

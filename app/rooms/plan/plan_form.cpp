@@ -40,12 +40,13 @@ QComboBox* narrowCombo(const QString& name, const QString& label) {
 
 PlanForm::PlanForm(Planner* planner) : planner_(planner), form_(new QFormLayout(this)), job_(mutedLabel()) {
     form_->setContentsMargins(14, 10, 12, 4);
-    form_->setVerticalSpacing(5);
+    form_->setVerticalSpacing(3);
     form_->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     form_->addRow(headingLabel(tr("What you know"), 1.2));
     form_->addRow(job_);
     addNumber("planDeadline", tr("Done within"), kPositiveTime, &PlanInputs::deadline);
     addNumber("planShare", tr("Nights in time"), kPlanShare, &PlanInputs::share);
+    addNodeSize();
     addPrice();
     addRule();
     addAxis("planAxis", tr("Vary"), &PlanInputs::axis);
@@ -98,6 +99,21 @@ void PlanForm::addRule() {
     rule->setBackgroundRole(QPalette::Mid);
     rule->setAutoFillBackground(true);
     form_->addRow(rule);
+}
+
+void PlanForm::addNodeSize() {
+    QuantityEdit* cores = addNumber("planCores", tr("Cores of a node"), kPlanCores, &PlanInputs::cores);
+    cores->setToolTip(tr("At least as many as the widest task needs"));
+    refreshers_.emplace_back([this, cores](const PlanInputs&) {
+        NumberRange fitting = kPlanCores;
+        fitting.low = planner_->basis()->leastCores;
+        cores->setRange(fitting);
+    });
+    QuantityEdit* memory = addNumber("planMemory", tr("Its memory"), kPlanMemory, &PlanInputs::memory);
+    memory->setSpecial(0, tr("unlimited"));
+    showRowWhile(cores, [](const PlanInputs& inputs) { return !inputs.variesNode("cores"); });
+    showRowWhile(memory,
+                 [this](const PlanInputs& inputs) { return planner_->basis()->taskMemory > 0 && !inputs.variesNode("memory"); });
 }
 
 void PlanForm::addPrice() {

@@ -32,6 +32,7 @@ private:
     QuantityEdit* addNumber(const char* name, const QString& label, const NumberRange& range, double PlanInputs::*number);
     void showRowWhile(QWidget* field, const std::function<bool(const PlanInputs&)>& shown);
     void addPrice();
+    void addNodeSize();
     void addSchedulers();
     void addAxis(const QString& name, const QString& label, PlanAxis PlanInputs::*axis);
     void addRule();

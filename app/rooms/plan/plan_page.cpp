@@ -18,6 +18,7 @@
 #include "app/rooms/plan/plan_form.h"
 #include "app/rooms/plan/plan_report.h"
 #include "app/rooms/plan/plan_text.h"
+#include "app/session/examples.h"
 #include "app/session/studio.h"
 #include "app/session/study/planner.h"
 #include "app/session/text.h"
@@ -52,7 +53,11 @@ PlanPage::PlanPage(Studio* studio)
       rates_(new CellTableView("planRates", tr("What if nodes fail more or less often?"))),
       links_(new CellTableView("planLinks", tr("What if the links are faster or slower?"))),
       nights_(headingLabel()),
-      sureness_(mutedLabel()) {
+      sureness_(mutedLabel()),
+      kept_(mutedLabel()) {
+    kept_->setObjectName("planKept");
+    kept_->setTextFormat(Qt::PlainText);
+    kept_->setContentsMargins(14, 4, 14, 4);
     makeTools();
     auto* body = new QWidget;
     auto* row = new QHBoxLayout(body);
@@ -87,6 +92,8 @@ void PlanPage::makeTools() {
     });
     badNight_ = addTool("watchBadNight", tr("Watch a bad night"), [this] { watchNight(true); });
     usualNight_ = addTool("watchUsualNight", tr("Watch a usual night"), [this] { watchNight(false); });
+    keep_ = addTool("keepPlan", tr("Keep this answer"),
+                    [this] { planner_->keepAnswer(PlanText::headline(*planner_->answer(), planner_->selected()).text); });
     boss_ = addTool("planReport", tr("One page for the boss…"), [this] {
         reveal("plan-report");
         emit commandRequested("export");
@@ -116,7 +123,7 @@ QWidget* PlanPage::makeFigures() {
     heatArea_ = scrolledBothWays(heat_);
     reportArea_ = scrolledBothWays(report_);
     reportArea_->setAlignment(Qt::AlignHCenter);
-    QWidget* figures = stackedWidgets({chart_, heatArea_, reportArea_}, 0);
+    QWidget* figures = stackedWidgets({chart_, heatArea_, reportArea_, kept_}, 0);
     for (const int index : {0, 1}) static_cast<QBoxLayout*>(figures->layout())->setStretch(index, 2 + index);
     reportArea_->hide();
     const auto select = [this](int column) {
@@ -157,7 +164,7 @@ QWidget* PlanPage::makeTables() {
 QWidget* PlanPage::makeCommand() {
     command_ = new QPlainTextEdit;
     command_->setObjectName("planCommand");
-    command_->setAccessibleName(tr("This command prints every simulated night"));
+    command_->setAccessibleName(tr("This command prints the same figures"));
     command_->setReadOnly(true);
     command_->setTabChangesFocus(true);
     auto* copy = new QPushButton(tr("Copy"));
@@ -192,8 +199,7 @@ void PlanPage::askPlanner() {
 
 void PlanPage::refresh() {
     if (!isVisible()) return;
-    if (planner_->basis() && std::exchange(heatWanted_, false) && planner_->inputs().second.path.empty())
-        planner_->vary(&PlanInputs::second, planner_->inputs().axis.path == kClusterNodes ? kClusterBandwidth : kClusterNodes);
+    if (planner_->basis() && std::exchange(heatWanted_, false)) planner_->showHeatMap();
     form_->refresh();
     const PlanAnswerPtr answer = planner_->answer();
     const bool known = planner_->basis() != nullptr, reporting = !reportArea_->isHidden();
@@ -214,26 +220,37 @@ void PlanPage::refresh() {
     const Headline evidence = answer ? PlanText::evidence(*answer) : Headline{tr("No night simulated yet")};
     nights_->setText(evidence.text);
     sureness_->setText(evidence.detail);
-    const QString command = answer ? PlanText::command(*answer, studio().document().state()) : QString();
+    const QString command = answer && command_ != nullptr ? PlanText::command(*answer, studio().document().state()) : QString();
     if (command_ != nullptr && command_->toPlainText() != command) command_->setPlainText(command);
     for (QAction* action : {badNight_, usualNight_, boss_}) action->setEnabled(answer != nullptr);
     stop_->setText(planner_->stopped() ? tr("Go on") : tr("Stop"));
     stop_->setVisible(planner_->stopped() || planner_->busy());
-    open_->setVisible(!planner_->hasJob());
+    open_->setVisible(!planner_->hasJob() || (!reporting && cameWithTheProgram(studio().document().path())));
     back_->setVisible(reporting);
     const QString next = advice().text;
     advice_->setVisible(!next.isEmpty() && !reporting);
     if (!next.isEmpty()) advice_->setText(next);
-    setNotice(answer ? PlanText::starNote(*answer) : QString());
+    setNotice(answer ? PlanText::caveats(*answer).value(0) : QString());
+    showKeptAnswer();
     showSentence();
+}
+
+void PlanPage::showKeptAnswer() {
+    const PlanAnswerPtr answer = planner_->answer();
+    keep_->setEnabled(answer && answer->settled && answer->inputs == planner_->inputs());
+    const QString sentence = planner_->stored("answer").left(300);
+    kept_->setVisible(answer && !sentence.isEmpty());
+    kept_->setText(tr("Kept in the scenario: %1 (seeds %2, Clusterloom %3)")
+                       .arg(sentence, planner_->stored("seeds").left(50), planner_->stored("version").left(50)));
 }
 
 void PlanPage::showSentence() {
     const PlanAnswerPtr answer = planner_->answer();
     const int cell = heat_->selectedTwinRow();
     if (!planner_->hasJob())
-        setSentence({tr("Open a workflow first."),
-                     tr("A plan says how many nodes finish a job in time. Nothing that is open has tasks.")});
+        setSentence(
+            {tr("Open a workflow first."), tr("A plan says how many nodes finish a job in time. A spreadsheet with the columns "
+                                              "task, duration and depends on will do: open it, or paste its cells.")});
     else if (const std::optional<Error>& error = planner_->error())
         setSentence({tr("The scenario cannot run."), registryText(error->text())});
     else if (!answer || answer->inputs != planner_->inputs())
@@ -248,6 +265,7 @@ void PlanPage::showSentence() {
 PlanPage::Advice PlanPage::advice() const {
     const PlanAnswerPtr answer = planner_->answer();
     if (!answer || !answer->settled || answer->inputs != planner_->inputs()) return {};
+    if (PlanText::chainIsTooLong(*answer) || answer->columns[answer->chosen].nodes == 0) return {};
     if (const PlanAlternative* faster = PlanText::savingLinks(*answer))
         return {tr("Use faster links"), [value = faster->value](PlanInputs& inputs) { inputs.bandwidth = value; }};
     if (answer->inputs.axis.path == kClusterNodes) {
@@ -259,8 +277,6 @@ PlanPage::Advice PlanPage::advice() const {
                      largest = sizeAt(answer->values.size() - 1);
         if (!answer->columns[answer->chosen].enough) return {tr("Try more nodes"), sizes(largest, 4 * largest)};
         if (answer->chosen == 0 && chosen > step) return {tr("Try fewer nodes"), sizes(step, chosen)};
-        if (answer->chosen > 0 && chosen - sizeAt(answer->chosen - 1) > step)
-            return {tr("Try the sizes between"), sizes(sizeAt(answer->chosen - 1), chosen)};
     }
     if (answer->steady)
         return {tr("Let nodes fail"), [mttf = answer->basis->noticeableMttf](PlanInputs& inputs) { inputs.mttf = mttf; }};

@@ -48,6 +48,7 @@ private:
     QWidget* makeCommand();
     void askPlanner();
     void refresh();
+    void showKeptAnswer();
     void showSentence();
     [[nodiscard]] Advice advice() const;
     void watchNight(bool worst);
@@ -58,13 +59,13 @@ private:
     HeatMap* heat_;
     PlanReport* report_;
     CellTableView *table_, *rates_, *links_;
-    QLabel *nights_, *sureness_;
+    QLabel *nights_, *sureness_, *kept_;
     QWidget *inputs_ = nullptr, *tables_ = nullptr;
     QScrollArea *heatArea_ = nullptr, *reportArea_ = nullptr;
     QPlainTextEdit* command_ = nullptr;
     Segments* axes_ = nullptr;
     QAction *badNight_ = nullptr, *usualNight_ = nullptr, *boss_ = nullptr, *stop_ = nullptr;
-    QAction *advice_ = nullptr, *open_ = nullptr, *back_ = nullptr;
+    QAction *advice_ = nullptr, *open_ = nullptr, *back_ = nullptr, *keep_ = nullptr;
     bool heatWanted_ = false;  // before there is a basis to choose its axis from
 };
 

@@ -6,12 +6,15 @@
 #include <QLocale>
 
 #include "app/session/document.h"
+#include "app/session/import_text.h"
 #include "app/session/marks.h"
 #include "app/session/scenario_numbers.h"
 #include "app/session/text.h"
 #include "core/base/shell_text.h"
+#include "core/scenario/capacity_question.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/scheduler_choice.h"
+#include "core/scenario/workload_sources.h"
 
 namespace loom {
 
@@ -93,6 +96,10 @@ Headline PlanText::nothingEnough(const PlanAnswer& answer) {
     const QString name = column(answer, answer.chosen);
     Headline said = outcome(answer, name, best);
     if (best.unfinished == best.nights) return said;
+    if (chainIsTooLong(answer))
+        return {tr("No number of nodes finishes within %1.").arg(time(answer.inputs.deadline)),
+                tr("The longest chain of tasks that wait for each other takes %1. Only shorter tasks or faster cores help.")
+                    .arg(secondsText(answer.basis->longestChain))};
     const QString lead = answer.inputs.axis.path == kClusterNodes
                              ? tr("No size up to %1 is enough.").arg(column(answer, answer.values.size() - 1))
                              : tr("Nothing that was tried is enough.");
@@ -144,6 +151,7 @@ Headline PlanText::headline(const PlanAnswer& answer, std::size_t selected) {
                             .arg(time(answer.inputs.deadline), share(shown.share()), money(shown.cost, answer.inputs));
         said.detail =
             shown.unfinished > 0 ? sentences({neighbours(answer), said.detail}) : sentences({said.detail, neighbours(answer)});
+        said.detail = sentences({nodeSize(answer), said.detail});
     }
     if (!answer.settled) said.text = tr("So far: %1").arg(said.text);
     return said;
@@ -158,20 +166,46 @@ Headline PlanText::evidence(const PlanAnswer& answer) {
                                 .arg(each, column(answer, answer.chosen), share(chosen.shareLow), share(chosen.shareHigh))};
 }
 
-QString PlanText::starNote(const PlanAnswer& answer) {
-    return answer.basis->cluster.becomesStar ? tr("To vary size or links, this cluster's nodes are put on one switch.")
-                                             : QString();
+QStringList PlanText::caveats(const PlanAnswer& answer) {
+    constexpr std::size_t kMostWarnings = 3;
+    const PlanBasis& basis = *answer.basis;
+    QStringList lines;
+    if (hasWorkloadSource<FileReference>(*basis.file) && basis.cluster.speed != 1e9)
+        lines << tr("Durations in a file count for cores of 1 Gflop/s; these have %1.")
+                     .arg(quantityText(basis.cluster.speed, Dimension::speed));
+    if (basis.taskMemory > 0 && answer.inputs.memory == 0 && !answer.inputs.variesNode("memory"))
+        lines << tr("Memory is taken to be unlimited; a task needs up to %1.")
+                     .arg(quantityText(basis.taskMemory, Dimension::memory));
+    if (basis.cluster.routesChange) lines << tr("Transfers take the shortest routes, not this cluster's own.");
+    for (std::size_t i = 0; i < std::min(kMostWarnings, basis.importWarnings.size()); ++i)
+        lines << importLine(basis.importWarnings[i]);
+    return lines;
+}
+
+bool PlanText::chainIsTooLong(const PlanAnswer& answer) {
+    return answer.inputs.axis.path == kClusterNodes && answer.basis->longestChain > answer.inputs.deadline &&
+           answer.columns[answer.chosen].inTime == 0;
+}
+
+QString PlanText::nodeSize(const PlanAnswer& answer) {
+    const PlanInputs& inputs = answer.inputs;
+    const ClusterMeasures& own = answer.basis->cluster;
+    const bool unlike = inputs.cores == own.cores && own.cores * own.nodes != answer.basis->cores;
+    if (unlike || inputs.variesNode("cores") || inputs.variesNode("memory")) return {};
+    const QString cores = tr("%n core(s)", nullptr, static_cast<int>(inputs.cores));
+    return inputs.memory > 0 ? tr("A node has %1 and %2.").arg(cores, fieldText(inputs.memory, kPlanMemory))
+                             : tr("A node has %1.").arg(cores);
 }
 
 QStringList PlanText::assumptions(const PlanAnswer& answer) {
     const PlanInputs& inputs = answer.inputs;
     const ScenarioFile& file = *answer.basis->file;
-    QStringList lines{labelled(tr("Job"), job(*answer.basis)),
+    QStringList lines{labelled(tr("Job"), tr("%n task(s)", nullptr, static_cast<int>(answer.basis->tasks))), nodeSize(answer),
                       tr("It must be done within %1 in at least %2 of nights.")
                           .arg(time(inputs.deadline), fieldText(inputs.share, kChanceRange)),
                       tr("A node costs %1 an hour and is paid until the job is done.").arg(money(inputs.price, inputs))};
     if (inputs.axis.path == kClusterNodes)
-        lines << tr("Added nodes are like today's. The scenario's own failures stay where their node or link does.");
+        lines << tr("Added nodes repeat today's, with their failure rates. A crash at a stated time is not repeated.");
     else if (!inputs.variesPlatform())
         lines << labelled(tr("Nodes"), fieldText(inputs.nodes, kPlanNodes));
     if (inputs.axis.path != kClusterBandwidth && !inputs.variesPlatform())
@@ -181,7 +215,7 @@ QStringList PlanText::assumptions(const PlanAnswer& answer) {
         lines << labelled(tr("Mean time to repair"), inputs.mttr > 0 ? time(inputs.mttr) : tr("never"));
     if (inputs.axis.path != kPlanScheduler)
         lines << labelled(tr("Scheduler"), toQString(inputs.scheduler.empty() ? schedulersText(file) : inputs.scheduler));
-    lines << starNote(answer) << labelled(evidence(answer).text, evidence(answer).detail)
+    lines << caveats(answer) << labelled(evidence(answer).text, evidence(answer).detail)
           << tr("Simulated by Clusterloom %1 with the network model %2, seeds %3 to %4.")
                  .arg(QCoreApplication::applicationVersion(), toQString(file.network.text()), QString::number(file.seed),
                       QString::number(file.seed + answer.nights() - 1));
@@ -192,13 +226,16 @@ QStringList PlanText::assumptions(const PlanAnswer& answer) {
 QString PlanText::command(const PlanAnswer& answer, const DocumentState& document) {
     const ScenarioFile& file = *answer.basis->file;
     const std::string path = (document.path.isEmpty() ? document.source : document.path).toStdString();
-    const bool saved = !path.empty() && (document.saved.whatIf.neutral() ? document.saved.file == answer.basis->file
-                                                                         : document.saved == document.model);
+    const bool saved = !path.empty() && (document.saved.whatIf.neutral()
+                                             ? document.saved.file &&
+                                                   (*document.saved.file == file || differOnlyInPlan(*document.saved.file, file))
+                                             : document.saved == document.model);
     std::vector<std::string> words{"clusterloom", "sweep", saved ? path : "SCENARIO.json"};
     if (saved && isWorkloadAlone(file, path)) {
         words.insert(words.end(), {"--network", file.network.text()});
         if (const auto* platform = std::get_if<FileReference>(&file.platform))
             words.insert(words.end(), {"--platform", platform->path});
+        if (const auto* platform = std::get_if<Spec>(&file.platform)) words.insert(words.end(), {"--platform", platform->text()});
     }
     for (std::string& word : sweepOptions(answer)) words.push_back(std::move(word));
     return toQString(shellLine(words)) + (saved ? QString() : "  # " + tr("save the scenario under this name first"));

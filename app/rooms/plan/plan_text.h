@@ -35,8 +35,10 @@ public:
     static const PlanAlternative* savingLinks(const PlanAnswer& answer);
     // How many nights were simulated, and how sure that makes the answer.
     static Headline evidence(const PlanAnswer& answer);
-    // Empty where the cluster keeps its topology.
-    static QString starNote(const PlanAnswer& answer);
+    // What makes the answer less true than it looks, the gravest first.
+    static QStringList caveats(const PlanAnswer& answer);
+    // Tasks that wait for each other take longer than the deadline.
+    static bool chainIsTooLong(const PlanAnswer& answer);
     static QStringList assumptions(const PlanAnswer& answer);
     // With a placeholder for the file unless the answer is of the scenario as saved.
     static QString command(const PlanAnswer& answer, const DocumentState& document);
@@ -44,6 +46,7 @@ public:
 private:
     static QString sentences(QStringList parts);
     static Headline nothingEnough(const PlanAnswer& answer);
+    static QString nodeSize(const PlanAnswer& answer);
     static QString neighbours(const PlanAnswer& answer);
 };
 

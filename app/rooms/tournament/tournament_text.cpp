@@ -7,7 +7,6 @@
 #include "app/session/run_words.h"
 #include "app/session/text.h"
 #include "core/base/shell_text.h"
-#include "core/scenario/cluster_settings.h"
 
 namespace loom {
 
@@ -53,8 +52,7 @@ QString TournamentText::caseName(const TournamentQuestion& question, std::size_t
     const TournamentCluster& own = question.clusterOf(caseIndex);
     const bool scaled = own.nodesFactor != 1 || own.bandwidthFactor != 1;
     if (question.clusters.size() == 1 && !scaled) return workflow;
-    const bool star = scaled && !keepsTopology(question.workflowOf(caseIndex).platform);
-    const QString where = star ? tr("%1, on one switch").arg(cluster(own)) : cluster(own);
+    const QString where = cluster(own);
     return question.workflows.size() == 1 ? where : listed({workflow, where});
 }
 

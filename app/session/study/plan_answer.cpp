@@ -23,29 +23,19 @@ bool meetsShare(std::size_t inTime, std::size_t nights, double share) {
 
 PlanOutcome outcomeOf(const PlanPoint& point, const NightCache::Point& known, std::size_t nights, const PlanInputs& inputs) {
     const std::span<const double> makespans = std::span(known.makespans).first(nights);
-    std::vector<double> sorted(makespans.begin(), makespans.end());
-    std::ranges::sort(sorted);
+    const auto [shortest, longest] = std::ranges::minmax(makespans);
     const auto nightOf = [&](double makespan) {
         return static_cast<std::size_t>(std::ranges::find(makespans, makespan) - makespans.begin());
     };
-    PlanOutcome outcome{point, nights};
-    outcome.inTime = static_cast<std::size_t>(std::ranges::upper_bound(sorted, inputs.deadline) - sorted.begin());
-    outcome.unfinished = static_cast<std::size_t>(std::ranges::count(sorted, kEndless));
+    PlanOutcome outcome{deadlineFigures(makespans, inputs.deadline, known.nodes * inputs.price), point};
     const ShareInterval interval = wilson95(outcome.inTime, nights);
     outcome.shareLow = interval.low;
     outcome.shareHigh = interval.high;
     outcome.enough = meetsShare(outcome.inTime, nights, inputs.share);
-    outcome.steady = sorted.front() == sorted.back();
-    std::ranges::transform(std::array{0.05, 0.25, 0.5, 0.75, 0.95}, outcome.done.begin(),
-                           [&](double share) { return nearestRankQuantile(sorted, share); });
+    outcome.steady = shortest == longest;
     outcome.nodes = known.nodes;
-    outcome.mean = outcome.cost = kEndless;
-    if (outcome.unfinished < nights) {
-        outcome.mean = mean(std::span(sorted).first(nights - outcome.unfinished));
-        outcome.cost = outcome.mean / 3600 * known.nodes * inputs.price;
-    }
     outcome.medianNight = nightOf(outcome.median());
-    outcome.worstNight = nightOf(sorted.back());
+    outcome.worstNight = nightOf(longest);
     if (outcome.unfinished > 0) outcome.failure = known.failure;
     return outcome;
 }
@@ -125,28 +115,47 @@ private:
         });
     }
 
-    bool refineColumns() {
+    // Halves the gap between the least size that is enough and the one tried before it; false where there is none.
+    bool addSizeBetween(std::vector<std::string>& sizes) const {
+        const std::size_t chosen = answer_.chosen;
+        if (answer_.inputs.axis.path != kClusterNodes || chosen == 0 || !answer_.columns[chosen].enough) return false;
+        const double step = answer_.basis->cluster.nodeStep, below = settingNumber(sizes[chosen - 1]);
+        const double half = std::floor((settingNumber(sizes[chosen]) - below) / step / 2) * step;
+        if (half > 0) sizes.insert(sizes.begin() + static_cast<std::ptrdiff_t>(chosen), settingText(below + half));
+        return half > 0;
+    }
+
+    // The columns, then the cells.
+    [[nodiscard]] std::vector<PlanPoint> gridOf(const std::vector<std::string>& values) const {
         const PlanInputs& inputs = answer_.inputs;
         std::vector<PlanPoint> points;
-        for (const std::string& value : answer_.values) points.push_back(pointOf({{inputs.axis.path, value}}));
+        for (const std::string& value : values) points.push_back(pointOf({{inputs.axis.path, value}}));
         for (const std::string& second : answer_.secondValues)
-            for (const std::string& value : answer_.values)
+            for (const std::string& value : values)
                 points.push_back(pointOf({{inputs.axis.path, value}, {inputs.second.path, second}}));
+        return points;
+    }
+
+    bool refineColumns() {
+        const PlanInputs& inputs = answer_.inputs;
+        std::vector<std::string> values = answer_.values;
         const FailurePlan& failures = answer_.basis->file->failures;
         const bool failing = inputs.mttf > 0 || inputs.varies(kClusterMttf) || !failures.randomCuts.empty() ||
                              failures.random.size() > (answer_.basis->cluster.mttf > 0 ? 1u : 0u);
         const std::size_t most = answer_.secondValues.empty() ? mostNights() : std::min(mostNights(), kHeatMapNights);
-        for (std::size_t nights = 1; !answer_.settled; nights = std::min(most, nights == 1              ? kFirstNights
-                                                                               : nights == kFirstNights ? 50
-                                                                                                        : 2 * nights)) {
-            const std::vector<PlanOutcome> outcomes = measure(points, nights);
+        for (std::size_t nights = 1; !answer_.settled;) {
+            const std::vector<PlanOutcome> outcomes = measure(gridOf(values), nights);
             if (outcomes.empty()) return false;
+            answer_.values = values;
             const auto cells = outcomes.begin() + std::ssize(answer_.values);
             answer_.columns.assign(outcomes.begin(), cells);
             answer_.cells.assign(cells, outcomes.end());
             answer_.chosen = chosenColumn(answer_.columns, inputs.axis.path);
             answer_.steady = nights > 1 && !failing && std::ranges::all_of(outcomes, &PlanOutcome::steady);
-            answer_.settled = nights == most || answer_.steady || sharesAreSure();
+            if (nights == most || answer_.steady || sharesAreSure())
+                answer_.settled = !addSizeBetween(values);
+            else
+                nights = std::min(most, nights == 1 ? kFirstNights : nights == kFirstNights ? 50 : 2 * nights);
             news_ = true;
         }
         return true;
@@ -170,9 +179,12 @@ private:
 
     // Gives a size up as soon as it is late too often.
     std::optional<PlanOutcome> leastSize(const PlanInputs& inputs, std::size_t nights) {
-        const PlanAxis& sizes = inputs.axis.path == kClusterNodes ? inputs.axis : answer_.basis->defaults.axis;
+        const std::vector<std::string> sizes =
+            inputs.axis.path == kClusterNodes
+                ? answer_.values
+                : axisValues(answer_.basis->defaults.axis, kMostPlanColumns, inputs, *answer_.basis);
         std::vector<PlanOutcome> tried;
-        for (const std::string& size : axisValues(sizes, kMostPlanColumns, inputs, *answer_.basis)) {
+        for (const std::string& size : sizes) {
             const PlanPoint point = planPoint(inputs, *answer_.basis, {{kClusterNodes, size}});
             for (std::size_t some = std::min(nights, kFirstNights / 2);; some = std::min(nights, 2 * some)) {
                 tried = measure({point}, some);
@@ -223,15 +235,14 @@ Status answerPlan(const PlanBasisPtr& basis, const PlanInputs& inputs, bool with
 std::vector<std::string> sweepOptions(const PlanAnswer& answer) {
     PlanPoint varied{{answer.inputs.axis.path, commaSeparated(answer.values)}};
     if (!answer.cells.empty()) varied.push_back({answer.inputs.second.path, commaSeparated(answer.secondValues)});
-    const std::uint64_t seed = answer.basis->file->seed;
-    varied.push_back({"seed", std::to_string(seed) + ".." + std::to_string(seed + answer.nights() - 1)});
     std::vector<std::string> words;
     for (const Setting& setting : planPoint(answer.inputs, *answer.basis, varied)) {
         const bool scheduler = setting.path == kPlanScheduler;
         words.emplace_back(scheduler ? "--schedulers" : "--vary");
         words.push_back(scheduler ? setting.value : setting.path + "=" + setting.value);
     }
-    words.emplace_back("--csv");
+    words.insert(words.end(), {"--repeat", std::to_string(answer.nights()), "--deadline", settingText(answer.inputs.deadline),
+                               "--price", settingText(answer.inputs.price)});
     return words;
 }
 

@@ -1,29 +1,24 @@
 // What the simulated nights say about a plan.
 #pragma once
 
-#include <array>
 #include <functional>
 #include <map>
 #include <optional>
 
 #include "app/session/study/plan_question.h"
+#include "sim/sweep/deadline_figures.h"
 
 namespace loom {
 
-// The nights of one point. A night that does not finish is late and takes infinitely long.
-struct PlanOutcome {
+// The nights of one point.
+struct PlanOutcome : DeadlineFigures {
     PlanPoint point{};
-    std::size_t nights = 0, inTime = 0, unfinished = 0;
     double shareLow = 0, shareHigh = 1;  // 95 % interval of the share in time
     bool enough = false;                 // the share in time is at least the one asked for
     bool steady = false;                 // all nights take equally long
-    std::array<double, 5> done{};        // s: the quantiles 5, 25, 50, 75 and 95 %
-    double mean = 0, cost = 0;           // s and money, over the nights that finish; infinite without any
     std::uint32_t nodes = 0;             // 0: the point cannot be built
     std::size_t medianNight = 0, worstNight = 0;
     std::string failure{};  // of the first night that does not finish
-    [[nodiscard]] double share() const { return static_cast<double>(inTime) / static_cast<double>(nights); }
-    [[nodiscard]] double median() const { return done[2]; }
 };
 
 struct PlanAlternative {
@@ -61,7 +56,7 @@ struct NightCache {
 Status answerPlan(const PlanBasisPtr& basis, const PlanInputs& inputs, bool withRates, NightCache& cache, Progress& progress,
                   const std::function<void(PlanAnswerPtr)>& publish);
 
-// The options of `clusterloom sweep` that print every night of the chart, or of the heat map where there is one.
+// The options of `clusterloom sweep` that print the figures of the chart, or of the heat map where there is one.
 std::vector<std::string> sweepOptions(const PlanAnswer& answer);
 
 }  // namespace loom

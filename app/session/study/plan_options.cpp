@@ -18,6 +18,8 @@ constexpr PlanNumberOption kNumberOptions[]{
     {"share", &PlanInputs::share, kPlanShare},
     {"price", &PlanInputs::price, kPlanPrice},
     {"nodes", &PlanInputs::nodes, kPlanNodes},
+    {"cores", &PlanInputs::cores, kPlanCores},
+    {"memory", &PlanInputs::memory, kPlanMemory},
     {"link", &PlanInputs::bandwidth, kPlanBandwidth},
     {"mttf", &PlanInputs::mttf, kAnyTime},
     {"mttr", &PlanInputs::mttr, kAnyTime},
@@ -45,7 +47,7 @@ QMap<QString, QString> planOptions(const PlanInputs& inputs, const PlanBasis& ba
     const QMap<QString, QString> defaults = everyOption(basis.defaults);
     QMap<QString, QString> options = everyOption(inputs);
     for (auto each = defaults.begin(); each != defaults.end(); ++each)
-        if (options[each.key()] == each.value()) options.remove(each.key());
+        if (options[each.key()] == each.value() && each.key() != "deadline") options.remove(each.key());
     return options;
 }
 

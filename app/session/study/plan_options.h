@@ -1,4 +1,4 @@
-// The planner's inputs as names and texts, for command lines that repeat a figure.
+// The planner's inputs as names and texts, for the scenario's key "plan" and for command lines that repeat a figure.
 #pragma once
 
 #include <QMap>
@@ -8,7 +8,7 @@
 
 namespace loom {
 
-// Those that differ from the defaults.
+// The deadline, whose default moves with the scenario, and those that differ from the defaults.
 QMap<QString, QString> planOptions(const PlanInputs& inputs, const PlanBasis& basis);
 // The defaults with these options; what cannot be read is ignored.
 PlanInputs planInputsOf(const QMap<QString, QString>& options, const PlanBasis& basis);

@@ -2,13 +2,17 @@
 
 #include <algorithm>
 #include <cmath>
+#include <filesystem>
 #include <set>
 
 #include "app/session/scenario_numbers.h"
 #include "app/session/scheduler_text.h"
 #include "app/session/text.h"
+#include "core/import/importer.h"
 #include "core/scenario/scheduler_choice.h"
+#include "core/scenario/workload_sources.h"
 #include "core/tournament/tournament.h"
+#include "core/trace/metrics.h"
 #include "sim/session.h"
 #include "sim/sweep/axis.h"
 
@@ -24,6 +28,8 @@ PlanInputs defaultInputs(const PlanBasis& basis, double makespan, std::size_t si
     PlanInputs inputs{.deadline = roundedUpTime(makespan * 1.05),
                       .nodes = nodes,
                       .bandwidth = cluster.bandwidth,
+                      .cores = std::max<double>(cluster.cores, basis.leastCores),
+                      .memory = cluster.memory,
                       .mttf = cluster.mttf,
                       .mttr = cluster.mttf > 0 ? cluster.mttr : roundedUpTime(makespan / 10)};
     for (const double nights : {5, 20, 100, 200, 500, 1000})
@@ -34,6 +40,26 @@ PlanInputs defaultInputs(const PlanBasis& basis, double makespan, std::size_t si
     std::erase(inputs.schedulers, own);
     inputs.schedulers.insert(inputs.schedulers.begin(), own);
     return inputs;
+}
+
+// A run squeezes an imported task that is too wide onto one node, for the same time. A plan must not, so the files are asked.
+void readDemands(PlanBasis& basis, const TaskGraph& graph) {
+    const auto fit = [&](const TaskGraph& tasks) {
+        for (const double cores : tasks.coreCounts())
+            basis.leastCores = std::max(basis.leastCores, std::min(cores, kMostClusterCores));
+    };
+    fit(graph);
+    for (std::size_t task = 0; task < graph.taskCount(); ++task)
+        basis.taskMemory = std::max(basis.taskMemory, graph.memory(TaskId(task)));
+    forEachWorkloadSource(*basis.file, [&](const WorkloadSource& source, const std::string&) {
+        const auto* reference = std::get_if<FileReference>(&source);
+        if (reference == nullptr) return;
+        const Result<ImportedWorkload> read =
+            importWorkload((std::filesystem::path(basis.file->baseFolder) / reference->path).string(), reference->assume);
+        if (!read) return;
+        if (!read->spansNodes) fit(*read->graph);
+        basis.importWarnings.insert(basis.importWarnings.end(), read->warnings.begin(), read->warnings.end());
+    });
 }
 
 // The nearest of 1, 2 and 5 times a power of ten.
@@ -87,6 +113,8 @@ Result<PlanBasisPtr> planBasisOf(const std::shared_ptr<const ScenarioFile>& file
                     graph.taskCount(),
                     (*scenario)->platform->totalCores(),
                     roundedUpTime(2 * makespan * cluster->nodes)};
+    readDemands(basis, graph);
+    basis.longestChain = computeMetrics(**run).criticalPathSeconds;
     basis.defaults = defaultInputs(basis, makespan, graph.taskCount() + graph.edgeCount() + cluster->nodes);
     return std::make_shared<const PlanBasis>(std::move(basis));
 }
@@ -94,7 +122,7 @@ Result<PlanBasisPtr> planBasisOf(const std::shared_ptr<const ScenarioFile>& file
 PlanInputs withNewDefaults(PlanInputs inputs, const PlanInputs& before, const PlanBasis& basis) {
     const PlanInputs& now = basis.defaults;
     for (const auto number : {&PlanInputs::deadline, &PlanInputs::nodes, &PlanInputs::bandwidth, &PlanInputs::mttf,
-                              &PlanInputs::mttr, &PlanInputs::mostNights})
+                              &PlanInputs::mttr, &PlanInputs::mostNights, &PlanInputs::cores, &PlanInputs::memory})
         if (inputs.*number == before.*number) inputs.*number = now.*number;
     if (inputs.schedulers == before.schedulers) inputs.schedulers = now.schedulers;
     const auto gone = [&](const PlanAxis& axis) { return defaultAxis(axis.path, inputs, basis).path.empty(); };
@@ -117,6 +145,11 @@ PlanAxis defaultAxis(const std::string& path, const PlanInputs& inputs, const Pl
     }
     const std::optional<ScenarioNumber> number = findNumber(*basis.file, path);
     if (!number) return {};
+    if (path == "platform.cores" && basis.leastCores > 1) {
+        NumberRange fitting = kPlanCores;
+        fitting.low = basis.leastCores;
+        return within(fitting, basis.leastCores, 4 * inputs.cores);
+    }
     const double value = number->value.value_or(0);
     if (value > 0 && std::isfinite(value))
         return within(number->range, value / 2, value * 2 + (number->range.whole && value < 4 ? 2 : 0));
@@ -171,6 +204,8 @@ PlanPoint planPoint(const PlanInputs& inputs, const PlanBasis& basis, const Plan
         set(kClusterNodes, inputs.nodes, own.nodes);
         set(kClusterBandwidth, inputs.bandwidth, own.bandwidth);
     }
+    if (!inputs.variesNode("cores")) set(kClusterCores, inputs.cores, own.cores);
+    if (!inputs.variesNode("memory")) set(kClusterMemory, inputs.memory, own.memory);
     set(kClusterMttf, inputs.mttf, own.mttf);
     if (inputs.mttf > 0 || isVaried(kClusterMttf)) {
         set(kClusterMttr, inputs.mttr, own.mttr);

@@ -15,6 +15,8 @@ namespace loom {
 inline constexpr const char* kPlanScheduler = "scheduler";
 inline constexpr std::size_t kMostPlanColumns = 17, kMostPlanRows = 8;
 inline constexpr NumberRange kPlanNodes{Dimension::number, 1, 100'000, true};
+inline constexpr NumberRange kPlanCores{Dimension::number, 1, kMostClusterCores, true};
+inline constexpr NumberRange kPlanMemory{Dimension::memory, 0, 1e18};
 inline constexpr NumberRange kPlanBandwidth{Dimension::bandwidth, 1e-6, 1e15};
 inline constexpr NumberRange kPlanShare{Dimension::number, 0.001, 1, false, true};
 inline constexpr NumberRange kPlanPrice{Dimension::number, 0, 1e9};
@@ -34,6 +36,7 @@ struct PlanInputs {
     double price = 0.5;   // of a node for an hour
     QString currency = QStringLiteral("EUR");
     double nodes = 1, bandwidth = 1;        // where they are on no axis
+    double cores = 1, memory = 0;           // of a node; 0: unlimited
     double mttf = 0, mttr = 0;              // 0: never
     double mostNights = 1;                  // of one point
     std::string scheduler{};                // empty: the scenario's
@@ -43,6 +46,10 @@ struct PlanInputs {
     // A number of the platform is on an axis, which `nodes` and `bandwidth` would override.
     [[nodiscard]] bool variesPlatform() const {
         return axis.path.starts_with("platform.") || second.path.starts_with("platform.");
+    }
+    [[nodiscard]] bool variesNode(const char* key) const {
+        const auto isIt = [&](const std::string& path) { return path.starts_with("platform.") && path.ends_with(key); };
+        return isIt(axis.path) || isIt(second.path);
     }
     friend bool operator==(const PlanInputs&, const PlanInputs&) = default;
 };
@@ -56,6 +63,10 @@ struct PlanBasis {
     std::uint32_t cores = 0;
     double noticeableMttf = 1;  // s; a node fails in about one night of three
     PlanInputs defaults{};
+    double leastCores = 1;    // of a node, so that the widest task fits
+    double taskMemory = 0;    // B, the most that a task needs
+    double longestChain = 0;  // s; no number of nodes is faster
+    std::vector<std::string> importWarnings{};
 };
 using PlanBasisPtr = std::shared_ptr<const PlanBasis>;
 using PlanPoint = std::vector<Setting>;

@@ -3,10 +3,14 @@
 #include <algorithm>
 #include <cmath>
 
+#include <QCoreApplication>
+
 #include "app/session/moved_path.h"
 #include "app/session/studio.h"
 #include "app/session/study/plan_options.h"
+#include "app/session/study/variant.h"
 #include "app/session/text.h"
+#include "core/scenario/capacity_question.h"
 #include "core/scenario/workload_sources.h"
 
 namespace loom {
@@ -19,6 +23,7 @@ Planner::Planner(Studio* studio) : studio_(studio) {
     connect(studio, &Studio::opened, this, [this] {
         inputs_ = {.share = inputs_.share, .price = inputs_.price, .currency = inputs_.currency};
         defaults_ = {};
+        stored_.clear();
         file_ = nullptr;
         update();
     });
@@ -46,6 +51,45 @@ void Planner::edit(const std::function<void(PlanInputs&)>& change) {
     if (!basis_) return;
     PlanInputs inputs = inputs_;
     change(inputs);
+    const PlanInputs before = inputs_;
+    ask(std::move(inputs));
+    if (inputs_ == before) return;
+    StoredPlan kept;
+    for (const char* key : {"answer", "seeds", "version"})
+        if (stored_.contains(key)) kept[key] = stored_[key];
+    store(std::move(kept), tr("the plan's question"));
+}
+
+void Planner::showHeatMap() {
+    if (!basis_ || !inputs_.second.path.empty()) return;
+    PlanInputs inputs = inputs_;
+    inputs.second = defaultAxis(inputs.axis.path == kClusterNodes ? kClusterBandwidth : kClusterNodes, inputs, *basis_);
+    ask(std::move(inputs));
+}
+
+void Planner::keepAnswer(const QString& sentence) {
+    store({{"answer", sentence.toStdString()},
+           {"seeds", std::to_string(file_->seed) + ".." + std::to_string(file_->seed + answer_->nights() - 1)},
+           {"version", QCoreApplication::applicationVersion().toStdString()}},
+          tr("keep the answer"));
+}
+
+QString Planner::stored(const char* key) const { return stored_.contains(key) ? toQString(stored_.at(key)) : QString(); }
+
+// The inputs are added to `plan`.
+void Planner::store(StoredPlan plan, const QString& what) {
+    for (const auto& [key, value] : planOptions(inputs_, *basis_).toStdMap()) plan[key.toStdString()] = value.toStdString();
+    if (plan == stored_) return;
+    stored_ = std::move(plan);
+    // A night that is being watched gives way to the scenario it was made of.
+    const Model model = showsVariant(*studio_) ? Model{file_, {}} : studio_->document().model();
+    auto file = std::make_shared<ScenarioFile>(*model.file);
+    file->plan = stored_;
+    studio_->document().edit({std::move(file), model.whatIf}, what);
+}
+
+void Planner::ask(PlanInputs inputs) {
+    inputs.cores = std::max(inputs.cores, basis_->leastCores);
     inputs.nodes = std::ceil(inputs.nodes / basis_->cluster.nodeStep) * basis_->cluster.nodeStep;
     if (inputs.axis.path.empty()) inputs.axis = defaults_.axis;
     if (inputs.second.path == inputs.axis.path) inputs.second = {};
@@ -58,8 +102,7 @@ QMap<QString, QString> Planner::options() const { return answer_ ? planOptions(a
 
 void Planner::setOptions(const QMap<QString, QString>& options) {
     awaitedOptions_ = options;
-    if (!options.isEmpty())
-        edit([this](PlanInputs& inputs) { inputs = planInputsOf(std::exchange(awaitedOptions_, {}), *basis_); });
+    if (!options.isEmpty()) update();
 }
 
 void Planner::setStopped(bool stopped) {
@@ -77,15 +120,25 @@ void Planner::select(std::optional<std::size_t> column) {
     emit changed();
 }
 
+void Planner::followDocument() {
+    const FilePtr before = std::exchange(file_, studio_->original());
+    if (before == file_ || (before && file_ && differOnlyInPlan(*before, *file_))) return;
+    for (PlanAxis* axis : {&inputs_.axis, &inputs_.second})
+        if (before && file_) axis->path = movedPath(axis->path, *before, *file_);
+    basis_ = nullptr;
+    answer_ = nullptr;
+    selected_.clear();
+    stopped_ = false;
+}
+
 void Planner::update() {
-    if (studio_->original() != file_) {
-        for (PlanAxis* axis : {&inputs_.axis, &inputs_.second})
-            if (file_ && studio_->original()) axis->path = movedPath(axis->path, *file_, *studio_->original());
-        file_ = studio_->original();
-        basis_ = nullptr;
-        answer_ = nullptr;
-        selected_.clear();
-        stopped_ = false;
+    followDocument();
+    if (basis_ && (file_->plan != stored_ || !awaitedOptions_.isEmpty())) {
+        stored_ = file_->plan;
+        QMap<QString, QString> options;
+        for (const auto& [key, value] : stored_) options[toQString(key)] = toQString(value);
+        options.insert(std::exchange(awaitedOptions_, {}));
+        return ask(planInputsOf(options, *basis_));
     }
     error_.reset();
     if (!wanted_ || stopped_ || !hasJob()) {
@@ -119,20 +172,20 @@ void Planner::findBasis() {
             }
             basis_ = *basis;
             cache_ = std::make_shared<NightCache>();
-            edit([this](PlanInputs& inputs) {
-                inputs = withNewDefaults(inputs, std::exchange(defaults_, basis_->defaults), *basis_);
-                if (!awaitedOptions_.isEmpty()) inputs = planInputsOf(std::exchange(awaitedOptions_, {}), *basis_);
-            });
+            PlanInputs inputs = withNewDefaults(inputs_, std::exchange(defaults_, basis_->defaults), *basis_);
+            if (stored_.contains("deadline")) inputs.deadline = inputs_.deadline;
+            ask(std::move(inputs));
         });
     });
 }
 
 void Planner::watch(const PlanPoint& point, std::size_t night, const QString& title) {
-    opening_.start([this, basis = answer_->basis, point, night, title](Progress&, const StudyJob::Post& post) {
+    opening_.start([this, basis = answer_->basis, of = file_, point, night, title](Progress&, const StudyJob::Post& post) {
         Result<ScenarioFile> file = nightScenario(*basis, point, night);
         if (!file) return post([this, error = file.error()] { emit studio_->failed(registryText(error.text())); });
-        post([this, basis, title, made = std::make_shared<const ScenarioFile>(std::move(*file))] {
-            studio_->showVariant(made, basis->file, title);
+        file->plan = of->plan;
+        post([this, of, title, made = std::make_shared<const ScenarioFile>(std::move(*file))] {
+            studio_->showVariant(made, of, title);
         });
     });
 }

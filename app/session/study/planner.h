@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 
 #include <QMap>
@@ -26,11 +27,17 @@ public:
     // Null without tasks, and until the scenario has run once.
     [[nodiscard]] const PlanBasisPtr& basis() const { return basis_; }
     [[nodiscard]] const PlanInputs& inputs() const { return inputs_; }
-    // Both do nothing without a basis.
+    // Both do nothing without a basis, and are undoable edits of the document's key "plan".
     void edit(const std::function<void(PlanInputs&)>& change);
     // Puts a path on an axis. Nodes that leave the first axis stay at the selected size.
     void vary(PlanAxis PlanInputs::*axis, const std::string& path);
-    // The inputs as text; those that are set wait for a basis.
+    // Gives the second axis a path if it has none, without editing the document.
+    void showHeatMap();
+    // Writes the question into the document with this sentence about its answer, the seeds and the version.
+    void keepAnswer(const QString& sentence);
+    // A member of the document's key "plan"; empty if absent.
+    [[nodiscard]] QString stored(const char* key) const;
+    // The inputs as text; those that are set wait for a basis and do not edit the document.
     [[nodiscard]] QMap<QString, QString> options() const;
     void setOptions(const QMap<QString, QString>& options);
     // May be null, or of earlier inputs.
@@ -52,6 +59,11 @@ signals:
     void changed();
 
 private:
+    using StoredPlan = std::map<std::string, std::string>;
+
+    void ask(PlanInputs inputs);
+    void store(StoredPlan plan, const QString& what);
+    void followDocument();
     void update();
     void findBasis();
 
@@ -61,6 +73,7 @@ private:
     std::shared_ptr<NightCache> cache_;  // used by the job alone
     PlanInputs inputs_, defaults_;
     QMap<QString, QString> awaitedOptions_;
+    StoredPlan stored_;  // the key "plan" as `inputs_` knows it
     PlanAnswerPtr answer_;
     std::optional<Error> error_;
     std::string selected_;  // a value of the axis

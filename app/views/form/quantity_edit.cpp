@@ -44,6 +44,8 @@ Result<double> QuantityEdit::read(const QString& typed) const {
     const QString word = typed.trimmed();
     if (special_ && (word.isEmpty() || word.compare(specialWord_, Qt::CaseInsensitive) == 0 || (word == "0" && *special_ == 0)))
         return *special_;
+    if (special_ && special_ == value_ && range_.dimension == Dimension::memory)
+        return readField(word, range_, "1 GB");  // "unlimited" has no unit to lend
     return readField(word, range_, value_ ? textOf(*value_) : QString());
 }
 

@@ -163,7 +163,7 @@ QString SpecEditor::wrongIn(const Field& field) const {
     if (!again || *again != one) return tr("%1 cannot stand in a list of parameters").arg(toQString(value));
     const RegistryEntry alone{entry_->name, {}, {}, {*field.param}};
     const Result<Params> checked = checkParams(one, alone);
-    return checked ? QString() : toQString(checked.error().text());
+    return checked ? QString() : registryText(checked.error().text());
 }
 
 void SpecEditor::check(const Field& field) {
@@ -196,7 +196,7 @@ QString SpecEditor::wrong() const {
         if (const QString wrong = wrongIn(field); !wrong.isEmpty()) return wrong;
     }
     const Result<Params> checked = checkParams(spec(), *entry_);
-    return checked ? QString() : toQString(checked.error().text());
+    return checked ? QString() : registryText(checked.error().text());
 }
 
 }  // namespace loom

@@ -85,7 +85,7 @@ Assumptions AssumptionsForm::assumptions() const {
 QString AssumptionsForm::wrong() const {
     Assumptions assumptions;
     const Status status = read(assumptions);
-    return status ? QString() : toQString(status.error().text());
+    return status ? QString() : registryText(status.error().text());
 }
 
 void AssumptionsForm::edited() {

@@ -15,9 +15,6 @@ namespace loom {
 class AssumptionsForm;
 class Studio;
 
-// Something stands in place of what the file leaves out, or is left out itself.
-[[nodiscard]] inline bool wantsReading(const ImportReport& report) { return !report.assumed.empty() || !report.dropped.empty(); }
-
 // GUI thread. Follows the document. Applying reads the file again in the background; it is one undoable edit, or none when that
 // fails or is cancelled.
 class ImportDialog : public QDialog {

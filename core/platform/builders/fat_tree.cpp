@@ -19,11 +19,12 @@ ParamDef routingParam() {
 FatTreeShape ofOrder(std::uint32_t k) { return {{k / 2, k / 2, k}, {1, k / 2, k / 2}, {1, 1, 1}}; }
 
 Result<Platform> finishTree(PlatformDraft& draft, const Params& params, std::uint64_t seed, const FatTreeShape& shape,
-                            const ClusterLinks& links, const FatTreeOptions& options, std::string description) {
+                            const ClusterLinks& links, const FatTreeOptions& options, std::string description, std::size_t used = 0) {
     const Result<std::vector<std::uint64_t>> sizes = fatTreeSizes(shape, kMostShapeCables);
     if (!sizes) return sizes.error();
     const Result<ClusterHosts> hosts = addClusterHosts(draft, params, sizes->front(), seed);
     if (!hosts) return hosts.error();
+    if (const Status kept = keepUsedNodes(draft, hosts->count, used); !kept) return kept.error();
     std::unique_ptr<const Zone> zone = addFatTree(draft, *hosts, shape, links, options);
     const std::uint32_t leaf = shape.children.front();
     for (std::size_t i = 0; i < hosts->count; ++i) draft.node(i).group = "rack" + std::to_string(i / leaf);
@@ -41,7 +42,7 @@ Result<Platform> buildFatTree(const Params& params, std::uint64_t seed, std::str
     }
     PlatformDraft draft;
     const ClusterLinks links = clusterLinks(params);
-    return finishTree(draft, params, seed, shape, links, {upChoice(params)}, std::move(description));
+    return finishTree(draft, params, seed, shape, links, {upChoice(params)}, std::move(description), static_cast<std::size_t>(params.integer("used")));
 }
 
 Result<Platform> buildLeafSpine(const Params& params, std::uint64_t seed, std::string description) {
@@ -63,7 +64,7 @@ PlatformBuilder fatTreeBuilder() {
     return {{"fat-tree", "levels of switches with full bisection: k^3/4 nodes of order k, or any shape as SimGrid's FAT_TREE",
              "Leiserson 1985; Al-Fares et al., SIGCOMM 2008",
              ParamDefs{integerParam("k", "4", 2, 72, "ports of a switch, even; k pods, k^3/4 nodes"),
-                       textParam("shape", "", "children;parents;cables of the levels, as 4x4;1x2;1x2; replaces k")} +
+                       textParam("shape", "", "children;parents;cables of the levels, as 4x4;1x2;1x2; replaces k"), usedParam()} +
                  portParams() + ParamDefs{routingParam()} + linkParams() + nodeParams(StorageNode::none)},
             buildFatTree};
 }

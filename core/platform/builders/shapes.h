@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <string>
 
+#include "core/platform/builders/params.h"
 #include "core/platform/zones/cluster_links.h"
 #include "core/platform/zones/fat_tree.h"
 #include "core/platform/zones/shape_text.h"
@@ -11,6 +12,17 @@
 namespace loom {
 
 inline constexpr std::uint64_t kMostShapeCables = 400'000;
+
+inline ParamDef usedParam() { return integerParam("used", "0", 0, 1e6, "nodes that compute, from the first; the others only forward; 0 = all"); }
+
+inline Status keepUsedNodes(PlatformDraft& draft, std::size_t count, std::size_t used) {
+    if (used > count) return failure("parameter 'used' is more than the " + std::to_string(count) + " nodes of this shape");
+    for (std::size_t i = used; used > 0 && i < count; ++i) {
+        draft.node(i).cores = 0;
+        draft.node(i).accelerators.clear();
+    }
+    return Done{};
+}
 
 // "4x4;1x2" for what SimGrid writes "4,4;1,2": a comma ends an argument of registry text.
 inline Result<std::vector<std::vector<std::uint32_t>>> crossedLists(std::string text) {

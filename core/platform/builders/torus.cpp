@@ -18,6 +18,7 @@ Result<Platform> build(const Params& params, std::uint64_t seed, std::string des
     PlatformDraft draft;
     const Result<ClusterHosts> hosts = addClusterHosts(draft, params, *count, seed);
     if (!hosts) return hosts.error();
+    if (const Status kept = keepUsedNodes(draft, *count, static_cast<std::size_t>(params.integer("used"))); !kept) return kept.error();
     const ClusterLinks links = clusterLinks(params);
     std::unique_ptr<const Zone> zone = addTorus(draft, *hosts, dimensions, links, "torus");
     return draft.finish(std::make_shared<OneZone>(std::move(zone), links.loopback.has_value()), NodeId::none(),
@@ -29,7 +30,7 @@ Result<Platform> build(const Params& params, std::uint64_t seed, std::string des
 PlatformBuilder torusBuilder() {
     return {{"torus", "a grid of nodes that wraps around in every dimension, routed one dimension after the other",
              "Dally, IEEE TC 1990",
-             ParamDefs{textParam("dims", "4x4x4", "sizes of the dimensions; the first varies fastest")} + portParams() + linkParams() +
+             ParamDefs{textParam("dims", "4x4x4", "sizes of the dimensions; the first varies fastest"), usedParam()} + portParams() + linkParams() +
                  nodeParams(StorageNode::none)},
             build};
 }

@@ -253,6 +253,8 @@ private slots:
         doubleClick({60, 60});
         drag(shape("task1").center(), {900, 60});
         doubleClick({60, 60});
+        QVERIFY(fill("field_duration", "2 h"));
+        QTRY_VERIFY(std::ranges::count(std::get<InlineWorkload>(file().workload).tasks, 7200e9, &InlineTask::work) > 0);
         QVERIFY(fill("field_work", "3 Gflop"));
         QCOMPARE(makespan(), 3.0);
         drag(shape("task2").center(), shape("task3").center());
@@ -261,7 +263,7 @@ private slots:
         QCOMPARE(studio_->scenario()->graph->edgeBytes(EdgeId(1)), 2e6);
         drag(shape("task3").center(), shape("task1").center());
         QCOMPARE(page_->sentence().detail, "That would make a cycle: task3 → task1 → task2 → task3.");
-        QCOMPARE(history().count(), 6);
+        QCOMPARE(history().count(), 7);
         pick("task1 to task2");
         press(Qt::Key_Delete);
         QCOMPARE(makespan(), 4.0);

@@ -4,6 +4,8 @@
 #include <QLineEdit>
 #include <QTextBrowser>
 
+#include "app/session/pasted_workflow.h"
+#include "app/session/text.h"
 #include "tests/app/support/opening_test.h"
 
 using namespace loom;
@@ -28,7 +30,7 @@ private slots:
 
     void aWorkloadThatLeavesThingsOutShowsItsReport() {
         window_->openPaths({write(QStringLiteral("g.dot"), kGraph)});
-        QVERIFY(dialog("importDialog") != nullptr);
+        QVERIFY(openImportReport());
         const QString report = reportText();
         QVERIFY2(report.contains(QStringLiteral("2 tasks have no runtime and count as 0 s (first: b)")), qPrintable(report));
         QVERIFY2(report.contains(QStringLiteral("format: ")), qPrintable(report));
@@ -49,7 +51,7 @@ private slots:
 
     void assumptionsReadTheFileAgainAsOneStep() {
         window_->openPaths({write(QStringLiteral("g.dot"), kGraph)});
-        QVERIFY(dialog("importDialog") != nullptr);
+        QVERIFY(openImportReport());
         QVERIFY(waitForRun());
         const RunPtr before = studio().view().run();
         type("assumeRuntime", "10 s");
@@ -81,7 +83,7 @@ private slots:
 
     void aWrongAssumptionIsSaidAtOnce() {
         window_->openPaths({write(QStringLiteral("g.dot"), kGraph)});
-        QVERIFY(dialog("importDialog") != nullptr);
+        QVERIFY(openImportReport());
         for (const auto& [field, text] : {std::pair("assumeRuntime", "10 furlongs"), std::pair("assumeSize", "much"),
                                           std::pair("assumeCores", "1.5"), std::pair("assumeSizeFactor", "0")}) {
             type(field, text);
@@ -95,7 +97,7 @@ private slots:
 
     void anImpossibleAssumptionChangesNothing() {
         window_->openPaths({write(QStringLiteral("g.dot"), "digraph g { a; b; a -> b; }")});
-        QVERIFY(dialog("importDialog") != nullptr);
+        QVERIFY(openImportReport());
         QVERIFY(waitForRun());
         const Model before = document().model();
         child<QComboBox>("assumeRule")->setCurrentIndex(1);
@@ -121,10 +123,36 @@ private slots:
         QVERIFY(!child<QPushButton>("importApply")->isEnabled() && !child<QPushButton>("importCopy")->isEnabled());
     }
 
+    void theAssumedNodesFitTheWidestTask() {
+        window_->openPaths({write("wide.csv", "task,hours,cores\na,1,8\n")});
+        QVERIFY(openImportReport() && waitForRun());
+        QCOMPARE(studio().scenario()->graph->cores(TaskId(0)), 8u);
+    }
+
+    void cellsOfASpreadsheetArePasted() {
+        QApplication::clipboard()->setText("Task\tHours\tAfter\na\t1\tx\n");
+        QTest::keyClick(window_.get(), Qt::Key_V, Qt::ControlModifier);
+        QTRY_COMPARE(child<QLabel>("messageText")->text(), "Not pasted, line 2: no task is called 'x'");
+        QApplication::clipboard()->setText("Task\tHours\tAfter\tCores\na\t1,5\t\t8\nb\t1\ta\t2\n");
+        QTest::keyClick(window_.get(), Qt::Key_V, Qt::ControlModifier);
+        QTRY_VERIFY(document().modified());
+        QVERIFY(waitForRun());
+        QCOMPARE(studio().simulated()->run->totals.lastCommit.seconds(), 9000.0);
+    }
+
+    void commonMistakesAreSaidInChinese() {
+        window_->setLanguage(QStringLiteral("zh_CN"));
+        for (const char* rows : {"a;1;b\nb;1;a", "a;1;a", "a;x", "a;-1", "a;1 xy", "a;5 m", "a;1:30", "a;1.500", "a;1;b", "a;1\na;1", ";1", "a;1;b;c", "\"a", ""}) {
+            const QString said = registryText(readPastedWorkflow(std::string("任务;耗时;依赖\n") + rows).error().cause);
+            QVERIFY2(!said.contains(QRegularExpression("[a-z]{4}|not")), qPrintable(said));
+        }
+        window_->setLanguage(QStringLiteral("en"));
+    }
+
     void theReportSpeaksChinese() {
         window_->setLanguage(QStringLiteral("zh_CN"));
         window_->openPaths({write(QStringLiteral("g.dot"), kGraph)});
-        QVERIFY(dialog("importDialog") != nullptr);
+        QVERIFY(openImportReport());
         QVERIFY2(reportText().contains(QString::fromUtf8("2 个任务没有运行时间，按 0 s 计（第一个：b）")), qPrintable(reportText()));
         QCOMPARE(child<QDialog>("importDialog")->windowTitle(), QString::fromUtf8("导入报告"));
         window_->setLanguage(QStringLiteral("en"));

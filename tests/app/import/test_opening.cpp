@@ -151,18 +151,27 @@ private slots:
     void aWorkloadAndAPlatformAreOpenedTogether() {
         const QString graph = write(QStringLiteral("g.dot"), kGraph), platform = write(QStringLiteral("two.xml"), kPlatform);
         drop({platform, graph});
-        QVERIFY(dialog("importDialog") != nullptr);
+        QVERIFY(openImportReport());
         QVERIFY(waitForRun());
         QCOMPARE(document().path(), graph);
         QCOMPARE(platformFile(), platform.toStdString());
         QCOMPARE(studio().view().run()->scenario->graph->taskCount(), std::size_t{3});
-        QVERIFY(child<QFrame>("messageBar")->isHidden());
+        QCOMPARE(child<QLabel>("messageText")->text(), "2 tasks have no runtime and count as 0 s (first: b)");
+    }
+
+    void aDroppedRecordingIsAskedAbout() {
+        const QString path = write("trace.json", R"([{"name":"a","ph":"X","ts":0,"dur":1000000,"pid":1,"tid":1}])");
+        drop({path});
+        QVERIFY(dialog("whatItIs") != nullptr);
+        click("useMachines");
+        QTRY_COMPARE(platformFile(), path.toStdString());
+        QCOMPARE(document().title(), "before");
     }
 
     void filesWithoutAPlaceAreNamed() {
         drop({write(QStringLiteral("g.dot"), kGraph), write(QStringLiteral("h.dot"), kGraph),
               write(QStringLiteral("two.xml"), kPlatform), write(QStringLiteral("three.xml"), kPlatform)});
-        QVERIFY(dialog("importDialog") != nullptr);
+        QVERIFY(openImportReport());
         QCOMPARE(document().title(), QStringLiteral("g"));
         QVERIFY(child<QFrame>("messageBar")->isVisible());
         const QString said = child<QLabel>("messageText")->text();

@@ -134,6 +134,56 @@ private slots:
         QCOMPARE(figureOf(canvas("plan-report")), report);
     }
 
+    void theQuestionIsSavedUndoneAndRecovered() {
+        open<PlanPage>(twelveHours());
+        QTRY_VERIFY(studio_->simulated() != nullptr);
+        const PlanBasisPtr basis = studio_->planner().basis();
+        type("planDeadline", "2:30");
+        type("planPrice", "1,25");
+        const QString answer = "6 nodes finish within 2.5 h in 100 % of nights, 15.00 EUR a night.";
+        QCOMPARE(said(), answer);
+        press("keepPlan");
+        type("planPrice", "9");
+        studio_->document().undoStack().undo();
+        QCOMPARE(said(), answer);
+        QCOMPARE(studio_->planner().basis(), basis);
+        QVERIFY(studio_->simulated() != nullptr && studio_->runs().entries().size() == 1);
+        press("watchBadNight");
+        QCOMPARE(watchedSeconds(), 7200.0);
+        type("planNights", "30");
+        QVERIFY(studio_->document().effective()->platform == twelveHours()->platform);
+        const Sitting sitting = studio_->sitting();
+        QVERIFY(sitting.unsaved());
+        open<PlanPage>(
+            std::make_shared<const ScenarioFile>(*parseScenario(formatScenario(*studio_->document().effective()), "")));
+        QCOMPARE(said(), answer);
+        QCOMPARE(studio_->planner().stored("answer"), answer);
+        QCOMPARE(studio_->planner().stored("seeds"), "1..20");
+        page_->reveal("plan-heat-map");
+        QVERIFY(!studio_->document().modified());
+        open<PlanPage>(nullptr);
+        studio_->restore(sitting);
+        QCOMPARE(said(), answer);
+    }
+
+    // 30 min, six tasks of 2 h with 8 cores and 24 GB, 30 min: within 4 h all six must run at once.
+    void nodesHoldWhatTheirCoresAndMemoryAllow() {
+        open<PlanPage>(
+            std::make_shared<const ScenarioFile>(*loadScenarioFile(LOOM_SOURCE_DIR "/tests/core/import/nightly.xlsx")));
+        type("planNights", "2");
+        type("planDeadline", "4 h");
+        type("planAxisTo", "100");  // tries 5 and 10 first
+        QVERIFY2(said().startsWith("6 nodes finish"), qPrintable(said()));
+        QVERIFY(page_->sentence().detail.startsWith("A node has 8 cores."));
+        QVERIFY(page_->notice().startsWith("Memory is taken to be unlimited"));
+        type("planCores", "32");
+        QVERIFY2(said().startsWith("2 nodes finish"), qPrintable(said()));
+        type("planMemory", "64");
+        QVERIFY2(said().startsWith("3 nodes finish"), qPrintable(said()));
+        type("planDeadline", "2 h");
+        QCOMPARE(said(), "No number of nodes finishes within 2 h.");
+    }
+
     void theSweepCommandRepeatsNightsWithFailures() {
         open<PlanPage>(twelveHours());
         type("planNights", "40");
@@ -144,14 +194,16 @@ private slots:
         QCOMPARE(answer->rates.at(0).outcome.nodes, 3u);
         QCOMPARE(answer->rates.at(2).outcome.nodes, answer->columns[answer->chosen].nodes);
         page_->reveal("plan-command");
-        SweepPlan plan{*resolveScenario(*twelveHours()), {}, {}, {}};
+        SweepPlan plan{*resolveScenario(*twelveHours()), {}, {}, {}, 40};
+        QVERIFY(
+            page_->findChild<QPlainTextEdit*>("planCommand")->toPlainText().contains("--repeat 40 --deadline 14400 --price 0.5"));
         for (const QString& word : page_->findChild<QPlainTextEdit*>("planCommand")->toPlainText().split(' '))
             if (word.contains('=')) plan.axes.push_back(*parseAxis(word.toStdString()));
         Progress progress;
         const std::vector<SweepRow> rows = sweep(plan, 1, progress)->rows;
-        QCOMPARE(rows.size(), 7u * 40);
-        std::vector<double> three;
-        for (std::size_t night = 0; night < 40; ++night) three.push_back(rows[40 + night].makespans.at(0));
+        QCOMPARE(rows.size(), 7u);
+        std::vector<double> three = rows[1].everyMakespan;
+        QCOMPARE(three.size(), 40u);
         std::ranges::sort(three);
         QVERIFY(three.front() < three.back());
         QCOMPARE(answer->columns[1].done[4], three[37]);

@@ -72,6 +72,13 @@ protected:
         (void)QTest::qWaitFor([&] { return (found = child<QDialog>(name)) != nullptr && found->isVisible(); }, 10'000);
         return found;
     }
+    // The report of the workload being opened does not come by itself: the message bar offers it.
+    bool openImportReport() {
+        const auto offered = [&] { return child<QPushButton>("messageImportReport") != nullptr && child<QPushButton>("messageImportReport")->isVisible(); };
+        if (!QTest::qWaitFor(offered, 10'000) || child<QDialog>("importDialog") != nullptr) return false;
+        click("messageImportReport");
+        return dialog("importDialog") != nullptr;
+    }
     bool close(const char* name) {
         if (auto* open = child<QDialog>(name)) open->close();
         return QTest::qWaitFor([&] { return child<QDialog>(name) == nullptr; }, 5000);

@@ -78,6 +78,7 @@ std::vector<std::string> refusedBySchema(const std::vector<fs::path>& files, con
 const std::vector<std::string>& accepted() {
     static const std::vector<std::string> texts{
         R"({"clusterloom": 1})",
+        R"({"clusterloom": 1, "plan": {"deadline": "6 h", "price": 1.2}})",
         R"({"clusterloom": 1, "platform": {"nodes": [{"id": "a"}], "positions": [{"id": "a", "x": -1, "y": 2.5}], "links": {"graph": {
             "switches": [{"id": "s", "group": "r"}], "cables": [{"id": "c", "from": "a", "to": "s", "bandwidth": "1 Gbps",
             "backBandwidth": 5, "latency": "1 ms", "halfDuplex": false, "sharing": "fatpipe"}]}}}})",
@@ -132,6 +133,7 @@ const std::vector<std::string>& refused() {
         R"({"clusterloom": 1, "seed": -1})",
         R"({"clusterloom": 1, "translations": {"zh": "b"}})",
         R"({"clusterloom": 1, "translations": ["zh"]})",
+        R"({"clusterloom": 1, "plan": {"dedline": 1}})",
         R"({"clusterloom": 1, "translations": {"zh": {"title": "b"}}})",
         R"({"clusterloom": 1, "fetch": "never"})",
         R"({"clusterloom": 1, "platform": {"nodes": [{"id": "a"}], "links": {}}})",

@@ -153,6 +153,31 @@ TEST(ClusterSettings, ListedNodesRepeatWithTheirRuntimesAndGoWithTheirFailures) 
     for (const char* wrong : {"0", "1.5", "1e12", "x"}) EXPECT_FALSE(withClusterSettings(listed, {{kClusterNodes, wrong}}));
 }
 
+TEST(ClusterSettings, TopologiesAreKept) {
+    const auto hops = [](const std::string& platform, int nodes, int to) {
+        const ScenarioPtr sized =
+            withClusterSettings("\"platform\": " + platform, {{kClusterNodes, std::to_string(nodes)}, {kClusterCores, "3"}});
+        EXPECT_EQ(sized->platform->totalCores(), static_cast<unsigned>(3 * nodes)) << platform;
+        std::vector<LinkId> route;
+        EXPECT_TRUE(sized->platform->route(NodeId(0), NodeId(to), route));
+        return route.size();
+    };
+    EXPECT_EQ(hops(R"("fat-tree[k=4]")", 5, 4), 6u);   // another pod
+    EXPECT_EQ(hops(R"("fat-tree[k=4]")", 17, 4), 4u);  // k = 6: the same pod
+    EXPECT_EQ(hops(R"("fat-tree[shape=2x2;1x2;1x1]")", 7, 6), 4u);
+    EXPECT_EQ(hops(R"("torus[dims=4x2]")", 15, 10), 4u);  // 4x4: two steps each way
+    EXPECT_EQ(hops(R"({"file": ")" LOOM_SOURCE_DIR R"(/resources/platforms/fat-tree.json"})", 17, 16), 6u);
+    EXPECT_EQ(hops(R"("dumbbell[left=1,right=1]")", 4, 3), 3u);
+    EXPECT_EQ(hops(R"("stock:backbone-cluster")", 3, 2), 3u);
+}
+
+TEST(ClusterSettings, AddedNodesFailLikeThoseTheyRepeat) {
+    const ScenarioPtr five =
+        withClusterSettings(R"("platform": "star[nodes=2]", "failures": {"random": [{"nodes": "n1", "mttf": 9, "mttr": 1}]})",
+                            {{kClusterNodes, "5"}});
+    EXPECT_EQ(five->file.failures.random, (std::vector<RandomFailures>{{"n1", 9, 1}, {"n3", 9, 1}}));
+}
+
 TEST(ClusterSettings, EveryBuilderTakesASize) {
     for (const RegistryEntry& entry : platformRegistry()) {
         const ScenarioPtr sized =

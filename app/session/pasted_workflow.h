@@ -1,0 +1,20 @@
+// A scenario around text from the clipboard: cells of a spreadsheet, or any other format of workloads.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "core/scenario/scenario.h"
+
+namespace loom {
+
+struct PastedWorkflow {
+    std::shared_ptr<const ScenarioFile> file{};  // holds its tasks itself, on nodes that the widest fits
+    std::vector<std::string> warnings{};
+};
+
+// Any thread.
+Result<PastedWorkflow> readPastedWorkflow(std::string text);
+
+}  // namespace loom

@@ -1,0 +1,31 @@
+// Quantities in the cells of one table, whose decimal mark is told from all of them. Inside core/import only.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "core/base/result.h"
+#include "core/base/units.h"
+
+namespace loom {
+
+class SheetNumbers {
+public:
+    explicit SheetNumbers(char separator) : separator_(separator) {}
+
+    // Every cell is shown here before the first is read.
+    void learn(std::string_view cell);
+    // `unit` is the column's, for cells without one; "h:mm" and "mm:ss" say what "1:30" is.
+    [[nodiscard]] Result<double> read(std::string_view cell, const std::string& unit, Dimension dimension) const;
+
+private:
+    [[nodiscard]] Result<std::string> withDecimalPoint(std::string text) const;
+
+    char separator_;
+    bool point_ = false, comma_ = false;  // seen as a decimal mark
+};
+
+// A number without a unit.
+bool isBareNumber(std::string_view cell);
+
+}  // namespace loom

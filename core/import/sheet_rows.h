@@ -1,0 +1,42 @@
+// The rows of delimited text as spreadsheets save it (RFC 4180: a quoted cell may span lines). Inside core/import only.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace loom {
+
+// Refers to its text. A copy reads on from the same place.
+class SheetRows {
+public:
+    SheetRows(std::string_view text, char separator) : rest_(text), separator_(separator) {}
+
+    // Moves to the next row that has a cell with text; false at the end.
+    bool next();
+    // Trimmed, without the empty ones at the end.
+    [[nodiscard]] const std::vector<std::string>& cells() const { return cells_; }
+    // Where the row begins, from 1.
+    [[nodiscard]] std::size_t line() const { return line_; }
+    [[nodiscard]] char separator() const { return separator_; }
+    [[nodiscard]] bool endsInsideQuotes() const { return unclosed_; }
+
+private:
+    std::string takeCell();
+
+    std::string_view rest_;
+    char separator_;
+    std::vector<std::string> cells_;
+    std::size_t line_ = 0, nextLine_ = 1;
+    bool unclosed_ = false;
+};
+
+inline constexpr std::size_t kMostSheetColumns = 16'384;  // as in Excel
+
+// Its first two rows have several cells.
+bool looksLikeTable(std::string_view text);
+
+// Of text that declares none: "UTF-8" where it is valid, else "GBK" or "windows-1252", by how its non-ASCII bytes stand.
+std::string guessEncoding(std::string_view text);
+
+}  // namespace loom

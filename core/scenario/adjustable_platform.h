@@ -1,0 +1,23 @@
+// A platform in a form whose size, nodes and links can be set, with its topology kept. For cluster_settings.
+#pragma once
+
+#include <cstddef>
+
+#include "core/scenario/scenario.h"
+
+namespace loom {
+
+// False for anything but a builder.
+bool hasParameter(const PlatformSource& source, const char* name);
+
+// Makes `source` a builder with `nodes` or `used`, or an inline platform; `platform` is what it resolves to. Failures follow
+// links that are renamed. Returns whether all routes stay the same.
+bool makeAdjustable(PlatformSource& source, FailurePlan& failures, const std::string& baseFolder, const Platform& platform);
+
+// Lets `count` nodes of a fat tree or torus compute. One with fewer `places` grows: in its order k, or in its last dimension.
+void useNodesOfShape(Spec& shape, const Params& params, std::size_t places, std::size_t count);
+
+// To the node next to it in number, or a link of the builders' default where there is none.
+PathCost routeToNeighbour(const Platform& platform, std::size_t node);
+
+}  // namespace loom
