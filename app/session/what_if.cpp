@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/base/units.h"
+#include "core/scenario/adjustable_platform.h"
 #include "core/scenario/cluster_settings.h"
 #include "core/scenario/workload_sources.h"
 
@@ -50,7 +51,7 @@ std::uint32_t mostOfferedNodes(std::uint32_t nodes) { return std::max(nodes, std
 
 // A builder's `count` is its parameter: the nodes of one rack. The run reports a platform that cannot be built.
 void applyNodes(ScenarioFile& file, std::uint64_t count) {
-    if (!keepsTopology(file.platform)) return;
+    if (!std::holds_alternative<InlinePlatform>(file.platform) && !hasParameter(file.platform, "nodes")) return;
     if (std::holds_alternative<Spec>(file.platform))
         if (const Result<ClusterMeasures> cluster = measureCluster(file)) count *= cluster->nodeStep;
     const Setting size{kClusterNodes, std::to_string(count)};

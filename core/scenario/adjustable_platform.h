@@ -1,4 +1,4 @@
-// A platform in a form whose size, nodes and links can be set, with its topology kept. For cluster_settings.
+// A platform in a form whose size, nodes and links can be set, with its topology kept.
 #pragma once
 
 #include <cstddef>

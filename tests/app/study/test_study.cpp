@@ -25,8 +25,10 @@
 #include "core/scenario/workload_sources.h"
 #include "core/tournament/tournament_file.h"
 #include "sim/sweep/sweep.h"
+#include "tests/app/support/twelve_hours.h"
 
 using namespace loom;
+using loom::test::twelveHours;
 
 class TestStudy : public QObject {
     Q_OBJECT
@@ -35,20 +37,6 @@ class TestStudy : public QObject {
     std::unique_ptr<Studio> studio_;
     std::unique_ptr<Page> page_;
 
-    static FilePtr twelveHours(const char* platform = "star[nodes=4,speed=1]") {
-        ScenarioFile file;
-        InlineWorkload job;
-        job.tasks.resize(12);
-        for (int i = 0; i < 12; ++i) {
-            job.tasks[i].id = "t" + std::to_string(i);
-            job.tasks[i].work = 3600;
-        }
-        file.name = "<b>night</b>";
-        file.workload = job;
-        file.scheduler = {"fifo", {}};
-        file.platform = *parseSpec(platform);
-        return std::make_shared<const ScenarioFile>(file);
-    }
     template <class PageType>
     void open(const FilePtr& file) {
         page_.reset();
