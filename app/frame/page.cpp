@@ -233,8 +233,11 @@ void Page::paintEvent(QPaintEvent* /*event*/) {
 
 void Page::showFold() {
     QWidget* fold = view(foldBar_->opened());
-    const bool opens = fold != nullptr && folds_->isHidden();
-    if (fold != nullptr) folds_->setCurrentWidget(fold);
+    const bool opens = fold != nullptr && (folds_->isHidden() || folds_->maximumHeight() != fold->maximumHeight());
+    if (fold != nullptr) {
+        folds_->setCurrentWidget(fold);
+        folds_->setMaximumHeight(fold->maximumHeight());
+    }
     folds_->setVisible(fold != nullptr);
     if (opens) split_->setSizes({6000, 4000});
 }

@@ -40,7 +40,7 @@ Page* RoomStack::page(const ViewInfo& view) {
     made->hide();
     layout()->addWidget(made);
     made->setCompact(compact_);
-    if (info.room != Room::start) addPageSwitch(made, info);  // its pages link to each other
+    addPageSwitch(made, info);
     keepSizes(made);
     emit pageMade(made);
     return made;
@@ -53,7 +53,7 @@ QList<Page*> RoomStack::madePages() const {
 }
 
 void RoomStack::addPageSwitch(Page* page, const ViewInfo& info) {
-    if (info.room == Room::watch) return;  // a lesson is entered by opening it
+    if (info.room == Room::start || info.room == Room::watch) return;  // the course and a lesson are entered by links
     const QList<const ViewInfo*> siblings = pagesOf(info.room);
     if (siblings.size() < 2) return;
     QStringList titles;

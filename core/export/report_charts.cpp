@@ -30,10 +30,9 @@ std::string stepChart(const ReportView& view, const std::string& title, const Se
 
 }  // namespace
 
-std::string queueSvg(const ReportView& view) {
+std::string queueSvg(const ReportView& view, double most) {
     const Series ready = readySeries(view.run);
     Series peaks;  // steps narrower than a unit of the drawing are joined
-    double most = 0;
     for (std::size_t i = 0; i < ready.time.size(); ++i) {
         const bool narrow = i > 0 && i + 1 < ready.time.size() && ready.time[i + 1] - peaks.time.back() < view.end() / kPlotWidth;
         if (!narrow) {
@@ -41,9 +40,9 @@ std::string queueSvg(const ReportView& view) {
             peaks.value.push_back(0);
         }
         peaks.value.back() = std::max(peaks.value.back(), ready.value[i]);
-        most = std::max(most, ready.value[i]);
     }
-    return most > 0 ? stepChart(view, view.say(Phrase::queueCourse), peaks, most, formatNumber(most), "#984a00") : "";
+    return most > 0 && view.end() > 0 ? stepChart(view, view.say(Phrase::queueCourse), peaks, most, formatNumber(most), "#984a00")
+                                      : "";
 }
 
 std::string courseSvg(const ReportView& view) {

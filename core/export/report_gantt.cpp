@@ -79,6 +79,12 @@ public:
         for (std::size_t n = 0; view_.platform.nodeCount() <= kMapRows && n < view_.platform.nodeCount(); ++n)
             if (view_.platform.computes(NodeId(n))) lanes_.insert({NodeId(n), 0});
     }
+    // Tasks that only pass data on would cover their transfers, or be too many to draw.
+    void leaveOutInstants() {
+        instants_ = false;
+        attempts_ = static_cast<std::size_t>(
+            std::count_if(view_.bars.begin(), view_.bars.end(), [this](const Bar& bar) { return isDrawn(bar); }));
+    }
     // False where no node receives for long enough to be seen.
     bool addReceiving() {
         Timeline timeline(view_.graph, view_.platform, *view_.run.trace, TransferBars::yes);
@@ -104,12 +110,13 @@ public:
         for (const auto& [lane, number] : rows_) out += label(lane, y(number)) + receiving(lane, y(number));
         for (std::size_t i = 0; i < view_.bars.size(); ++i) {
             if (view_.bars[i].kind == BarKind::down) out += down(view_.bars[i]);
-            if (isComputing(view_.bars[i]) && !view_.bars[i].isPart) out += computing(i);
+            if (isDrawn(view_.bars[i]) && !view_.bars[i].isPart) out += computing(i);
         }
         return out + saves() + additionLines(view_, height) + svgClose();
     }
 
 private:
+    [[nodiscard]] bool isDrawn(const Bar& bar) const { return isComputing(bar) && (instants_ || bar.end > bar.begin); }
     static double y(std::size_t row) { return kTop + static_cast<double>(row) * kRow; }
 
     std::string label(const LaneKey& lane, double top) const {
@@ -200,6 +207,7 @@ private:
     std::map<LaneKey, std::size_t> rows_;
     std::map<NodeId, std::vector<std::pair<double, double>>> receiving_;  // left and right ends
     std::size_t attempts_ = 0;
+    bool instants_ = true;
 };
 
 // One row a node, or a group of neighbouring nodes; columns of time as dark as their cores were busy.
@@ -298,6 +306,7 @@ std::string bareGanttSvg(const ReportView& view) {
     if (std::none_of(view.bars.begin(), view.bars.end(), isComputing)) return {};
     Bars bars(view);
     bars.addIdleNodes();
+    bars.leaveOutInstants();
     if (!bars.fit()) return BusyMap(view).draw() + paragraph(view.say(Phrase::timelineBinned));
     const bool receiving = bars.addReceiving();
     return bars.draw() + legend(view, receiving);

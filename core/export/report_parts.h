@@ -65,7 +65,7 @@ inline constexpr double kCurveTop = 12, kCurveHeight = 110;
 std::string ganttSvg(const ReportView& view);
 std::string bareGanttSvg(const ReportView& view);  // without the note, with idle nodes and incoming data
 std::string courseSvg(const ReportView& view);
-std::string queueSvg(const ReportView& view);
+std::string queueSvg(const ReportView& view, double most);
 // report_processes.cpp: the states and messages of processes; empty where there are none.
 std::string processesSvg(const ReportView& view);
 // report_overview.cpp: the figures to remember, what they say in a sentence or two, and the nodes one by one.

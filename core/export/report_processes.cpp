@@ -75,6 +75,7 @@ private:
         if (fresh) {
             looks_.push_back(word != nullptr ? Look{inLanguage(word->name), kToneFills[static_cast<std::size_t>(word->tone)]}
                                              : Look{view_.say(Phrase::nodeDown), "#e08a84"});
+            stack_.emplace(state.up ? state.state : Record::kNone, known->second);
             legend_ += legendSwatch(looks_.back().fill, looks_.back().name);
         }
         spans_.push_back(
@@ -127,21 +128,22 @@ private:
         return out;
     }
 
-    // Stacked areas, the state that was met last at the bottom.
+    // Stacked areas, a program's first state on top.
     [[nodiscard]] std::string counts() const {
         const auto sampleOf = [&](Time time) {
             return static_cast<std::size_t>(std::lround(time.seconds() / view_.end() * kStateSamples));
         };
         std::vector<std::array<double, kStateSamples + 1>> changes(looks_.size());
         for (const StateBar& span : spans_)
-            for (std::size_t look = 0; look <= span.look; ++look) {
+            for (const auto& [state, look] : stack_) {
                 ++changes[look][sampleOf(span.begin)];
                 --changes[look][sampleOf(span.end)];
+                if (look == span.look) break;
             }
         const auto all = static_cast<double>(population_.processes.size());
         std::string out = svgText(kPlotLeft - 6, kCurveTop + 4, svgNumber(all), "text-anchor=\"end\"") +
                           svgText(kPlotLeft - 6, kCurveTop + kCurveHeight, "0", "text-anchor=\"end\"");
-        for (std::size_t look = 0; look < looks_.size(); ++look) {
+        for (const auto& [state, look] : stack_) {
             out += "<path fill=\"" + looks_[look].fill + "\" d=\"M" + svgNumber(kPlotLeft) + " " +
                    svgNumber(kCurveTop + kCurveHeight);
             double level = 0;
@@ -160,6 +162,7 @@ private:
     const Population& population_;
     std::map<const ProgramWord*, std::size_t> lookOf_;  // null: down
     std::vector<Look> looks_;
+    std::multimap<std::uint32_t, std::size_t> stack_;  // looks by the number of their state
     std::vector<StateBar> spans_;
     std::string legend_;
 };

@@ -13,10 +13,10 @@ std::string timelinePicture(const Run& run, ReportLanguage language, double leas
     return bareGanttSvg(view) + processesSvg(view);
 }
 
-std::string queuePicture(const Run& run, ReportLanguage language, double leastEnd) {
+std::string queuePicture(const Run& run, ReportLanguage language, double leastEnd, double most) {
     ReportView view(run, language);
     view.leastEnd = leastEnd;
-    return queueSvg(view);
+    return queueSvg(view, most);
 }
 
 std::string graphTable(const TaskGraph& graph, ReportLanguage language) {

@@ -9,7 +9,8 @@ namespace loom {
 
 // The time axis is at least `leastEnd` seconds long, so that runs can share it. Each is empty where the run has nothing to show.
 std::string timelinePicture(const Run& run, ReportLanguage language, double leastEnd);
-std::string queuePicture(const Run& run, ReportLanguage language, double leastEnd);
+// `most` tasks fill its height.
+std::string queuePicture(const Run& run, ReportLanguage language, double leastEnd, double most);
 // The work and predecessors of each task, for a graph of a few tasks with edges. It tells nothing of the schedule.
 std::string graphTable(const TaskGraph& graph, ReportLanguage language);
 

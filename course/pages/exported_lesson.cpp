@@ -1,7 +1,6 @@
 // The rows written here are read at the top of resources/player/lesson_answers.js and in lesson.js.
 #include <zlib.h>
 
-#include <algorithm>
 #include <map>
 #include <optional>
 #include <vector>
@@ -135,16 +134,20 @@ private:
     PlayerList stopRow(const LessonStop& stop) {
         PlayerList parts, runs, tries;
         for (std::size_t i = stop.first; i < stop.end; ++i) addPart(lesson_.parts[i], parts);
+        std::vector<LessonRunPtr> charted;
+        for (const StopRun& each : stop.runs)
+            if (each.sight != RunSight::hidden && viewShows(stop.view, "charts")) charted.push_back(played_.run(each.name));
+        const double end = latestEnd(charted), most = longestQueue(charted);
         std::string graph;
         for (const StopRun& each : stop.runs) {
             const LessonRunPtr recorded = played_.run(each.name);
             const bool opened = recorded->run && stop.view != nullptr && stop.view->open == each.name;
-            const bool queue = recorded->run && each.sight != RunSight::hidden && viewShows(stop.view, "charts");
+            const bool queue = recorded->run && each.sight != RunSight::hidden && most > 0;
             if (opened && each.introduced && viewShows(stop.view, "graph"))
                 graph = graphTable(*recorded->run->scenario->graph, language_);
             runs.addRow(numberOf(recorded), static_cast<int>(each.sight), each.introduced,
                         opened ? stop.view->at.value_or(0) : 0.0,
-                        queue ? deflatedText(queuePicture(*recorded->run, language_, 0)) : "");
+                        queue ? deflatedText(queuePicture(*recorded->run, language_, end, most)) : "");
         }
         if (stop.reveal != nullptr)
             for (const LessonTry& each : stop.reveal->tries) tries.addRow(words(each.words), numberOf(each.recipe));

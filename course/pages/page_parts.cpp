@@ -5,6 +5,7 @@
 
 #include "core/base/trim.h"
 #include "core/text/text_escape.h"
+#include "core/trace/metrics.h"
 #include "course/pages/markdown.h"
 
 namespace loom {
@@ -33,6 +34,15 @@ double latestEnd(std::span<const LessonRunPtr> runs) {
     for (const LessonRunPtr& each : runs)
         if (each->run) end = std::max(end, each->run->trace->end().seconds());
     return end;
+}
+
+double longestQueue(std::span<const LessonRunPtr> runs) {
+    double most = 0;
+    for (const LessonRunPtr& each : runs) {
+        const Series ready = each->run ? readySeries(*each->run) : Series{};
+        for (const double tasks : ready.value) most = std::max(most, tasks);
+    }
+    return most;
 }
 
 std::string solutionHtml(const PlayedLesson& played, const DoBlock& request) {

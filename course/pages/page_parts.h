@@ -19,6 +19,8 @@ std::string_view withoutHeading(std::string_view markdown);
 bool viewShows(const ViewBlock* view, std::string_view key);
 // In seconds; runs that are not made count as zero.
 double latestEnd(std::span<const LessonRunPtr> runs);
+// In tasks.
+double longestQueue(std::span<const LessonRunPtr> runs);
 // False for a request to watch the open run or to select something in it.
 inline bool changesTheRun(const DoBlock& request) {
     return !request.play.settings.empty() || request.play.base != request.opened;

@@ -66,14 +66,15 @@ private:
     }
 
     [[nodiscard]] std::string pictures(const std::vector<LessonRunPtr>& runs, const ViewBlock* view) const {
+        const double end = latestEnd(runs), queue = viewShows(view, "charts") ? longestQueue(runs) : 0;
         std::string html;
         for (const LessonRunPtr& each : runs) {
             if (!each->run) continue;
             const std::string seeds = std::to_string(each->setup.repeat);
             html += "<figure><figcaption>" + (each->label.empty() ? say("One solution", "一种解法") : words(each->label));
             if (each->setup.repeat > 1) html += say(" (the first of " + seeds + " runs)", "（" + seeds + " 次运行中的第一次）");
-            html += "</figcaption>" + timelinePicture(*each->run, language_, latestEnd(runs));
-            if (viewShows(view, "charts")) html += queuePicture(*each->run, language_, latestEnd(runs));
+            html += "</figcaption>" + timelinePicture(*each->run, language_, end);
+            if (queue > 0) html += queuePicture(*each->run, language_, end, queue);
             html += "</figure>\n";
         }
         return html;
@@ -103,7 +104,7 @@ private:
             if (puzzle) ++number_;
             sheet_ += "<div class=\"task\">" + needsProgram() +
                       (puzzle ? numbered(text) + kLines : "<p>" + words(text) + "</p>") + "</div>\n";
-            drawKnownRuns(stop);
+            if (!puzzle) drawKnownRuns(stop);  // a puzzle often starts close to an earlier answer
         } else if (const auto* ask = std::get_if<AskBlock>(&part)) {
             drawKnownRuns(stop);
             addQuestion(*ask, !played_.missingRealRuns(part).empty());

@@ -42,7 +42,7 @@ const std::vector<IncludeRule>& includeRules() {
     static const std::vector<IncludeRule> rules{
         {"include/", {"core/api/", "sim/api/", "tests/"}},
         {"core/", {"core/", "sim/", "course/", "app/", "tests/"}},
-        {"sim/", {"sim/", "course/play/", "app/session/", "app/cli/", "tests/"}},
+        {"sim/", {"sim/", "course/play/", "course/pages/", "app/session/", "app/cli/", "tests/"}},
         {"course/", {"course/", "app/", "tests/"}},
         {"app/", {"app/", "tests/"}},
         {"tests/", {"tests/"}},

@@ -41,7 +41,9 @@ QWidget* makeExampleHints(const Document* document) {
                          Qt::QueuedConnection);  // the model changes after the path
         follow();
     }
-    return squeezable(content);
+    QScrollArea* area = squeezable(content);
+    area->setMaximumHeight(9 * content->fontMetrics().lineSpacing());
+    return area;
 }
 
 }  // namespace loom
