@@ -115,7 +115,7 @@ void MainWindow::buildViewMenu() {
               [this, room] { showRoom(room); });
     }
     menu->addSeparator();
-    for (const Room room : std::span(kRooms).subspan(1)) {
+    for (const Room room : kRooms) {
         QMenu* views = menu->addMenu(tr("In %1").arg(roomTitle(room)));
         for (const ViewInfo& view : viewTable()) {
             if (pageOf(view).room != room || view.title() == roomTitle(room)) continue;

@@ -116,7 +116,9 @@ public:
     }
 
 private:
-    [[nodiscard]] bool isDrawn(const Bar& bar) const { return isComputing(bar) && (instants_ || bar.end > bar.begin); }
+    [[nodiscard]] bool isDrawn(const Bar& bar) const {
+        return isComputing(bar) && (instants_ || (bar.end - bar.begin).seconds() > 1e-6 * view_.end());
+    }
     static double y(std::size_t row) { return kTop + static_cast<double>(row) * kRow; }
 
     std::string label(const LaneKey& lane, double top) const {

@@ -130,6 +130,12 @@ private slots:
         }
     }
 
+    void aLessonIsFoundByItsTitle() {
+        QVERIFY(show());
+        choose("shortest first");
+        QTRY_COMPARE(window_->rooms().current().key, "lesson");
+    }
+
     void arrowsChooseAndEscapeLeavesEverything() {
         QVERIFY(show());
         QWidget* before = QApplication::focusWidget();
