@@ -133,7 +133,7 @@ private slots:
     void aLessonIsFoundByItsTitle() {
         QVERIFY(show());
         choose("shortest first");
-        QTRY_COMPARE(window_->rooms().current().key, "lesson");
+        QTRY_COMPARE(QString(window_->rooms().current().key), "lesson");
     }
 
     void arrowsChooseAndEscapeLeavesEverything() {
