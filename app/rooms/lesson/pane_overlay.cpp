@@ -43,7 +43,7 @@ void PaneOverlay::paintEvent(QPaintEvent* /*event*/) {
     if (counting) {
         paintHands(painter, area);
     } else if (hidden && curtain < now.scale.end) {
-        painter.setFont(boldLessonFont(font(), std::clamp(std::min(area.height(), area.width()) / now.lineHeight / 2, 1.0, 5.0)));
+        painter.setFont(boldLessonFont(font(), std::clamp(std::min(area.height(), area.width()) / now.lineHeight / 2, 1.0, 3.0)));
         painter.setPen(Theme::instance().colors().mutedText);
         painter.drawText(area, Qt::AlignCenter, QStringLiteral("?"));
     }
@@ -161,7 +161,7 @@ void PaneOverlay::paintEnd(QPainter& painter) const {
     painter.fillRect(QRectF(x - 1, now.plot.top(), 2, now.plot.height()), colors.text);
     const QString text =
         (run->complete() ? tr("done at %1") : tr("stops at %1")).arg(lessonSeconds(end.seconds()).replace(' ', QChar::Nbsp));
-    const QRectF room(QPointF(x + 8, now.plot.top()), QPointF(now.size.width() - 2, now.plot.bottom()));
+    const QRectF room(QPointF(x + 8, now.plot.top()), QPointF(now.size.width() - 8, now.plot.bottom()));
     const int flags = static_cast<int>(Qt::AlignVCenter) | Qt::TextWordWrap;
     for (const double size : {1.25, 1.0}) {
         painter.setFont(boldLessonFont(font(), size));
@@ -177,11 +177,14 @@ void PaneOverlay::paintNotes(QPainter& painter, QPoint origin) const {
     const TimeScene& scene = pane_->canvas()->scene();
     painter.setPen(QPen(Theme::instance().colors().warning, 2));
     painter.setBrush(Qt::NoBrush);
-    for (const auto& [label, task] : pane_->notes()) {
+    for (const auto& [label, name] : pane_->notes()) {
         if (label->isHidden()) continue;
         const QRectF frame = label->geometry().translated(-origin);
         painter.drawRoundedRect(frame, 4, 4);
-        const std::vector<TimeScene::PlacedBar> bars = scene.place(scene.source.barsOf(task));
+        const RunPtr& run = pane_->canvas()->state()->run();
+        const std::optional<TaskId> task = run ? run->scenario->graph->find(name) : std::nullopt;
+        if (!task) continue;
+        const std::vector<TimeScene::PlacedBar> bars = scene.place(scene.source.barsOf(*task));
         if (bars.empty()) continue;
         const QRectF bar = bars.back().box.adjusted(-2, -2, 2, 2);
         painter.drawRoundedRect(bar, 3, 3);

@@ -4,6 +4,7 @@
 
 #include <QBoxLayout>
 #include <QLabel>
+#include <QMouseEvent>
 #include <QPushButton>
 
 #include "app/frame/controls.h"
@@ -121,15 +122,15 @@ int RunPane::weight() const {
 }
 
 void RunPane::addNote(const LessonRemark& note) {
-    const RunPtr& run = stage_->runs()[index_].run;
     QLabel* label = phraseLabel(note.words);
+    label->setAttribute(Qt::WA_TransparentForMouseEvents);
     label->setContentsMargins(10, 5, 10, 5);
     QSizePolicy policy = label->sizePolicy();
     policy.setRetainSizeWhenHidden(true);
     label->setSizePolicy(policy);
     label->setWordWrap(fontMetrics().horizontalAdvance(plainLessonWords(note.words)) > 20 * fontMetrics().height());
     noteRow_->addWidget(label, 0, label->wordWrap() ? Qt::Alignment() : Qt::AlignHCenter);
-    notes_.push_back({label, run ? run->scenario->graph->find(note.task).value_or(TaskId::none()) : TaskId::none()});
+    notes_.push_back({label, note.task});
     refresh();
 }
 
@@ -155,6 +156,11 @@ void RunPane::refresh() {
     remark_->setText(remark());
     for (const Note& note : notes_) note.label->setVisible(stage_->watched());
     overlay_->update();
+}
+
+void RunPane::mousePressEvent(QMouseEvent* event) {
+    for (const Note& note : notes_)
+        if (note.label->isVisible() && note.label->geometry().contains(event->pos())) stage_->select(note.task);
 }
 
 void RunPane::resizeEvent(QResizeEvent* /*event*/) { overlay_->setGeometry(rect()); }

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <memory>
+#include <string>
 #include <vector>
 
 #include <QWidget>
 
-#include "app/selection.h"
 #include "course/format/lesson.h"
 
 class QBoxLayout;
@@ -27,7 +27,7 @@ class RunPane : public QWidget {
 public:
     struct Note {
         QLabel* label = nullptr;
-        Selection task{};
+        std::string task{};  // a click on the label selects it
     };
 
     // `selectable`: other views show the run in focus, so the pane offers to become that.
@@ -37,6 +37,7 @@ public:
     [[nodiscard]] std::size_t index() const { return index_; }
     [[nodiscard]] TimeCanvas* canvas() const { return canvas_; }
     [[nodiscard]] bool showsPrograms() const { return records_ != nullptr; }
+    [[nodiscard]] QString title() const;
     // Its share of the height.
     [[nodiscard]] int weight() const;
     // In sight once the curtain is gone.
@@ -44,12 +45,12 @@ public:
     [[nodiscard]] const std::vector<Note>& notes() const { return notes_; }
 
 protected:
+    void mousePressEvent(QMouseEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     QWidget* makeSchedule();
     QWidget* makePrograms();
-    [[nodiscard]] QString title() const;
     [[nodiscard]] QString remark() const;
     void refresh();
 

@@ -4,6 +4,7 @@
 
 #include <QBoxLayout>
 #include <QFrame>
+#include <QLabel>
 #include <QPushButton>
 
 #include "app/frame/controls.h"
@@ -13,6 +14,7 @@
 #include "app/rooms/watch/run_menus.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
+#include "app/session/marks.h"
 #include "app/session/network_cuts.h"
 #include "app/view_table.h"
 #include "app/views/answers/laws_panel.h"
@@ -38,20 +40,28 @@ StageView::StageView(LessonPlayer* player, bool compact, QWidget* parent)
     auto* above = new QHBoxLayout;
     auto* beside = new QVBoxLayout(side_);
     beside->setContentsMargins(0, 6, 6, 0);
-    side_->setFixedWidth(19 * fontMetrics().height());
+    side_->setFixedWidth(21 * fontMetrics().height());
     const QStringList keys = companionKeys(compact);
+    QStringList titles;
     for (const QString& key : keys) {
         QWidget* view = makeCompanion(key);
         if (view->accessibleName().isEmpty()) view->setAccessibleName(findView(key)->title());
         view->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-        if (key == "inspector" || key == "what-if" || key == "runs" || key == "summary")
+        if (key == "inspector" || key == "what-if" || key == "runs" || key == "summary") {
             beside->addWidget(cardAround(view), 1);
-        else
+        } else {
             above->addWidget(view, key == "cluster" ? 1 : 2);
+            titles << findView(key)->title();
+        }
     }
     side_->setVisible(beside->count() > 0);
     auto* runs = new QVBoxLayout;
     addPanes(runs, !keys.isEmpty());
+    if (!titles.isEmpty() && panes_.size() > 1) {
+        QLabel* caption = mutedLabel(labelled(listed(titles), panes_[stage_->focus()]->title()));
+        caption->setContentsMargins(16, 4, 12, 0);
+        column->addWidget(caption);
+    }
     column->addLayout(above, above->count() == 0 ? 0 : keys.contains("network") ? 5 : 3);
     column->addLayout(runs, panes_.size() > 1 ? 7 : 5);
     column->addWidget(legend_);
@@ -129,6 +139,10 @@ void StageView::addPanes(QBoxLayout* column, bool selectable) {
 // A note goes to the run that the reveal uncovers, unless only another has its task.
 void StageView::addNotes() {
     const PreparedStop& stop = *player_->stop();
+    // The bar of a task that a request names may be too narrow for its name.
+    if (const std::string task = stop.request ? stop.request->play.select : "";
+        !task.empty() && stop.request->request.find(task) != std::string::npos)
+        panes_.front()->addNote({.words = '`' + task + '`', .task = task});
     if (!stop.reveal || stop.measuring || !std::ranges::equal(stop.runs, stage_->runs(), {}, &StagedRun::run, &StagedRun::run))
         return;
     for (const LessonRemark& note : stop.reveal->notes) {
@@ -172,7 +186,8 @@ void StageView::alignPanes() {
     std::vector<const TimeCanvas*> explained;
     for (const RunPane* pane : panes_) {
         gutter = std::max(gutter, TimeLayout::widestGutter(pane->canvas()->source().outline(), font(), kUsualPane.width()));
-        if (stage_->runs()[pane->index()].sight != RunSight::hidden) explained.push_back(pane->canvas());
+        if (const RunPtr& run = stage_->runs()[pane->index()].run; run && !run->trace->empty())
+            explained.push_back(pane->canvas());
     }
     // Hands for answers that are no moments must not stand on a time axis.
     const bool offAxis =

@@ -8,7 +8,8 @@
 namespace loom {
 
 namespace {
-constexpr double kAxisMargin = 1.2;   // room for "done at", and for a crash after the end
+constexpr double kAxisMargin = 1.22;  // room for "done at", and for a crash after the end
+constexpr double kCurtainMargin = 1.35;
 constexpr double kFarthestGuess = 3;  // times the longest run
 constexpr int kWatchGear = 1, kUnveilGear = 2;
 }  // namespace
@@ -86,7 +87,7 @@ void LessonStage::fitAxis() {
     const RunPtr& ghost = studio_.view().ghost();
     const double known = std::max(latest_, ghost ? ghost->trace->end() : Time::zero()).seconds();
     const double guess = hides || reach_.seconds() <= known * kFarthestGuess ? reach_.seconds() : 0;
-    const double seconds = std::max(known, guess) * kAxisMargin;
+    const double seconds = std::max(known, guess) * (hides ? kCurtainMargin : kAxisMargin);
     for (std::size_t i = 0; i < runs_.size(); ++i) stateOf(i).setHorizon(Time::fromSeconds(seconds > 0 ? seconds : 1));
     for (std::size_t i = 0; i < runs_.size(); ++i) stateOf(i).fitRange();
 }

@@ -1,7 +1,6 @@
 #include "app/session/lesson/prepared_stop.h"
 
 #include <algorithm>
-#include <map>
 
 #include <QRegularExpression>
 #include <QTextDocumentFragment>
@@ -17,11 +16,23 @@ namespace {
 // Plan, totals, figures and outcome stay behind. At zero no record is kept, because a static scheduler places every task then.
 RunPtr pastOfRun(const Run& run, Time cut) {
     auto past = std::make_shared<Run>();
-    past->scenario = run.scenario;
+    auto scenario = std::make_shared<Scenario>(*run.scenario);
+    const auto isAhead = [cut](const auto& fault) { return fault.at > cut || cut == Time::zero(); };
+    std::erase_if(scenario->file.failures.crashes, isAhead);  // their flags are drawn from the plan
+    std::erase_if(scenario->file.failures.slowdowns, isAhead);
+    std::erase_if(scenario->file.failures.cuts, isAhead);
+    past->scenario = scenario;
     past->messages = run.messages;  // reached only through records
     past->trace = std::make_shared<Trace>();
     const std::size_t count = cut > Time::zero() ? run.trace->upperBound(cut) : 0;
-    for (std::size_t i = 0; i < count; ++i) past->trace->append((*run.trace)[i]);
+    // Bars under way end at the last record, so one that changes nothing closes the trace: the first node's present speed.
+    Record closing{.time = cut + Time::fromNanoseconds(1), .kind = RecordKind::nodeSpeed, .subject = 0, .a = 1'000'000};
+    for (std::size_t i = 0; i < count; ++i) {
+        const Record& record = (*run.trace)[i];
+        if (record.kind == closing.kind && record.subject == closing.subject) closing.a = record.a;
+        past->trace->append(record);
+    }
+    if (count > 0 && count < run.trace->size()) past->trace->append(closing);
     return past;
 }
 
@@ -63,10 +74,7 @@ void prepareQuestion(const PlayedLesson& played, const LessonStop& stop, const S
         return;
     }
     out.verdict = *verdict;
-    std::map<double, int> hands;
-    for (const double hand : guess.hands) ++hands[hand];
-    for (const auto& [value, count] : hands)
-        if (const Result<GuessVerdict> each = played.judge(ask, value); each && each->right) out.rightHands += count;
+    for (const double hand : guess.hands) out.rightHands += judgeGuess(ask, verdict->solution, hand).right ? 1 : 0;
 }
 
 // A `play` that only names a run offers what that run sets. Values in JSON get no field: crashes and cuts are made in the

@@ -29,12 +29,19 @@ QString plottedText(double value, int plot) { return plot == 0 ? toQString(forma
 // From the base line to the base line, cut off at the sides of `box`.
 QPolygonF stepOutline(const Series& series, const TimeScale& scale, const QRectF& box, double top) {
     QPolygonF outline;
+    const auto heightOf = [&](std::size_t step) { return box.bottom() - std::min(1.0, series.value[step] / top) * box.height(); };
     double y = box.bottom();
     for (std::size_t i = 0; i + 1 < series.time.size(); ++i) {
         const double from = scale.x(Time::fromSeconds(series.time[i])), to = scale.x(Time::fromSeconds(series.time[i + 1]));
         if (to < box.left() || from > box.right()) continue;
         if (outline.isEmpty()) outline << QPointF(std::max(from, box.left()), y);
-        y = box.bottom() - std::min(1.0, series.value[i] / top) * box.height();
+        if (outline.size() > 2 && to - outline[outline.size() - 2].x() < 1) {  // steps within a pixel are one, the highest
+            y = std::min(y, heightOf(i));
+            outline[outline.size() - 2].setY(y);
+            outline.last() = {std::min(to, box.right()), y};
+            continue;
+        }
+        y = heightOf(i);
         outline << QPointF(std::max(from, box.left()), y) << QPointF(std::min(to, box.right()), y);
     }
     if (!outline.isEmpty()) outline << QPointF(outline.last().x(), box.bottom());

@@ -100,10 +100,11 @@ TopologyScene TopologyView::scene() const {
 
 void TopologyView::paintLegend(QPainter& painter, const QRectF& area) {
     const QFontMetrics metrics(font());
-    const double width = std::min(190.0, area.width() / 2), height = metrics.height() * 2.0 + 14;
+    const QString title = tr("load of a link's direction");
+    const double width = std::min(std::max(190.0, metrics.horizontalAdvance(title) + 14.0), area.width() / 2), height = metrics.height() * 2.0 + 14;
     if (area.height() < 4 * height) return;
     painter.setRenderHint(QPainter::Antialiasing, false);
-    paintHeatLegend(painter, QRectF(area.left() + 8, area.top() + 8, width, height), tr("load of a link's direction"));
+    paintHeatLegend(painter, QRectF(area.left() + 8, area.top() + 8, width, height), title);
 }
 
 void TopologyView::paintCanvas(QPainter& painter) {

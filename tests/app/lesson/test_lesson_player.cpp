@@ -106,7 +106,7 @@ private slots:
         QFETCH(QByteArray, view);
         QStringList before, after;
         QList<QImage> looks;
-        for (const QByteArray moment : {"6", "9"}) {  // the long task begins again then: 17 s and 20 s
+        for (const QByteArray moment : {"5", "9"}) {  // the long task begins again then: 16 s and 20 s
             const QByteArray crash = "failures = {\"crashes\": [{\"node\": \"n0\", \"at\": \"" + moment + " s\"}]}";
             QVERIFY(begin(write(moment + ".md", shopWith("show: timeline", view).replace("label: Two", crash))));
             inSight("scheduleCanvas")->setFocus();
@@ -124,7 +124,31 @@ private slots:
         }
         QCOMPARE(before[0].split('\n'), before[1].split('\n'));
         QCOMPARE(looks[0], looks[1]);
-        QVERIFY(after[0].contains("It took 17 s") && after[1].contains("It took 20 s"));
+        QVERIFY(after[0].contains("It took 16 s") && after[1].contains("It took 20 s"));
+    }
+
+    void aTaskUnderWayReachesTheCurtain() {
+        QVERIFY(begin(write("shop.md", shopWith("show: timeline", "at: 8 s"))));
+        const auto* canvas = inSight<ScheduleCanvas>("scheduleCanvas");
+        QVERIFY(canvas->at(canvas->position(NodeId(0), 0, Time::fromSeconds(7.9))) == TaskId(2));
+        QVERIFY(canvas->at(canvas->position(NodeId(0), 0, Time::fromSeconds(8.2))) != TaskId(2));
+        QVERIFY(QFontInfo(canvas->scene().layout.smallFont).pixelSize() >= 14);
+    }
+
+    void theMenuWritesPagesAndOpensACopy() {
+        QVERIFY(beginShop());
+        for (const QString command : {"printLesson", "printSolutions", "exportLesson"}) {
+            DialogAnswers answers;
+            answers.name(command);
+            window_->runCommand(command);
+            QTRY_VERIFY(QFileInfo(folder_->filePath(command + ".html")).size() > 0);
+        }
+        QVERIFY(activate());
+        answer("9");
+        hit("copyLessonRunButton");
+        QVERIFY(!window_->inLesson() && waitForRun() && studio().view().end() == Time::fromSeconds(14));
+        window_->runCommand("backToLesson");
+        QVERIFY(words().contains("It took 14 s"));
     }
 
     void aClassIsCountedByKeys() {
@@ -140,6 +164,7 @@ private slots:
         QVERIFY(words().contains("5 hands") && player().guess().hands.size() == 7);
         picture();
         press("Space");
+        finishPlaying();
         QVERIFY(words().contains("right: 2 of 7") && words().contains("The class guessed: 8.5 s"));
         picture();
         hit("lessonNext");
@@ -147,6 +172,7 @@ private slots:
         QVERIFY(words().contains("3 hands") && player().momentOf(2) == Time::fromSeconds(28));
         picture();
         press("PgDown");
+        finishPlaying();
         QVERIFY(words().contains("right: 1 of 4"));
         picture();
     }
