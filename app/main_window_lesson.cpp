@@ -61,7 +61,7 @@ void MainWindow::buildLessonMenu() {
     const auto add = [&](const char* name, const QString& text, const std::function<void()>& action) {
         lessonActions_ << addTo(menu, name, text, {}, action);
     };
-    addTo(menu, "showCourse", tr("&All lessons"), {}, [this] { showView("course"); });
+    addTo(menu, "view/course", tr("&All lessons"), {}, [this] { showView("course"); });
     add("backToLesson", tr("&Back to the lesson"), [this] { showView("lesson"); });
     lessonKeys_ = menu->addMenu(tr("&Keys"));
     menu->addSeparator();

@@ -92,7 +92,7 @@ void LessonColumn::rebuild() {
     scroll_->setWidget(text_);
     QWidget* before = scroll_;
     for (QWidget* widget : text_->findChildren<QWidget*>())
-        if ((widget->focusPolicy() & Qt::TabFocus) != 0 && widget->focusProxy() == nullptr)
+        if ((widget->focusPolicy() & Qt::TabFocus) != 0 && widget->focusProxy() == nullptr && widget->window() == window())
             setTabOrder(std::exchange(before, widget), widget);
     if (isVisible() && !dots_->hasFocus()) takeKeys();
 }

@@ -21,11 +21,12 @@ namespace loom {
 
 namespace {
 
-QLabel* htmlLabel(const QString& html) {
+QLabel* htmlLabel(QString html) {
+    static const QRegularExpression unit(QStringLiteral("(?<=[0-9]) (?=%|(m?s|min|h|days|[kMGT](B|bps))\\b)"));
     QLabel* label = plainLabel();
     label->setTextFormat(Qt::RichText);
     label->setOpenExternalLinks(true);
-    label->setText(html);
+    label->setText(html.replace(unit, QChar(QChar::Nbsp)));
     return label;
 }
 

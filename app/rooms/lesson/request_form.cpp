@@ -162,18 +162,32 @@ void RequestForm::apply(const Setting& setting) {
 // The measures that the condition reads, as they are in the student's run.
 QStringList RequestForm::figures() const {
     static const QRegularExpression read("\\bshown\\.([\\w.]+)"), capital("([A-Z])");
-    const QHash<QString, QString> titles{{"makespan", tr("Time to finish")}, {"stay", tr("Mean stay")},
-                                         {"meanResponse", tr("Mean stay")},  {"late", tr("One in a hundred stays longer than")},
-                                         {"wait", tr("Mean wait")},          {"moved", tr("Data moved")},
-                                         {"wasted", tr("Work lost")},        {"nodes", tr("Nodes")},
-                                         {"attempts", tr("Attempts")},       {"speedup", tr("Speed-up")},
+    const QHash<QString, QString> titles{{"makespan", tr("Time to finish")},
+                                         {"stay", tr("Mean stay")},
+                                         {"meanResponse", tr("Mean stay")},
+                                         {"late", tr("One in a hundred stays longer than")},
+                                         {"wait", tr("Mean wait")},
+                                         {"moved", tr("Data moved")},
+                                         {"wasted", tr("Work lost")},
+                                         {"nodes", tr("Nodes")},
+                                         {"attempts", tr("Attempts")},
+                                         {"speedup", tr("Speed-up")},
+                                         {"rounds", tr("Rounds")},
+                                         {"messagesAMember", tr("Messages per member")},
+                                         {"neverTold", tr("Share never told")},
+                                         {"timeWithoutALeader", tr("Time without a leader")},
+                                         {"elections", tr("Elections")},
                                          {"utilisation", tr("Utilisation")}};
     const LessonRunPtr& attempt = player_->attempt();
     QStringList lines;
     if (!attempt || !player_->stage().watched()) return lines;
     for (const QRegularExpressionMatch& match : read.globalMatch(toQString(player_->stop()->request->until.code))) {
         const QString name = match.captured(1), words = name.section('.', -1).replace(capital, " \\1").toLower();
-        if (const auto measure = attempt->measures.find(name.toStdString()); measure != attempt->measures.end())
+        auto measure = attempt->measures.find(name.toStdString());
+        if (measure == attempt->measures.end())  // a program's figure, named without the program
+            measure = std::ranges::find_if(attempt->measures,
+                                           [&](const auto& each) { return each.first.ends_with('.' + name.toStdString()); });
+        if (measure != attempt->measures.end())
             lines << labelled(titles.value(name, registryText(words.toStdString())), lessonMeasureText(measure->second));
     }
     lines.removeDuplicates();

@@ -59,10 +59,10 @@ StageView::StageView(LessonPlayer* player, bool compact, QWidget* parent)
     addPanes(runs, !keys.isEmpty());
     if (!titles.isEmpty() && panes_.size() > 1) {
         QLabel* caption = mutedLabel(labelled(listed(titles), panes_[stage_->focus()]->title()));
-        caption->setContentsMargins(16, 4, 12, 0);
+        caption->setContentsMargins(16, 4, 12, 2);
         column->addWidget(caption);
     }
-    column->addLayout(above, above->count() == 0 ? 0 : keys.contains("network") ? 5 : 3);
+    column->addLayout(above, above->count() == 0 ? 0 : keys.contains("network") || keys.contains("charts") ? 5 : 3);
     column->addLayout(runs, panes_.size() > 1 ? 7 : 5);
     column->addWidget(legend_);
     auto* row = new QHBoxLayout;
