@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds with warnings as errors, runs every test, looks at format and lint of what is new, and runs
-# the tests of core and sim again under the sanitizers: of the rooms that the last day's commits can reach. No argument.
-#   LOOM_ALL=1     all rooms under the sanitizers
-#   LOOM_QUICK=1   no sanitizers, no lint
+# Installs what is missing, builds with warnings as errors and runs every test. No argument.
+#   LOOM_CI=1    also format and lint of what is new, the release by g++ with its fingerprints, and the sanitizers on the rooms that
+#                the last day's commits can reach
+#   LOOM_ALL=1   the same, with all rooms under the sanitizers
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 cd "$root"
@@ -24,7 +24,7 @@ build() {  # PRESET [OPTION...]
   local log preset=$1
   shift
   log=$(mktemp)
-  if ! { cmake --preset "$preset" "$@" && cmake --build --preset "$preset" -j "$(nproc)"; } >"$log" 2>&1; then
+  if ! { cmake --fresh --preset "$preset" "$@" && cmake --build --preset "$preset" -j "$(nproc)"; } >"$log" 2>&1; then
     grep -E 'error|FAILED' "$log" | head -n 20 >&2
     tail -n 5 "$log" >&2
     rm -f "$log"
@@ -44,7 +44,10 @@ sanitize() {  # PRESET
 part "packages" ensure_packages $LOOM_BUILD_PACKAGES $LOOM_RUN_PACKAGES $LOOM_TEST_PACKAGES || exit 1
 part "check: build" build check || exit 1
 part "check: tests" ctest --preset check --progress || true
-if [ -z "${LOOM_QUICK:-}" ]; then
+if [ -n "${LOOM_CI:-}${LOOM_ALL:-}" ]; then
+  # shellcheck disable=SC2086
+  part "packages for lint and sanitizers" ensure_packages $LOOM_CI_PACKAGES || exit 1
+  part "release: build" build release && part "release: fingerprints" tests/compilers.sh
   part "format, lint, files compiled alone" python3 tests/ci/lint.py build/check || true
   sanitize asan || failed=1
   sanitize tsan || failed=1
