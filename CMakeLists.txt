@@ -25,7 +25,8 @@ if(PROJECT_IS_TOP_LEVEL)
   find_program(LOOM_CCACHE ccache)
   if(LOOM_CCACHE)
     # Precompiled headers need the sloppiness; the base folder lets two checkouts share one cache.
-    set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env
+    # Depend mode saves a second pass of the preprocessor; huge pages save the compiler most of its page faults.
+    set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1
         CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
         CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${LOOM_CCACHE})
   endif()
@@ -44,6 +45,9 @@ endif()
 target_compile_options(loom_options INTERFACE -ffp-contract=off)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
   target_compile_options(loom_options INTERFACE -Wno-restrict)  # false alarm in optimised std::string (GCC bug 105329)
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND PROJECT_IS_TOP_LEVEL)
+  target_compile_options(loom_options INTERFACE "SHELL:-Xclang -fno-pch-timestamp")  # ccache manual, "Precompiled headers"
 endif()
 if(LOOM_WERROR)
   target_compile_options(loom_options INTERFACE -Werror)
@@ -65,37 +69,7 @@ if(LOOM_FUZZ)
 endif()
 target_include_directories(loom_options INTERFACE ${PROJECT_SOURCE_DIR})
 
-# The sanitizers build what the dev preset has built already, so they may take the standard library precompiled. The
-# dev preset goes without, and so sees a file that does not include what it uses.
-function(loom_precompile target)
-  if(LOOM_SANITIZE)
-    target_precompile_headers(${target} PRIVATE <algorithm> <cmath> <functional> <map> <memory> <optional> <set> <span> <string>
-                              <unordered_map> <variant> <vector>)
-  endif()
-endfunction()
-
-# Up to twelve files of a folder in one compiler call take a third of the time. Not for the dev preset, which so sees a file
-# that does not include what it uses, and rebuilds one at a time. Folders that match one of the further arguments stay apart:
-# their files define alike what each has to define.
-function(loom_unite target)
-  if(NOT LOOM_UNITY)
-    return()
-  endif()
-  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
-  get_target_property(sources ${target} SOURCES)
-  list(FILTER sources INCLUDE REGEX "\\.cpp$")
-  foreach(apart ${ARGN})
-    list(FILTER sources EXCLUDE REGEX "${apart}")
-  endforeach()
-  foreach(source ${sources})
-    get_filename_component(folder ${source} DIRECTORY)
-    file(RELATIVE_PATH folder ${PROJECT_SOURCE_DIR} ${folder})
-    string(MAKE_C_IDENTIFIER ${folder} folder)
-    math(EXPR ${folder}_files "0${${folder}_files} + 1")
-    math(EXPR part "${${folder}_files} / 12")
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder}_${part})
-  endforeach()
-endfunction()
+include(cmake/unity.cmake)
 
 add_subdirectory(core)
 add_subdirectory(sim)

@@ -12,7 +12,6 @@ target_precompile_headers(loom_gui PRIVATE <QtWidgets>)
 loom_unite(loom_gui)
 if(LOOM_UNITY)
   target_precompile_headers(loom_gui PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/session/studio.h)
-  target_compile_options(loom_gui PRIVATE $<$<CONFIG:Debug>:-O0>)  # its tests spend their time in Qt and in the engine
 endif()
 
 qt_add_resources(loom_gui loom_icons PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources FILES ${LOOM_RESOURCE_FILES})

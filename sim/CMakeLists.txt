@@ -29,8 +29,8 @@ add_library(loom_real STATIC ${LOOM_REAL_SOURCES})
 target_include_directories(loom_real SYSTEM PRIVATE ${LOOM_OPENCV_INCLUDE} ${LOOM_STB_INCLUDE})
 target_link_libraries(loom_real PUBLIC loom_sim PRIVATE loom_options Threads::Threads
                       ${LOOM_OPENCV_DNN} ${LOOM_OPENCV_IMGPROC} ${LOOM_OPENCV_CORE})
-loom_precompile(loom_real)
-loom_unite(loom_real "/aligned_new\\.cpp$")  # it replaces operator new
+loom_unite(loom_real "/(aligned_new|embedded)\\.cpp$")  # one replaces operator new, one has definitions of its own
+loom_link_engine_first(loom_real)
 
 # The demo's network and its labelled images live inside the program.
 set(LOOM_EMBEDDED ${PROJECT_SOURCE_DIR}/resources/kernels/digits.onnx ${PROJECT_SOURCE_DIR}/resources/kernels/digits_heldout.bin)

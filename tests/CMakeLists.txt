@@ -14,9 +14,6 @@ target_precompile_headers(loom_test_support PRIVATE <gtest/gtest.h> <gmock/gmock
 # Optimising a test takes far longer than running it ever does (2.5 times the compile time); what it tests is optimised as
 # ever.
 set(LOOM_TEST_OPTIONS -O0)
-if(LOOM_UNITY AND NOT LOOM_SANITIZE)
-  list(APPEND LOOM_TEST_OPTIONS -g0)
-endif()
 target_compile_options(loom_test_support PRIVATE ${LOOM_TEST_OPTIONS})
 loom_unite(loom_test_support)
 

@@ -6,7 +6,6 @@ add_executable(clusterloom ${LOOM_CLI_SOURCES})
 target_link_libraries(clusterloom PRIVATE loom_course loom_version loom_options CLI11::CLI11 nlohmann_json::nlohmann_json)
 loom_unite(clusterloom)
 if(LOOM_SANITIZE)
-  # Built only where tests run it, and these spend their time in the libraries.
+  # Built only where tests run it.
   set_target_properties(clusterloom PROPERTIES EXCLUDE_FROM_ALL ON)
-  target_compile_options(clusterloom PRIVATE -O0)
 endif()

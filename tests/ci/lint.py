@@ -13,7 +13,6 @@ import re
 import shlex
 import subprocess
 import sys
-import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
@@ -38,34 +37,23 @@ class Outcome:
 class Compiler:
     """The words that compile a single file, from a build that compiles several together and headers once."""
 
-    def __init__(self, build: Path, scratch: Path) -> None:
+    def __init__(self, build: Path) -> None:
         self.words: dict[str, list[str]] = {}
-        self.scratch = scratch
         for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8")):
             unit = Path(entry["directory"], entry["file"])
             words = shlex.split(entry["command"])
-            start = next(at for at, word in enumerate(words) if word.startswith("-"))
-            if words[start] == "-E":  # the launcher sets variables before it names the compiler
-                start = next(at for at, word in enumerate(words) if at > start and word.startswith("-"))
-            own = self.without_precompiled(words[start:words.index("-o")])
+            own = self.without_precompiled(words[1:words.index("-o")])
             sources = [str(unit)]
             if "/Unity/" in str(unit):
                 sources = re.findall(r'#include "(.*\.cpp)"', unit.read_text(encoding="utf-8"))
             for source in sources:
-                self.words[os.path.relpath(source, ROOT)] = own
+                self.words[os.path.relpath(ROOT / source, ROOT)] = own
 
-    def without_precompiled(self, words: list[str]) -> list[str]:
-        """For clang++, which cannot read what g++ has precompiled: it gets a copy of the header as text, and no warnings."""
-        own: list[str] = []
-        for word in words:
-            if word.endswith("cmake_pch.hxx"):
-                copy = self.scratch / (re.sub(r"\W", "_", word) + ".hxx")
-                if not copy.exists():
-                    copy.write_text(Path(word).read_text(encoding="utf-8"), encoding="utf-8")
-                word = str(copy)
-            if not word.startswith("-W"):
-                own.append(word)
-        return own
+    @staticmethod
+    def without_precompiled(words: list[str]) -> list[str]:
+        """A precompiled header would hide a missing include. Warnings are the business of the build."""
+        return [word for word in words if "cmake_pch" not in word
+                and not word.startswith(("-W", "-Xclang", "-include", "-fno-pch-timestamp"))]
 
 
 def in_time(files: list[str], seconds: float, check: str, command: dict[str, list[str]]) -> Outcome:
@@ -87,7 +75,7 @@ def in_time(files: list[str], seconds: float, check: str, command: dict[str, lis
     skipped = [path for path, text in zip(files, said) if text is None]
     summary = f"{check}: {len(files) - len(skipped)} of {len(files)} files"
     if skipped:
-        summary += f"; no time for {' '.join(skipped)}"
+        summary += f"; no time for {' '.join(skipped[:10])}{' ...' if skipped[10:] else ''}"
     return Outcome(summary, [text for text in said if text], fails=False)
 
 
@@ -137,11 +125,10 @@ def main() -> int:
         print(f"skipped: this clone has no commit {STYLE_SINCE}, so nothing tells new files from old ones")
         return 0
     added = added_since(STYLE_SINCE)
-    with tempfile.TemporaryDirectory() as scratch:
-        compiler = Compiler(options.build, Path(scratch))
-        outcomes = [check_format(added), *check_python(added),
-                    check_alone(changed_since(options.since), compiler, options.alone_seconds),
-                    check_tidy(added, compiler, options.tidy_seconds)]
+    compiler = Compiler(options.build)
+    outcomes = [check_format(added), *check_python(added),
+                check_alone(changed_since(options.since), compiler, options.alone_seconds),
+                check_tidy(added, compiler, options.tidy_seconds)]
     for outcome in outcomes:
         print(f"{outcome.summary}{f'; findings in {len(outcome.findings)}' if outcome.findings else ''}")
         for finding in outcome.findings:

@@ -86,7 +86,7 @@ std::vector<Path> expectedBetween(const Trace& trace, Group group, std::size_t b
         const bool hidden = sent.extra == 1 || sent.extra == 2;
         if (sent.kind != RecordKind::messageSent || hidden != (group == Group::hidden)) continue;
         bool open = true;
-        for (std::size_t e = s; e < trace.size(); ++e) {
+        for (std::size_t e = s; open && e < trace.size(); ++e) {
             const bool lost = trace[e].kind == RecordKind::messageLost;
             if (trace[e].subject != sent.subject || (!lost && trace[e].kind != RecordKind::messageArrived)) continue;
             open = false;
