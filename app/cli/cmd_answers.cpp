@@ -70,7 +70,7 @@ int answers(const RunOptions& options) {
         const Watched watched(simulatedControl.progress, "simulating");
         return simulate(*scenario, simulatedControl);
     }();
-    if (!simulated) return reportRunError(simulated.error().in(options.input));
+    if (!simulated) return reportError(simulated.error().in(options.input));
     if ((*simulated)->outcome == Outcome::cancelled) return runStatus(**simulated, options.input);
     const double makespan = computeMetrics(**simulated).makespan;
     if (const Status possible = checkRunsForReal(**scenario); !possible) {

@@ -91,7 +91,7 @@ int real(const RealOptions& options) {
         const Watched watched(control.progress, "running for real");
         return runReal(*scenario, control);
     }();
-    if (!report) return reportRunError(report.error().in(options.input));
+    if (!report) return reportError(report.error().in(options.input));
     const RunMeasures measures = measuredRun(*report).measures;
     const Status kept = keep(*report->run, options.kept);
     if (options.json) printJson(reportJson(*report, measures, options.answers));

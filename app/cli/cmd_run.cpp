@@ -52,7 +52,7 @@ int run(const RunOptions& options) {
         const Watched watched(control.progress, "simulating");
         return simulateMeasured(*scenario, control, detailOf(options.record));
     }();
-    if (!result) return reportRunError(result.error().in(options.input));
+    if (!result) return reportError(result.error().in(options.input));
     const Run& finished = *result->run;
     // First the files, as who reads may have enough early; what was simulated is said even where one could not be written.
     const Status kept = keep(finished, options.kept);
@@ -75,7 +75,7 @@ int schedule(const RunOptions& options) {
         return planOnly(**scenario, &progress);
     }();
     if (progress.cancelled()) return reportError(Error{options.input, {}, "cancelled before the plan was made"}, kRunFailed);
-    if (!plan) return reportRunError(plan.error().in(options.input));
+    if (!plan) return reportError(plan.error().in(options.input));
     if ((*scenario)->members.size() > 1)
         reportWarning(options.input + ": each workload is planned as if it had all nodes to itself; 'run' shows how they share them");
     const TaskGraph& graph = *(*scenario)->graph;

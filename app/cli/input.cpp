@@ -201,9 +201,7 @@ Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overr
         reportWarning("--set: --schedulers replaces the scheduler and its parameters; write them there");
     Result<ScenarioPtr> scenario = resolveScenario(std::move(*file));
     if (!scenario) return saidBy(overrides, scenario.error()).in(path);
-    std::vector<Spec> all = schedulersInUse((*scenario)->file);
-    all.insert(all.end(), schedulers.begin(), schedulers.end());
-    for (const Spec& scheduler : all)
+    for (const Spec& scheduler : schedulersInUse((*scenario)->file))
         if (namesScript(scheduler))
             if (const auto script = openScheduler(scheduler, (*scenario)->file.baseFolder); !script) return script.error();
     tellWarnings(**scenario, path, overrides.platform);

@@ -12,7 +12,6 @@
 #include <nlohmann/json.hpp>
 
 #include "core/base/time.h"
-#include "core/schedule/scheduler.h"
 #include "core/text/text_escape.h"
 
 namespace loom::cli {
@@ -73,8 +72,6 @@ int reportError(const Error& error, int status) {
     std::fprintf(stderr, "error: %s\n", oneLine(error.text()).c_str());
     return status;
 }
-
-int reportRunError(const Error& error) { return reportError(error, namesScript({error.file, {}}) ? kRunFailed : kBadInput); }
 
 void reportWarning(const std::string& text) {
     static std::set<std::string> said;  // a file that is read for several schedulers or platforms warns once

@@ -20,8 +20,6 @@ inline constexpr int kBadInput = 2;
 std::string oneLine(const std::string& text);
 // `error: FILE:PLACE: what is wrong` on standard error; returns `status`.
 int reportError(const Error& error, int status = kBadInput);
-// Of a run that could not begin. An error in the plan() of a script that loaded is a failed run, like one in its react().
-int reportRunError(const Error& error);
 void reportWarning(const std::string& text);  // the same one once
 // With --json nothing else may be written to standard output.
 Status checkOutput(const std::string& path, bool json);

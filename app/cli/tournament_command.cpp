@@ -177,7 +177,7 @@ int holdTournament(TournamentOptions options) {
             reportWarning("these are the recorded results; " + inputs.error().text() + kRunAnew);
     if (const Status done = computeTournament(*tournament, stored ? options.inputs.front() : "", options); !done)
         return reportError(done.error());
-    const int status = reportFailedRuns(*tournament);
+    warnOfFailedRuns(*tournament);
     if (options.json) {
         printJson(tournamentJson(*tournament));
     } else if (options.csv) {
@@ -188,7 +188,7 @@ int holdTournament(TournamentOptions options) {
         printTournament(*tournament);
         printHowToRepeat(options, stored);
     }
-    if (tournament->complete()) return status;
+    if (tournament->complete()) return kDone;
     return reportError(failure("cancelled; " + std::to_string(tournament->runsDone()) + " of " +
                                std::to_string(tournament->question.runs()) + " runs are done"),
                        kRunFailed);

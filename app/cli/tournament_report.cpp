@@ -99,17 +99,16 @@ void addRankRows(const TournamentQuestion& question, const Ranking& ranking, ord
 
 }  // namespace
 
-int reportFailedRuns(const Tournament& tournament) {
+void warnOfFailedRuns(const Tournament& tournament) {
     const TournamentQuestion& question = tournament.question;
     std::vector<bool> told(question.schedulers.size());
     for (std::size_t run = 0; run < tournament.results.size(); ++run) {
         const TournamentCell cell = question.cellOf(run);
         if (tournament.results[run].failure.empty() || told[cell.scheduler]) continue;
         told[cell.scheduler] = true;
-        reportError(failureAt(question.caseName(cell.caseIndex) + ", " + question.schedulerName(cell.scheduler),
-                              "the run failed: " + tournament.results[run].failure));
+        reportWarning(question.caseName(cell.caseIndex) + ", " + question.schedulerName(cell.scheduler) +
+                      ": the run failed: " + tournament.results[run].failure);
     }
-    return std::ranges::count(told, true) > 0 ? kRunFailed : kDone;
 }
 
 ordered_json rankRows(const Tournament& tournament) {

@@ -14,7 +14,7 @@ nlohmann::ordered_json tournamentRows(const Tournament& tournament);
 // One for each scheduler, best first; the same for each case.
 nlohmann::ordered_json rankRows(const Tournament& tournament);
 nlohmann::ordered_json caseRows(const Tournament& tournament);
-// An error line for the first failure of each scheduler. Returns the exit status.
-int reportFailedRuns(const Tournament& tournament);
+// A warning for the first failure of each scheduler.
+void warnOfFailedRuns(const Tournament& tournament);
 
 }  // namespace loom::cli

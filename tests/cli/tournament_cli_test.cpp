@@ -61,18 +61,24 @@ TEST(TournamentCommand, AnEditedScriptIsNoticedAndRunsAgain) {
     EXPECT_EQ(call("t.json --verify").status, 0);
 }
 
-TEST(AllCommands, AScriptThatFailsIsStatusOneAndOneThatDoesNotLoadTwo) {
+// Programs rely on these. In a comparison one bad script leaves the rows of the others; in a tournament a failure is a result.
+TEST(AllCommands, ABadScriptIsNamedAndKeepsItsExitStatus) {
     const ScratchFolder folder;
-    for (const auto& [script, status] : {std::pair("function plan() error('no') end", 1), {"function plan(", 2}}) {
-        folder.write("my.lua", script);
-        for (const std::string command :
-             {"run", "schedule", "answers", "ties", "compare", "sweep", "tournament --scheduler heft"}) {
+    for (const auto& [command, failing, unloadable] : {std::tuple<std::string, int, int>("run", 2, 2),
+                                                       {"schedule", 2, 2},
+                                                       {"answers", 2, 2},
+                                                       {"ties", 1, 2},
+                                                       {"compare", 1, 1},
+                                                       {"sweep", 1, 1},
+                                                       {"tournament --scheduler heft", 0, 2}}) {
+        for (const auto& [script, status] :
+             {std::pair("function plan() error('no') end", failing), {"function plan(", unloadable}}) {
+            folder.write("my.lua", script);
             const CommandResult result = clusterloom(command + kOneTask + "--scheduler my.lua", folder.path());
             EXPECT_EQ(result.status, status) << command;
             EXPECT_THAT(result.errors, HasSubstr("my.lua:1"));
             EXPECT_THAT(result.output, testing::Not(HasSubstr("0 B")));
         }
-        EXPECT_EQ(clusterloom("adversary my.lua heft", folder.path()).status, status);
     }
 }
 
