@@ -8,7 +8,7 @@
 #include <tuple>
 #include <vector>
 
-#include "core/trace/task_workload.h"
+#include "core/scenario/task_workload.h"
 
 namespace loom {
 

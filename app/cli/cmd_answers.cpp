@@ -9,7 +9,7 @@
 #include "app/cli/steps_report.h"
 #include "app/cli/watched.h"
 #include "core/base/units.h"
-#include "core/laws/scenario_laws.h"
+#include "core/prediction/scenario_laws.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/real/real_scenario.h"
 #include "sim/real/same_job.h"

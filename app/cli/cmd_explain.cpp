@@ -12,8 +12,8 @@
 #include "core/runfile/run_file.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/decision_words.h"
+#include "core/trace/place_words.h"
 #include "sim/divergence.h"
-#include "sim/place_words.h"
 #include "sim/reasons.h"
 
 namespace loom::cli {

@@ -8,7 +8,7 @@
 
 #include "app/cli/commands.h"
 #include "app/cli/output.h"
-#include "core/laws/scenario_laws.h"
+#include "core/prediction/scenario_laws.h"
 
 namespace loom::cli {
 

@@ -5,7 +5,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "core/laws/three_answers.h"
+#include "core/prediction/three_answers.h"
 
 namespace loom::cli {
 

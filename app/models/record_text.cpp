@@ -2,7 +2,7 @@
 
 #include "app/session/marks.h"
 #include "app/session/text.h"
-#include "core/trace/task_workload.h"
+#include "core/scenario/task_workload.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/laws/scenario_laws.h"
+#include "core/prediction/scenario_laws.h"
 #include "core/trace/metrics.h"
 #include "core/trace/response_times.h"
 #include "core/trace/run.h"

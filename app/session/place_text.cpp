@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 
 #include "app/session/text.h"
-#include "sim/place_words.h"
+#include "core/trace/place_words.h"
 
 namespace loom {
 

@@ -13,8 +13,8 @@
 #include "app/session/study/tournament_study.h"
 #include "app/session/text.h"
 #include "core/scenario/scheduler_choice.h"
+#include "core/scenario/task_workload.h"
 #include "core/schedule/scheduler.h"
-#include "core/trace/task_workload.h"
 
 namespace loom {
 

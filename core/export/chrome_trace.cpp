@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "core/base/file.h"
+#include "core/scenario/task_workload.h"
 #include "core/text/text_escape.h"
 #include "core/trace/link_use.h"
 #include "core/trace/metrics.h"
-#include "core/trace/task_workload.h"
 #include "core/trace/timeline.h"
 #include "core/trace/words.h"
 

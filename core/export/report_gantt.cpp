@@ -4,8 +4,8 @@
 #include <set>
 
 #include "core/export/report_parts.h"
+#include "core/scenario/task_workload.h"
 #include "core/text/text_escape.h"
-#include "core/trace/task_workload.h"
 
 namespace loom {
 

@@ -3,8 +3,8 @@
 #include "core/base/units.h"
 #include "core/export/report_parts.h"
 #include "core/laws/law_words.h"
-#include "core/laws/scenario_laws.h"
 #include "core/measures/measures.h"
+#include "core/prediction/scenario_laws.h"
 #include "core/scenario/models_in_use.h"
 #include "core/scenario/scheduler_choice.h"
 

@@ -6,7 +6,7 @@
 
 #include "core/base/units.h"
 #include "core/export/report_parts.h"
-#include "core/trace/task_workload.h"
+#include "core/scenario/task_workload.h"
 #include "core/trace/workload_figures.h"
 
 namespace loom {

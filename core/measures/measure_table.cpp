@@ -1,9 +1,9 @@
 // The table of measures. JSON output has them in this order.
 #include "core/graph/graph_measures.h"
-#include "core/laws/scenario_laws.h"
 #include "core/measures/measures.h"
 #include "core/measures/task_statistic.h"
 #include "core/platform/computing_nodes.h"
+#include "core/prediction/scenario_laws.h"
 
 namespace loom {
 namespace {

@@ -2,7 +2,7 @@
 #include "core/programs/load/load.h"
 #include "core/programs/membership/membership.h"
 #include "core/programs/program.h"
-#include "core/programs/raft/raft.h"
+#include "core/programs/raft_programs.h"
 
 namespace loom {
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/join.h"
+#include "core/scenario/task_workload.h"
 
 namespace loom {
 
@@ -36,10 +37,7 @@ std::vector<Spec> schedulersInUse(const ScenarioFile& file) {
 std::string schedulersText(const ScenarioFile& file) { return joinTexts(schedulersInUse(file), " + ", &Spec::text); }
 
 const Spec& schedulerOf(const Scenario& scenario, TaskId task) {
-    if (scenario.members.empty()) return scenario.file.scheduler;
-    const auto later = std::ranges::upper_bound(scenario.members, task.value, {}, &GraphMember::firstTask);
-    const WorkloadSpec& workload = scenario.file.workloads[static_cast<std::size_t>(later - scenario.members.begin()) - 1];
-    return workload.scheduler ? *workload.scheduler : scenario.file.scheduler;
+    return schedulerOf(scenario.file, workloadOf(scenario, task));
 }
 
 }  // namespace loom

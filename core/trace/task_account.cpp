@@ -5,9 +5,9 @@
 #include <optional>
 #include <utility>
 
+#include "core/scenario/task_workload.h"
 #include "core/trace/record_fits.h"
 #include "core/trace/task_surroundings.h"
-#include "core/trace/task_workload.h"
 
 namespace loom {
 

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "core/base/units.h"
+#include "core/scenario/task_workload.h"
 #include "core/trace/task_account.h"
-#include "core/trace/task_workload.h"
 
 namespace loom {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <span>
 
-#include "core/trace/task_workload.h"
+#include "core/scenario/task_workload.h"
 
 namespace loom {
 

@@ -6,10 +6,10 @@
 #include <memory>
 #include <utility>
 
+#include "core/scenario/task_workload.h"
 #include "core/trace/core_account.h"
 #include "core/trace/held_parts.h"
 #include "core/trace/record_fits.h"
-#include "core/trace/task_workload.h"
 
 namespace loom {
 namespace {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "core/laws/three_answers.h"
+#include "core/prediction/three_answers.h"
 #include "sim/real/kernel.h"
 #include "sim/session.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/frame/headline.h"
-#include "core/laws/three_answers.h"
+#include "core/prediction/three_answers.h"
 
 namespace loom {
 

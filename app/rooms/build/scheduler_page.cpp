@@ -19,7 +19,7 @@
 #include "app/views/form/spec_editor.h"
 #include "app/views/script/script_panel.h"
 #include "core/scenario/scheduler_choice.h"
-#include "core/trace/task_workload.h"
+#include "core/scenario/task_workload.h"
 
 namespace loom {
 

@@ -7,7 +7,7 @@
 #include "app/session/marks.h"
 #include "app/session/text.h"
 #include "app/views/canvas/state_glyph.h"
-#include "core/trace/task_workload.h"
+#include "core/scenario/task_workload.h"
 
 namespace loom {
 

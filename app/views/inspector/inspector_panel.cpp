@@ -7,6 +7,7 @@
 #include "app/frame/controls.h"
 #include "app/models/record_text.h"
 #include "app/session/marks.h"
+#include "app/session/run_words.h"
 #include "app/session/studio.h"
 #include "app/session/text.h"
 #include "app/theme.h"
@@ -15,8 +16,7 @@
 #include "app/views/inspector/network_section.h"
 #include "app/views/inspector/task_section.h"
 #include "app/views/inspector/task_story.h"
-#include "app/session/run_words.h"
-#include "core/trace/task_workload.h"
+#include "core/scenario/task_workload.h"
 
 namespace loom {
 

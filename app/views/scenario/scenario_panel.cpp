@@ -11,8 +11,8 @@
 #include "app/session/text.h"
 #include "app/views/canvas/task_groups.h"
 #include "core/scenario/scheduler_choice.h"
+#include "core/scenario/task_workload.h"
 #include "core/scenario/workload_sources.h"
-#include "core/trace/task_workload.h"
 
 namespace loom {
 

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "core/export/player/player_data.h"
-#include "core/trace/task_workload.h"
+#include "core/scenario/task_workload.h"
 
 namespace loom {
 

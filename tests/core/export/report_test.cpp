@@ -4,7 +4,7 @@
 
 #include "core/base/units.h"
 #include "core/export/report_text.h"
-#include "core/laws/scenario_laws.h"
+#include "core/prediction/scenario_laws.h"
 #include "core/runfile/load_scenario.h"
 #include "core/text/xml_tree.h"
 #include "tests/core/runfile/run_file_support.h"

@@ -1,7 +1,7 @@
 // The laws against the engine, on the ground where a law is exact or a proven bound.
 #include <gtest/gtest.h>
 
-#include "core/laws/scenario_laws.h"
+#include "core/prediction/scenario_laws.h"
 #include "core/schedule/scheduler.h"
 #include "core/trace/metrics.h"
 #include "sim/session.h"

@@ -5,7 +5,7 @@
 #include <iostream>
 #include <map>
 
-#include "core/laws/scenario_laws.h"
+#include "core/prediction/scenario_laws.h"
 #include "core/trace/metrics.h"
 #include "sim/session.h"
 #include "tests/support/environment.h"

@@ -6,8 +6,8 @@
 
 #include "core/laws/protocols.h"
 #include "core/programs/raft/membership.h"
-#include "core/programs/raft/raft.h"
 #include "core/programs/raft/text.h"
+#include "core/programs/raft_programs.h"
 #include "tests/core/programs/raft/stage.h"
 
 namespace loom::raft::test {

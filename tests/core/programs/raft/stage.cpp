@@ -4,7 +4,7 @@
 #include <stdexcept>
 #include <utility>
 
-#include "core/programs/raft/raft.h"
+#include "core/programs/raft_programs.h"
 
 namespace loom::raft::test {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/laws/law_words.h"
-#include "core/laws/scenario_laws.h"
+#include "core/prediction/scenario_laws.h"
 
 namespace loom {
 namespace {

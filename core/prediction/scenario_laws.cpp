@@ -1,4 +1,4 @@
-#include "core/laws/scenario_laws.h"
+#include "core/prediction/scenario_laws.h"
 
 #include <algorithm>
 #include <cctype>
@@ -7,10 +7,10 @@
 
 #include "core/laws/catalog.h"
 #include "core/laws/checkpoint.h"
-#include "core/laws/serial_total.h"
 #include "core/laws/list_bounds.h"
-#include "core/laws/scenario_features.h"
+#include "core/laws/serial_total.h"
 #include "core/laws/speedup.h"
+#include "core/prediction/scenario_features.h"
 
 namespace loom {
 

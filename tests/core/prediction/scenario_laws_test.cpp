@@ -1,4 +1,4 @@
-#include "core/laws/scenario_laws.h"
+#include "core/prediction/scenario_laws.h"
 
 #include <gtest/gtest.h>
 

@@ -1,11 +1,11 @@
-#include "core/laws/three_answers.h"
+#include "core/prediction/three_answers.h"
 
 #include <algorithm>
 #include <cmath>
 #include <utility>
 
-#include "core/laws/scenario_facts.h"
-#include "core/laws/scenario_laws.h"
+#include "core/prediction/scenario_facts.h"
+#include "core/prediction/scenario_laws.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "sim/place_words.h"
+#include "core/trace/place_words.h"
 
 #include <algorithm>
 #include <string>

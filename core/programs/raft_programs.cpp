@@ -1,4 +1,4 @@
-#include "core/programs/raft/raft.h"
+#include "core/programs/raft_programs.h"
 
 #include "core/programs/raft/client.h"
 #include "core/programs/raft/server.h"

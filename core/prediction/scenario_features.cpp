@@ -1,4 +1,4 @@
-#include "core/laws/scenario_features.h"
+#include "core/prediction/scenario_features.h"
 
 #include <algorithm>
 #include <cmath>

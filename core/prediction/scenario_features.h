@@ -1,9 +1,9 @@
-// What a scenario has that laws leave out, in words. Inside core/laws only.
+// What a scenario has that laws leave out, in words. Inside core/prediction only.
 #pragma once
 
 #include <string>
 
-#include "core/laws/scenario_facts.h"
+#include "core/prediction/scenario_facts.h"
 
 namespace loom {
 

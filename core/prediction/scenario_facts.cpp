@@ -1,4 +1,4 @@
-#include "core/laws/scenario_facts.h"
+#include "core/prediction/scenario_facts.h"
 
 #include <algorithm>
 #include <limits>

@@ -1,4 +1,4 @@
-// What the laws need to know of a scenario, measured once. Inside core/laws only.
+// What the laws need to know of a scenario, measured once. Inside core/prediction only.
 #pragma once
 
 #include <string>
