@@ -1,6 +1,5 @@
 #include "core/api/desk.h"
 
-#include <limits>
 #include <utility>
 
 namespace clusterloom {
@@ -61,7 +60,5 @@ loom::DataId Desk::data(DataId id, const char* asked) {
 void Desk::mistake(std::string cause) {
     if (!mistake_) mistake_ = loom::failureAt("scheduler", std::move(cause));
 }
-
-double secondsOf(loom::Time time) { return time.isNever() ? std::numeric_limits<double>::infinity() : time.seconds(); }
 
 }  // namespace clusterloom

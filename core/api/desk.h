@@ -56,7 +56,4 @@ private:
     std::optional<loom::Error> mistake_;
 };
 
-// Seconds as users see them: infinity for never.
-double secondsOf(loom::Time time);
-
 }  // namespace clusterloom

@@ -50,4 +50,7 @@ private:
     std::int64_t ns_ = 0;
 };
 
+// Infinite for never().
+constexpr double secondsOf(Time time) { return time.isNever() ? std::numeric_limits<double>::infinity() : time.seconds(); }
+
 }  // namespace loom

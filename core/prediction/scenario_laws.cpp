@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cctype>
 #include <cmath>
-#include <limits>
 
 #include "core/laws/catalog.h"
 #include "core/laws/checkpoint.h"
@@ -15,8 +14,6 @@
 namespace loom {
 
 namespace {
-
-double secondsOf(Time time) { return time.isNever() ? std::numeric_limits<double>::infinity() : time.seconds(); }
 
 // Nanoseconds are added before they become a double, so that the simulation's makespan can equal it exactly.
 double serialTotal(const ScenarioFacts& f) { return secondsOf(f.computeTotal + f.transferTotal + f.staging + f.reduce); }

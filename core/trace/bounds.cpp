@@ -1,7 +1,6 @@
 #include "core/trace/bounds.h"
 
 #include <algorithm>
-#include <limits>
 #include <map>
 #include <set>
 #include <string>
@@ -16,8 +15,6 @@
 namespace loom {
 
 namespace {
-
-double secondsOf(Time time) { return time.isNever() ? std::numeric_limits<double>::infinity() : time.seconds(); }
 
 // The shortest time of each task over all nodes. Where time is work / speed, nodes are tried by falling speed and the
 // first that can run the task is the answer; a thousand nodes then cost no more than one.
