@@ -64,7 +64,6 @@ Series busyCoresSeries(const Run& run);                                       //
 Series readySeries(const Run& run);                                           // ready, unplaced tasks
 Series transferSeries(const Run& run);                                        // transfers in flight
 Series throughputSeries(const Run& run, std::size_t bins);                    // tasks committed per second in each bin
-Series nodeUtilisationSeries(const Run& run, NodeId node, std::size_t bins);  // 0..1
 Series utilisationSeries(const Run& run, std::size_t bins);                   // of the whole cluster, 0..1
 
 }  // namespace loom

@@ -163,27 +163,17 @@ Series binned(const Series& steps, double end, std::size_t bins, double scale) {
     return out;
 }
 
-// Cores busy on one node, or on all when `node` is none().
-Series busySteps(const Run& run, NodeId node) {
+}  // namespace
+
+Series busyCoresSeries(const Run& run) {
     BusyCores busy(run);
     StepBuilder steps;
     const std::size_t count = run.trace->size();
     for (std::size_t i = 0; i < count; ++i) {
         const Record& record = (*run.trace)[i];
-        for (const BusyCores::Change& change : busy.fold(record))
-            if (!node.valid() || change.node == node) steps.change(record.time, static_cast<double>(change.by));
+        for (const BusyCores::Change& change : busy.fold(record)) steps.change(record.time, static_cast<double>(change.by));
     }
     return steps.finish(run.trace->end());
-}
-
-}  // namespace
-
-Series busyCoresSeries(const Run& run) { return busySteps(run, NodeId::none()); }
-
-Series nodeUtilisationSeries(const Run& run, NodeId node, std::size_t bins) {
-    const std::uint32_t cores = run.scenario->platform->node(node).cores;
-    if (cores == 0) return binned(Series{}, run.trace->end().seconds(), bins, 0);
-    return binned(busySteps(run, node), run.trace->end().seconds(), bins, 1.0 / cores);
 }
 
 Series utilisationSeries(const Run& run, std::size_t bins) {

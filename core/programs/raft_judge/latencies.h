@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/base/nearest_rank.h"
 #include "core/base/time.h"
 
 namespace loom::raft {
@@ -17,7 +18,7 @@ public:
     [[nodiscard]] std::size_t size() const { return times_.size(); }
     // s: the least time that so large a share of them does not exceed. Not to be asked of none.
     [[nodiscard]] double quantile(double share) const {
-        const auto rank = static_cast<std::ptrdiff_t>(std::ceil(share * static_cast<double>(times_.size()))) - 1;
+        const auto rank = static_cast<std::ptrdiff_t>(nearestRankIndex(times_.size(), share));
         std::vector<std::int64_t> sorted = times_;
         std::nth_element(sorted.begin(), sorted.begin() + rank, sorted.end());
         return Time::fromNanoseconds(sorted[static_cast<std::size_t>(rank)]).seconds();

@@ -123,7 +123,6 @@ TEST(Metrics, CountAllCoresOfAllParts) {
     EXPECT_DOUBLE_EQ(m.utilisation, 24.0 / 32);
     EXPECT_THAT(m.nodeUtilisation, ElementsAre(1, 0, 1));
     EXPECT_THAT(busyCoresSeries(run).value, ElementsAre(6, 0));
-    EXPECT_THAT(nodeUtilisationSeries(run, NodeId(2), 2).value, ElementsAre(1, 1, 1));
 }
 
 TEST(Metrics, StoppedAttemptsAreWasteButNoFailures) {
@@ -288,10 +287,6 @@ TEST(Series, UtilisationInBins) {
     EXPECT_THAT(all.time, ElementsAre(0, 3, 6, 9));
     // 0-3: one core; 3-6: 1 s of one, 1 s of two; 6-9: 1 s of three, 2 s of one; of three cores.
     EXPECT_THAT(all.value, testing::Pointwise(testing::DoubleEq(), {3.0 / 9, 3.0 / 9, 5.0 / 9, 5.0 / 9}));
-    const Series second = nodeUtilisationSeries(run, NodeId(1), 3);
-    EXPECT_THAT(second.value, testing::Pointwise(testing::DoubleEq(), {0.0, 0.0, 1.0, 1.0}));
-    const Series storage = nodeUtilisationSeries(run, NodeId(2), 3);
-    EXPECT_THAT(storage.value, ElementsAre(0, 0, 0, 0));
 }
 
 TEST(Series, OfNothingAreEmptyOrFlat) {
