@@ -14,7 +14,4 @@ struct MeasuredRun {
 // As simulate(). Mean and 99th percentile of the response time are known at every detail.
 Result<MeasuredRun> simulateMeasured(const ScenarioPtr& scenario, RunControl& control, RecordDetail detail = RecordDetail::full);
 
-// With the numbers of right and wrong answers.
-MeasuredRun measuredRun(const RealReport& report);
-
 }  // namespace loom

@@ -6,7 +6,6 @@
 #include <optional>
 
 #include "core/trace/run.h"
-#include "sim/real/kernel_results.h"
 #include "sim/seam/control.h"
 
 namespace loom {
@@ -35,22 +34,5 @@ Result<Plan> planOnly(const Scenario& scenario, Progress* progress = nullptr);
 // Asks `log` about every decision of the scenario's scheduler, in the order they are made, without keeping a trace: a static
 // scheduler plans, an online one runs. A cancel through `control`, which the log may give, ends it early and is no Error.
 Status watchDecisions(ScenarioPtr scenario, RunControl& control, DecisionLog& log);
-
-// A real run and the simulation that predicts it.
-struct RealReport {
-    RunPtr run;                       // measured; its scenario's platform has one slot per worker thread
-    RunPtr predicted;                 // simulated with the measured task times and overhead; null when the run did not finish
-    std::vector<double> taskSeconds;  // measured, by task; 0 for tasks that never committed
-    double overheadSeconds = 0;       // measured per task: assignment to begin and end to commit, median
-    double measuredMakespan = 0;      // s
-    double predictedMakespan = 0;     // s
-    double relativeError = 0;         // (predicted - measured) / measured
-    double shareOfWork = 0;           // Kernel::shareOfWork(): of the job the simulation speaks of
-    KernelResults results;            // gathered answers of committed attempts
-    std::vector<std::string> notes;   // where weights came from, what was generated, oversubscription
-};
-// Runs the scenario's kernel on worker threads under the same coordinator. Blocks; cancel through `control`.
-// `before` is called with the run as it starts.
-Result<RealReport> runReal(ScenarioPtr scenario, RunControl& control, const RunStarted& started = {});
 
 }  // namespace loom

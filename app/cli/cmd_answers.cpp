@@ -11,6 +11,7 @@
 #include "core/base/units.h"
 #include "core/prediction/scenario_laws.h"
 #include "core/scenario/scheduler_choice.h"
+#include "sim/real/real_run.h"
 #include "sim/real/real_scenario.h"
 #include "sim/real/same_job.h"
 #include "sim/session.h"

@@ -9,6 +9,7 @@
 #include "app/cli/run_report.h"
 #include "app/cli/watched.h"
 #include "sim/measured_run.h"
+#include "sim/real/real_run.h"
 
 namespace loom::cli {
 

@@ -61,7 +61,7 @@ struct AnswerCounts {
 // Refers to the run, which must outlive it. Construction is one pass over the records. Not thread-safe: it caches.
 class RunMeasures {
 public:
-    // `counted` is for a run that kept no records, `answers` for a real run; sim/measured_run.h supplies both.
+    // `counted` is for a run that kept no records, `answers` for a real run.
     explicit RunMeasures(const Run& run, std::optional<ResponseTimes> counted = {}, std::optional<AnswerCounts> answers = {});
 
     // `name` is a name or alias of the table, a statistic over the tasks ("p95(wait)" or "p95Wait"), a figure of a program

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "sim/measured_run.h"
+#include "sim/real/real_run.h"
 #include "sim/thread_seconds.h"
 
 namespace loom {

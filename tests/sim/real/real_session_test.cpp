@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "core/trace/checker.h"
+#include "sim/real/real_run.h"
 #include "sim/session.h"
 
 namespace loom {

@@ -1,0 +1,33 @@
+// A scenario on the worker threads of this computer.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/real/kernel_results.h"
+#include "sim/session.h"
+
+namespace loom {
+
+// A real run and the simulation that predicts it.
+struct RealReport {
+    RunPtr run;                       // measured; its scenario's platform has one slot per worker thread
+    RunPtr predicted;                 // simulated with the measured task times and overhead; null when the run did not finish
+    std::vector<double> taskSeconds;  // measured, by task; 0 for tasks that never committed
+    double overheadSeconds = 0;       // measured per task: assignment to begin and end to commit, median
+    double measuredMakespan = 0;      // s
+    double predictedMakespan = 0;     // s
+    double relativeError = 0;         // (predicted - measured) / measured
+    double shareOfWork = 0;           // Kernel::shareOfWork(): of the job the simulation speaks of
+    KernelResults results;            // gathered answers of committed attempts
+    std::vector<std::string> notes;   // where weights came from, what was generated, oversubscription
+};
+// Runs the scenario's kernel on worker threads under the same coordinator. Blocks; cancel through `control`.
+// `started` is called with the run as it starts.
+Result<RealReport> runReal(ScenarioPtr scenario, RunControl& control, const RunStarted& started = {});
+
+struct MeasuredRun;
+// With the numbers of right and wrong answers.
+MeasuredRun measuredRun(const RealReport& report);
+
+}  // namespace loom
