@@ -14,7 +14,7 @@
 #include "sim/real/real_run.h"
 #include "sim/real/real_scenario.h"
 #include "sim/real/same_job.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom::cli {
 

@@ -14,7 +14,7 @@
 #include "core/runfile/run_file.h"
 #include "core/runfile/run_tables.h"
 #include "core/scenario/input_kind.h"
-#include "sim/background.h"
+#include "sim/explain/background.h"
 
 namespace loom::cli {
 

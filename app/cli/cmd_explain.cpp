@@ -13,8 +13,8 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/decision_words.h"
 #include "core/trace/place_words.h"
-#include "sim/divergence.h"
-#include "sim/reasons.h"
+#include "sim/explain/divergence.h"
+#include "sim/explain/reasons.h"
 
 namespace loom::cli {
 

@@ -8,8 +8,8 @@
 #include "app/cli/report.h"
 #include "app/cli/run_report.h"
 #include "app/cli/watched.h"
-#include "sim/measured_run.h"
 #include "sim/real/real_run.h"
+#include "sim/session/measured_run.h"
 
 namespace loom::cli {
 

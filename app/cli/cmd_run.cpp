@@ -10,7 +10,7 @@
 #include "app/cli/sharing_advice.h"
 #include "app/cli/watched.h"
 #include "core/scenario/scheduler_choice.h"
-#include "sim/measured_run.h"
+#include "sim/session/measured_run.h"
 
 namespace loom::cli {
 

@@ -11,7 +11,7 @@
 #include "core/export/player/player.h"
 #include "core/export/report.h"
 #include "core/runfile/run_file.h"
-#include "sim/background.h"
+#include "sim/explain/background.h"
 
 namespace loom::cli {
 

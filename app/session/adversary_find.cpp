@@ -2,7 +2,7 @@
 
 #include "app/session/text.h"
 #include "sim/adversary/adversary.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 #include "app/session/real_answer.h"
 #include "app/session/text.h"
 #include "core/scenario/unfinished.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

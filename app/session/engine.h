@@ -17,7 +17,7 @@
 #include "app/session/ratios.h"
 #include "app/session/real_order.h"
 #include "core/schedule/scheduler.h"
-#include "sim/reasons.h"
+#include "sim/explain/reasons.h"
 
 namespace loom {
 

@@ -3,7 +3,7 @@
 #include "app/session/engine.h"
 #include "app/session/lane.h"
 #include "app/session/text.h"
-#include "sim/reasons.h"
+#include "sim/explain/reasons.h"
 
 namespace loom {
 

@@ -8,7 +8,7 @@
 #include <QFileInfo>
 
 #include "app/session/text.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

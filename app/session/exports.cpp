@@ -3,7 +3,7 @@
 #include "app/session/export_text.h"
 #include "app/session/lane.h"
 #include "app/session/text.h"
-#include "sim/background.h"
+#include "sim/explain/background.h"
 
 namespace loom {
 

@@ -15,7 +15,7 @@
 #include "course/pages/markdown.h"
 #include "course/pages/page_parts.h"
 #include "course/play/lesson_stops.h"
-#include "sim/background.h"
+#include "sim/explain/background.h"
 
 namespace loom {
 

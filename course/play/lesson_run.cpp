@@ -9,9 +9,9 @@
 #include <thread>
 #include <utility>
 
-#include "sim/measured_run.h"
 #include "sim/real/real_run.h"
-#include "sim/thread_seconds.h"
+#include "sim/seam/clocks.h"
+#include "sim/session/measured_run.h"
 
 namespace loom {
 

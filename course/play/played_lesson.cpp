@@ -8,7 +8,7 @@
 #include "course/format/text_figures.h"
 #include "course/play/expressions.h"
 #include "course/play/lesson_scenarios.h"
-#include "sim/thread_seconds.h"
+#include "sim/seam/clocks.h"
 
 namespace loom {
 

@@ -6,7 +6,7 @@
 
 #include "core/scenario/network_options.h"
 #include "sim/script/lua_scheduler.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 
 #include "core/api/access.h"
 #include "core/api/own_scheduler.h"
-#include "sim/logged_run.h"
+#include "sim/session/logged_run.h"
 
 namespace clusterloom {
 

@@ -7,7 +7,7 @@
 #include "core/base/rng.h"
 #include "core/base/units.h"
 #include "core/graph/graph_measures.h"
-#include "sim/thread_seconds.h"
+#include "sim/seam/clocks.h"
 
 namespace loom {
 

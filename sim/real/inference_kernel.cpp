@@ -4,7 +4,7 @@
 #include <mutex>
 
 #include "sim/real/image_feed.h"
-#include "sim/thread_seconds.h"
+#include "sim/seam/clocks.h"
 
 namespace loom {
 

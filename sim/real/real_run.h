@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/real/kernel_results.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

@@ -5,14 +5,14 @@
 #include <numeric>
 
 #include "core/base/units.h"
-#include "sim/conduct.h"
-#include "sim/measured_run.h"
 #include "sim/real/alone_time.h"
 #include "sim/real/collector.h"
 #include "sim/real/real_scenario.h"
 #include "sim/real/thread_world.h"
 #include "sim/script/lua_scheduler.h"
-#include "sim/session.h"
+#include "sim/session/conduct.h"
+#include "sim/session/measured_run.h"
+#include "sim/session/session.h"
 #include "sim/virtual/sim_world.h"
 
 namespace loom {

@@ -7,7 +7,7 @@
 #include "core/schedule/scheduler.h"
 #include "sim/real/kernel.h"
 #include "sim/real/real_run.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

@@ -11,7 +11,7 @@
 #include "core/prediction/three_answers.h"
 #include "sim/real/kernel.h"
 #include "sim/real/real_run.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

@@ -1,6 +1,6 @@
 #include "sim/real/worker.h"
 
-#include "sim/thread_seconds.h"
+#include "sim/seam/clocks.h"
 
 namespace loom {
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/platform/computing_nodes.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

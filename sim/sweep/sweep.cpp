@@ -12,7 +12,7 @@
 #include "core/platform/computing_nodes.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/shapes_in_use.h"
-#include "sim/measured_run.h"
+#include "sim/session/measured_run.h"
 #include "sim/sweep/batch.h"
 #include "sim/sweep/grid.h"
 #include "sim/sweep/interval.h"

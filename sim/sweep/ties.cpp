@@ -6,7 +6,7 @@
 #include "core/base/rng.h"
 #include "core/scenario/information_modes.h"
 #include "core/scenario/reorder.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 #include <benchmark/benchmark.h>
 
 #include "core/scenario/scenario.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 namespace {

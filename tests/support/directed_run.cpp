@@ -3,10 +3,10 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "core/trace/checker.h"
 #include "core/record/record_kinds.h"
-#include "sim/conduct.h"
+#include "core/trace/checker.h"
 #include "sim/flow/flow_model.h"
+#include "sim/session/conduct.h"
 #include "sim/virtual/sim_world.h"
 
 namespace loom::test {

@@ -13,7 +13,7 @@
 #include "core/scenario/workload_sources.h"
 #include "core/tournament/tournament.h"
 #include "core/trace/metrics.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "sim/sweep/axis.h"
 
 namespace loom {

@@ -7,7 +7,7 @@
 #include "app/rooms/editor/cluster_draft.h"
 #include "app/rooms/editor/workflow_draft.h"
 #include "core/runfile/load_scenario.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

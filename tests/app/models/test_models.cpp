@@ -7,7 +7,7 @@
 #include "app/models/event_log_model.h"
 #include "app/models/laws_model.h"
 #include "app/models/record_text.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 using namespace loom;
 

@@ -10,7 +10,7 @@
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/timeline_view.h"
 #include "core/runfile/load_scenario.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/app/support/sample_run.h"
 
 namespace loom {

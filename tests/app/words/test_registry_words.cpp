@@ -23,8 +23,8 @@
 #include "core/schedule/families.h"
 #include "core/trace/place_words.h"
 #include "core/workloads/registry.h"
-#include "sim/reasons.h"
-#include "sim/session.h"
+#include "sim/explain/reasons.h"
+#include "sim/session/session.h"
 #include "tests/app/support/reference_files.h"
 
 namespace loom {

@@ -7,7 +7,7 @@
 #include "core/export/chrome_trace.h"
 #include "core/export/report.h"
 #include "core/export/writers.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/support/trace_text.h"
 
 namespace loom {

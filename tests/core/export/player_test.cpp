@@ -6,8 +6,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "sim/background.h"
-#include "sim/session.h"
+#include "sim/explain/background.h"
+#include "sim/session/session.h"
 #include "tests/support/random_shapes.h"
 #include "tests/support/run_command.h"
 

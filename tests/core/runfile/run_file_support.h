@@ -14,7 +14,7 @@
 
 #include "core/archive/run_file_seal.h"
 #include "core/trace/metrics.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom::test {
 

@@ -16,7 +16,7 @@
 #include "core/scenario/inline_form.h"
 #include "core/trace/checker.h"
 #include "core/trace/metrics.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/core/runfile/run_file_support.h"
 #include "tests/support/run_command.h"
 #include "tests/support/trace_text.h"

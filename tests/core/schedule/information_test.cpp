@@ -10,7 +10,7 @@
 #include "core/graph/graph_builder.h"
 #include "core/scenario/inline_form.h"
 #include "core/schedule/scheduler.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/core/schedule/plan_checker.h"
 #include "tests/support/shared_data.h"
 

@@ -11,7 +11,7 @@
 #include "core/trace/metrics.h"
 #include "core/trace/replay.h"
 #include "core/trace/timeline.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 namespace {

@@ -8,7 +8,7 @@
 #include <set>
 #include <thread>
 
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/support/run_command.h"
 
 namespace loom::test {

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/support/directed_run.h"
 #include "tests/support/trace_text.h"
 

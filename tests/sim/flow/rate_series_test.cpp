@@ -5,7 +5,7 @@
 
 #include "core/trace/metrics_series.h"
 #include "sim/flow/network_snapshot.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/support/transfer_spans.h"
 
 namespace loom::test {

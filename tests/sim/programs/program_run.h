@@ -7,7 +7,7 @@
 #include "core/scenario/scenario.h"
 #include "core/trace/checker.h"
 #include "core/trace/words.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom::test {
 

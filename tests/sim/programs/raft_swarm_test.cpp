@@ -6,7 +6,7 @@
 
 #include "core/base/rng.h"
 #include "core/trace/checker.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/support/environment.h"
 
 namespace loom::test {

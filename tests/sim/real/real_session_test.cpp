@@ -6,7 +6,7 @@
 
 #include "core/trace/checker.h"
 #include "sim/real/real_run.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 namespace {

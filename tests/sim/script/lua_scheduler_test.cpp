@@ -6,7 +6,7 @@
 
 #include "core/scenario/scenario.h"
 #include "core/trace/checker.h"
-#include "sim/reasons.h"
+#include "sim/explain/reasons.h"
 #include "tests/support/reference_instance.h"
 #include "tests/support/run_command.h"
 #include "tests/support/shared_data.h"

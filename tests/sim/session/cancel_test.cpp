@@ -7,7 +7,7 @@
 
 #include "core/scenario/scenario.h"
 #include "core/schedule/scheduler.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/support/run_command.h"
 
 namespace loom::test {

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "core/trace/checker.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 namespace {

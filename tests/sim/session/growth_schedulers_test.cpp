@@ -6,7 +6,7 @@
 #include "core/base/rng.h"
 #include "core/runfile/load_scenario.h"
 #include "core/trace/checker.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom::test {
 namespace {

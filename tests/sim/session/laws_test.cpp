@@ -4,7 +4,7 @@
 #include "core/prediction/scenario_laws.h"
 #include "core/schedule/scheduler.h"
 #include "core/trace/metrics.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom::test {
 namespace {

@@ -4,7 +4,7 @@
 #include "core/cost/places.h"
 #include "core/scenario/scenario.h"
 #include "core/schedule/scheduler.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom::test {
 namespace {

@@ -8,7 +8,7 @@
 #include "core/runfile/load_scenario.h"
 #include "core/trace/checker.h"
 #include "core/trace/metrics.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/support/run_command.h"
 #include "tests/support/shared_data.h"
 

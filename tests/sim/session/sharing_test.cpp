@@ -4,7 +4,7 @@
 
 #include "core/trace/checker.h"
 #include "core/trace/metrics.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 namespace {

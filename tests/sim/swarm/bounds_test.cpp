@@ -7,7 +7,7 @@
 
 #include "core/prediction/scenario_laws.h"
 #include "core/trace/metrics.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/support/environment.h"
 #include "tests/support/random_scenario.h"
 

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "core/trace/checker.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/support/random_scenario.h"
 
 namespace loom::test {

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "core/record/record_kinds.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/support/directed_run.h"
 #include "tests/support/environment.h"
 #include "tests/support/random_shapes.h"

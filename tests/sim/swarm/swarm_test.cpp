@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "core/trace/checker.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "sim/sweep/sweep.h"
 #include "tests/support/environment.h"
 #include "tests/support/random_scenario.h"

@@ -3,7 +3,7 @@
 
 #include <thread>
 
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "sim/sweep/interval.h"
 #include "sim/sweep/sweep.h"
 

@@ -5,7 +5,7 @@
 
 #include "core/scenario/reorder.h"
 #include "core/trace/checker.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 #include "tests/support/random_scenario.h"
 
 namespace loom::test {

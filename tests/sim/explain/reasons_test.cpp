@@ -6,7 +6,7 @@
 #include "core/runfile/load_scenario.h"
 #include "core/schedule/decision_words.h"
 #include "core/trace/place_words.h"
-#include "sim/reasons.h"
+#include "sim/explain/reasons.h"
 #include "tests/support/shared_data.h"
 
 namespace loom {

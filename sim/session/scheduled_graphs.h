@@ -5,8 +5,8 @@
 #include <span>
 #include <vector>
 
-#include "sim/conduct.h"
-#include "sim/session.h"
+#include "sim/session/conduct.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

@@ -1,9 +1,9 @@
-// Simulations that are asked why while they run, and under a scheduler of the caller's. Inside sim only; sim/session.h is the
+// Simulations that are asked why while they run, and under a scheduler of the caller's. Inside sim only; sim/session/session.h is the
 // door.
 #pragma once
 
 #include "sim/coordinator/run_log.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

@@ -1,6 +1,7 @@
-// Processor time of one thread: what it computed, however long it waited for a core.
+// The computer's clocks, to measure and limit what work costs.
 #pragma once
 
+#include <chrono>
 #include <ctime>
 
 namespace loom {
@@ -14,5 +15,10 @@ inline double threadSecondsOf(clockid_t clock) {
 
 // The same of the calling thread.
 inline double threadSeconds() { return threadSecondsOf(CLOCK_THREAD_CPUTIME_ID); }
+
+// s since an arbitrary moment; never goes back.
+inline double steadySeconds() {
+    return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count();
+}
 
 }  // namespace loom

@@ -1,4 +1,4 @@
-#include "sim/scheduled_graphs.h"
+#include "sim/session/scheduled_graphs.h"
 
 #include <cstddef>
 #include <utility>
@@ -8,7 +8,7 @@
 #include "core/schedule/piece_plans.h"
 #include "core/schedule/search_budget.h"
 #include "sim/script/lua_scheduler.h"
-#include "sim/thread_seconds.h"
+#include "sim/seam/clocks.h"
 
 namespace loom {
 

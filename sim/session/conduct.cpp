@@ -1,4 +1,4 @@
-#include "sim/conduct.h"
+#include "sim/session/conduct.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,5 +1,5 @@
 // Where two schedulers part ways, on the published example.
-#include "sim/divergence.h"
+#include "sim/explain/divergence.h"
 
 #include <gtest/gtest.h>
 

@@ -1,13 +1,12 @@
-#include "sim/session.h"
+#include "sim/session/session.h"
 
-#include <chrono>
 #include <optional>
 #include <utility>
 
-#include "sim/logged_run.h"
-#include "sim/measured_run.h"
-#include "sim/scheduled_graphs.h"
-#include "sim/thread_seconds.h"
+#include "sim/seam/clocks.h"
+#include "sim/session/logged_run.h"
+#include "sim/session/measured_run.h"
+#include "sim/session/scheduled_graphs.h"
 #include "sim/virtual/sim_world.h"
 
 namespace loom {
@@ -44,7 +43,7 @@ bool mayFail(const Scenario& scenario) {
 // `own` may be null.
 Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunControl& control, const RunStarted& started,
                             RecordDetail detail, RunLog* log, ResponseTally* responses = nullptr) {
-    const auto begun = std::chrono::steady_clock::now();
+    const double begun = steadySeconds();
     const double cpuBegun = threadSeconds();
     const ScenarioFile& file = scenario->file;
     const Platform& platform = *scenario->platform;
@@ -70,7 +69,7 @@ Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunCont
     conduct.play(world, control, responses);
     if (const SharedCores* shared = world.sharedCores()) run->totals.busySeconds = shared->busySeconds();
     run->cpuSeconds = threadSeconds() - cpuBegun;
-    run->wallSeconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begun).count();
+    run->wallSeconds = steadySeconds() - begun;
     return RunPtr(run);
 }
 

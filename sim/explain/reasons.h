@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/trace/task_reasons.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

@@ -1,7 +1,7 @@
-#include "sim/divergence.h"
+#include "sim/explain/divergence.h"
 
 #include "core/schedule/decision_words.h"
-#include "sim/logged_run.h"
+#include "sim/session/logged_run.h"
 
 #include <algorithm>
 #include <span>

@@ -1,9 +1,9 @@
-#include "sim/reasons.h"
+#include "sim/explain/reasons.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "sim/logged_run.h"
+#include "sim/session/logged_run.h"
 
 namespace loom {
 

@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "core/schedule/scheduler.h"
-#include "sim/session.h"
+#include "sim/session/session.h"
 
 namespace loom {
 

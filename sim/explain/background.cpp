@@ -1,10 +1,10 @@
-#include "sim/background.h"
+#include "sim/explain/background.h"
 
 #include <algorithm>
 #include <tuple>
 #include <utility>
 
-#include "sim/logged_run.h"
+#include "sim/session/logged_run.h"
 
 namespace loom {
 
