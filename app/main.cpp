@@ -95,7 +95,9 @@ Status openOrderedLesson(MainWindow& window, const QCommandLineParser& parser, c
     if (!parser.isSet("lesson") && !window.inLesson()) return parser.isSet("step") ? failure("--step needs a lesson") : Status(Done{});
     if (parser.isSet("figure")) return failure("--figure needs a scenario; --screenshot pictures a lesson");
     if (!parser.positionalArguments().isEmpty() && parser.isSet("lesson")) return failure("give either --lesson or a file");
-    const Result<std::string> path = parser.isSet("lesson") ? findLesson(parser.value("lesson").toStdString(), language.toStdString()) : window.studio().lesson().path().toStdString();
+    const Result<std::string> path = parser.isSet("lesson")
+                                         ? findLesson(parser.value("lesson").toStdString(), language.toStdString())
+                                         : window.studio().part<LessonPlayer>().path().toStdString();
     if (!path) return failure("--lesson: " + path.error().text());
     const QRegularExpressionMatch step = QRegularExpression("^([1-9][0-9]{0,5})(?:\\.([1-9]))?$").match(parser.value("step"));
     if (parser.isSet("step") && !step.hasMatch()) return failure("--step: expected a number such as 3 or 3.2, got '" + parser.value("step").toStdString() + "'");

@@ -119,7 +119,7 @@ void MainWindow::showView(const QString& key) {
 
 void MainWindow::showRoom(Room room) {
     const ViewInfo& last = rooms_->lastPage(room);
-    showView(&last == findView("lesson") && studio_.lesson().path().isEmpty() ? "watch" : last.key);
+    showView(&last == findView("lesson") && studio_.part<LessonPlayer>().path().isEmpty() ? "watch" : last.key);
 }
 
 void MainWindow::runCommand(const QString& name) {
@@ -213,7 +213,7 @@ void MainWindow::setDark(bool dark) {
 void MainWindow::setLanguage(const QString& code) {
     if (code == language_) return;
     language_ = code;
-    studio_.lesson().followLanguage(code);
+    studio_.part<LessonPlayer>().followLanguage(code);
     rooms_->dropHiddenPages();  // half the work of the change, whose event comes later
     if (!installLanguage(code)) return showMessage(tr("The translation for %1 is not there.").arg(languageName(code)));
 }

@@ -71,7 +71,7 @@ void MainWindow::copyFigure() {
 void MainWindow::showExport() {
     if (remember_ == Remember::yes) exports_ = remembered();
     const QString& path = studio_.document().path();
-    if (exports_.folder.isEmpty()) exports_.folder = studio_.tournament().ownFolder();
+    if (exports_.folder.isEmpty()) exports_.folder = studio_.part<TournamentStudy>().ownFolder();
     if (exports_.folder.isEmpty() && !path.isEmpty() && !cameWithTheProgram(path)) exports_.folder = QFileInfo(path).absolutePath();
     auto* dialog = new ExportDialog(&studio_, rooms_, &exports_);
     dialog->setAttribute(Qt::WA_DeleteOnClose);

@@ -26,7 +26,7 @@ namespace loom {
 bool MainWindow::inLesson() const { return &rooms_->current() == findView("lesson"); }
 
 void MainWindow::connectLesson() {
-    LessonPlayer* player = &studio_.lesson();
+    LessonPlayer* player = &studio_.part<LessonPlayer>();
     if (remember_ == Remember::yes) player->progress().persist();
     connect(player, &LessonPlayer::message, rooms_, [this](const QString& sentence) { showMessage(sentence); });
     connect(player, &LessonPlayer::stopChanged, rooms_, [this] {
@@ -40,7 +40,7 @@ void MainWindow::connectLesson() {
 
 void MainWindow::openLesson(const QString& path, const LessonPlace* place) {
     studio_.playback().setPlaying(false);
-    studio_.lesson().open(path, place != nullptr ? std::optional(*place) : std::nullopt);
+    studio_.part<LessonPlayer>().open(path, place != nullptr ? std::optional(*place) : std::nullopt);
     if (QFileInfo::exists(path)) studio_.recent().add(path);
     showView("lesson");
 }
@@ -51,7 +51,7 @@ void MainWindow::openLessonDialog() {
 }
 
 QString MainWindow::lessonFolder() {
-    const QString& path = studio_.lesson().path();
+    const QString& path = studio_.part<LessonPlayer>().path();
     return path.isEmpty() || isShippedLesson(path.toStdString()) ? QString() : QFileInfo(path).absolutePath();
 }
 
@@ -71,7 +71,7 @@ void MainWindow::buildLessonMenu() {
     menu->addSeparator();
     const auto addPage = [&](const char* name, const QString& text, const char* suffix, std::optional<PrintedAnswers> answers) {
         add(name, text, [this, suffix, answers] {
-            writeLessonFile(suffix, "html", [played = studio_.lesson().played(), answers](const Progress& progress) {
+            writeLessonFile(suffix, "html", [played = studio_.part<LessonPlayer>().played(), answers](const Progress& progress) {
                 return answers ? printedLesson(played, *answers, progress) : exportedLesson(played, progress);
             });
         });
@@ -82,7 +82,7 @@ void MainWindow::buildLessonMenu() {
     menu->addSeparator();
     addTo(menu, "leaveLesson", tr("&Leave the lesson"), {Qt::Key_Escape}, [this] {
         if (isFullScreen()) return runCommand("fullScreen");
-        studio_.lesson().close();
+        studio_.part<LessonPlayer>().close();
         showView("course");
     });
 }
@@ -90,7 +90,7 @@ void MainWindow::buildLessonMenu() {
 // During a lesson the commands for the user's document are out of reach, and their keys are the lesson's.
 void MainWindow::followLesson() {
     const bool inside = inLesson();
-    const LessonPlayer& player = studio_.lesson();
+    const LessonPlayer& player = studio_.part<LessonPlayer>();
     for (QAction* action : lessonActions_) action->setEnabled(player.stop() != nullptr);
     words_->findChild<QAction*>("leaveLesson")->setEnabled(inside);
     for (QAction* action : watchActions_) action->setVisible(!inside);
@@ -113,16 +113,16 @@ void MainWindow::restartLesson() {
     question->setDefaultButton(QMessageBox::Cancel);
     question->setAttribute(Qt::WA_DeleteOnClose);
     connect(question, &QDialog::finished, this, [this](int button) {
-        if (button == QMessageBox::Yes) studio_.lesson().startAgain();
+        if (button == QMessageBox::Yes) studio_.part<LessonPlayer>().startAgain();
     });
     question->open();
 }
 
 void MainWindow::copyLessonRun() {
-    LessonStage& stage = studio_.lesson().stage();
+    LessonStage& stage = studio_.part<LessonPlayer>().stage();
     if (stage.runs().empty()) return;
     const StagedRun& staged = stage.runs()[stage.focus()];
-    if (studio_.lesson().stop()->ask || staged.sight == RunSight::hidden || !staged.run)
+    if (studio_.part<LessonPlayer>().stop()->ask || staged.sight == RunSight::hidden || !staged.run)
         return showMessage(tr("Guess first: a copy would show the answer."));
     studio_.showVariant(std::make_shared<const ScenarioFile>(staged.run->scenario->file), nullptr, {});
     if (!inLesson()) showMessage(tr("This is a copy. Lesson › Back to the lesson goes on where you were."));
@@ -135,9 +135,10 @@ void MainWindow::saveAnswers() {
     dialog->setLabelText(tr("Your name, for your teacher. Nothing is sent anywhere."));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     const auto write = [this](const QString& name) {
-        if (!studio_.lesson().stop()) return;
-        writeLessonFile(name.trimmed().isEmpty() ? QStringLiteral("answers") : suggestedName(name), "json",
-                        [sheet = studio_.lesson().answers(name)](const Progress&) { return formatAnswerSheet(sheet); });
+        if (!studio_.part<LessonPlayer>().stop()) return;
+        writeLessonFile(
+            name.trimmed().isEmpty() ? QStringLiteral("answers") : suggestedName(name), "json",
+            [sheet = studio_.part<LessonPlayer>().answers(name)](const Progress&) { return formatAnswerSheet(sheet); });
     };
     connect(dialog, &QInputDialog::textValueSelected, this, write, Qt::QueuedConnection);
     dialog->open();
@@ -145,7 +146,7 @@ void MainWindow::saveAnswers() {
 
 void MainWindow::writeLessonFile(const QString& suffix, const QString& ending,
                                  const std::function<Result<std::string>(const Progress&)>& make) {
-    const QString stem = toQString(studio_.lesson().played().lesson().id) + '-' + suffix;
+    const QString stem = toQString(studio_.part<LessonPlayer>().played().lesson().id) + '-' + suffix;
     const QString filter = QStringLiteral("%1 (*.%2)").arg(ending.toUpper(), ending);
     const QString path =
         askWhereToSave(studio_, {tr("Save as"), freePlace(lessonFolder(), stem, ending), filter, {ending}}, this);

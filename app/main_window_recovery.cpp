@@ -114,8 +114,8 @@ void MainWindow::startAgain(double scale) {
     QSettings().setValue(QStringLiteral("scale"), scale);
     storeRemembered();
     QStringList arguments{QStringLiteral("--take-over"), folder};
-    if (inLesson() && studio_.lesson().stop()) arguments << "--lesson" << studio_.lesson().path();
-    studio_.lesson().progress().flush();
+    if (inLesson() && studio_.part<LessonPlayer>().stop()) arguments << "--lesson" << studio_.part<LessonPlayer>().path();
+    studio_.part<LessonPlayer>().progress().flush();
     if (!QProcess::startDetached(QApplication::applicationFilePath(), arguments)) {
         QSettings().setValue(QStringLiteral("scale"), before);
         recovery_->takeBack(folder);

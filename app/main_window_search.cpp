@@ -44,8 +44,8 @@ std::vector<SearchCommand> MainWindow::searchCommands() {
     }
     if (inLesson()) return commands;
     addCommands(page().findChildren<QAction*>(Qt::FindDirectChildrenOnly), {}, commands);
-    for (const CourseEntry& entry : suggestedLessons(shownCourse(), studio_.lesson().progress())) {
-        const LessonCard lesson(entry, studio_.lesson().progress());
+    for (const CourseEntry& entry : suggestedLessons(shownCourse(), studio_.part<LessonPlayer>().progress())) {
+        const LessonCard lesson(entry, studio_.part<LessonPlayer>().progress());
         commands.push_back({tr("Lesson %1").arg(lesson.title), {}, lesson.path, [this, path = lesson.path] { openPaths({path}); }});
     }
     if (studio_.document().empty()) return commands;

@@ -63,7 +63,7 @@ void awaitPage(MainWindow& window) {
 }
 
 bool takeLessonPicture(MainWindow& window, const PictureOrder& order, QString* error) {
-    LessonPlayer& player = window.studio().lesson();
+    LessonPlayer& player = window.studio().part<LessonPlayer>();
     *error = player.problem();
     if (!error->isEmpty()) return false;
     player.stage().studio().playback().setPlaying(false);
@@ -102,7 +102,7 @@ Status takeFigure(MainWindow& window, const FigureOrder& order) {
     if (!sheet) return sheet.error();
     if (isHardToRead(*sheet))
         std::fprintf(stderr, "warning: the smallest text has %s pt, too small for print; give a larger --width or --height\n", formatNumber(smallestText(*sheet), 2).c_str());
-    if (const std::optional<Error>& input = window.studio().tournament().outdated())
+    if (const std::optional<Error>& input = window.studio().part<TournamentStudy>().outdated())
         std::fprintf(stderr, "warning: these are the recorded results; %s\n", input->text().c_str());
     Progress progress;
     const auto written = sheetJob(std::move(*sheet), pictureFormatOf(order.output).value_or(PictureFormat::pdf))(order.output.toStdString(), progress);

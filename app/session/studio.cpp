@@ -5,12 +5,9 @@
 #include <QDir>
 #include <QFileInfo>
 
-#include "app/session/lesson/lesson_player.h"
 #include "app/session/marks.h"
 #include "app/session/recent_files.h"
 #include "app/session/scheduler_text.h"
-#include "app/session/study/planner.h"
-#include "app/session/study/tournament_study.h"
 #include "app/session/text.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/task_workload.h"
@@ -96,11 +93,6 @@ Studio::~Studio() {
     engine_.disconnect(this);
     document_.disconnect(this);
     view_.disconnect(this);
-}
-
-LessonPlayer& Studio::lesson() {
-    if (!lesson_) lesson_ = std::make_unique<LessonPlayer>();
-    return *lesson_;
 }
 
 void Studio::forgetDocument() {

@@ -3,8 +3,12 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
+#include <string_view>
+#include <type_traits>
+#include <utility>
 
 #include <QObject>
 #include <QTimer>
@@ -21,10 +25,7 @@
 
 namespace loom {
 
-class LessonPlayer;
-class Planner;
 class RecentFiles;
-class TournamentStudy;
 
 // GUI thread only.
 class Studio : public QObject {
@@ -43,10 +44,19 @@ public:
     [[nodiscard]] NetworkWatch& network() { return network_; }
     [[nodiscard]] Comparison& comparison() { return comparison_; }
     [[nodiscard]] ScriptFile& script() { return script_; }
-    // Lessons are played on a studio of their own, so they leave this one as it is.
-    [[nodiscard]] LessonPlayer& lesson();
-    [[nodiscard]] Planner& planner();
-    [[nodiscard]] TournamentStudy& tournament();
+    // The one `Part` of this studio, made on first use: state that must outlast a page, such as the planner or the lesson player.
+    template <class Part>
+    [[nodiscard]] Part& part() {
+        std::unique_ptr<QObject>& kept = parts_[Part::staticMetaObject.className()];
+        if constexpr (std::is_constructible_v<Part, Studio*>) {
+            if (!kept) kept = std::make_unique<Part>(this);
+        } else {
+            if (!kept) kept = std::make_unique<Part>();
+        }
+        return static_cast<Part&>(*kept);
+    }
+    // The tournament file that was opened last, once; then null.
+    [[nodiscard]] OpenedFilesPtr takeTournament() { return std::exchange(openedTournament_, {}); }
     // Shows `file` in Watch: as one undoable edit where it is a variant `of` original(), else as a new document.
     void showVariant(const FilePtr& file, const FilePtr& of, const QString& title);
     // The document's effective file; while that is such a variant, what it was made of. Null without a document.
@@ -139,6 +149,7 @@ signals:
     // Asks the window for a view of app/view_table.cpp.
     void viewWanted(const QString& key);
     void platformOpened(const QString& path);
+    void tournamentOpened();
     // What was opened is a workload of others, not a scenario.
     void imported();
     void ambiguous(const QString& path);
@@ -211,9 +222,8 @@ private:
     Trial trial_;      // of the check under way
     std::function<bool()> mayReplace_;
     std::unique_ptr<RecentFiles> recent_;
-    std::unique_ptr<Planner> planner_;  // made on first use, as are the next two
-    std::unique_ptr<LessonPlayer> lesson_;
-    std::unique_ptr<TournamentStudy> tournament_;
+    std::map<std::string_view, std::unique_ptr<QObject>> parts_;  // by class name
+    OpenedFilesPtr openedTournament_;
     FilePtr original_;
     std::vector<std::weak_ptr<const ScenarioFile>> variants_;
 

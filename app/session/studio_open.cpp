@@ -5,8 +5,8 @@
 #include "app/session/examples.h"
 #include "app/session/import_text.h"
 #include "app/session/studio.h"
-#include "app/session/study/tournament_study.h"
 #include "app/session/text.h"
+#include "core/tournament/tournament.h"
 
 namespace loom {
 
@@ -51,7 +51,8 @@ void Studio::take(quint64 request, const OpenedFilesPtr& files) {
     if (request == compareLoadRequest_) return takeForComparison(*files);
     if (files->tournament) {
         if (document_.empty()) adopt(FilePtr(files->tournament, &files->tournament->question.workflows.front()), {});
-        tournament().show(files->tournament, files->path);
+        openedTournament_ = files;
+        emit tournamentOpened();
         emit viewWanted(QStringLiteral("tournament"));
     } else if (files->path.isEmpty()) {
         if (document_.empty()) adopt(plainExample(), {});

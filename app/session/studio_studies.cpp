@@ -1,21 +1,9 @@
-// The questions that take many runs, and how one of their runs comes into the window.
+// How a run of a study comes into the window.
 #include <algorithm>
 
 #include "app/session/studio.h"
-#include "app/session/study/planner.h"
-#include "app/session/study/tournament_study.h"
 
 namespace loom {
-
-Planner& Studio::planner() {
-    if (!planner_) planner_ = std::make_unique<Planner>(this);
-    return *planner_;
-}
-
-TournamentStudy& Studio::tournament() {
-    if (!tournament_) tournament_ = std::make_unique<TournamentStudy>(this);
-    return *tournament_;
-}
 
 FilePtr Studio::original() const {
     const FilePtr now = document_.effective();

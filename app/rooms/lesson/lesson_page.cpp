@@ -21,7 +21,7 @@ namespace loom {
 
 LessonPage::LessonPage(Studio* studio, QWidget* parent)
     : Page(studio, parent),
-      player_(&studio->lesson()),
+      player_(&studio->part<LessonPlayer>()),
       body_(new QWidget),
       stagePlace_(new QWidget),
       column_(new LessonColumn(player_)) {

@@ -44,7 +44,7 @@ QWidget* stackedWidgets(const QList<QWidget*>& parts, int margin) {
 
 PlanPage::PlanPage(Studio* studio)
     : Page(studio),
-      planner_(&studio->planner()),
+      planner_(&studio->part<Planner>()),
       form_(new PlanForm(planner_)),
       chart_(new StudyFigure<BandChart, Planner>(planner_)),
       heat_(new StudyFigure<HeatMap, Planner>(planner_)),

@@ -40,7 +40,7 @@ void CoursePage::showEvent(QShowEvent* event) {
 }
 
 void CoursePage::showProgress() {
-    const LessonProgress& progress = studio().lesson().progress();
+    const LessonProgress& progress = studio().part<LessonPlayer>().progress();
     const std::vector<CourseEntry> written = suggestedLessons(course_, progress);
     done_.clear();
     for (const CourseEntry& entry : written)
@@ -83,7 +83,7 @@ QWidget* CoursePage::makeLesson(const CourseEntry& entry) {
         label->setAlignment(Qt::AlignTop);
         return label;
     }
-    const LessonCard lesson(entry, studio().lesson().progress());
+    const LessonCard lesson(entry, studio().part<LessonPlayer>().progress());
     QStringList before, notes;
     for (const int number : lesson.needs) before << QString::number(number) + (done_.contains(number) ? " ✓" : "");
     if (!entry.toCome.empty()) notes << tr("Still to come: %1").arg(toQString(entry.toCome));

@@ -28,7 +28,7 @@ StartPage::StartPage(Studio* studio, QWidget* parent)
     auto* offers = new QWidget;
     auto* column = new QVBoxLayout(offers);
     column->setContentsMargins(20, 12, 20, 14);
-    const std::size_t written = suggestedLessons(shownCourse(), studio->lesson().progress()).size();
+    const std::size_t written = suggestedLessons(shownCourse(), studio->part<LessonPlayer>().progress()).size();
     lessons_ = new CardSection({tr("Lessons"), tr("Guess first, then watch what happens."), tr("All %1 lessons ›").arg(written)},
                                [this] { emit viewRequested("course"); });
     column->addWidget(lessons_, 1);
@@ -90,7 +90,7 @@ QWidget* StartPage::makeExamples() {
 
 void StartPage::showLessons() {
     constexpr std::size_t kMostCards = 8;
-    const LessonProgress& progress = studio().lesson().progress();
+    const LessonProgress& progress = studio().part<LessonPlayer>().progress();
     std::vector<LessonCard> lessons;
     QStringList words;
     for (const CourseEntry& entry : suggestedLessons(shownCourse(), progress)) {

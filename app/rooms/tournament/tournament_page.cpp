@@ -14,6 +14,7 @@
 #include "app/session/file_place.h"
 #include "app/session/marks.h"
 #include "app/session/studio.h"
+#include "app/session/study/tournament_study.h"
 #include "app/session/text.h"
 #include "app/views/form/field_edit.h"
 #include "app/views/form/scrolled.h"
@@ -28,7 +29,7 @@ constexpr int kChoiceWidth = 322;
 
 TournamentPage::TournamentPage(Studio* studio)
     : Page(studio),
-      study_(&studio->tournament()),
+      study_(&studio->part<TournamentStudy>()),
       form_(new TournamentForm(study_)),
       ranks_(new StudyFigure<RankChart, TournamentStudy>(study_)),
       cases_(new StudyFigure<HeatMap, TournamentStudy>(study_)) {

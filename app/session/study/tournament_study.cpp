@@ -129,6 +129,11 @@ TournamentStudy::TournamentStudy(Studio* studio) : studio_(studio), choice_(usua
     connect(&job_, &StudyJob::busyChanged, this, &TournamentStudy::changed);
     connect(&studio->document(), &Document::modelChanged, this, &TournamentStudy::followDocument);
     followDocument();
+    const auto showOpened = [this] {
+        if (const OpenedFilesPtr files = studio_->takeTournament()) show(files->tournament, files->path);
+    };
+    connect(studio, &Studio::tournamentOpened, this, showOpened);
+    showOpened();
 }
 
 QFileInfoList TournamentStudy::earlier() { return QDir(tournamentFolder()).entryInfoList({"*.json"}, QDir::Files, QDir::Time); }

@@ -223,8 +223,8 @@ private slots:
 
     void aBegunLessonComesFirst() {
         const QString begun = "course:/06-shortest-first.en.md";
-        studio_->lesson().progress().store("course:/01-fifth-computer.zh.md", {.finished = true});
-        studio_->lesson().progress().store(begun, {.step = 2, .furthest = 2});
+        studio_->part<LessonPlayer>().progress().store("course:/01-fifth-computer.zh.md", {.finished = true});
+        studio_->part<LessonPlayer>().progress().store(begun, {.step = 2, .furthest = 2});
         QVERIFY(show<StartPage>() && says("Go on") && says("15 min · step 2 of") && !says("The fifth computer"));
         page_->disconnect(studio_.get());
         const QSignalSpy opened(page_.get(), &Page::openRequested), views(page_.get(), &Page::viewRequested);

@@ -14,7 +14,7 @@ namespace loom::test {
 
 class LessonStudent : public OpeningTest {
 protected:
-    LessonPlayer& player() { return studio().lesson(); }
+    LessonPlayer& player() { return studio().part<LessonPlayer>(); }
     const PreparedStop& stop() { return *player().stop(); }
 
     void settle() {

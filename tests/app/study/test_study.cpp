@@ -103,10 +103,10 @@ private slots:
         click("plan-chart", 0);
         QCOMPARE(said(), "With 2 nodes the job is done within 4 h in 0 % of nights, for 6.00 EUR a night.");
         QCOMPARE(figureOf(canvas("plan-chart")), figure);
-        const PlanBasisPtr basis = studio_->planner().basis();
+        const PlanBasisPtr basis = studio_->part<Planner>().basis();
         press("watchBadNight");
         QCOMPARE(watchedSeconds(), 6 * 3600.0);
-        QCOMPARE(studio_->planner().basis(), basis);
+        QCOMPARE(studio_->part<Planner>().basis(), basis);
         studio_->document().undoStack().undo();
         QVERIFY(!studio_->document().modified());
         type("planDeadline", "90 min");
@@ -125,7 +125,7 @@ private slots:
     void theQuestionIsSavedUndoneAndRecovered() {
         open<PlanPage>(twelveHours());
         QTRY_VERIFY(studio_->simulated() != nullptr);
-        const PlanBasisPtr basis = studio_->planner().basis();
+        const PlanBasisPtr basis = studio_->part<Planner>().basis();
         type("planDeadline", "2:30");
         type("planPrice", "1,25");
         const QString answer = "6 nodes finish within 2.5 h in 100 % of nights, 15.00 EUR a night.";
@@ -134,7 +134,7 @@ private slots:
         type("planPrice", "9");
         studio_->document().undoStack().undo();
         QCOMPARE(said(), answer);
-        QCOMPARE(studio_->planner().basis(), basis);
+        QCOMPARE(studio_->part<Planner>().basis(), basis);
         QVERIFY(studio_->simulated() != nullptr && studio_->runs().entries().size() == 1);
         press("watchBadNight");
         QCOMPARE(watchedSeconds(), 7200.0);
@@ -145,8 +145,8 @@ private slots:
         open<PlanPage>(
             std::make_shared<const ScenarioFile>(*parseScenario(formatScenario(*studio_->document().effective()), "")));
         QCOMPARE(said(), answer);
-        QCOMPARE(studio_->planner().stored("answer"), answer);
-        QCOMPARE(studio_->planner().stored("seeds"), "1..20");
+        QCOMPARE(studio_->part<Planner>().stored("answer"), answer);
+        QCOMPARE(studio_->part<Planner>().stored("seeds"), "1..20");
         page_->reveal("plan-heat-map");
         QVERIFY(!studio_->document().modified());
         open<PlanPage>(nullptr);
@@ -178,7 +178,7 @@ private slots:
         type("planMttf", "1 day");
         page_->reveal("plan-rates");
         settle();
-        const PlanAnswerPtr answer = studio_->planner().answer();
+        const PlanAnswerPtr answer = studio_->part<Planner>().answer();
         QCOMPARE(answer->rates.at(0).outcome.nodes, 3u);
         QCOMPARE(answer->rates.at(2).outcome.nodes, answer->columns[answer->chosen].nodes);
         page_->reveal("plan-command");
@@ -214,7 +214,7 @@ private slots:
         open<PlanPage>(twelveHours());
         QTest::mouseClick(page_->findChild<Segments*>()->button(2), Qt::LeftButton);
         QCOMPARE(said(), "With fifo the job is done within 4 h in 100 % of nights, for 6.00 EUR a night.");
-        QCOMPARE(studio_->planner().inputs().nodes, 3.0);
+        QCOMPARE(studio_->part<Planner>().inputs().nodes, 3.0);
     }
 
     void endlessWorkStopsAndNothingOpenIsSaid() {
@@ -257,7 +257,7 @@ private slots:
         press("watchCell");
         QCOMPARE(watchedSeconds(), 6 * 3600.0);
         QVERIFY(studio_->document().undoStack().canUndo());
-        const TournamentReportPtr report = studio_->tournament().report();
+        const TournamentReportPtr report = studio_->part<TournamentStudy>().report();
         QCOMPARE(fingerprint(*studio_->simulated()->run->trace), report->tournament.results[1].fingerprint);
 
         open<TournamentPage>(nullptr);
@@ -268,7 +268,7 @@ private slots:
         QCOMPARE(said(), verdict);
         press("startTournament");
         settle();
-        QCOMPARE(studio_->tournament().report()->citation, report->citation);
+        QCOMPARE(studio_->part<TournamentStudy>().report()->citation, report->citation);
         click("tournament-cases", 0);
         press("watchCell");
         QCOMPARE(watchedSeconds(), 3 * 3600.0);
@@ -276,7 +276,7 @@ private slots:
 
     void aDozenSchedulersFitTheWindowAndAColumn() {
         open<TournamentPage>(twelveHours());
-        TournamentChoice& choice = studio_->tournament().choice();
+        TournamentChoice& choice = studio_->part<TournamentStudy>().choice();
         for (const char* name : {"random", "mct", "etf", "max-min", "hlfet", "sufferage"}) choice.schedulers.push_back({name});
         type("tournamentSeeds", "5");
         press("startTournament");
@@ -297,7 +297,7 @@ private slots:
 
     void longNamesStayLegibleInOneColumn() {
         open<TournamentPage>(twelveHours());
-        TournamentChoice& choice = studio_->tournament().choice();
+        TournamentChoice& choice = studio_->part<TournamentStudy>().choice();
         for (const char* name : {"random", "heft[average=bandwidth,insertion=false]"}) choice.schedulers.push_back({name});
         for (int nodes = 2; nodes < 9; ++nodes)
             choice.clusters.push_back({QString("star[nodes=%1,speed=1,bandwidth=1Gbps]").arg(nodes)});
@@ -315,7 +315,7 @@ private slots:
         const QString script = folder_.filePath("my.lua");
         QVERIFY(writeFileAtomically(script.toStdString(), "function plan() schedule.place(0, 1) end"));
         open<TournamentPage>(twelveHours());
-        TournamentStudy& study = studio_->tournament();
+        TournamentStudy& study = studio_->part<TournamentStudy>();
         study.choice().schedulers = {{"heft"}, {script}};
         press("startTournament");
         settle();
@@ -355,7 +355,7 @@ private slots:
         qputenv("XDG_STATE_HOME", LOOM_SOURCE_DIR "/VERSION");  // no folder can be made in a file
         open<TournamentPage>(twelveHours());
         QSignalSpy failed(studio_.get(), &Studio::failed);
-        TournamentStudy& study = studio_->tournament();
+        TournamentStudy& study = studio_->part<TournamentStudy>();
         type("tournamentSeeds", "3000");
         press("startTournament");
         QTRY_VERIFY_WITH_TIMEOUT(study.report(), 20'000);
