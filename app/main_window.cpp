@@ -11,7 +11,9 @@
 #include "app/frame/status_line.h"
 #include "app/frame/top_row.h"
 #include "app/icons.h"
+#include "app/input_guard.h"
 #include "app/language.h"
+#include "app/make_page.h"
 #include "app/rooms/watch/watch_page.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/text.h"
@@ -19,7 +21,6 @@
 #include "app/theme.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/script/script_panel.h"
-#include "app/input_guard.h"
 
 namespace loom {
 
@@ -28,7 +29,7 @@ MainWindow::MainWindow(Remember remember, QWidget* parent) : QMainWindow(parent)
     setObjectName(QStringLiteral("mainWindow"));
     setAcceptDrops(true);
     setWindowIcon(programIcon());
-    rooms_ = new RoomStack(&studio_);
+    rooms_ = new RoomStack(&studio_, makePage);
     auto* centre = new QWidget;
     auto* column = new QVBoxLayout(centre);
     column->setContentsMargins(0, 0, 0, 0);

@@ -4,60 +4,43 @@
 
 #include <QCoreApplication>
 
-#include "app/frame/page.h"
-#include "app/rooms/answers/answers_page.h"
-#include "app/rooms/build/failures_page.h"
-#include "app/rooms/build/scheduler_page.h"
-#include "app/rooms/build/text_page.h"
-#include "app/rooms/editor/cluster_page.h"
-#include "app/rooms/editor/workflow_page.h"
-#include "app/rooms/lesson/lesson_page.h"
-#include "app/rooms/plan/plan_page.h"
-#include "app/rooms/start/course_page.h"
-#include "app/rooms/start/start_page.h"
-#include "app/rooms/tournament/tournament_page.h"
-#include "app/rooms/watch/watch_page.h"
-
 namespace loom {
 
 namespace {
 
-template <class PageType>
-constexpr ViewInfo pageRow(Room room, const char* key, const char* english) {
-    return {key, english, ViewKind::page, room, [](Studio* studio) -> Page* { return new PageType(studio); }};
-}
+constexpr ViewInfo pageRow(Room room, const char* key, const char* english) { return {key, english, ViewKind::page, room}; }
 constexpr ViewInfo figureRow(const char* key, const char* english) { return {key, english, ViewKind::figure}; }
 constexpr ViewInfo panelRow(const char* key, const char* english) { return {key, english, ViewKind::panel}; }
 
 constexpr ViewInfo kViewTable[]{
-    pageRow<StartPage>(Room::start, "start", QT_TRANSLATE_NOOP("Views", "Start")),
-    pageRow<CoursePage>(Room::start, "course", QT_TRANSLATE_NOOP("Views", "All lessons")),
+    pageRow(Room::start, "start", QT_TRANSLATE_NOOP("Views", "Start")),
+    pageRow(Room::start, "course", QT_TRANSLATE_NOOP("Views", "All lessons")),
 
-    pageRow<ClusterPage>(Room::build, "build", QT_TRANSLATE_NOOP("Views", "Cluster")),
+    pageRow(Room::build, "build", QT_TRANSLATE_NOOP("Views", "Cluster")),
     figureRow("cluster-drawing", QT_TRANSLATE_NOOP("Views", "Drawing of the cluster")),
     panelRow("nodes", QT_TRANSLATE_NOOP("Views", "Table of nodes")),
     panelRow("cluster-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
     panelRow("shapes", QT_TRANSLATE_NOOP("Views", "Shape and parameters")),
     panelRow("models", QT_TRANSLATE_NOOP("Views", "Network and compute model")),
 
-    pageRow<WorkflowPage>(Room::build, "workflow", QT_TRANSLATE_NOOP("Views", "Workflow")),
+    pageRow(Room::build, "workflow", QT_TRANSLATE_NOOP("Views", "Workflow")),
     figureRow("workflow-drawing", QT_TRANSLATE_NOOP("Views", "Drawing of the workflow")),
     panelRow("tasks", QT_TRANSLATE_NOOP("Views", "Table of tasks")),
     panelRow("workflow-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
     panelRow("templates", QT_TRANSLATE_NOOP("Views", "Template and parameters")),
 
-    pageRow<FailuresPage>(Room::build, "failures", QT_TRANSLATE_NOOP("Views", "Failures")),
+    pageRow(Room::build, "failures", QT_TRANSLATE_NOOP("Views", "Failures")),
     figureRow("failure-timeline", QT_TRANSLATE_NOOP("Views", "What the failures did")),
     panelRow("failure-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
 
-    pageRow<SchedulerPage>(Room::build, "scheduler", QT_TRANSLATE_NOOP("Views", "Scheduler")),
+    pageRow(Room::build, "scheduler", QT_TRANSLATE_NOOP("Views", "Scheduler")),
     panelRow("script", QT_TRANSLATE_NOOP("Views", "Scheduler script")),
     panelRow("scheduler-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
 
-    pageRow<TextPage>(Room::build, "text", QT_TRANSLATE_NOOP("Views", "Text")),
+    pageRow(Room::build, "text", QT_TRANSLATE_NOOP("Views", "Text")),
     panelRow("text-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
 
-    pageRow<WatchPage>(Room::watch, "watch", QT_TRANSLATE_NOOP("Views", "Watch")),
+    pageRow(Room::watch, "watch", QT_TRANSLATE_NOOP("Views", "Watch")),
     figureRow("timeline", QT_TRANSLATE_NOOP("Views", "Timeline")),
     figureRow("graph", QT_TRANSLATE_NOOP("Views", "Task graph")),
     figureRow("cluster", QT_TRANSLATE_NOOP("Views", "Cluster")),
@@ -73,11 +56,11 @@ constexpr ViewInfo kViewTable[]{
     panelRow("summary", QT_TRANSLATE_NOOP("Views", "Scenario")),
     panelRow("hints", QT_TRANSLATE_NOOP("Views", "Look for and try")),
 
-    pageRow<LessonPage>(Room::watch, "lesson", QT_TRANSLATE_NOOP("Views", "Lesson")),
+    pageRow(Room::watch, "lesson", QT_TRANSLATE_NOOP("Views", "Lesson")),
     panelRow("lesson-text", QT_TRANSLATE_NOOP("Views", "Text of the lesson")),
     panelRow("lesson-runs", QT_TRANSLATE_NOOP("Views", "Runs of the lesson")),
 
-    pageRow<AnswersPage>(Room::answers, "answers", QT_TRANSLATE_NOOP("Views", "Three answers")),
+    pageRow(Room::answers, "answers", QT_TRANSLATE_NOOP("Views", "Three answers")),
     figureRow("answer-bars", QT_TRANSLATE_NOOP("Views", "Formula, simulation and real run")),
     figureRow("real-schedule", QT_TRANSLATE_NOOP("Views", "Schedule of the real run")),
     figureRow("images", QT_TRANSLATE_NOOP("Views", "Recognised images")),
@@ -86,14 +69,14 @@ constexpr ViewInfo kViewTable[]{
     panelRow("answer-numbers", QT_TRANSLATE_NOOP("Views", "Answers in numbers")),
     panelRow("laws", QT_TRANSLATE_NOOP("Views", "Other formulas")),
 
-    pageRow<TournamentPage>(Room::answers, "tournament", QT_TRANSLATE_NOOP("Views", "Best scheduler")),
+    pageRow(Room::answers, "tournament", QT_TRANSLATE_NOOP("Views", "Best scheduler")),
     figureRow("tournament-ranks", QT_TRANSLATE_NOOP("Views", "Ranks of schedulers")),
     figureRow("tournament-cases", QT_TRANSLATE_NOOP("Views", "Who wins where")),
     panelRow("tournament-table", QT_TRANSLATE_NOOP("Views", "Table of ranks")),
     panelRow("tournament-runs", QT_TRANSLATE_NOOP("Views", "All runs")),
     panelRow("tournament-citation", QT_TRANSLATE_NOOP("Views", "Citation and method")),
 
-    pageRow<PlanPage>(Room::plan, "plan", QT_TRANSLATE_NOOP("Views", "How large a cluster?")),
+    pageRow(Room::plan, "plan", QT_TRANSLATE_NOOP("Views", "How large a cluster?")),
     figureRow("plan-chart", QT_TRANSLATE_NOOP("Views", "When the job is done")),
     figureRow("plan-heat-map", QT_TRANSLATE_NOOP("Views", "Heat map")),
     figureRow("plan-report", QT_TRANSLATE_NOOP("Views", "One page for the boss")),

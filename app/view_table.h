@@ -9,9 +9,6 @@
 
 namespace loom {
 
-class Page;
-class Studio;
-
 enum class Room : std::uint8_t { start, build, watch, answers, plan };
 inline constexpr std::array kRooms{Room::start, Room::build, Room::watch, Room::answers, Room::plan};
 
@@ -25,8 +22,7 @@ struct ViewInfo {
     const char* key;      // stable: settings and command lines hold it
     const char* english;  // of the title
     ViewKind kind;
-    Room room = Room::start;           // pages only
-    Page* (*make)(Studio*) = nullptr;  // pages only; the caller owns the result
+    Room room = Room::start;  // pages only
 
     [[nodiscard]] QString title() const;
 };

@@ -20,7 +20,8 @@ QList<const ViewInfo*> pagesOf(Room room) {
 
 }  // namespace
 
-RoomStack::RoomStack(Studio* studio, QWidget* parent) : QWidget(parent), studio_(studio), current_(&viewTable().front()) {
+RoomStack::RoomStack(Studio* studio, MakePage make, QWidget* parent)
+    : QWidget(parent), studio_(studio), make_(make), current_(&viewTable().front()) {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
 }
@@ -33,7 +34,7 @@ const ViewInfo& RoomStack::lastPage(Room room) const {
 Page* RoomStack::page(const ViewInfo& view) {
     const ViewInfo& info = pageOf(view);
     if (const auto found = pages_.find(&info); found != pages_.end()) return found->second;
-    Page* made = info.make(studio_);
+    Page* made = make_(info, studio_);
     pages_[&info] = made;
     made->setObjectName(QStringLiteral("page/") + info.key);
     made->setAccessibleName(info.title());

@@ -16,7 +16,9 @@ class RoomStack : public QWidget {
     Q_OBJECT
 
 public:
-    explicit RoomStack(Studio* studio, QWidget* parent = nullptr);
+    using MakePage = Page* (*)(const ViewInfo& page, Studio* studio);
+
+    RoomStack(Studio* studio, MakePage make, QWidget* parent = nullptr);
 
     // The page in sight; Start until another is shown.
     [[nodiscard]] const ViewInfo& current() const { return *current_; }
@@ -55,6 +57,7 @@ private:
     void keepSizes(Page* page);
 
     Studio* studio_;
+    MakePage make_;
     const ViewInfo* current_;
     std::array<const ViewInfo*, kRooms.size()> lastPages_{};
     std::map<const ViewInfo*, Page*> pages_;

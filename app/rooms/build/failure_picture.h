@@ -5,7 +5,7 @@
 
 #include <QStackedWidget>
 
-#include "app/views/export/vector_paintable.h"
+#include "app/views/canvas/vector_paintable.h"
 
 namespace loom {
 

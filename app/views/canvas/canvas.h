@@ -7,7 +7,7 @@
 #include <QVariant>
 #include <QWidget>
 
-#include "app/views/export/vector_paintable.h"
+#include "app/views/canvas/vector_paintable.h"
 
 class QAbstractItemModel;
 class QMenu;

@@ -15,7 +15,7 @@
 #include "app/models/table_text.h"
 #include "app/session/text.h"
 #include "app/views/canvas/twin_model.h"
-#include "app/views/export/export_jobs.h"
+#include "app/views/save/file_jobs.h"
 
 namespace loom {
 

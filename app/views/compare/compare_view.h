@@ -5,7 +5,7 @@
 
 #include "app/frame/headline.h"
 #include "app/session/studio.h"
-#include "app/views/export/vector_paintable.h"
+#include "app/views/canvas/vector_paintable.h"
 
 class QLabel;
 class QPushButton;

@@ -14,6 +14,7 @@
 #include "app/views/export/export_widget.h"
 #include "app/views/export/figure_form.h"
 #include "app/views/export/figure_sheet.h"
+#include "app/views/save/file_jobs.h"
 #include "app/views/save/save_dialog.h"
 #include "core/runfile/run_tables.h"
 

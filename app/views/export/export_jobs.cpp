@@ -4,19 +4,11 @@
 #include <QGuiApplication>
 #include <QMimeData>
 
-#include "core/base/file.h"
+#include "app/views/save/file_jobs.h"
 
 namespace loom {
 
 namespace {
-
-using JobResult = Result<std::vector<std::string>>;
-
-JobResult writeContent(const std::string& path, const Result<std::string>& content) {
-    if (!content) return content.error();
-    if (const Status written = writeFileAtomically(path, *content); !written) return written.error();
-    return std::vector<std::string>{};
-}
 
 JobResult fillClipboard(const std::function<void(QMimeData&)>& fill) {
     QMetaObject::invokeMethod(qApp, [fill] {
@@ -37,12 +29,6 @@ Exports::Write sheetJob(Sheet sheet, PictureFormat format, std::vector<FigureInp
         for (const FigureInput& input : beside)
             if (const Status written = input.write(input.path.toStdString()); !written) return written.error();
         return writeContent(path, content);
-    };
-}
-
-Exports::Write tableJob(TableSnapshot table, TableFormat format) {
-    return [cells = std::move(table), format](const std::string& path, Progress& progress) {
-        return writeContent(path, tableText(cells, format, progress));
     };
 }
 

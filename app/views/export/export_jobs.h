@@ -12,7 +12,6 @@ namespace loom {
 
 // The inputs are written first, so that no figure names a file that is missing.
 Exports::Write sheetJob(Sheet sheet, PictureFormat format, std::vector<FigureInput> inputs = {});
-Exports::Write tableJob(TableSnapshot table, TableFormat format);
 
 // These ignore their path and fill the clipboard on the GUI thread; a picture goes there as pixels and as SVG.
 Exports::Write sheetCopyJob(Sheet sheet);

@@ -5,7 +5,7 @@
 #include <QWidget>
 
 #include "app/theme.h"
-#include "app/views/export/vector_paintable.h"
+#include "app/views/canvas/vector_paintable.h"
 #include "core/base/file.h"
 
 namespace loom {

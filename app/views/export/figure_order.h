@@ -7,7 +7,7 @@
 #include <QStringList>
 
 #include "app/view_state.h"
-#include "app/views/export/vector_paintable.h"
+#include "app/views/canvas/vector_paintable.h"
 #include "core/base/result.h"
 
 class QCommandLineParser;

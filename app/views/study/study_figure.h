@@ -1,7 +1,7 @@
 // A figure whose options are those of the study that it shows.
 #pragma once
 
-#include "app/views/export/vector_paintable.h"
+#include "app/views/canvas/vector_paintable.h"
 
 namespace loom {
 

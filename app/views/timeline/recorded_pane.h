@@ -7,7 +7,7 @@
 
 #include "app/view_link.h"
 #include "app/views/canvas/latest_job.h"
-#include "app/views/export/vector_paintable.h"
+#include "app/views/canvas/vector_paintable.h"
 
 class QLabel;
 class QToolButton;

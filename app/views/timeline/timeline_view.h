@@ -4,7 +4,7 @@
 #include <QWidget>
 
 #include "app/view_state.h"
-#include "app/views/export/vector_paintable.h"
+#include "app/views/canvas/vector_paintable.h"
 #include "app/views/timeline/schedule_canvas.h"
 
 namespace loom {
