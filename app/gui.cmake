@@ -3,7 +3,7 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets PrintSupport Svg Concu
 find_package(QCustomPlotQt6 CONFIG REQUIRED)
 set(CMAKE_AUTOMOC ON)
 file(GLOB_RECURSE LOOM_GUI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
-list(FILTER LOOM_GUI_SOURCES EXCLUDE REGEX "/app/(main\\.cpp|cli/[^/]*)$")
+list(FILTER LOOM_GUI_SOURCES EXCLUDE REGEX "/app/(window/main\\.cpp|cli/[^/]*)$")
 file(GLOB LOOM_RESOURCE_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
 
 add_library(loom_gui STATIC ${LOOM_GUI_SOURCES})
@@ -30,5 +30,5 @@ qt_add_lrelease(loom_gui TS_FILES ${LOOM_TRANSLATIONS} ${PROJECT_SOURCE_DIR}/res
                 QM_FILES_OUTPUT_VARIABLE LOOM_QM_FILES)
 qt_add_resources(loom_gui loom_translations PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${LOOM_QM_FILES})
 
-add_executable(clusterloom-gui ${CMAKE_CURRENT_SOURCE_DIR}/main.cpp)
+add_executable(clusterloom-gui ${CMAKE_CURRENT_SOURCE_DIR}/window/main.cpp)
 target_link_libraries(clusterloom-gui PRIVATE loom_gui loom_version)

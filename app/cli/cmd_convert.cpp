@@ -7,7 +7,7 @@
 
 #include "app/cli/commands.h"
 #include "app/cli/output.h"
-#include "app/version.h"
+#include "app/common/version.h"
 #include "core/archive/run_file_open.h"
 #include "core/base/file.h"
 #include "core/export/exporter.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "app/desktop_options.h"
+#include "app/common/desktop_options.h"
 #include "core/export/exporter.h"
 #include "core/measures/measures.h"
 #include "core/platform/topologies.h"

@@ -5,7 +5,7 @@
 #include <system_error>
 
 #include "app/cli/output.h"
-#include "app/version.h"
+#include "app/common/version.h"
 #include "core/base/file.h"
 #include "core/export/chrome_trace.h"
 #include "core/export/player/player.h"

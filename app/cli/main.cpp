@@ -6,15 +6,15 @@
 #include <CLI/CLI.hpp>
 
 #include "app/cli/arguments.h"
-#include "app/cli/cmd_measures.h"
 #include "app/cli/cmd_lesson.h"
+#include "app/cli/cmd_measures.h"
 #include "app/cli/commands.h"
 #include "app/cli/completion.h"
 #include "app/cli/manual_page.h"
 #include "app/cli/output.h"
 #include "app/cli/tournament_command.h"
 #include "app/cli/usage.h"
-#include "app/version.h"
+#include "app/common/version.h"
 #include "core/base/shell_text.h"
 
 namespace {

@@ -6,7 +6,7 @@
 #include <QLabel>
 #include <QPushButton>
 
-#include "app/widget_style.h"
+#include "app/style/widget_style.h"
 
 namespace loom {
 

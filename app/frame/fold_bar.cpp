@@ -5,8 +5,8 @@
 #include <QHBoxLayout>
 #include <QPushButton>
 
-#include "app/view_table.h"
-#include "app/widget_style.h"
+#include "app/frame/view_table.h"
+#include "app/style/widget_style.h"
 
 namespace loom {
 

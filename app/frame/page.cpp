@@ -15,9 +15,9 @@
 #include "app/frame/controls.h"
 #include "app/frame/fold_bar.h"
 #include "app/frame/sentence_bar.h"
-#include "app/theme.h"
-#include "app/view_table.h"
-#include "app/widget_style.h"
+#include "app/frame/view_table.h"
+#include "app/style/theme.h"
+#include "app/style/widget_style.h"
 
 namespace loom {
 

@@ -8,7 +8,7 @@
 #include <QWidget>
 
 #include "app/frame/page.h"
-#include "app/view_table.h"
+#include "app/frame/view_table.h"
 
 namespace loom {
 

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/frame/headline.h"
+#include "app/words/headline.h"
 
 class QHBoxLayout;
 class QLabel;

@@ -6,9 +6,9 @@
 #include <QTimer>
 
 #include "app/frame/controls.h"
-#include "app/session/marks.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

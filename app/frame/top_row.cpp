@@ -6,7 +6,7 @@
 #include <QPushButton>
 #include <QTabBar>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 
 namespace loom {
 

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/view_table.h"
+#include "app/frame/view_table.h"
 
 class QMenuBar;
 class QTabBar;

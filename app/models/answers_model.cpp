@@ -1,8 +1,8 @@
 #include "app/models/answers_model.h"
 
 #include "app/models/table_text.h"
-#include "app/session/marks.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -4,8 +4,8 @@
 
 #include "app/models/record_text.h"
 #include "app/models/table_text.h"
-#include "app/session/run_words.h"
-#include "app/session/text.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 #include "core/schedule/decision_words.h"
 
 namespace loom {

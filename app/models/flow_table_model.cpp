@@ -4,7 +4,7 @@
 
 #include "app/models/record_text.h"
 #include "app/models/table_text.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

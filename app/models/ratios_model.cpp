@@ -6,7 +6,7 @@
 #include <QLocale>
 
 #include "app/models/table_text.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -1,6 +1,6 @@
 #include "app/models/reason_text.h"
 
-#include "app/session/place_text.h"
+#include "app/words/place_text.h"
 
 namespace loom {
 

@@ -1,7 +1,7 @@
 #include "app/models/record_text.h"
 
-#include "app/session/marks.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 #include "core/scenario/task_workload.h"
 
 namespace loom {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "app/models/record_text.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -1,6 +1,6 @@
 #include "app/session/adversary_find.h"
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "sim/adversary/adversary.h"
 #include "sim/session/session.h"
 

@@ -2,8 +2,9 @@
 
 #include <algorithm>
 
-#include "app/session/run_words.h"
-#include "app/session/text.h"
+#include "app/session/digest.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 #include "core/scenario/scheduler_choice.h"
 
 namespace loom {

@@ -11,7 +11,7 @@
 #include "app/session/document.h"
 #include "app/session/engine.h"
 #include "app/session/run_list.h"
-#include "app/view_link.h"
+#include "app/state/view_link.h"
 
 namespace loom {
 

@@ -4,8 +4,8 @@
 #include <QUndoCommand>
 
 #include "app/session/comparison.h"
-#include "app/session/scheduler_text.h"
-#include "app/session/text.h"
+#include "app/words/scheduler_text.h"
+#include "app/words/text.h"
 #include "core/scenario/scheduler_choice.h"
 
 namespace loom {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <span>
 
-#include "app/selection.h"
+#include "app/state/selection.h"
 
 namespace loom {
 

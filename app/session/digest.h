@@ -35,4 +35,9 @@ enum class WithFormulas : bool { no, yes };
 // Reads the published records once a series; linear in their number. Thread-safe.
 DigestPtr makeDigest(const Run& run, WithFormulas withFormulas);
 
+// The makespan; of a run without tasks, its length.
+inline double runSeconds(const Run& run, const Digest& digest) {
+    return digest.metrics.tasks > 0 ? digest.metrics.makespan : run.trace->end().seconds();
+}
+
 }  // namespace loom

@@ -7,10 +7,10 @@
 #include <QUndoCommand>
 
 #include "app/session/file_place.h"
-#include "app/session/scenario_numbers.h"
-#include "app/session/text.h"
-#include "core/base/file.h"
 #include "app/session/moved_path.h"
+#include "app/session/scenario_numbers.h"
+#include "app/words/text.h"
+#include "core/base/file.h"
 #include "core/scenario/input_kind.h"
 
 namespace loom {

@@ -1,9 +1,9 @@
 #include "app/session/engine.h"
 
-#include "app/selection.h"
 #include "app/session/lane.h"
 #include "app/session/real_answer.h"
-#include "app/session/text.h"
+#include "app/state/selection.h"
+#include "app/words/text.h"
 #include "core/scenario/unfinished.h"
 #include "sim/session/session.h"
 

@@ -1,8 +1,8 @@
 // What the engine computes for comparisons: several runs of one scenario, where two part, ratios, adversarial instances.
-#include "app/selection.h"
 #include "app/session/engine.h"
 #include "app/session/lane.h"
-#include "app/session/text.h"
+#include "app/state/selection.h"
+#include "app/words/text.h"
 #include "sim/explain/reasons.h"
 
 namespace loom {

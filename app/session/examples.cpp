@@ -7,7 +7,7 @@
 #include <QFile>
 #include <QFileInfo>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "sim/session/session.h"
 
 namespace loom {

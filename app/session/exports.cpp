@@ -1,8 +1,8 @@
 #include "app/session/exports.h"
 
-#include "app/session/export_text.h"
 #include "app/session/lane.h"
-#include "app/session/text.h"
+#include "app/words/export_text.h"
+#include "app/words/text.h"
 #include "sim/explain/background.h"
 
 namespace loom {

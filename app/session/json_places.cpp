@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 
 #include <QCoreApplication>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

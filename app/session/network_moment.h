@@ -5,7 +5,7 @@
 #include <optional>
 #include <span>
 
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 #include "sim/flow/network_snapshot.h"
 #include "sim/flow/rate_series.h"
 

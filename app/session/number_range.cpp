@@ -5,7 +5,7 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "core/base/typed_text.h"
 
 namespace loom {

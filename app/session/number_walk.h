@@ -7,9 +7,9 @@
 #include <type_traits>
 #include <utility>
 
-#include "app/session/marks.h"
 #include "app/session/scenario_numbers.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

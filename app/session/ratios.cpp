@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "sim/sweep/contest.h"
 #include "sim/sweep/interval.h"
 #include "sim/sweep/sweep.h"

@@ -9,7 +9,7 @@
 #include <QUuid>
 
 #include "app/session/studio.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -5,10 +5,10 @@
 
 #include <QCoreApplication>
 
-#include "app/session/marks.h"
-#include "app/session/run_words.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 #include "core/platform/computing_nodes.h"
 #include "core/scenario/scheduler_choice.h"
 

@@ -1,7 +1,7 @@
 // The sentence of the Watch room.
 #pragma once
 
-#include "app/frame/headline.h"
+#include "app/words/headline.h"
 
 namespace loom {
 

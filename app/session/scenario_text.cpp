@@ -3,7 +3,7 @@
 #include <map>
 #include <vector>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "core/scenario/unfinished.h"
 #include "core/scenario/workload_sources.h"
 

@@ -9,7 +9,7 @@
 
 #include "app/session/examples.h"
 #include "app/session/file_place.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "core/base/file.h"
 
 namespace loom {

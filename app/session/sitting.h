@@ -7,7 +7,7 @@
 #include <QString>
 
 #include "app/session/run_list.h"
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 
 namespace loom {
 

@@ -12,7 +12,7 @@
 #include <QJsonObject>
 
 #include "app/session/digest.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "core/base/file.h"
 #include "core/runfile/run_file.h"
 #include "core/scenario/unfinished.h"

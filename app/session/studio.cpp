@@ -5,10 +5,10 @@
 #include <QDir>
 #include <QFileInfo>
 
-#include "app/session/marks.h"
 #include "app/session/recent_files.h"
-#include "app/session/scheduler_text.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/scheduler_text.h"
+#include "app/words/text.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/task_workload.h"
 #include "core/schedule/scheduler.h"

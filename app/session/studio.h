@@ -17,11 +17,11 @@
 #include "app/session/document.h"
 #include "app/session/engine.h"
 #include "app/session/network_watch.h"
-#include "app/session/playback.h"
 #include "app/session/run_list.h"
 #include "app/session/script_file.h"
 #include "app/session/sitting.h"
-#include "app/view_state.h"
+#include "app/state/playback.h"
+#include "app/state/view_state.h"
 
 namespace loom {
 
@@ -146,7 +146,7 @@ public:
 signals:
     // `path` is empty for what came with the program.
     void opened(const QString& path);
-    // Asks the window for a view of app/view_table.cpp.
+    // Asks the window for a view of app/frame/view_table.cpp.
     void viewWanted(const QString& key);
     void platformOpened(const QString& path);
     void tournamentOpened();

@@ -3,9 +3,9 @@
 #include <QFileInfo>
 
 #include "app/session/examples.h"
-#include "app/session/import_text.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
+#include "app/words/import_text.h"
+#include "app/words/text.h"
 #include "core/tournament/tournament.h"
 
 namespace loom {

@@ -1,8 +1,8 @@
 // How a change of the document becomes a run on show.
-#include "app/session/run_words.h"
-#include "app/session/scheduler_text.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
+#include "app/words/run_words.h"
+#include "app/words/scheduler_text.h"
+#include "app/words/text.h"
 #include "core/scenario/scheduler_choice.h"
 
 namespace loom {

@@ -8,9 +8,9 @@
 #include <QPainter>
 #include <QSvgGenerator>
 
-#include "app/main_window.h"
 #include "app/session/examples.h"
 #include "app/views/compare/compare_view.h"
+#include "app/window/main_window.h"
 #include "tests/bench/gui_watched.h"
 
 namespace {

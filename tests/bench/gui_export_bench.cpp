@@ -9,7 +9,7 @@
 #include <QTemporaryDir>
 #include <QTreeWidget>
 
-#include "app/main_window.h"
+#include "app/window/main_window.h"
 #include "tests/bench/gui_watched.h"
 
 namespace {

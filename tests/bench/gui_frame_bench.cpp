@@ -3,7 +3,7 @@
 #include <QPainter>
 #include <QSvgGenerator>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/cluster/cluster_view.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/timeline/gantt_model.h"

@@ -6,9 +6,9 @@
 #include <QDialog>
 #include <QTemporaryDir>
 
-#include "app/language.h"
-#include "app/main_window.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
+#include "app/window/main_window.h"
+#include "app/words/language.h"
 #include "tests/bench/gui_watched.h"
 
 namespace {

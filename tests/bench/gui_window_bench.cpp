@@ -9,12 +9,12 @@
 
 #include <QElapsedTimer>
 
-#include "app/main_window.h"
 #include "app/views/charts/charts_panel.h"
 #include "app/views/cluster/cluster_view.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/timeline/timeline_view.h"
 #include "app/views/topology/topology_view.h"
+#include "app/window/main_window.h"
 #include "core/scenario/scenario.h"
 #include "tests/bench/gui_measure.h"
 #include "tests/bench/gui_watched.h"

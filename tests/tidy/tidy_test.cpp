@@ -113,7 +113,7 @@ TEST_P(TidyRules, FindWhatBreaksThem) {
 INSTANTIATE_TEST_SUITE_P(All, TidyRules,
                          testing::Values(RuleCase{"core/a.cpp", "sim/a.cpp", "#include \"sim/seam/world.h\""},
                                          RuleCase{"app/views/a.cpp", "app/session/a.cpp", "#include \"sim/session/session.h\""},
-                                         RuleCase{"sim/a.cpp", "app/a.cpp", "#include \"app/theme.h\""},
+                                         RuleCase{"sim/a.cpp", "app/a.cpp", "#include \"app/style/theme.h\""},
                                          RuleCase{"include/clusterloom/a.h", "core/api/a.h", "#include \"core/base/time.h\""},
                                          RuleCase{"core/graph/a.cpp", "core/api/a.cpp", "#include \"include/clusterloom/run.h\""},
                                          RuleCase{"core/trace/a.cpp", "core/graph/a.cpp", "#include <boost/graph/graph_traits.hpp>"},

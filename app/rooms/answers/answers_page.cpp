@@ -8,18 +8,18 @@
 #include <QToolBar>
 
 #include "app/frame/controls.h"
+#include "app/frame/view_table.h"
 #include "app/rooms/answers/answers_text.h"
 #include "app/rooms/answers/real_fields.h"
 #include "app/rooms/answers/real_schedule.h"
 #include "app/session/examples.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
-#include "app/view_table.h"
 #include "app/views/answers/answer_bars.h"
 #include "app/views/answers/answers_panel.h"
 #include "app/views/answers/image_wall.h"
 #include "app/views/answers/laws_panel.h"
 #include "app/views/form/scrolled.h"
+#include "app/words/text.h"
 
 namespace loom {
 

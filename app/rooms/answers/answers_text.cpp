@@ -7,9 +7,9 @@
 #include <QThread>
 
 #include "app/rooms/answers/step_text.h"
-#include "app/session/marks.h"
-#include "app/session/run_words.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -5,9 +5,9 @@
 
 #include <QCoreApplication>
 
-#include "app/frame/headline.h"
 #include "app/session/real_answer.h"
 #include "app/views/answers/bars_layout.h"
+#include "app/words/headline.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 #include "app/views/canvas/time_axis.h"
 #include "app/views/timeline/timeline_view.h"
 

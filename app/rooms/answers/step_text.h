@@ -1,7 +1,7 @@
 // The words of one step between two answers.
 #pragma once
 
-#include "app/frame/headline.h"
+#include "app/words/headline.h"
 #include "core/prediction/three_answers.h"
 
 namespace loom {

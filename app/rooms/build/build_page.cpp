@@ -6,14 +6,14 @@
 #include <QToolBar>
 
 #include "app/session/file_place.h"
-#include "app/session/marks.h"
-#include "app/session/run_words.h"
 #include "app/session/studio.h"
 #include "app/session/study/variant.h"
-#include "app/session/text.h"
 #include "app/views/export/export_items.h"
 #include "app/views/form/field_edit.h"
 #include "app/views/save/save_dialog.h"
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 #include "core/scenario/workload_sources.h"
 
 namespace loom {

@@ -9,9 +9,9 @@
 #include <QVBoxLayout>
 
 #include "app/frame/controls.h"
-#include "app/session/run_words.h"
 #include "app/session/studio.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
+#include "app/words/run_words.h"
 
 namespace loom {
 

@@ -6,7 +6,7 @@
 #include <QRegularExpression>
 
 #include "app/rooms/build/editable_sentence.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "core/base/typed_text.h"
 
 namespace loom {

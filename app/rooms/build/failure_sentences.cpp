@@ -6,7 +6,7 @@
 #include <QRegularExpression>
 
 #include "app/session/number_range.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -16,8 +16,8 @@
 #include "app/rooms/build/failure_picture.h"
 #include "app/rooms/build/sentence_list.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/form/scrolled.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -10,8 +10,8 @@
 #include <QVBoxLayout>
 
 #include "app/frame/controls.h"
-#include "app/session/marks.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 #include "core/schedule/families.h"
 #include "core/schedule/scheduler.h"
 

@@ -12,11 +12,11 @@
 #include "app/frame/controls.h"
 #include "app/rooms/build/sentence_layout.h"
 #include "app/session/json_places.h"
-#include "app/session/marks.h"
 #include "app/session/scenario_numbers.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/form/quantity_edit.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

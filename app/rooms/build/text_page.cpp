@@ -13,8 +13,8 @@
 #include "app/rooms/build/change_list.h"
 #include "app/session/scenario_numbers.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/script/json_edit.h"
+#include "app/words/text.h"
 #include "core/scenario/unfinished.h"
 
 namespace loom {

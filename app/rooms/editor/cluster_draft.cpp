@@ -6,9 +6,9 @@
 #include <numeric>
 #include <utility>
 
-#include "app/session/marks.h"
-#include "app/session/text.h"
 #include "app/views/diagram/tier_layout.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 #include "core/platform/link_names.h"
 #include "core/scenario/link_graph.h"
 #include "core/scenario/resolve_inline.h"

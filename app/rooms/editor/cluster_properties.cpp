@@ -5,7 +5,7 @@
 
 #include "app/edits/cluster_edits.h"
 #include "app/rooms/editor/cluster_draft.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "core/scenario/link_graph.h"
 
 namespace loom {

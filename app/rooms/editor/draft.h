@@ -14,10 +14,10 @@
 #include <QVariant>
 
 #include "app/edits/names.h"
-#include "app/frame/headline.h"
 #include "app/session/document.h"
 #include "app/session/number_range.h"
 #include "app/views/diagram/diagram.h"
+#include "app/words/headline.h"
 
 namespace loom {
 

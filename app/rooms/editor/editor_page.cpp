@@ -21,8 +21,8 @@
 #include "app/rooms/editor/property_table.h"
 #include "app/rooms/editor/transfer_effect.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/form/scrolled.h"
+#include "app/words/text.h"
 
 namespace loom {
 

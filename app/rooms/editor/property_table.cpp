@@ -11,8 +11,8 @@
 #include <QStyledItemDelegate>
 
 #include "app/models/table_text.h"
-#include "app/session/marks.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

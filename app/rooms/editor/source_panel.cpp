@@ -9,8 +9,8 @@
 
 #include "app/frame/controls.h"
 #include "app/rooms/editor/live_spec_editor.h"
-#include "app/session/text.h"
 #include "app/views/form/scrolled.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -9,9 +9,9 @@
 #include <QVBoxLayout>
 
 #include "app/frame/controls.h"
-#include "app/icons.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/icons.h"
+#include "app/style/theme.h"
+#include "app/words/text.h"
 
 namespace loom {
 

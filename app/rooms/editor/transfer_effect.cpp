@@ -8,8 +8,8 @@
 
 #include "app/frame/controls.h"
 #include "app/rooms/editor/draft.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
+#include "app/words/text.h"
 #include "core/trace/link_use.h"
 #include "core/trace/timeline.h"
 

@@ -4,9 +4,9 @@
 #include <map>
 
 #include "app/edits/workflow_edits.h"
-#include "app/session/marks.h"
-#include "app/session/text.h"
 #include "app/views/dag/layered_layout.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -5,9 +5,9 @@
 #include <QFileInfo>
 
 #include "app/edits/workflow_edits.h"
-#include "app/file_filters.h"
 #include "app/rooms/editor/workflow_draft.h"
-#include "app/session/text.h"
+#include "app/words/file_filters.h"
+#include "app/words/text.h"
 #include "core/workloads/registry.h"
 
 namespace loom {

@@ -3,7 +3,7 @@
 
 #include "app/edits/workflow_edits.h"
 #include "app/rooms/editor/workflow_draft.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -15,8 +15,8 @@
 #include "app/frame/controls.h"
 #include "app/rooms/lesson/lesson_widgets.h"
 #include "app/session/lesson/lesson_player.h"
-#include "app/session/text.h"
-#include "app/widget_style.h"
+#include "app/style/widget_style.h"
+#include "app/words/text.h"
 #include "course/format/lesson_units.h"
 
 namespace loom {

@@ -17,9 +17,9 @@
 #include "app/rooms/lesson/stop_text.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
-#include "app/session/text.h"
+#include "app/style/widget_style.h"
 #include "app/views/form/scrolled.h"
-#include "app/widget_style.h"
+#include "app/words/text.h"
 
 namespace loom {
 

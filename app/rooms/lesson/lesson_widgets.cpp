@@ -12,7 +12,7 @@
 
 #include "app/frame/controls.h"
 #include "app/session/lesson/prepared_stop.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "course/format/lesson_units.h"
 #include "course/pages/markdown.h"

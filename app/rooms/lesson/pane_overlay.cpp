@@ -11,7 +11,7 @@
 #include "app/rooms/lesson/run_pane.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timecanvas/time_scene.h"

@@ -13,11 +13,11 @@
 #include "app/rooms/watch/model_choices.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
-#include "app/session/marks.h"
 #include "app/session/scenario_numbers.h"
-#include "app/session/text.h"
+#include "app/style/widget_style.h"
 #include "app/views/form/quantity_edit.h"
-#include "app/widget_style.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

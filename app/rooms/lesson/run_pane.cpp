@@ -13,12 +13,12 @@
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
 #include "app/session/network_cuts.h"
-#include "app/session/text.h"
+#include "app/style/widget_style.h"
 #include "app/views/programs/moment_sentence.h"
 #include "app/views/programs/programs_view.h"
 #include "app/views/programs/role_ring.h"
 #include "app/views/timeline/schedule_canvas.h"
-#include "app/widget_style.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -8,15 +8,14 @@
 #include <QPushButton>
 
 #include "app/frame/controls.h"
+#include "app/frame/view_table.h"
 #include "app/rooms/lesson/lesson_widgets.h"
 #include "app/rooms/lesson/run_pane.h"
 #include "app/rooms/watch/play_controls.h"
 #include "app/rooms/watch/run_menus.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
-#include "app/session/marks.h"
 #include "app/session/network_cuts.h"
-#include "app/view_table.h"
 #include "app/views/answers/laws_panel.h"
 #include "app/views/charts/charts_panel.h"
 #include "app/views/cluster/cluster_view.h"
@@ -31,6 +30,7 @@
 #include "app/views/timeline/schedule_canvas.h"
 #include "app/views/topology/topology_view.h"
 #include "app/views/whatif/whatif_panel.h"
+#include "app/words/marks.h"
 
 namespace loom {
 

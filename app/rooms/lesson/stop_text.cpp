@@ -12,8 +12,8 @@
 #include "app/rooms/lesson/request_form.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
-#include "app/session/text.h"
-#include "app/widget_style.h"
+#include "app/style/widget_style.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "app/rooms/plan/plan_text.h"
-#include "app/session/marks.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -7,12 +7,12 @@
 
 #include "app/frame/controls.h"
 #include "app/rooms/plan/plan_text.h"
-#include "app/session/marks.h"
 #include "app/session/scenario_numbers.h"
 #include "app/session/study/planner.h"
-#include "app/session/text.h"
 #include "app/views/form/quantity_edit.h"
 #include "app/views/form/scheduler_names.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -21,9 +21,9 @@
 #include "app/session/examples.h"
 #include "app/session/studio.h"
 #include "app/session/study/planner.h"
-#include "app/session/text.h"
 #include "app/views/form/scrolled.h"
 #include "app/views/study/study_figure.h"
+#include "app/words/text.h"
 
 namespace loom {
 

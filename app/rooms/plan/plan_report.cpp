@@ -6,8 +6,8 @@
 
 #include "app/rooms/plan/plan_figures.h"
 #include "app/rooms/plan/plan_text.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -3,9 +3,9 @@
 
 #include <QStringList>
 
-#include "app/frame/headline.h"
 #include "app/session/study/plan_answer.h"
 #include "app/views/study/band_chart.h"
+#include "app/words/headline.h"
 
 namespace loom {
 

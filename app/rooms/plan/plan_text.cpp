@@ -6,10 +6,10 @@
 #include <QLocale>
 
 #include "app/session/document.h"
-#include "app/session/import_text.h"
-#include "app/session/marks.h"
 #include "app/session/scenario_numbers.h"
-#include "app/session/text.h"
+#include "app/words/import_text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 #include "core/base/shell_text.h"
 #include "core/scenario/capacity_question.h"
 #include "core/scenario/input_kind.h"

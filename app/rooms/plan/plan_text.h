@@ -4,8 +4,8 @@
 #include <QCoreApplication>
 #include <QStringList>
 
-#include "app/frame/headline.h"
 #include "app/session/study/plan_answer.h"
+#include "app/words/headline.h"
 
 namespace loom {
 

@@ -8,7 +8,7 @@
 #include "app/frame/controls.h"
 #include "app/rooms/start/lesson_cards.h"
 #include "app/rooms/start/miniature.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 
 namespace loom {
 

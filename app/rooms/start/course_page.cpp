@@ -12,8 +12,8 @@
 #include "app/rooms/start/tile.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/form/scrolled.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 #include <QCoreApplication>
 
 #include "app/session/examples.h"
-#include "app/session/run_words.h"
+#include "app/words/run_words.h"
 #include "core/platform/computing_nodes.h"
 
 namespace loom {

@@ -9,7 +9,7 @@
 
 #include "app/rooms/start/miniature.h"
 #include "app/rooms/start/tile.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "course/play/lesson_stops.h"
 #include "course/play/played_lesson.h"
 

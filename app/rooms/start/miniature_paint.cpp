@@ -6,7 +6,7 @@
 #include <QPainterPath>
 
 #include "app/rooms/start/miniature.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/programs/process_rows.h"
 

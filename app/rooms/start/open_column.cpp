@@ -9,16 +9,16 @@
 #include <QPainter>
 #include <QPushButton>
 
-#include "app/file_filters.h"
 #include "app/frame/controls.h"
-#include "app/icons.h"
 #include "app/rooms/start/recent_list.h"
 #include "app/rooms/start/tile.h"
-#include "app/session/marks.h"
 #include "app/session/recent_files.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/icons.h"
+#include "app/style/theme.h"
+#include "app/words/file_filters.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

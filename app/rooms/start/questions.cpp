@@ -7,7 +7,7 @@
 
 #include "app/frame/controls.h"
 #include "app/rooms/start/tile.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 
 namespace loom {
 

@@ -10,8 +10,8 @@
 
 #include "app/frame/controls.h"
 #include "app/rooms/start/tile.h"
-#include "app/session/marks.h"
 #include "app/session/recent_files.h"
+#include "app/words/marks.h"
 
 namespace loom {
 

@@ -16,8 +16,8 @@
 #include "app/session/examples.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/form/scrolled.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -6,7 +6,7 @@
 #include <QPainter>
 
 #include "app/frame/controls.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 
 namespace loom {
 

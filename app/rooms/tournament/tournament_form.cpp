@@ -10,12 +10,12 @@
 #include <QMenu>
 #include <QPushButton>
 
-#include "app/file_filters.h"
 #include "app/frame/controls.h"
 #include "app/rooms/tournament/tournament_text.h"
-#include "app/session/marks.h"
-#include "app/session/text.h"
 #include "app/views/form/quantity_edit.h"
+#include "app/words/file_filters.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 #include "core/scenario/stock_platforms.h"
 #include "core/schedule/families.h"
 #include "core/workloads/registry.h"

@@ -12,14 +12,14 @@
 #include "app/rooms/tournament/tournament_form.h"
 #include "app/rooms/tournament/tournament_text.h"
 #include "app/session/file_place.h"
-#include "app/session/marks.h"
 #include "app/session/studio.h"
 #include "app/session/study/tournament_study.h"
-#include "app/session/text.h"
 #include "app/views/form/field_edit.h"
 #include "app/views/form/scrolled.h"
 #include "app/views/save/save_dialog.h"
 #include "app/views/study/study_figure.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

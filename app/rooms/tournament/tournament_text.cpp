@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/session/marks.h"
-#include "app/session/run_words.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 #include "core/base/shell_text.h"
 
 namespace loom {

@@ -3,10 +3,10 @@
 
 #include <QCoreApplication>
 
-#include "app/frame/headline.h"
 #include "app/session/study/tournament_study.h"
 #include "app/views/study/heat_map.h"
 #include "app/views/study/rank_chart.h"
+#include "app/words/headline.h"
 
 namespace loom {
 

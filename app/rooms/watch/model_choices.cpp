@@ -5,10 +5,10 @@
 #include <QFileDialog>
 #include <QLineEdit>
 
-#include "app/session/marks.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/form/scheduler_names.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 #include "core/scenario/scheduler_choice.h"
 
 namespace loom {

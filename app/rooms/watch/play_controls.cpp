@@ -7,10 +7,10 @@
 #include <QToolButton>
 
 #include "app/frame/controls.h"
-#include "app/icons.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
+#include "app/style/icons.h"
 #include "app/views/canvas/time_axis.h"
+#include "app/words/text.h"
 
 namespace loom {
 

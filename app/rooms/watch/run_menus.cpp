@@ -4,12 +4,12 @@
 #include <QFileDialog>
 #include <QMenu>
 
-#include "app/action_text.h"
 #include "app/frame/page.h"
 #include "app/session/network_cuts.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/canvas/fault_menu.h"
+#include "app/words/action_text.h"
+#include "app/words/text.h"
 #include "core/schedule/families.h"
 
 namespace loom {

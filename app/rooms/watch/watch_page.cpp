@@ -8,7 +8,6 @@
 
 #include "app/frame/controls.h"
 #include "app/frame/fold_bar.h"
-#include "app/icons.h"
 #include "app/rooms/watch/model_choices.h"
 #include "app/rooms/watch/play_controls.h"
 #include "app/rooms/watch/run_menus.h"
@@ -16,6 +15,7 @@
 #include "app/session/network_cuts.h"
 #include "app/session/run_headline.h"
 #include "app/session/studio.h"
+#include "app/style/icons.h"
 #include "app/views/canvas/run_canvas.h"
 #include "app/views/charts/charts_panel.h"
 #include "app/views/cluster/cluster_view.h"

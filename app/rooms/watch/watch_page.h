@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "app/frame/page.h"
-#include "app/selection.h"
+#include "app/state/selection.h"
 
 class QComboBox;
 

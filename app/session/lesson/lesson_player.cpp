@@ -8,7 +8,7 @@
 
 #include "app/session/lane.h"
 #include "app/session/lesson/lesson_stage.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "course/catalogue/catalogue.h"
 
 namespace loom {

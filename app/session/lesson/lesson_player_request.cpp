@@ -3,7 +3,7 @@
 
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -12,7 +12,7 @@
 #include <QRegularExpression>
 
 #include "app/session/recovery.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "core/base/file.h"
 
 namespace loom {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 
 namespace loom {
 

@@ -9,7 +9,7 @@
 
 #include "app/session/lesson/prepared_stop.h"
 #include "app/session/studio.h"
-#include "app/view_link.h"
+#include "app/state/view_link.h"
 
 namespace loom {
 

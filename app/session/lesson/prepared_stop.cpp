@@ -5,7 +5,7 @@
 #include <QRegularExpression>
 #include <QTextDocumentFragment>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "course/format/lesson_units.h"
 #include "course/pages/markdown.h"
 

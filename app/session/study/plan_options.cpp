@@ -2,7 +2,7 @@
 
 #include <QStringList>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

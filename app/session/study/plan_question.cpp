@@ -6,8 +6,8 @@
 #include <set>
 
 #include "app/session/scenario_numbers.h"
-#include "app/session/scheduler_text.h"
-#include "app/session/text.h"
+#include "app/words/scheduler_text.h"
+#include "app/words/text.h"
 #include "core/import/importer.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload_sources.h"

@@ -9,7 +9,7 @@
 #include "app/session/studio.h"
 #include "app/session/study/plan_options.h"
 #include "app/session/study/variant.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "core/scenario/capacity_question.h"
 #include "core/scenario/workload_sources.h"
 

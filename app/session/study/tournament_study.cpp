@@ -7,11 +7,11 @@
 #include <QDir>
 #include <QRegularExpression>
 
-#include "app/paced_checkpoint.h"
+#include "app/common/paced_checkpoint.h"
 #include "app/session/recent_files.h"
 #include "app/session/recovery.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "core/base/hash.h"
 #include "core/scenario/scenario_paths.h"
 #include "core/scenario/scheduler_choice.h"

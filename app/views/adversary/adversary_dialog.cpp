@@ -12,11 +12,11 @@
 #include <QVBoxLayout>
 
 #include "app/session/file_place.h"
-#include "app/session/text.h"
 #include "app/views/charts/climb_chart.h"
 #include "app/views/form/scheduler_names.h"
 #include "app/views/save/save_dialog.h"
 #include "app/views/timeline/schedule_canvas.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 #include <QTimer>
 
 #include "app/session/studio.h"
-#include "app/view_link.h"
+#include "app/state/view_link.h"
 
 class QComboBox;
 class QLabel;

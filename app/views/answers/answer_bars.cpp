@@ -7,8 +7,8 @@
 #include <QPushButton>
 #include <QtMath>
 
-#include "app/session/marks.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
+#include "app/words/marks.h"
 
 namespace loom {
 

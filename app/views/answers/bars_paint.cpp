@@ -4,7 +4,7 @@
 #include <QFontMetricsF>
 #include <QPainter>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/answers/bars_layout.h"
 #include "app/views/canvas/state_glyph.h"
 

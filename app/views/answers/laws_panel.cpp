@@ -7,11 +7,11 @@
 
 #include "app/frame/controls.h"
 #include "app/models/laws_model.h"
-#include "app/session/marks.h"
-#include "app/session/run_words.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/answers/plain_table.h"
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -6,7 +6,7 @@
 #include <QFontInfo>
 #include <QPainter>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/canvas/task_groups.h"

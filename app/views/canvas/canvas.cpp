@@ -13,11 +13,11 @@
 #include <QToolTip>
 #include <QWheelEvent>
 
-#include "app/session/marks.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/canvas_accessible.h"
 #include "app/views/canvas/twin_model.h"
 #include "app/views/canvas/twin_window.h"
+#include "app/words/marks.h"
 
 namespace loom {
 

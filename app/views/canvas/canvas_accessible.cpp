@@ -5,8 +5,8 @@
 
 #include <QAccessibleWidget>
 
-#include "app/session/marks.h"
 #include "app/views/canvas/canvas.h"
+#include "app/words/marks.h"
 
 namespace loom {
 

@@ -3,8 +3,8 @@
 #include <QCoreApplication>
 #include <QMenu>
 
-#include "app/session/text.h"
 #include "app/views/canvas/time_axis.h"
+#include "app/words/text.h"
 
 namespace loom {
 

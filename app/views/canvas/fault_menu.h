@@ -1,7 +1,7 @@
 // What a person can do to a node: the same entries in every canvas and in the toolbar.
 #pragma once
 
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 
 class QMenu;
 

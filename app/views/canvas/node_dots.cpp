@@ -4,7 +4,7 @@
 
 #include <QPainter>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/pixels.h"
 #include "app/views/canvas/state_glyph.h"
 

@@ -3,7 +3,7 @@
 
 #include <QCoreApplication>
 
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 
 namespace loom {
 

@@ -11,7 +11,7 @@
 #include <QFontInfo>
 #include <QLineF>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

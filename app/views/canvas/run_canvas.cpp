@@ -2,11 +2,11 @@
 
 #include <QKeyEvent>
 
-#include "app/session/marks.h"
-#include "app/session/text.h"
 #include "app/views/canvas/fault_menu.h"
 #include "app/views/canvas/node_text.h"
 #include "app/views/canvas/state_glyph.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 #include "core/programs/program.h"
 
 namespace loom {

@@ -1,7 +1,7 @@
 // A canvas that shows the run of a ViewState: selection, hover and faults work alike in all of them.
 #pragma once
 
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 #include "app/views/canvas/canvas.h"
 
 namespace loom {

@@ -4,7 +4,7 @@
 #include <QPainterPath>
 #include <QString>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 
 class QPainter;
 

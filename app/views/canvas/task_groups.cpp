@@ -6,8 +6,8 @@
 
 #include <QCoreApplication>
 
-#include "app/session/text.h"
 #include "app/views/canvas/pixels.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -7,7 +7,7 @@
 
 #include <QString>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {

@@ -7,9 +7,9 @@
 #include <QLocale>
 #include <QPainter>
 
-#include "app/session/run_words.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 
 namespace loom {
 

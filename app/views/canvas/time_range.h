@@ -1,7 +1,7 @@
 // Zooming and moving the visible time range, the same in every view over time.
 #pragma once
 
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 
 namespace loom {
 

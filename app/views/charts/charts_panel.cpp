@@ -5,12 +5,12 @@
 
 #include <QPainter>
 
-#include "app/session/marks.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/time_range.h"
 #include "app/views/study/figure_text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

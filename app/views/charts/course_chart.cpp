@@ -6,7 +6,7 @@
 #include <qcustomplot.h>
 #include <QVBoxLayout>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/charts/plot_style.h"
 
 namespace loom {

@@ -2,7 +2,7 @@
 
 #include <qcustomplot.h>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/time_axis.h"
 
 namespace loom {

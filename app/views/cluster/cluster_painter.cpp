@@ -6,11 +6,11 @@
 #include <QPainter>
 #include <QPainterPath>
 
-#include "app/session/text.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/canvas/node_dots.h"
 #include "app/views/canvas/node_text.h"
 #include "app/views/canvas/state_glyph.h"
+#include "app/words/text.h"
 
 namespace loom {
 

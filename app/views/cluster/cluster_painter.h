@@ -5,7 +5,7 @@
 
 #include <QCoreApplication>
 
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 #include "app/views/canvas/camera.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/cluster/cluster_layout.h"

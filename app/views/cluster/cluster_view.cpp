@@ -7,11 +7,11 @@
 #include <QKeyEvent>
 #include <QPainter>
 
-#include "app/session/marks.h"
-#include "app/session/text.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/canvas/node_text.h"
 #include "app/views/cluster/cluster_painter.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

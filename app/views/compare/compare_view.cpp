@@ -13,8 +13,7 @@
 
 #include "app/frame/controls.h"
 #include "app/session/run_headline.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/compare/compared_runs_model.h"
 #include "app/views/compare/compared_runs_panel.h"
 #include "app/views/compare/pane_grid.h"
@@ -25,6 +24,7 @@
 #include "app/views/study/figure_text.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timeline/timeline_view.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -3,9 +3,9 @@
 
 #include <QWidget>
 
-#include "app/frame/headline.h"
 #include "app/session/studio.h"
 #include "app/views/canvas/vector_paintable.h"
+#include "app/words/headline.h"
 
 class QLabel;
 class QPushButton;

@@ -5,9 +5,10 @@
 #include <QLocale>
 
 #include "app/models/table_text.h"
-#include "app/session/marks.h"
-#include "app/session/run_words.h"
-#include "app/session/text.h"
+#include "app/session/digest.h"
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 #include <QMouseEvent>
 #include <QPainter>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 
 namespace loom {
 

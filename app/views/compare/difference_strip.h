@@ -4,7 +4,7 @@
 #include <QWidget>
 
 #include "app/session/difference.h"
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 #include "app/views/canvas/time_axis.h"
 
 namespace loom {

@@ -7,15 +7,15 @@
 #include <QPainter>
 
 #include "app/frame/controls.h"
-#include "app/session/marks.h"
-#include "app/session/run_words.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/compare/compared_runs_model.h"
 #include "app/views/compare/difference_strip.h"
 #include "app/views/compare/pane_legend.h"
 #include "app/views/compare/run_chooser.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timeline/timeline_view.h"
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
 
 namespace loom {
 

@@ -4,9 +4,9 @@
 
 #include <QPainter>
 
-#include "app/session/marks.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timecanvas/time_painter.h"
+#include "app/words/marks.h"
 
 namespace loom {
 

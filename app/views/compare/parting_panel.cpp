@@ -6,9 +6,9 @@
 #include <QToolButton>
 
 #include "app/models/decision_model.h"
-#include "app/session/run_words.h"
-#include "app/session/text.h"
 #include "app/views/inspector/decision_table.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -1,13 +1,13 @@
 // What DagView paints around its tasks or groups, on the screen and in a figure.
 #include <QPainter>
 
-#include "app/session/marks.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/dag/group_painter.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 #include "core/scenario/scheduler_choice.h"
 
 namespace loom {

@@ -1,9 +1,9 @@
 // The task graph in words: tooltips and the table twin.
-#include "app/session/marks.h"
-#include "app/session/text.h"
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/dag/group_text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

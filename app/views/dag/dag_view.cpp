@@ -7,9 +7,9 @@
 #include <QMenu>
 #include <QToolButton>
 
-#include "app/session/marks.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/dag/group_text.h"
+#include "app/words/marks.h"
 
 namespace loom {
 

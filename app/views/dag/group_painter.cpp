@@ -6,11 +6,11 @@
 
 #include <QPainter>
 
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/dag/group_text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

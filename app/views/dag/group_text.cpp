@@ -4,9 +4,9 @@
 
 #include <QRegularExpression>
 
-#include "app/session/marks.h"
-#include "app/session/text.h"
 #include "app/views/canvas/state_glyph.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 #include "core/scenario/task_workload.h"
 
 namespace loom {

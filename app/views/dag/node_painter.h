@@ -6,7 +6,7 @@
 
 #include <QImage>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/camera.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/dag/dag_scene.h"

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <utility>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 
 namespace loom {
 

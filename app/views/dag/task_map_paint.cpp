@@ -6,13 +6,13 @@
 
 #include <QPainter>
 
-#include "app/session/text.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/pixels.h"
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/dag/group_text.h"
 #include "app/views/dag/task_map.h"
+#include "app/words/text.h"
 
 namespace loom {
 

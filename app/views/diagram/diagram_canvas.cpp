@@ -7,7 +7,7 @@
 
 #include <QPainter>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 
 namespace loom {
 

@@ -8,7 +8,7 @@
 #include <QPainter>
 #include <QPainterPath>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/paint_helpers.h"
 
 namespace loom {

@@ -19,13 +19,13 @@
 
 #include "app/frame/fold_bar.h"
 #include "app/frame/room_stack.h"
-#include "app/language.h"
 #include "app/session/file_place.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/export/export_widget.h"
 #include "app/views/export/figure_form.h"
+#include "app/words/language.h"
+#include "app/words/text.h"
 #include "core/runfile/run_tables.h"
 
 namespace loom {

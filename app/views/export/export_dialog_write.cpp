@@ -8,7 +8,6 @@
 
 #include "app/frame/room_stack.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/export/export_dialog.h"
 #include "app/views/export/export_jobs.h"
 #include "app/views/export/export_widget.h"
@@ -16,6 +15,7 @@
 #include "app/views/export/figure_sheet.h"
 #include "app/views/save/file_jobs.h"
 #include "app/views/save/save_dialog.h"
+#include "app/words/text.h"
 #include "core/runfile/run_tables.h"
 
 namespace loom {

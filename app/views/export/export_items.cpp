@@ -7,8 +7,8 @@
 
 #include "app/frame/room_stack.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/canvas/canvas.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 #include <QPainter>
 #include <QWidget>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/vector_paintable.h"
 #include "core/base/file.h"
 

@@ -5,11 +5,11 @@
 #include <QFontDatabase>
 #include <QScreen>
 
+#include "app/frame/view_table.h"
 #include "app/session/open_files.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
-#include "app/view_table.h"
 #include "app/views/canvas/task_groups.h"
+#include "app/words/text.h"
 #include "core/base/file.h"
 #include "core/runfile/run_file.h"
 #include "core/tournament/tournament_file.h"

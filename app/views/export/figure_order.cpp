@@ -4,11 +4,11 @@
 #include <QDir>
 #include <QRegularExpression>
 
-#include "app/desktop_options.h"
+#include "app/common/desktop_options.h"
+#include "app/frame/view_table.h"
 #include "app/session/comparison.h"
-#include "app/session/text.h"
-#include "app/view_table.h"
 #include "app/views/export/sheet.h"
+#include "app/words/text.h"
 #include "core/base/shell_text.h"
 #include "core/base/units.h"
 

@@ -6,7 +6,7 @@
 
 #include <QStringList>
 
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 #include "app/views/canvas/vector_paintable.h"
 #include "core/base/result.h"
 
@@ -60,7 +60,7 @@ QStringList colouringWords();
 // For a POSIX shell in the folder of the output: files are named from there.
 QString commandOf(const FigureOrder& order);
 
-// Adds the options of app/desktop_options.h.
+// Adds the options of app/common/desktop_options.h.
 void addDesktopOptions(QCommandLineParser& parser);
 // Refuses the options of figures without --figure, and those of screenshots with it.
 Status checkFigureOptions(const QCommandLineParser& parser);

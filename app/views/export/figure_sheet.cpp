@@ -7,8 +7,8 @@
 #include <QtMath>
 
 #include "app/frame/page.h"
-#include "app/theme.h"
-#include "app/view_table.h"
+#include "app/frame/view_table.h"
+#include "app/style/theme.h"
 #include "app/views/study/figure_text.h"
 
 namespace loom {

@@ -6,7 +6,7 @@
 #include <QPainter>
 #include <QToolTip>
 
-#include "app/session/marks.h"
+#include "app/words/marks.h"
 
 namespace loom {
 

@@ -3,7 +3,7 @@
 #include <QKeyEvent>
 #include <QRegularExpression>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -7,7 +7,7 @@
 #include <QStandardItemModel>
 #include <QStyle>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "core/schedule/families.h"
 #include "core/schedule/scheduler.h"
 

@@ -10,7 +10,7 @@
 #include <QVBoxLayout>
 
 #include "app/frame/controls.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

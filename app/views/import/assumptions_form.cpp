@@ -5,7 +5,7 @@
 #include <QHBoxLayout>
 #include <QLineEdit>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "core/base/units.h"
 
 namespace loom {

@@ -10,10 +10,10 @@
 #include <QTextBrowser>
 #include <QVBoxLayout>
 
-#include "app/session/import_text.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/import/assumptions_form.h"
+#include "app/words/import_text.h"
+#include "app/words/text.h"
 #include "core/scenario/workload_sources.h"
 
 namespace loom {

@@ -10,7 +10,7 @@
 #include <QStyle>
 #include <QVBoxLayout>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -6,16 +6,16 @@
 
 #include "app/frame/controls.h"
 #include "app/models/record_text.h"
-#include "app/session/marks.h"
-#include "app/session/run_words.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/form/scrolled.h"
 #include "app/views/inspector/facts.h"
 #include "app/views/inspector/network_section.h"
 #include "app/views/inspector/task_section.h"
 #include "app/views/inspector/task_story.h"
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 #include "core/scenario/task_workload.h"
 
 namespace loom {

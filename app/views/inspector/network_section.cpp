@@ -9,13 +9,13 @@
 
 #include "app/models/flow_table_model.h"
 #include "app/models/record_text.h"
-#include "app/session/marks.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
+#include "app/views/canvas/time_axis.h"
 #include "app/views/charts/course_chart.h"
 #include "app/views/inspector/decision_table.h"
-#include "app/views/canvas/time_axis.h"
 #include "app/views/inspector/facts.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

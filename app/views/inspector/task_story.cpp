@@ -4,10 +4,10 @@
 #include <cmath>
 
 #include "app/models/record_text.h"
-#include "app/session/marks.h"
-#include "app/session/place_text.h"
-#include "app/session/run_words.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/place_text.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/decision_words.h"
 

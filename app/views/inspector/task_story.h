@@ -4,7 +4,7 @@
 #include <QCoreApplication>
 #include <QString>
 
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 #include "core/trace/task_reasons.h"
 
 namespace loom {

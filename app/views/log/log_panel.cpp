@@ -7,8 +7,8 @@
 #include <QTableView>
 #include <QVBoxLayout>
 
-#include "app/session/text.h"
-#include "app/view_state.h"
+#include "app/state/view_state.h"
+#include "app/words/text.h"
 
 namespace loom {
 

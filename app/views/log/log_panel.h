@@ -4,8 +4,8 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "app/catch_up.h"
 #include "app/models/event_log_model.h"
+#include "app/state/catch_up.h"
 
 class QLabel;
 class QLineEdit;

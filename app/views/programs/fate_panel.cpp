@@ -6,10 +6,10 @@
 #include <QVBoxLayout>
 
 #include "app/models/record_text.h"
-#include "app/session/marks.h"
 #include "app/session/message_fate.h"
-#include "app/session/run_words.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -4,9 +4,9 @@
 
 #include <QPainter>
 
-#include "app/session/marks.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -5,8 +5,8 @@
 #include <QCoreApplication>
 #include <QLocale>
 
-#include "app/session/marks.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

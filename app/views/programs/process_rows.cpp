@@ -6,12 +6,12 @@
 #include <QCoreApplication>
 
 #include "app/models/record_text.h"
-#include "app/session/marks.h"
-#include "app/session/run_words.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/time_axis.h"
 #include "app/views/timeline/fault_marks.h"
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 
 namespace loom {
 

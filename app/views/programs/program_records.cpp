@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "app/session/marks.h"
-#include "app/session/text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -8,8 +8,8 @@
 #include <QObject>
 #include <QStringList>
 
-#include "app/catch_up.h"
-#include "app/view_state.h"
+#include "app/state/catch_up.h"
+#include "app/state/view_state.h"
 #include "core/programs/history.h"
 #include "core/programs/message_paths.h"
 

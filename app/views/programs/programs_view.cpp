@@ -12,11 +12,11 @@
 
 #include "app/frame/controls.h"
 #include "app/session/network_cuts.h"
-#include "app/session/text.h"
 #include "app/views/programs/fate_panel.h"
 #include "app/views/programs/moment_sentence.h"
 #include "app/views/programs/role_ring.h"
 #include "app/views/timecanvas/time_canvas.h"
+#include "app/words/text.h"
 
 namespace loom {
 

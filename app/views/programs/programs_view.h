@@ -5,10 +5,10 @@
 #include <QTableView>
 #include <QWidget>
 
-#include "app/frame/headline.h"
 #include "app/session/studio.h"
 #include "app/views/programs/log_model.h"
 #include "app/views/programs/process_rows.h"
+#include "app/words/headline.h"
 
 class QCheckBox;
 class QLabel;

@@ -7,13 +7,13 @@
 #include <QMenu>
 #include <QPainter>
 
-#include "app/action_text.h"
-#include "app/session/marks.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/programs/process_rows.h"
+#include "app/words/action_text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

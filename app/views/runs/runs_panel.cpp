@@ -7,7 +7,7 @@
 #include <QTableWidget>
 
 #include "app/session/studio.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -7,8 +7,8 @@
 
 #include "app/frame/controls.h"
 #include "app/session/examples.h"
-#include "app/session/text.h"
 #include "app/views/form/scrolled.h"
+#include "app/words/text.h"
 #include "course/pages/markdown.h"
 
 namespace loom {

@@ -5,11 +5,11 @@
 #include <QTreeWidget>
 #include <QVBoxLayout>
 
-#include "app/session/import_text.h"
-#include "app/session/marks.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/canvas/task_groups.h"
+#include "app/words/import_text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/task_workload.h"
 #include "core/scenario/workload_sources.h"

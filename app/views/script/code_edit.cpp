@@ -9,8 +9,8 @@
 #include <QTextBlock>
 #include <QToolTip>
 
-#include "app/session/marks.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
+#include "app/words/marks.h"
 
 namespace loom {
 

@@ -9,7 +9,7 @@
 
 #include "app/session/json_places.h"
 #include "app/session/scenario_text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 
 namespace loom {
 

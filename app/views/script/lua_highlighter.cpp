@@ -4,7 +4,7 @@
 #include <QTextDocument>
 #include <QTextLayout>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 
 namespace loom {
 

@@ -15,11 +15,11 @@
 
 #include "app/frame/controls.h"
 #include "app/session/file_place.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/save/save_dialog.h"
 #include "app/views/script/code_edit.h"
 #include "app/views/script/lua_highlighter.h"
+#include "app/words/text.h"
 #include "core/scenario/scheduler_choice.h"
 
 namespace loom {

@@ -4,8 +4,8 @@
 #include <QFrame>
 #include <QPointer>
 
-#include "app/catch_up.h"
 #include "app/models/search_model.h"
+#include "app/state/catch_up.h"
 
 class QLabel;
 class QLineEdit;

@@ -6,7 +6,7 @@
 #include <QKeyEvent>
 #include <QPainter>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/time_axis.h"
 

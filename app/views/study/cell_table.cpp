@@ -9,7 +9,7 @@
 #include <QScopedValueRollback>
 
 #include "app/models/table_text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/study/figure_text.h"
 
 namespace loom {

@@ -6,7 +6,7 @@
 #include <QPainter>
 #include <QTextLayout>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/canvas/paint_helpers.h"
 

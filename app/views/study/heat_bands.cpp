@@ -5,7 +5,7 @@
 #include <QPainter>
 #include <QtMath>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 
 namespace loom {
 

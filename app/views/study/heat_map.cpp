@@ -7,7 +7,7 @@
 #include <QPainter>
 #include <QScrollArea>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/study/heat_bands.h"
 
 namespace loom {

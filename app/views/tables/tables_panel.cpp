@@ -10,9 +10,9 @@
 #include <QTableView>
 #include <QVBoxLayout>
 
-#include "app/session/text.h"
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 #include "app/views/answers/plain_table.h"
+#include "app/words/text.h"
 
 namespace loom {
 

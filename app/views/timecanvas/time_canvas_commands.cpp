@@ -6,9 +6,9 @@
 #include <QKeyEvent>
 #include <QMenu>
 
-#include "app/session/text.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timecanvas/time_scene.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -3,10 +3,10 @@
 #include <cmath>
 #include <utility>
 
-#include "app/session/marks.h"
-#include "app/session/text.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timecanvas/time_scene.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 
 namespace loom {
 

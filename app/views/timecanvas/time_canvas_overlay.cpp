@@ -3,11 +3,11 @@
 #include <cmath>
 #include <utility>
 
-#include "app/session/text.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/time_range.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timecanvas/time_painter.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 
 #include <QPainter>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/timecanvas/time_scene.h"
 
 namespace loom {

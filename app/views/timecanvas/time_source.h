@@ -10,7 +10,7 @@
 #include <QColor>
 #include <QStringList>
 
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 #include "app/views/canvas/time_axis.h"
 
 namespace loom {

@@ -5,9 +5,9 @@
 
 #include <QCoreApplication>
 
-#include "app/session/run_words.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 
 namespace loom {
 

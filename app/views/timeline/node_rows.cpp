@@ -4,7 +4,7 @@
 #include <map>
 #include <string_view>
 
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

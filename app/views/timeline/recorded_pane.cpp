@@ -7,9 +7,9 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/timeline/schedule_canvas.h"
+#include "app/words/text.h"
 #include "core/trace/recorded_trace.h"
 
 namespace loom {

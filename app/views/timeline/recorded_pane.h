@@ -5,7 +5,7 @@
 
 #include <QWidget>
 
-#include "app/view_link.h"
+#include "app/state/view_link.h"
 #include "app/views/canvas/latest_job.h"
 #include "app/views/canvas/vector_paintable.h"
 

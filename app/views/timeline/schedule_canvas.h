@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "app/catch_up.h"
+#include "app/state/catch_up.h"
 #include "app/views/timecanvas/time_canvas.h"
 
 namespace loom {

@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "app/models/record_text.h"
-#include "app/session/marks.h"
-#include "app/session/text.h"
 #include "app/views/timeline/schedule_source.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
 #include "core/scenario/task_workload.h"
 
 namespace loom {

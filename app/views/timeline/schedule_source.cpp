@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/session/run_words.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/pixels.h"
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/timeline/fault_marks.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 #include "core/base/units.h"
 
 namespace loom {

@@ -3,11 +3,11 @@
 #include <numeric>
 
 #include "app/models/record_text.h"
-#include "app/session/marks.h"
-#include "app/session/run_words.h"
-#include "app/session/text.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/timeline/schedule_source.h"
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 #include "core/programs/program.h"
 
 namespace loom {

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 #include "app/views/canvas/vector_paintable.h"
 #include "app/views/timeline/schedule_canvas.h"
 

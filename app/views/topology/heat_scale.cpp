@@ -6,8 +6,8 @@
 
 #include <QPainter>
 
-#include "app/session/marks.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
+#include "app/words/marks.h"
 
 namespace loom {
 

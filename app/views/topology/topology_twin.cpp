@@ -1,8 +1,8 @@
 // The network in words: tooltips and the table twin.
-#include "app/session/text.h"
 #include "app/views/canvas/node_text.h"
 #include "app/views/topology/heat_scale.h"
 #include "app/views/topology/topology_view.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -2,7 +2,7 @@
 
 #include <QPainter>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/topology/heat_scale.h"
 

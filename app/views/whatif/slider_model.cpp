@@ -6,7 +6,7 @@
 #include <QCoreApplication>
 
 #include "app/session/scenario_numbers.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 
 namespace loom {
 

@@ -14,13 +14,13 @@
 #include <QStandardItemModel>
 
 #include "app/frame/controls.h"
-#include "app/session/marks.h"
 #include "app/session/scenario_numbers.h"
-#include "app/session/run_words.h"
 #include "app/session/studio.h"
-#include "app/session/text.h"
 #include "app/views/form/quantity_edit.h"
 #include "app/views/form/scrolled.h"
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
 
 namespace loom {
 

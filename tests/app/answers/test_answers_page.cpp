@@ -6,7 +6,6 @@
 #include <QTableView>
 #include <QtTest>
 
-#include "app/language.h"
 #include "app/rooms/answers/answers_page.h"
 #include "app/rooms/start/card.h"
 #include "app/rooms/start/course_page.h"
@@ -15,11 +14,12 @@
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/recent_files.h"
 #include "app/session/run_headline.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/answers/answer_bars.h"
 #include "app/views/answers/image_wall.h"
 #include "app/views/answers/laws_panel.h"
 #include "app/views/scenario/example_hints.h"
+#include "app/words/language.h"
 #include "core/runfile/run_file.h"
 #include "tests/app/support/network_studio.h"
 

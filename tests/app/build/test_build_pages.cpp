@@ -2,12 +2,12 @@
 #include <QtTest>
 #include <QtWidgets>
 
-#include "app/language.h"
-#include "app/main_window.h"
 #include "app/session/sitting_file.h"
-#include "app/session/text.h"
 #include "app/views/form/quantity_edit.h"
 #include "app/views/script/json_edit.h"
+#include "app/window/main_window.h"
+#include "app/words/language.h"
+#include "app/words/text.h"
 #include "core/base/file.h"
 #include "tests/app/support/answer_dialogs.h"
 

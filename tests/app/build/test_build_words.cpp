@@ -1,13 +1,13 @@
 // What the Build pages read and write without a window: quantities, numbers by path, typed failures, places of errors.
 #include <QtTest>
 
-#include "app/language.h"
 #include "app/rooms/build/typed_failure.h"
 #include "app/session/examples.h"
 #include "app/session/json_places.h"
 #include "app/session/scenario_numbers.h"
 #include "app/session/scenario_text.h"
-#include "app/session/text.h"
+#include "app/words/language.h"
+#include "app/words/text.h"
 #include "core/runfile/load_scenario.h"
 #include "core/scenario/variation.h"
 

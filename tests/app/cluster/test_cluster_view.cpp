@@ -4,7 +4,7 @@
 #include <QSignalSpy>
 #include <QTest>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/cluster/cluster_view.h"
 #include "app/views/export/export_widget.h"
 #include "tests/app/support/sample_run.h"

@@ -13,12 +13,12 @@
 #include <QtTest>
 
 #include "app/frame/controls.h"
-#include "app/main_window.h"
 #include "app/views/compare/compare_view.h"
 #include "app/views/compare/difference_strip.h"
 #include "app/views/compare/pane_legend.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/timeline_view.h"
+#include "app/window/main_window.h"
 #include "tests/app/support/contended_window.h"
 
 using namespace loom;

@@ -5,7 +5,7 @@
 
 #include "app/session/difference.h"
 #include "app/session/ratios.h"
-#include "app/view_link.h"
+#include "app/state/view_link.h"
 #include "core/runfile/run_file.h"
 #include "sim/session/session.h"
 #include "tests/app/support/network_studio.h"

@@ -6,7 +6,7 @@
 #include <QSvgGenerator>
 #include <QTest>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/dag/group_text.h"
 #include "app/views/export/export_widget.h"

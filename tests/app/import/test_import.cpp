@@ -5,7 +5,7 @@
 #include <QTextBrowser>
 
 #include "app/session/pasted_workflow.h"
-#include "app/session/text.h"
+#include "app/words/text.h"
 #include "tests/app/support/opening_test.h"
 
 using namespace loom;

@@ -4,9 +4,9 @@
 #include <QTest>
 
 #include "app/models/flow_table_model.h"
-#include "app/session/text.h"
 #include "app/views/charts/course_chart.h"
 #include "app/views/inspector/inspector_panel.h"
+#include "app/words/text.h"
 #include "tests/app/support/network_studio.h"
 
 namespace loom {

@@ -7,11 +7,11 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "app/language.h"
 #include "app/session/run_headline.h"
 #include "app/session/sitting_file.h"
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/inspector/inspector_panel.h"
+#include "app/words/language.h"
 #include "core/runfile/load_scenario.h"
 #include "tests/app/support/network_studio.h"
 #include "tests/app/support/shaped_window.h"

@@ -7,10 +7,10 @@
 #include <QTableView>
 #include <QtTest>
 
-#include "app/language.h"
-#include "app/main_window.h"
 #include "app/views/programs/programs_view.h"
 #include "app/views/timecanvas/time_canvas.h"
+#include "app/window/main_window.h"
+#include "app/words/language.h"
 
 namespace loom {
 

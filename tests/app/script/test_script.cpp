@@ -16,10 +16,10 @@
 #include <QToolButton>
 #include <QtTest>
 
-#include "app/main_window.h"
 #include "app/views/script/code_edit.h"
 #include "app/views/script/lua_highlighter.h"
 #include "app/views/script/script_panel.h"
+#include "app/window/main_window.h"
 #include "tests/app/support/contended_window.h"
 
 using namespace loom;

@@ -5,9 +5,9 @@
 #include <QtTest>
 
 #include "app/models/search_model.h"
-#include "app/session/text.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/search/search_popup.h"
+#include "app/words/text.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/sample_run.h"
 

@@ -5,7 +5,7 @@
 
 #include <QtTest>
 
-#include "app/main_window.h"
+#include "app/window/main_window.h"
 #include "tests/app/support/network_studio.h"
 
 namespace loom::test {

@@ -7,8 +7,8 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
-#include "app/language.h"
-#include "app/main_window.h"
+#include "app/window/main_window.h"
+#include "app/words/language.h"
 
 namespace loom::test {
 

@@ -8,9 +8,9 @@
 #include <QTreeWidget>
 #include <QtTest>
 
-#include "app/main_window.h"
 #include "app/views/timeline/schedule_canvas.h"
 #include "app/views/timeline/timeline_view.h"
+#include "app/window/main_window.h"
 #include "tests/app/support/network_studio.h"
 
 namespace loom::test {

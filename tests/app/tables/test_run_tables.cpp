@@ -7,7 +7,7 @@
 #include <QtTest>
 
 #include "app/models/table_text.h"
-#include "app/view_state.h"
+#include "app/state/view_state.h"
 #include "app/views/tables/tables_panel.h"
 #include "tests/app/support/sample_run.h"
 

@@ -1,7 +1,7 @@
 // The time canvas as a person meets it, over servers that elect, write and are cut off.
 #include <QTest>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/programs/process_rows.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timecanvas/time_scene.h"

@@ -8,10 +8,10 @@
 #include <QToolButton>
 #include <QtTest>
 
-#include "app/main_window.h"
 #include "app/views/timeline/gantt_model.h"
 #include "app/views/timeline/recorded_pane.h"
 #include "app/views/timeline/timeline_view.h"
+#include "app/window/main_window.h"
 
 namespace loom {
 

@@ -8,7 +8,7 @@
 #include <QTest>
 #include <QToolTip>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/schedule_index.h"
 #include "app/views/timeline/timeline_view.h"

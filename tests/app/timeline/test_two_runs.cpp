@@ -6,7 +6,7 @@
 #include <QSignalSpy>
 #include <QTest>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/timeline_view.h"
 #include "core/runfile/load_scenario.h"

@@ -2,7 +2,7 @@
 #include <QSignalSpy>
 #include <QTest>
 
-#include "app/theme.h"
+#include "app/style/theme.h"
 #include "app/views/topology/heat_scale.h"
 #include "app/views/topology/topology_view.h"
 #include "core/platform/platform.h"

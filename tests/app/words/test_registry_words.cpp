@@ -4,12 +4,12 @@
 #include <QTest>
 #include <QXmlStreamReader>
 
-#include "app/language.h"
 #include "app/session/examples.h"
-#include "app/session/export_text.h"
-#include "app/session/import_text.h"
 #include "app/session/open_files.h"
-#include "app/session/text.h"
+#include "app/words/export_text.h"
+#include "app/words/import_text.h"
+#include "app/words/language.h"
+#include "app/words/text.h"
 #include "core/archive/run_columns.h"
 #include "core/export/export_losses.h"
 #include "core/export/exporter.h"

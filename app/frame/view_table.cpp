@@ -1,0 +1,113 @@
+#include "app/frame/view_table.h"
+
+#include <algorithm>
+
+#include <QCoreApplication>
+
+namespace loom {
+
+namespace {
+
+constexpr ViewInfo pageRow(Room room, const char* key, const char* english) { return {key, english, ViewKind::page, room}; }
+constexpr ViewInfo figureRow(const char* key, const char* english) { return {key, english, ViewKind::figure}; }
+constexpr ViewInfo panelRow(const char* key, const char* english) { return {key, english, ViewKind::panel}; }
+
+constexpr ViewInfo kViewTable[]{
+    pageRow(Room::start, "start", QT_TRANSLATE_NOOP("Views", "Start")),
+    pageRow(Room::start, "course", QT_TRANSLATE_NOOP("Views", "All lessons")),
+
+    pageRow(Room::build, "build", QT_TRANSLATE_NOOP("Views", "Cluster")),
+    figureRow("cluster-drawing", QT_TRANSLATE_NOOP("Views", "Drawing of the cluster")),
+    panelRow("nodes", QT_TRANSLATE_NOOP("Views", "Table of nodes")),
+    panelRow("cluster-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
+    panelRow("shapes", QT_TRANSLATE_NOOP("Views", "Shape and parameters")),
+    panelRow("models", QT_TRANSLATE_NOOP("Views", "Network and compute model")),
+
+    pageRow(Room::build, "workflow", QT_TRANSLATE_NOOP("Views", "Workflow")),
+    figureRow("workflow-drawing", QT_TRANSLATE_NOOP("Views", "Drawing of the workflow")),
+    panelRow("tasks", QT_TRANSLATE_NOOP("Views", "Table of tasks")),
+    panelRow("workflow-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
+    panelRow("templates", QT_TRANSLATE_NOOP("Views", "Template and parameters")),
+
+    pageRow(Room::build, "failures", QT_TRANSLATE_NOOP("Views", "Failures")),
+    figureRow("failure-timeline", QT_TRANSLATE_NOOP("Views", "What the failures did")),
+    panelRow("failure-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
+
+    pageRow(Room::build, "scheduler", QT_TRANSLATE_NOOP("Views", "Scheduler")),
+    panelRow("script", QT_TRANSLATE_NOOP("Views", "Scheduler script")),
+    panelRow("scheduler-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
+
+    pageRow(Room::build, "text", QT_TRANSLATE_NOOP("Views", "Text")),
+    panelRow("text-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
+
+    pageRow(Room::watch, "watch", QT_TRANSLATE_NOOP("Views", "Watch")),
+    figureRow("timeline", QT_TRANSLATE_NOOP("Views", "Timeline")),
+    figureRow("graph", QT_TRANSLATE_NOOP("Views", "Task graph")),
+    figureRow("cluster", QT_TRANSLATE_NOOP("Views", "Cluster")),
+    figureRow("network", QT_TRANSLATE_NOOP("Views", "Network")),
+    figureRow("compare", QT_TRANSLATE_NOOP("Views", "Comparison")),
+    figureRow("programs", QT_TRANSLATE_NOOP("Views", "Programs")),
+    figureRow("charts", QT_TRANSLATE_NOOP("Views", "Charts")),
+    panelRow("inspector", QT_TRANSLATE_NOOP("Views", "Inspector")),
+    panelRow("tables", QT_TRANSLATE_NOOP("Views", "Numbers")),
+    panelRow("log", QT_TRANSLATE_NOOP("Views", "Event log")),
+    panelRow("what-if", QT_TRANSLATE_NOOP("Views", "What if")),
+    panelRow("runs", QT_TRANSLATE_NOOP("Views", "Runs")),
+    panelRow("summary", QT_TRANSLATE_NOOP("Views", "Scenario")),
+    panelRow("hints", QT_TRANSLATE_NOOP("Views", "Look for and try")),
+
+    pageRow(Room::watch, "lesson", QT_TRANSLATE_NOOP("Views", "Lesson")),
+    panelRow("lesson-text", QT_TRANSLATE_NOOP("Views", "Text of the lesson")),
+    panelRow("lesson-runs", QT_TRANSLATE_NOOP("Views", "Runs of the lesson")),
+
+    pageRow(Room::answers, "answers", QT_TRANSLATE_NOOP("Views", "Three answers")),
+    figureRow("answer-bars", QT_TRANSLATE_NOOP("Views", "Formula, simulation and real run")),
+    figureRow("real-schedule", QT_TRANSLATE_NOOP("Views", "Schedule of the real run")),
+    figureRow("images", QT_TRANSLATE_NOOP("Views", "Recognised images")),
+    panelRow("same-job", QT_TRANSLATE_NOOP("Views", "Why the job is the same")),
+    panelRow("left-out", QT_TRANSLATE_NOOP("Views", "Not in this picture")),
+    panelRow("answer-numbers", QT_TRANSLATE_NOOP("Views", "Answers in numbers")),
+    panelRow("laws", QT_TRANSLATE_NOOP("Views", "Other formulas")),
+
+    pageRow(Room::answers, "tournament", QT_TRANSLATE_NOOP("Views", "Best scheduler")),
+    figureRow("tournament-ranks", QT_TRANSLATE_NOOP("Views", "Ranks of schedulers")),
+    figureRow("tournament-cases", QT_TRANSLATE_NOOP("Views", "Who wins where")),
+    panelRow("tournament-table", QT_TRANSLATE_NOOP("Views", "Table of ranks")),
+    panelRow("tournament-runs", QT_TRANSLATE_NOOP("Views", "All runs")),
+    panelRow("tournament-citation", QT_TRANSLATE_NOOP("Views", "Citation and method")),
+
+    pageRow(Room::plan, "plan", QT_TRANSLATE_NOOP("Views", "How large a cluster?")),
+    figureRow("plan-chart", QT_TRANSLATE_NOOP("Views", "When the job is done")),
+    figureRow("plan-heat-map", QT_TRANSLATE_NOOP("Views", "Heat map")),
+    figureRow("plan-report", QT_TRANSLATE_NOOP("Views", "One page for the boss")),
+    panelRow("plan-table", QT_TRANSLATE_NOOP("Views", "Table")),
+    panelRow("plan-rates", QT_TRANSLATE_NOOP("Views", "Other failure rates")),
+    panelRow("plan-links", QT_TRANSLATE_NOOP("Views", "Other links")),
+    panelRow("plan-command", QT_TRANSLATE_NOOP("Views", "Command line")),
+};
+
+}  // namespace
+
+QString ViewInfo::title() const { return QCoreApplication::translate("Views", english); }
+
+std::span<const ViewInfo> viewTable() { return kViewTable; }
+
+const ViewInfo* findView(const QString& key) {
+    const auto* found = std::ranges::find_if(kViewTable, [&](const ViewInfo& view) { return key == QLatin1String(view.key); });
+    return found == std::end(kViewTable) ? nullptr : found;
+}
+
+const ViewInfo& pageOf(const ViewInfo& view) {
+    const ViewInfo* row = &view;
+    while (row->kind != ViewKind::page) --row;
+    return *row;
+}
+
+QString roomTitle(Room room) {
+    constexpr std::array kTitles{QT_TRANSLATE_NOOP("Rooms", "Start"), QT_TRANSLATE_NOOP("Rooms", "Build"),
+                                 QT_TRANSLATE_NOOP("Rooms", "Watch"), QT_TRANSLATE_NOOP("Rooms", "Answers"),
+                                 QT_TRANSLATE_NOOP("Rooms", "Plan")};
+    return QCoreApplication::translate("Rooms", kTitles[static_cast<std::size_t>(room)]);
+}
+
+}  // namespace loom

@@ -1,0 +1,190 @@
+// The desktop's command line: opens the window, or renders it into a picture.
+#include <algorithm>
+#include <cstdio>
+
+#include <QApplication>
+#include <QCommandLineParser>
+#include <QDir>
+#include <QFontDatabase>
+#include <QRegularExpression>
+#include <QSettings>
+
+#include "app/common/version.h"
+#include "app/session/lesson/lesson_player.h"
+#include "app/style/theme.h"
+#include "app/views/export/figure_inputs.h"
+#include "app/window/main_window.h"
+#include "app/window/picture.h"
+#include "app/words/language.h"
+#include "app/words/text.h"
+#include "course/catalogue/catalogue.h"
+
+namespace {
+
+using namespace loom;
+
+int fail(const QString& sentence) {
+    std::fprintf(stderr, "error: %s\n", sentence.toUtf8().constData());
+    return 2;
+}
+
+int fail(const Error& error) { return fail(toQString(error.text())); }
+
+// A picture is drawn on Qt's offscreen platform, which remarks on what only a screen would need.
+void quietOffscreen(QtMsgType, const QMessageLogContext&, const QString& message) {
+    const auto about = [&](const char* word) { return message.contains(QLatin1String(word)); };
+    const bool remark = about("propagateSizeHints") || about("raise()") || about("XDG_RUNTIME_DIR");
+    if (!remark) std::fprintf(stderr, "%s\n", message.toUtf8().constData());
+}
+
+// Fonts that came with the program, for machines without one that has Chinese characters.
+void addOwnFonts() {
+    const QDir folder(QCoreApplication::applicationDirPath() + QStringLiteral("/../share/clusterloom/fonts"));
+    for (const QFileInfo& font : folder.entryInfoList(QDir::Files)) QFontDatabase::addApplicationFont(font.filePath());
+}
+
+// Given by the program when it starts itself anew.
+QCommandLineOption takeOverOption() {
+    QCommandLineOption option(QStringLiteral("take-over"), QStringLiteral("go on with what is kept in FOLDER"), QStringLiteral("FOLDER"));
+    option.setFlags(QCommandLineOption::HiddenFromHelp);
+    return option;
+}
+
+void addOptions(QCommandLineParser& parser) {
+    parser.setApplicationDescription(QStringLiteral("Clusterloom: one scenario, three answers."));
+    parser.addHelpOption();
+    parser.addVersionOption();
+    parser.addPositionalArgument(QStringLiteral("SCENARIO"), QStringLiteral("scenario, workflow or lesson file to open"),
+                                 QStringLiteral("[SCENARIO]"));
+    addDesktopOptions(parser);
+    parser.addOption(takeOverOption());
+}
+
+// Empty when the options make sense, else one sentence.
+QString readOrder(const QCommandLineParser& parser, PictureOrder& order) {
+    order.file = parser.value(QStringLiteral("screenshot"));
+    order.select = parser.value(QStringLiteral("select"));
+    if (parser.isSet(QStringLiteral("network"))) order.view = QStringLiteral("network");
+    if (parser.isSet(QStringLiteral("view"))) {
+        order.view = parser.value(QStringLiteral("view"));
+        QStringList known;
+        for (const ViewInfo& view : viewTable()) known << view.key;
+        if (!known.contains(order.view))
+            return QStringLiteral("--view: unknown view '%1'; known: %2").arg(order.view, known.join(QStringLiteral(", ")));
+    }
+    if (parser.isSet(QStringLiteral("at"))) {
+        const Result<double> at = parseQuantity(parser.value(QStringLiteral("at")).toStdString(), Dimension::time);
+        if (!at) return QStringLiteral("--at: ") + QString::fromStdString(at.error().text());
+        order.at = *at;
+    }
+    if (parser.isSet(QStringLiteral("size"))) {
+        const QStringList parts = parser.value(QStringLiteral("size")).split('x');
+        bool wideOk = false, highOk = false;
+        const int wide = parts.value(0).toInt(&wideOk), high = parts.value(1).toInt(&highOk);
+        if (parts.size() != 2 || !wideOk || !highOk || wide < 320 || high < 240 || wide > 8192 || high > 8192) {
+            return QStringLiteral("--size: expected WIDTHxHEIGHT between 320x240 and 8192x8192, got '%1'")
+                .arg(parser.value(QStringLiteral("size")));
+        }
+        order.size = {wide, high};
+    }
+    return {};
+}
+
+// --lesson, or --step with the lesson that was named as a file.
+Status openOrderedLesson(MainWindow& window, const QCommandLineParser& parser, const QString& language) {
+    if (!parser.isSet("lesson") && !window.inLesson()) return parser.isSet("step") ? failure("--step needs a lesson") : Status(Done{});
+    if (parser.isSet("figure")) return failure("--figure needs a scenario; --screenshot pictures a lesson");
+    if (!parser.positionalArguments().isEmpty() && parser.isSet("lesson")) return failure("give either --lesson or a file");
+    const Result<std::string> path = parser.isSet("lesson")
+                                         ? findLesson(parser.value("lesson").toStdString(), language.toStdString())
+                                         : window.studio().part<LessonPlayer>().path().toStdString();
+    if (!path) return failure("--lesson: " + path.error().text());
+    const QRegularExpressionMatch step = QRegularExpression("^([1-9][0-9]{0,5})(?:\\.([1-9]))?$").match(parser.value("step"));
+    if (parser.isSet("step") && !step.hasMatch()) return failure("--step: expected a number such as 3 or 3.2, got '" + parser.value("step").toStdString() + "'");
+    const LessonPlace place{step.captured(1).toUInt(), std::max(1u, step.captured(2).toUInt())};
+    window.openLesson(toQString(*path), step.hasMatch() ? &place : nullptr);
+    return Done{};
+}
+
+// `picture`: it writes a file and leaves. Returns the exit status.
+int runWindow(const QCommandLineParser& parser, bool picture) {
+    const QStringList files = parser.positionalArguments();
+    if (files.size() > 1) return fail(QStringLiteral("one scenario at a time, got %1").arg(files.size()));
+    PictureOrder order;
+    if (const QString wrong = readOrder(parser, order); !wrong.isEmpty()) return fail(wrong);
+    const Result<FigureOrder> figure = parser.isSet("figure") ? readFigureOrder(parser) : FigureOrder();
+    if (!figure) return fail(figure.error());
+    if (const Status font = useOrderedFont(*figure); !font) return fail(font.error());
+
+    const auto remembered = [&](const char* key) { return picture ? QVariant() : QSettings().value(QLatin1String(key)); };
+    QString language = parser.value(QStringLiteral("lang"));
+    if (language == "zh") language = "zh_CN";
+    if (!language.isEmpty() && !languages().contains(language)) {
+        return fail(
+            QStringLiteral("--lang: unknown language '%1'; known: %2").arg(language, languages().join(QStringLiteral(", "))));
+    }
+    if (language.isEmpty()) language = picture ? QStringLiteral("en") : remembered("language").toString();
+    if (!languages().contains(language)) language = systemLanguage();
+    Theme::instance().setDark(parser.isSet(QStringLiteral("dark")) || remembered("dark").toBool());
+
+    MainWindow window(picture ? Remember::no : Remember::yes);
+    window.setLanguage(language);
+    if (parser.isSet(QStringLiteral("take-over")) && !picture)
+        window.takeOver(parser.value(QStringLiteral("take-over")));
+    else if (!files.isEmpty())
+        window.openPaths({files.first()});
+    if (const Status lesson = openOrderedLesson(window, parser, language); !lesson) return fail(lesson.error());
+    if (picture || !files.isEmpty() || parser.isSet(QStringLiteral("play"))) {
+        if (window.rooms().current().room == Room::start) window.showView(QStringLiteral("watch"));
+    }
+    if (parser.isSet("figure")) {
+        const Status taken = takeFigure(window, *figure);
+        return taken ? 0 : fail(taken.error());
+    }
+    if (picture) {
+        QString error;
+        return takePicture(window, order, &error) ? 0 : fail(error);
+    }
+    if (parser.isSet(QStringLiteral("size"))) window.resize(order.size);
+    const auto showOrdered = [&] { window.showView(order.view); };
+    if (window.studio().engine().busy())
+        QObject::connect(&window.studio().runs(), &RunList::changed, &window, showOrdered, Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection));
+    else
+        showOrdered();
+    window.show();
+    return QApplication::exec();
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    // Read before the application object exists: it connects to a display, which a picture does not need.
+    QStringList arguments;
+    for (int i = 0; i < argc; ++i) arguments << QString::fromLocal8Bit(argv[i]);
+    QCommandLineParser parser;
+    addOptions(parser);
+    if (!parser.parse(arguments)) return fail(parser.errorText());
+    const bool picture = parser.isSet("screenshot") || parser.isSet("figure");
+    if (const Status fitting = checkFigureOptions(parser); !fitting) return fail(fitting.error());
+    const bool words =
+        parser.isSet(QStringLiteral("help")) || parser.isSet(QStringLiteral("help-all")) || parser.isSet(QStringLiteral("version"));
+    const bool display = qEnvironmentVariableIsSet("DISPLAY") || qEnvironmentVariableIsSet("WAYLAND_DISPLAY");
+    if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) {
+        if (!picture && !words && !display) {
+            return fail(QStringLiteral("there is no display; use --screenshot FILE, or the command line program clusterloom"));
+        }
+        if (picture || words) qputenv("QT_QPA_PLATFORM", "offscreen");
+    }
+    if (picture || words) qInstallMessageHandler(quietOffscreen);
+    QApplication::setApplicationName(QStringLiteral("clusterloom"));
+    QApplication::setOrganizationName(QStringLiteral("clusterloom"));
+    QGuiApplication::setDesktopFileName(QStringLiteral("org.clusterloom.Clusterloom"));  // the window's icon under Wayland
+    // Chosen in the window's menu; read by Qt as it starts.
+    if (const QVariant scale = QSettings().value(QStringLiteral("scale")); scale.isValid() && !picture)
+        qputenv("QT_SCALE_FACTOR", QByteArray::number(std::clamp(scale.toDouble(), 0.5, 3.0)));
+    QApplication application(argc, argv);
+    QApplication::setApplicationVersion(QString::fromLatin1(programVersion()));
+    if (words) parser.process(arguments);  // prints them and ends
+    addOwnFonts();
+    return runWindow(parser, picture);
+}

@@ -1,0 +1,170 @@
+#include "app/window/picture.h"
+
+#include <algorithm>
+#include <cstdio>
+
+#include <QCoreApplication>
+#include <QElapsedTimer>
+#include <QEventLoop>
+#include <QFileInfo>
+#include <QTimer>
+
+#include "app/rooms/watch/watch_page.h"
+#include "app/session/lesson/lesson_player.h"
+#include "app/session/lesson/lesson_stage.h"
+#include "app/session/study/tournament_study.h"
+#include "app/views/compare/compare_view.h"
+#include "app/views/export/export_jobs.h"
+#include "app/views/export/export_widget.h"
+#include "app/views/export/figure_sheet.h"
+#include "app/window/main_window.h"
+#include "core/base/units.h"
+
+namespace loom {
+
+namespace {
+
+// Handles events for at most `milliseconds` or until `done`.
+template <class Condition>
+bool waitFor(int milliseconds, Condition done) {
+    QTimer tick;  // wakes the loop between two signals
+    tick.start(20);
+    QElapsedTimer clock;
+    clock.start();
+    while (!done()) {
+        if (clock.elapsed() > milliseconds) return false;
+        QCoreApplication::processEvents(QEventLoop::AllEvents | QEventLoop::WaitForMoreEvents, 50);
+    }
+    return true;
+}
+
+// Shows the window until its first run is whole, or a file that is no scenario has been read.
+Status awaitOpening(MainWindow& window, const PictureOrder& order) {
+    Studio& studio = window.studio();
+    Status opened = Done{};
+    QObject listener;
+    QObject::connect(&studio, &Studio::failed, &listener, [&](const QString& sentence) { opened = failure(sentence.toStdString()); });
+    QObject::connect(&studio, &Studio::openFailed, &listener, [&](const QString& path, const Error& wrong) { opened = wrong.in(path.toStdString()); });
+    window.setMinimumSize(window.minimumSize().boundedTo(order.size));
+    window.resize(order.size);
+    window.show();
+    const auto withoutDocument = [&] { return studio.document().empty() && window.rooms().current().room != Room::watch && !studio.engine().busy(); };
+    if (!waitFor(order.patience * 1000, [&] { return !opened || window.ready() || withoutDocument(); }))
+        return failure("the run did not end within " + std::to_string(order.patience) + " s");
+    if (const QString kept = studio.whyKept(order.file); opened && !kept.isEmpty()) return failure(kept.toStdString());
+    studio.playback().setPlaying(false);
+    return opened;
+}
+
+// Until nothing has been computed for a moment: pages start some work from timers.
+void awaitPage(MainWindow& window) {
+    const auto busy = [&] { return window.studio().engine().busy() || !window.page().idle(); };
+    while (waitFor(150, busy)) waitFor(1000, [&] { return !busy(); });
+}
+
+bool takeLessonPicture(MainWindow& window, const PictureOrder& order, QString* error) {
+    LessonPlayer& player = window.studio().part<LessonPlayer>();
+    *error = player.problem();
+    if (!error->isEmpty()) return false;
+    player.stage().studio().playback().setPlaying(false);
+    if (order.at) player.stage().studio().view().setCursor(Time::fromSeconds(*order.at));
+    else if (player.stop()->reveal) player.stage().finish();
+    player.stage().select(order.select.toStdString());
+    awaitPage(window);
+    window.finishRendering();
+    return exportWidget(&window, order.file, error);
+}
+
+}  // namespace
+
+Status takeFigure(MainWindow& window, const FigureOrder& order) {
+    constexpr int kDay = 86'400;  // s: a figure takes as long as its run does
+    PictureOrder opening;
+    opening.file = order.output;
+    opening.patience = kDay;
+    if (Status opened = awaitOpening(window, opening); !opened) return opened;
+    window.rooms().showView(*findView(order.key));
+    if (Status shown = showOrderedRuns(window.studio(), order); !shown) return shown;
+    awaitPage(window);
+    for (const auto& side : window.studio().comparison().sides())
+        if (!side->run && !side->wrong.isEmpty()) return failure("--compare: " + side->wrong.toStdString());
+    if (VectorPaintable* figure = figureIn(window.page(), order.key); figure != nullptr && !order.options.isEmpty()) {
+        window.finishRendering();
+        figure->setFigureOptions(order.options);
+        awaitPage(window);
+        for (const auto& [name, value] : order.options.asKeyValueRange())
+            if (!figure->figureOptions().contains(name))
+                return failure(QStringLiteral("--set: %1=%2 changes nothing in this figure").arg(name, value).toStdString());
+    }
+    showOrderedMoment(window.studio().view(), order);
+    awaitPage(window);
+    Result<Sheet> sheet = recordFigure(window.page(), order);
+    if (!sheet) return sheet.error();
+    if (isHardToRead(*sheet))
+        std::fprintf(stderr, "warning: the smallest text has %s pt, too small for print; give a larger --width or --height\n", formatNumber(smallestText(*sheet), 2).c_str());
+    if (const std::optional<Error>& input = window.studio().part<TournamentStudy>().outdated())
+        std::fprintf(stderr, "warning: these are the recorded results; %s\n", input->text().c_str());
+    Progress progress;
+    const auto written = sheetJob(std::move(*sheet), pictureFormatOf(order.output).value_or(PictureFormat::pdf))(order.output.toStdString(), progress);
+    return written ? Status(Done{}) : written.error();
+}
+
+bool takePicture(MainWindow& window, const PictureOrder& order, QString* error) {
+    if (const Status opened = awaitOpening(window, order); !opened) {
+        *error = QString::fromStdString(opened.error().text());
+        return false;
+    }
+    if (window.inLesson()) return takeLessonPicture(window, order, error);
+    Studio& studio = window.studio();
+    if (!studio.view().run()) {
+        if (const ViewInfo* view = findView(order.view)) window.rooms().showView(*view);
+        awaitPage(window);
+        return exportWidget(&window, order.file, error);
+    }
+    studio.view().fitRange();
+    const Time end = studio.view().end();
+    const Time at = order.at ? Time::fromSeconds(*order.at) : Time::fromNanoseconds(end.nanoseconds() / 100 * 42);
+    studio.view().setCursor(at);
+    studio.view().finishTravelling();
+    const auto wait = [&](auto done) { waitFor(order.patience * 1000, done); };
+    window.showView(order.view);
+    if (order.view == "network") {
+        wait([&] { return studio.network().idle(); });
+        window.watch().selectBusiestLink();
+        wait([&] { return studio.network().idle(); });
+    } else if (order.view == "compare") {
+        const auto there = [&] { return studio.comparison().idle(); };
+        wait(there);
+        // Without a moment of its own the picture shows the first in which the two part.
+        window.watch().comparison()->step(1);
+        if (order.at) studio.view().setCursor(at);
+        wait(there);
+    } else if (!order.select.isEmpty()) {
+        const Scenario& scenario = *studio.view().run()->scenario;
+        const std::string name = order.select.toStdString();
+        const std::optional<TaskId> task = scenario.graph->find(name);
+        const NodeId node = scenario.platform->find(name);
+        if (!task && !node.valid()) {
+            *error = QStringLiteral("--select: no task or node is called '%1'").arg(order.select);
+            return false;
+        }
+        if (order.view.isEmpty()) window.showView("inspector");
+        if (task) studio.view().select(*task);
+        else studio.view().select(node);
+    } else {
+        // Something selected shows what the inspector can say: the first task at work.
+        const std::vector<TaskStatus>& tasks = studio.view().replay()->tasks();
+        const auto running =
+            std::find_if(tasks.begin(), tasks.end(), [](const TaskStatus& t) { return t.state == TaskState::running; });
+        if (running != tasks.end()) studio.view().select(TaskId(static_cast<std::size_t>(running - tasks.begin())));
+    }
+    if (order.view == "script" && studio.script().empty()) studio.script().start(ScriptFile::templateText(QStringLiteral("heft")), {});
+    wait([&] { return window.page().idle(); });
+    // A few rounds let timers that follow the cursor fire before the last drawing.
+    waitFor(300, [] { return false; });
+    window.finishRendering();
+    waitFor(60, [] { return false; });
+    return exportWidget(&window, order.file, error);
+}
+
+}  // namespace loom

@@ -1,0 +1,64 @@
+#include "app/words/text.h"
+
+#include <cmath>
+
+#include <QCoreApplication>
+#include <QLocale>
+
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
+#include "core/laws/law_words.h"
+
+namespace loom {
+
+namespace {
+
+// The window's table, then the one that reports read, too.
+std::string registryWord(const std::string& english) {
+    const QString said = QCoreApplication::translate("registry", english.c_str());
+    if (said != toQString(english)) return said.toStdString();
+    return QLocale().language() == QLocale::Chinese ? lawWordInChinese(english) : std::string();
+}
+
+}  // namespace
+
+QString registryText(std::string_view english) {
+    const std::string said = translated(std::string(english), registryWord);
+    return toQString(said.empty() ? english : said);
+}
+
+QString nameOf(const ScenarioFile& file) { return toQString(wordsIn(file, QLocale().name().toStdString()).name); }
+
+QString momentText(Time time) { return time.isNever() ? QStringLiteral("–") : briefSeconds(time.seconds()); }
+
+QString secondsText(double seconds) {
+    QStringList parts = quantityText(seconds, Dimension::time).split(QLatin1Char(' '));
+    const double shown = std::abs(parts[0].toDouble());
+    // From the value itself: rounding the four digits again would turn 12.749 into 12.8.
+    for (const double unit : {1e-9, 1e-6, 1e-3, 1.0, 60.0, 3600.0, 86400.0})
+        if (shown < 999 && std::abs(std::abs(seconds) / unit - shown) < shown / 100) parts[0] = toQString(formatNumber(seconds / unit, 3));
+    return parts.join(QLatin1Char(' '));
+}
+
+QString quantityText(double value, Dimension dimension) {
+    if (!std::isfinite(value)) return QStringLiteral("–");
+    constexpr double kLongestInSeconds = 600, kLongestInMinutes = 7200;
+    if (dimension == Dimension::time && std::abs(value) >= kLongestInSeconds && std::abs(value) < kLongestInMinutes)
+        return toQString(formatNumber(value / 60, 4)) + " min";
+    QString text = toQString(formatQuantity(value, dimension));
+    if (dimension == Dimension::bandwidth) return text.replace("bps", "bit/s");
+    if (dimension == Dimension::speed) return text + "lop/s";  // after "Gf"
+    if (text.endsWith(" d")) return QCoreApplication::translate("Units", "%1 days").arg(text.chopped(2));
+    return text.replace(" us", " µs");
+}
+
+QString changeText(double value, double reference) {
+    if (!std::isfinite(value) || !std::isfinite(reference) || reference <= 0) return QStringLiteral("–");
+    const double percent = (value / reference - 1) * 100;
+    const QString sign = percent < -0.05 ? QStringLiteral("−") : percent > 0.05 ? QStringLiteral("+") : QStringLiteral("±");
+    return sign + percentText(std::abs(percent));
+}
+
+QString countText(qulonglong count) { return QLocale().toString(count); }
+
+}  // namespace loom

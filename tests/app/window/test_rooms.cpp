@@ -1,0 +1,130 @@
+// The five rooms, their folds and their keys.
+#include <QLineEdit>
+#include <QTabBar>
+
+#include "app/style/system_motion.h"
+#include "app/style/theme.h"
+#include "tests/app/support/opening_test.h"
+
+using namespace loom;
+using namespace loom::test;
+
+class TestRooms : public OpeningTest {
+    Q_OBJECT
+
+    void press(const char* keys) { QTest::keySequence(window_->windowHandle(), QKeySequence(keys)); }
+    QStringList inSight() { return window_->page().viewsInSight(); }
+
+private slots:
+    void cleanup() { closeWindow(); }
+
+    void withoutAFileItOpensOnStartAndNoRoomIsEmpty() {
+        MainWindow window(Remember::no);
+        window.show();
+        QCOMPARE(window.rooms().current().room, Room::start);
+        QVERIFY(window.studio().document().empty());
+        auto* tabs = window.findChild<QTabBar*>("rooms");
+        QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(1).center());
+        QTRY_VERIFY(window.ready());
+        QCOMPARE(window.rooms().current().room, Room::build);
+        QVERIFY(window.page().sentence().text.contains("80"));
+    }
+
+    void everyRoomHasAKeyASentenceAndAtMostFiveViews() {
+        QVERIFY(show());
+        for (const Room room : kRooms) {
+            press(qPrintable(QStringLiteral("Ctrl+%1").arg(static_cast<int>(room) + 1)));
+            QCOMPARE(window_->rooms().current().room, room);
+        }
+        for (const ViewInfo& view : viewTable().subspan(1)) {
+            window_->showView(pageOf(view).key);
+            QVERIFY2(view.kind == ViewKind::page || window_->page().view(view.key) != nullptr, view.key);
+            QVERIFY2(!window_->page().sentence().text.isEmpty() && inSight().size() <= 5, view.key);
+        }
+    }
+
+    void oneFoldIsOpenAndASecondClickClosesIt() {
+        QVERIFY(show());
+        const QStringList first{"timeline", "graph", "cluster", "inspector"};
+        QCOMPARE(inSight(), first);
+        click("fold/charts");
+        click("fold/log");
+        QCOMPARE(inSight(), first + QStringList{"log"});
+        click("fold/log");
+        QCOMPARE(inSight(), first);
+        window_->resize(1280, 720);
+        QTRY_COMPARE(inSight(), QStringList{"timeline"});
+        click("fold/graph");
+        child<QAction>("whyColumn")->trigger();
+        QCOMPARE(inSight(), QStringList({"timeline", "graph", "inspector"}));
+        window_->resize(1400, 800);
+        QTRY_COMPARE(inSight(), first);
+    }
+
+    void theKeysOfPlaybackWorkOnlyInWatch() {
+        QVERIFY(show());
+        studio().view().select(NodeId(1));
+        press("Ctrl+4");
+        window_->page().setFocus();
+        press("X, Space");
+        QVERIFY(!document().modified() && !studio().playback().playing());
+        press("Ctrl+3, Space");
+        QVERIFY(studio().playback().playing());
+    }
+
+    void f6VisitsEveryViewInSight() {
+        QVERIFY(show());
+        QStringList left = inSight();
+        for (int i = 0; i < 7; ++i) {
+            press("F6");
+            left.removeIf(
+                [&](const QString& key) { return window_->page().view(key)->isAncestorOf(QApplication::focusWidget()); });
+        }
+        QCOMPARE(left, QStringList());
+    }
+
+    void aTypedTimeIsBookmarkedAndFoundAgain() {
+        QVERIFY(show());
+        press("G");
+        QTest::keyClicks(QApplication::focusWidget(), "250 ms\r");
+        press("B, End, Shift+J");
+        QCOMPARE(studio().view().cursor(), Time::fromSeconds(0.25));
+        QCOMPARE(child<QLineEdit>("timeField")->text(), "250 ms");
+        press("B");
+        QVERIFY(studio().view().bookmarks().empty());
+    }
+
+    void savingWhileANightIsWatchedSavesTheScenario() {
+        QVERIFY(show());
+        const QString path = folder_->filePath("own.json");
+        QString error;
+        QVERIFY(document().save(path, &error));
+        studio().nextSeed();
+        const FilePtr own = document().effective();
+        studio().showVariant(plainScenario("3"), own, "a night");
+        press("Ctrl+S");
+        QFile saved(path);
+        QVERIFY(saved.open(QFile::ReadOnly));
+        QCOMPARE(saved.readAll().toStdString(), formatScenario(*own));
+    }
+
+    void nothingPlaysByItselfWhereTheDesktopAsksForLessMotion() {
+        folder_ = std::make_unique<QTemporaryDir>();
+        for (const char* variable : {"XDG_CONFIG_HOME", "XDG_CONFIG_DIRS", "XDG_STATE_HOME"})
+            qputenv(variable, folder_->path().toUtf8());
+        qunsetenv("XDG_CURRENT_DESKTOP");
+        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, folder_->path());
+        QVERIFY(!systemAsksForLessMotion());
+        write("kdeglobals", "[KDE]\nAnimationDurationFactor=0\n");
+        QVERIFY(show(Remember::yes));
+        studio().adopt(plainScenario("5"), {});
+        QVERIFY(waitForRun());
+        QVERIFY(!studio().playback().playing());
+        press("Space");
+        QVERIFY(studio().playback().playing());
+        Theme::instance().setReducedMotion(false);
+    }
+};
+
+QTEST_MAIN(TestRooms)
+#include "test_rooms.moc"
