@@ -11,7 +11,7 @@ target_link_libraries(loom_gui PUBLIC loom_course loom_options Qt6::Widgets Qt6:
 target_precompile_headers(loom_gui PRIVATE <QtWidgets>)
 loom_unite(loom_gui)
 if(LOOM_UNITY)
-  target_precompile_headers(loom_gui PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/session/studio.h)
+  target_precompile_headers(loom_gui PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/session/studio/studio.h)
 endif()
 
 qt_add_resources(loom_gui loom_icons PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources FILES ${LOOM_RESOURCE_FILES})

@@ -13,7 +13,7 @@ foreach(source ${LOOM_GUI_TESTS})
   if(LOOM_GUI_TEST_HEADERS)
     target_precompile_headers(${name} REUSE_FROM ${LOOM_GUI_TEST_HEADERS})
   else()
-    target_precompile_headers(${name} PRIVATE <QtWidgets> <QtTest> ${PROJECT_SOURCE_DIR}/app/session/studio.h)
+    target_precompile_headers(${name} PRIVATE <QtWidgets> <QtTest> ${PROJECT_SOURCE_DIR}/app/session/studio/studio.h)
     set(LOOM_GUI_TEST_HEADERS ${name})  # the others reuse what the first one compiled
   endif()
   add_test(NAME "app: ${name}" COMMAND ${name})

@@ -6,7 +6,7 @@
 #include <QTimer>
 
 #include "app/frame/controls.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"
 

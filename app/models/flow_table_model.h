@@ -3,7 +3,7 @@
 
 #include <QAbstractTableModel>
 
-#include "app/session/network_moment.h"
+#include "app/session/engine/network_moment.h"
 
 namespace loom {
 

@@ -3,7 +3,7 @@
 
 #include <QAbstractTableModel>
 
-#include "app/session/ratios.h"
+#include "app/session/engine/ratios.h"
 
 namespace loom {
 

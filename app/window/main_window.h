@@ -8,8 +8,8 @@
 #include <QMainWindow>
 
 #include "app/frame/room_stack.h"
-#include "app/session/recovery.h"
-#include "app/session/studio.h"
+#include "app/session/studio/recovery.h"
+#include "app/session/studio/studio.h"
 #include "app/views/export/export_dialog.h"
 
 class QFrame;

@@ -4,7 +4,7 @@
 #include <QFileInfo>
 #include <QSettings>
 
-#include "app/session/examples.h"
+#include "app/session/document/examples.h"
 #include "app/session/study/tournament_study.h"
 #include "app/views/export/export_jobs.h"
 #include "app/views/export/figure_sheet.h"

@@ -10,7 +10,7 @@
 #include <QVBoxLayout>
 
 #include "app/frame/top_row.h"
-#include "app/session/examples.h"
+#include "app/session/document/examples.h"
 #include "app/style/icons.h"
 #include "app/views/adversary/adversary_dialog.h"
 #include "app/views/script/lesson_dialog.h"

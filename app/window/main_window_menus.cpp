@@ -4,7 +4,7 @@
 #include <QSettings>
 
 #include "app/frame/top_row.h"
-#include "app/session/examples.h"
+#include "app/session/document/examples.h"
 #include "app/style/icons.h"
 #include "app/style/theme.h"
 #include "app/window/main_window.h"

@@ -12,8 +12,8 @@
 #include <QMimeData>
 #include <QPushButton>
 
-#include "app/session/pasted_workflow.h"
-#include "app/session/recent_files.h"
+#include "app/session/engine/pasted_workflow.h"
+#include "app/session/studio/recent_files.h"
 #include "app/session/study/study_job.h"
 #include "app/views/import/import_dialog.h"
 #include "app/views/import/open_failure.h"

@@ -3,9 +3,9 @@
 #include <QFileInfo>
 #include <QMessageBox>
 
-#include "app/session/examples.h"
-#include "app/session/file_place.h"
-#include "app/session/recent_files.h"
+#include "app/session/document/examples.h"
+#include "app/session/document/file_place.h"
+#include "app/session/studio/recent_files.h"
 #include "app/session/study/variant.h"
 #include "app/views/export/export_items.h"
 #include "app/views/save/save_dialog.h"

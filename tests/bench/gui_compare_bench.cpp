@@ -8,7 +8,7 @@
 #include <QPainter>
 #include <QSvgGenerator>
 
-#include "app/session/examples.h"
+#include "app/session/document/examples.h"
 #include "app/views/compare/compare_view.h"
 #include "app/window/main_window.h"
 #include "tests/bench/gui_watched.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/frame/page.h"
-#include "app/session/real_answer.h"
+#include "app/session/engine/real_answer.h"
 #include "app/views/canvas/latest_job.h"
 
 class QLabel;

@@ -5,7 +5,7 @@
 
 #include <QCoreApplication>
 
-#include "app/session/real_answer.h"
+#include "app/session/engine/real_answer.h"
 #include "app/views/answers/bars_layout.h"
 #include "app/words/headline.h"
 

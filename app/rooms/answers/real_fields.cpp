@@ -4,7 +4,7 @@
 #include <QCoreApplication>
 #include <QSpinBox>
 
-#include "app/session/document.h"
+#include "app/session/document/document.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"
 

@@ -4,7 +4,7 @@
 
 #include <QBoxLayout>
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/timecanvas/time_scene.h"
 
 namespace loom {

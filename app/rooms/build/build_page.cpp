@@ -5,8 +5,8 @@
 #include <QPointer>
 #include <QToolBar>
 
-#include "app/session/file_place.h"
-#include "app/session/studio.h"
+#include "app/session/document/file_place.h"
+#include "app/session/studio/studio.h"
 #include "app/session/study/variant.h"
 #include "app/views/export/export_items.h"
 #include "app/views/form/field_edit.h"

@@ -9,7 +9,7 @@
 #include <QVBoxLayout>
 
 #include "app/frame/controls.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 #include "app/words/run_words.h"
 

@@ -2,7 +2,7 @@
 
 #include <QRegularExpression>
 
-#include "app/session/scenario_numbers.h"
+#include "app/session/document/scenario_numbers.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 
 #include <QTableWidget>
 
-#include "app/session/digest.h"
+#include "app/session/engine/digest.h"
 #include "app/views/canvas/latest_job.h"
 #include "core/record/record_kinds.h"
 

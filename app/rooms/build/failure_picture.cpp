@@ -1,6 +1,6 @@
 #include "app/rooms/build/failure_picture.h"
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/programs/process_rows.h"
 #include "app/views/programs/program_records.h"
 #include "app/views/timecanvas/time_canvas.h"

@@ -5,7 +5,7 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 
-#include "app/session/number_range.h"
+#include "app/session/document/number_range.h"
 #include "app/words/text.h"
 
 namespace loom {

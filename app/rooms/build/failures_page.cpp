@@ -15,7 +15,7 @@
 #include "app/rooms/build/failure_counts.h"
 #include "app/rooms/build/failure_picture.h"
 #include "app/rooms/build/sentence_list.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/form/scrolled.h"
 #include "app/words/text.h"
 

@@ -11,7 +11,7 @@
 #include "app/rooms/build/scheduler_catalogue.h"
 #include "app/rooms/build/scheduler_sentences.h"
 #include "app/rooms/build/sentence_list.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/form/field_edit.h"
 #include "app/views/form/scrolled.h"
 #include "app/views/form/spec_editor.h"

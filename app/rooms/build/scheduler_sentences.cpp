@@ -2,7 +2,7 @@
 
 #include <QCoreApplication>
 
-#include "app/session/scenario_numbers.h"
+#include "app/session/document/scenario_numbers.h"
 #include "app/words/text.h"
 #include "core/scenario/information_modes.h"
 #include "core/scenario/scheduler_choice.h"

@@ -11,8 +11,8 @@
 
 #include "app/frame/controls.h"
 #include "app/rooms/build/change_list.h"
-#include "app/session/scenario_numbers.h"
-#include "app/session/studio.h"
+#include "app/session/document/scenario_numbers.h"
+#include "app/session/studio/studio.h"
 #include "app/views/script/json_edit.h"
 #include "app/words/text.h"
 #include "core/scenario/unfinished.h"

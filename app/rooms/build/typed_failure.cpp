@@ -7,7 +7,7 @@
 #include <QRegularExpression>
 
 #include "app/rooms/build/failure_mentions.h"
-#include "app/session/number_range.h"
+#include "app/session/document/number_range.h"
 
 namespace loom {
 

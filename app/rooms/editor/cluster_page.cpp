@@ -12,7 +12,7 @@
 #include "app/edits/references.h"
 #include "app/rooms/editor/cluster_draft.h"
 #include "app/rooms/editor/live_spec_editor.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/form/scrolled.h"
 #include "app/words/file_filters.h"
 #include "app/words/text.h"

@@ -14,8 +14,8 @@
 #include <QVariant>
 
 #include "app/edits/names.h"
-#include "app/session/document.h"
-#include "app/session/number_range.h"
+#include "app/session/document/document.h"
+#include "app/session/document/number_range.h"
 #include "app/views/diagram/diagram.h"
 #include "app/words/headline.h"
 

@@ -6,7 +6,7 @@
 #include <QtConcurrent/QtConcurrentRun>
 
 #include "app/edits/read_back.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/words/text.h"
 
 namespace loom {

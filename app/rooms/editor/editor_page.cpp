@@ -20,7 +20,7 @@
 #include "app/rooms/editor/property_form.h"
 #include "app/rooms/editor/property_table.h"
 #include "app/rooms/editor/transfer_effect.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/form/scrolled.h"
 #include "app/words/text.h"
 

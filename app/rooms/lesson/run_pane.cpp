@@ -12,7 +12,7 @@
 #include "app/rooms/lesson/pane_overlay.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
-#include "app/session/network_cuts.h"
+#include "app/session/studio/network_cuts.h"
 #include "app/style/widget_style.h"
 #include "app/views/programs/moment_sentence.h"
 #include "app/views/programs/programs_view.h"

@@ -15,7 +15,7 @@
 #include "app/rooms/watch/run_menus.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
-#include "app/session/network_cuts.h"
+#include "app/session/studio/network_cuts.h"
 #include "app/views/answers/laws_panel.h"
 #include "app/views/charts/charts_panel.h"
 #include "app/views/cluster/cluster_view.h"

@@ -7,7 +7,7 @@
 
 #include "app/frame/controls.h"
 #include "app/rooms/plan/plan_text.h"
-#include "app/session/scenario_numbers.h"
+#include "app/session/document/scenario_numbers.h"
 #include "app/session/study/planner.h"
 #include "app/views/form/quantity_edit.h"
 #include "app/views/form/scheduler_names.h"

@@ -5,8 +5,8 @@
 
 #include <QLocale>
 
-#include "app/session/document.h"
-#include "app/session/scenario_numbers.h"
+#include "app/session/document/document.h"
+#include "app/session/document/scenario_numbers.h"
 #include "app/words/import_text.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"

@@ -11,7 +11,7 @@
 #include "app/frame/controls.h"
 #include "app/rooms/start/tile.h"
 #include "app/session/lesson/lesson_player.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/form/scrolled.h"
 #include "app/words/text.h"
 

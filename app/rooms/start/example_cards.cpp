@@ -4,7 +4,7 @@
 
 #include <QCoreApplication>
 
-#include "app/session/examples.h"
+#include "app/session/document/examples.h"
 #include "app/words/run_words.h"
 #include "core/platform/computing_nodes.h"
 

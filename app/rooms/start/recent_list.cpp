@@ -10,7 +10,7 @@
 
 #include "app/frame/controls.h"
 #include "app/rooms/start/tile.h"
-#include "app/session/recent_files.h"
+#include "app/session/studio/recent_files.h"
 #include "app/words/marks.h"
 
 namespace loom {

@@ -13,9 +13,9 @@
 #include "app/rooms/start/lesson_cards.h"
 #include "app/rooms/start/open_column.h"
 #include "app/rooms/start/questions.h"
-#include "app/session/examples.h"
+#include "app/session/document/examples.h"
 #include "app/session/lesson/lesson_player.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/form/scrolled.h"
 #include "app/words/text.h"
 

@@ -11,8 +11,8 @@
 
 #include "app/rooms/tournament/tournament_form.h"
 #include "app/rooms/tournament/tournament_text.h"
-#include "app/session/file_place.h"
-#include "app/session/studio.h"
+#include "app/session/document/file_place.h"
+#include "app/session/studio/studio.h"
 #include "app/session/study/tournament_study.h"
 #include "app/views/form/field_edit.h"
 #include "app/views/form/scrolled.h"

@@ -5,7 +5,7 @@
 #include <QFileDialog>
 #include <QLineEdit>
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/form/scheduler_names.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"

@@ -7,7 +7,7 @@
 #include <QToolButton>
 
 #include "app/frame/controls.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/style/icons.h"
 #include "app/views/canvas/time_axis.h"
 #include "app/words/text.h"

@@ -5,8 +5,8 @@
 #include <QMenu>
 
 #include "app/frame/page.h"
-#include "app/session/network_cuts.h"
-#include "app/session/studio.h"
+#include "app/session/studio/network_cuts.h"
+#include "app/session/studio/studio.h"
 #include "app/views/canvas/fault_menu.h"
 #include "app/words/action_text.h"
 #include "app/words/text.h"

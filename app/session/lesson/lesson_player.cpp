@@ -6,7 +6,7 @@
 #include <QDateTime>
 #include <QFileInfo>
 
-#include "app/session/lane.h"
+#include "app/session/engine/lane.h"
 #include "app/session/lesson/lesson_stage.h"
 #include "app/words/text.h"
 #include "course/catalogue/catalogue.h"

@@ -11,7 +11,7 @@
 #include <QJsonObject>
 #include <QRegularExpression>
 
-#include "app/session/recovery.h"
+#include "app/session/studio/recovery.h"
 #include "app/words/text.h"
 #include "core/base/file.h"
 

@@ -8,7 +8,7 @@
 #include <QObject>
 
 #include "app/session/lesson/prepared_stop.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/state/view_link.h"
 
 namespace loom {

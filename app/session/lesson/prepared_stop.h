@@ -8,8 +8,8 @@
 
 #include <QStringList>
 
-#include "app/session/digest.h"
-#include "app/session/document.h"
+#include "app/session/document/document.h"
+#include "app/session/engine/digest.h"
 #include "app/session/lesson/lesson_progress.h"
 #include "course/play/lesson_stops.h"
 #include "course/play/played_lesson.h"

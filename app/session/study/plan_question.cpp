@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <set>
 
-#include "app/session/scenario_numbers.h"
+#include "app/session/document/scenario_numbers.h"
 #include "app/words/scheduler_text.h"
 #include "app/words/text.h"
 #include "core/import/importer.h"

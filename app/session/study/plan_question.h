@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/session/number_range.h"
+#include "app/session/document/number_range.h"
 #include "core/base/progress.h"
 #include "core/scenario/cluster_settings.h"
 

@@ -5,8 +5,8 @@
 
 #include <QCoreApplication>
 
-#include "app/session/moved_path.h"
-#include "app/session/studio.h"
+#include "app/session/document/moved_path.h"
+#include "app/session/studio/studio.h"
 #include "app/session/study/plan_options.h"
 #include "app/session/study/variant.h"
 #include "app/words/text.h"

@@ -1,6 +1,6 @@
 #include "app/session/study/study_job.h"
 
-#include "app/session/lane.h"
+#include "app/session/engine/lane.h"
 
 namespace loom {
 

@@ -8,9 +8,9 @@
 #include <QRegularExpression>
 
 #include "app/common/paced_checkpoint.h"
-#include "app/session/recent_files.h"
-#include "app/session/recovery.h"
-#include "app/session/studio.h"
+#include "app/session/studio/recent_files.h"
+#include "app/session/studio/recovery.h"
+#include "app/session/studio/studio.h"
 #include "app/words/text.h"
 #include "core/base/hash.h"
 #include "core/scenario/scenario_paths.h"

@@ -1,7 +1,7 @@
 // The way back from a run that Studio::showVariant has put in place of the user's scenario.
 #pragma once
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 
 namespace loom {
 

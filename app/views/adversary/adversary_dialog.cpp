@@ -11,7 +11,7 @@
 #include <QSpinBox>
 #include <QVBoxLayout>
 
-#include "app/session/file_place.h"
+#include "app/session/document/file_place.h"
 #include "app/views/charts/climb_chart.h"
 #include "app/views/form/scheduler_names.h"
 #include "app/views/save/save_dialog.h"

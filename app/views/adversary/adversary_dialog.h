@@ -4,7 +4,7 @@
 #include <QDialog>
 #include <QTimer>
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/state/view_link.h"
 
 class QComboBox;

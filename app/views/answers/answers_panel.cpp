@@ -7,8 +7,8 @@
 
 #include "app/frame/controls.h"
 #include "app/models/answers_model.h"
-#include "app/session/real_answer.h"
-#include "app/session/studio.h"
+#include "app/session/engine/real_answer.h"
+#include "app/session/studio/studio.h"
 #include "app/views/answers/plain_table.h"
 #include "app/views/form/scrolled.h"
 #include "app/words/marks.h"

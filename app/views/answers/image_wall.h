@@ -5,7 +5,7 @@
 
 #include <QTimer>
 
-#include "app/session/real_answer.h"
+#include "app/session/engine/real_answer.h"
 #include "app/views/canvas/canvas.h"
 
 namespace loom {

@@ -7,7 +7,7 @@
 
 #include "app/frame/controls.h"
 #include "app/models/laws_model.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/answers/plain_table.h"
 #include "app/words/marks.h"
 #include "app/words/run_words.h"

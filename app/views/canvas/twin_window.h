@@ -9,7 +9,7 @@
 #include <QVariant>
 
 #include "app/models/table_text.h"
-#include "app/session/exports.h"
+#include "app/session/engine/exports.h"
 
 class QLabel;
 class QPushButton;

@@ -5,7 +5,7 @@
 
 #include <QPainter>
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 #include "app/views/canvas/time_range.h"
 #include "app/views/study/figure_text.h"

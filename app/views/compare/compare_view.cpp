@@ -12,7 +12,7 @@
 #include <QStackedWidget>
 
 #include "app/frame/controls.h"
-#include "app/session/run_headline.h"
+#include "app/session/studio/run_headline.h"
 #include "app/style/theme.h"
 #include "app/views/compare/compared_runs_model.h"
 #include "app/views/compare/compared_runs_panel.h"

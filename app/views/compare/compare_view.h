@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/canvas/vector_paintable.h"
 #include "app/words/headline.h"
 

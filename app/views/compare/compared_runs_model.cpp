@@ -5,7 +5,7 @@
 #include <QLocale>
 
 #include "app/models/table_text.h"
-#include "app/session/digest.h"
+#include "app/session/engine/digest.h"
 #include "app/words/marks.h"
 #include "app/words/run_words.h"
 #include "app/words/text.h"

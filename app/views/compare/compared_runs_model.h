@@ -3,7 +3,7 @@
 
 #include <QAbstractTableModel>
 
-#include "app/session/comparison.h"
+#include "app/session/sitting/comparison.h"
 
 namespace loom {
 

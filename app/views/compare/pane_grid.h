@@ -6,7 +6,7 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "app/session/comparison.h"
+#include "app/session/sitting/comparison.h"
 
 class QLabel;
 

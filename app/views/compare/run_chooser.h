@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/session/comparison.h"
+#include "app/session/sitting/comparison.h"
 
 class QComboBox;
 

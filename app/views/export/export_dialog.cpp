@@ -19,8 +19,8 @@
 
 #include "app/frame/fold_bar.h"
 #include "app/frame/room_stack.h"
-#include "app/session/file_place.h"
-#include "app/session/studio.h"
+#include "app/session/document/file_place.h"
+#include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 #include "app/views/export/export_widget.h"
 #include "app/views/export/figure_form.h"

@@ -5,7 +5,7 @@
 #include <QTimer>
 
 #include "app/models/table_text.h"
-#include "app/session/exports.h"
+#include "app/session/engine/exports.h"
 #include "app/views/export/export_items.h"
 #include "app/views/export/figure_order.h"
 

@@ -7,7 +7,7 @@
 #include <QMessageBox>
 
 #include "app/frame/room_stack.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/export/export_dialog.h"
 #include "app/views/export/export_jobs.h"
 #include "app/views/export/export_widget.h"

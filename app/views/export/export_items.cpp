@@ -6,7 +6,7 @@
 #include <QTableView>
 
 #include "app/frame/room_stack.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/canvas/canvas.h"
 #include "app/words/text.h"
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "app/models/table_text.h"
-#include "app/session/exports.h"
+#include "app/session/engine/exports.h"
 #include "app/views/export/figure_inputs.h"
 #include "app/views/export/sheet.h"
 

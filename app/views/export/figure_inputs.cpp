@@ -6,8 +6,8 @@
 #include <QScreen>
 
 #include "app/frame/view_table.h"
-#include "app/session/open_files.h"
-#include "app/session/studio.h"
+#include "app/session/engine/open_files.h"
+#include "app/session/studio/studio.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/words/text.h"
 #include "core/base/file.h"

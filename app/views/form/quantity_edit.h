@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "app/session/number_range.h"
+#include "app/session/document/number_range.h"
 #include "app/views/form/field_edit.h"
 
 namespace loom {

@@ -10,7 +10,7 @@
 #include <QTextBrowser>
 #include <QVBoxLayout>
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/import/assumptions_form.h"
 #include "app/words/import_text.h"
 #include "app/words/text.h"

@@ -6,7 +6,7 @@
 
 #include "app/frame/controls.h"
 #include "app/models/record_text.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 #include "app/views/form/scrolled.h"
 #include "app/views/inspector/facts.h"

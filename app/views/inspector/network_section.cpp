@@ -9,7 +9,7 @@
 
 #include "app/models/flow_table_model.h"
 #include "app/models/record_text.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/canvas/time_axis.h"
 #include "app/views/charts/course_chart.h"
 #include "app/views/inspector/decision_table.h"

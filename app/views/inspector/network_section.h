@@ -4,7 +4,7 @@
 
 #include <QWidget>
 
-#include "app/session/network_watch.h"
+#include "app/session/engine/network_watch.h"
 
 class QLabel;
 class QTableView;

@@ -13,7 +13,7 @@
 #include "app/frame/controls.h"
 #include "app/models/decision_model.h"
 #include "app/models/reason_text.h"
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 #include "app/views/inspector/decision_table.h"
 #include "app/views/inspector/facts.h"

@@ -6,7 +6,7 @@
 #include <QVBoxLayout>
 
 #include "app/models/record_text.h"
-#include "app/session/message_fate.h"
+#include "app/session/document/message_fate.h"
 #include "app/words/marks.h"
 #include "app/words/run_words.h"
 #include "app/words/text.h"

@@ -5,7 +5,7 @@
 
 #include <QWidget>
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/programs/program_records.h"
 
 class QLabel;

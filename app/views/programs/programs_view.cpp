@@ -11,7 +11,7 @@
 #include <QVBoxLayout>
 
 #include "app/frame/controls.h"
-#include "app/session/network_cuts.h"
+#include "app/session/studio/network_cuts.h"
 #include "app/views/programs/fate_panel.h"
 #include "app/views/programs/moment_sentence.h"
 #include "app/views/programs/role_ring.h"

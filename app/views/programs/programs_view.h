@@ -5,7 +5,7 @@
 #include <QTableView>
 #include <QWidget>
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/programs/log_model.h"
 #include "app/views/programs/process_rows.h"
 #include "app/words/headline.h"

@@ -6,7 +6,7 @@
 #include <QPushButton>
 #include <QTableWidget>
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/words/text.h"
 
 namespace loom {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "app/models/table_text.h"
-#include "app/session/exports.h"
+#include "app/session/engine/exports.h"
 
 namespace loom {
 

@@ -6,8 +6,8 @@
 #include <QMessageBox>
 #include <QPushButton>
 
-#include "app/session/file_place.h"
-#include "app/session/studio.h"
+#include "app/session/document/file_place.h"
+#include "app/session/studio/studio.h"
 
 namespace loom {
 

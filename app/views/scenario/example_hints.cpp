@@ -6,7 +6,7 @@
 #include <QLocale>
 
 #include "app/frame/controls.h"
-#include "app/session/examples.h"
+#include "app/session/document/examples.h"
 #include "app/views/form/scrolled.h"
 #include "app/words/text.h"
 #include "course/pages/markdown.h"

@@ -5,7 +5,7 @@
 #include <QTreeWidget>
 #include <QVBoxLayout>
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/words/import_text.h"
 #include "app/words/marks.h"

@@ -14,7 +14,7 @@
 #include <QVBoxLayout>
 
 #include "app/frame/controls.h"
-#include "app/session/file_place.h"
+#include "app/session/document/file_place.h"
 #include "app/style/theme.h"
 #include "app/views/save/save_dialog.h"
 #include "app/views/script/code_edit.h"

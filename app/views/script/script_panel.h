@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 
 class QLabel;
 class QMenu;

@@ -1,7 +1,7 @@
 // Draws a topology: cables with their heat, switches, nodes with their state. Used by the view and by the form's preview.
 #pragma once
 
-#include "app/session/network_watch.h"
+#include "app/session/engine/network_watch.h"
 #include "app/views/canvas/camera.h"
 #include "app/views/topology/topology_layout.h"
 

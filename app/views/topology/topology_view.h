@@ -3,7 +3,7 @@
 
 #include <QImage>
 
-#include "app/session/network_watch.h"
+#include "app/session/engine/network_watch.h"
 #include "app/views/canvas/camera.h"
 #include "app/views/canvas/run_canvas.h"
 #include "app/views/topology/topology_painter.h"

@@ -5,7 +5,7 @@
 
 #include <QCoreApplication>
 
-#include "app/session/scenario_numbers.h"
+#include "app/session/document/scenario_numbers.h"
 #include "app/words/text.h"
 
 namespace loom {

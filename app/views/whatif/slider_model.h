@@ -5,8 +5,8 @@
 
 #include <QString>
 
-#include "app/session/document.h"
-#include "app/session/number_range.h"
+#include "app/session/document/document.h"
+#include "app/session/document/number_range.h"
 
 namespace loom {
 

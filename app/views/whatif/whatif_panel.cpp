@@ -14,8 +14,8 @@
 #include <QStandardItemModel>
 
 #include "app/frame/controls.h"
-#include "app/session/scenario_numbers.h"
-#include "app/session/studio.h"
+#include "app/session/document/scenario_numbers.h"
+#include "app/session/studio/studio.h"
 #include "app/views/form/quantity_edit.h"
 #include "app/views/form/scrolled.h"
 #include "app/words/marks.h"

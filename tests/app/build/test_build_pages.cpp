@@ -2,7 +2,7 @@
 #include <QtTest>
 #include <QtWidgets>
 
-#include "app/session/sitting_file.h"
+#include "app/session/sitting/sitting_file.h"
 #include "app/views/form/quantity_edit.h"
 #include "app/views/script/json_edit.h"
 #include "app/window/main_window.h"

@@ -2,10 +2,10 @@
 #include <QtTest>
 
 #include "app/rooms/build/typed_failure.h"
-#include "app/session/examples.h"
-#include "app/session/json_places.h"
-#include "app/session/scenario_numbers.h"
-#include "app/session/scenario_text.h"
+#include "app/session/document/examples.h"
+#include "app/session/document/json_places.h"
+#include "app/session/document/scenario_numbers.h"
+#include "app/session/document/scenario_text.h"
 #include "app/words/language.h"
 #include "app/words/text.h"
 #include "core/runfile/load_scenario.h"

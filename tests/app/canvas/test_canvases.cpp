@@ -4,8 +4,8 @@
 #include <QTableView>
 #include <QtTest>
 
-#include "app/session/engine.h"
-#include "app/session/network_watch.h"
+#include "app/session/engine/engine.h"
+#include "app/session/engine/network_watch.h"
 #include "app/views/canvas/twin_window.h"
 #include "app/views/cluster/cluster_view.h"
 #include "app/views/dag/dag_view.h"

@@ -3,8 +3,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "app/session/difference.h"
-#include "app/session/ratios.h"
+#include "app/session/engine/difference.h"
+#include "app/session/engine/ratios.h"
 #include "app/state/view_link.h"
 #include "core/runfile/run_file.h"
 #include "sim/session/session.h"

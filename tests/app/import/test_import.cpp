@@ -4,7 +4,7 @@
 #include <QLineEdit>
 #include <QTextBrowser>
 
-#include "app/session/pasted_workflow.h"
+#include "app/session/engine/pasted_workflow.h"
 #include "app/words/text.h"
 #include "tests/app/support/opening_test.h"
 

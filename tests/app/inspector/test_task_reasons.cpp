@@ -7,8 +7,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "app/session/run_headline.h"
-#include "app/session/sitting_file.h"
+#include "app/session/sitting/sitting_file.h"
+#include "app/session/studio/run_headline.h"
 #include "app/style/theme.h"
 #include "app/views/inspector/inspector_panel.h"
 #include "app/words/language.h"

@@ -1,8 +1,8 @@
 // Saving by real keys and clicks: where it goes, what it asks, and what it never touches.
 #include <QPlainTextEdit>
 
-#include "app/session/examples.h"
-#include "app/session/file_place.h"
+#include "app/session/document/examples.h"
+#include "app/session/document/file_place.h"
 #include "app/views/script/script_panel.h"
 #include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/opening_test.h"

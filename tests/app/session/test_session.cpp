@@ -2,7 +2,7 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 #include "core/runfile/load_scenario.h"
 #include "core/runfile/run_file.h"
 

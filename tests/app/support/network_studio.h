@@ -3,7 +3,7 @@
 
 #include <QtTest>
 
-#include "app/session/studio.h"
+#include "app/session/studio/studio.h"
 
 namespace loom::test {
 

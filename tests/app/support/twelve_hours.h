@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "app/session/document.h"
+#include "app/session/document/document.h"
 
 namespace loom::test {
 

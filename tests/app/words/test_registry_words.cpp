@@ -4,8 +4,8 @@
 #include <QTest>
 #include <QXmlStreamReader>
 
-#include "app/session/examples.h"
-#include "app/session/open_files.h"
+#include "app/session/document/examples.h"
+#include "app/session/engine/open_files.h"
 #include "app/words/export_text.h"
 #include "app/words/import_text.h"
 #include "app/words/language.h"

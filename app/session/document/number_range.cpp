@@ -1,0 +1,75 @@
+#include "app/session/document/number_range.h"
+
+#include <cmath>
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+#include "app/words/text.h"
+#include "core/base/typed_text.h"
+
+namespace loom {
+
+namespace {
+
+struct FieldWords {
+    Q_DECLARE_TR_FUNCTIONS(FieldWords)
+};
+
+QString expectedInField(Dimension dimension) {
+    switch (dimension) {
+        case Dimension::time:
+            return FieldWords::tr("Write a time, such as 20 ms, 30 min or 3 days.");
+        case Dimension::bytes:
+        case Dimension::memory:
+            return FieldWords::tr("Write a size, such as 64 MB or 2 GiB.");
+        case Dimension::bandwidth:
+            return FieldWords::tr("Write a bandwidth, such as 10 Gbit/s or 125 MB/s.");
+        case Dimension::speed:
+            return FieldWords::tr("Write a speed, such as 2 Gflop/s.");
+        case Dimension::work:
+            return FieldWords::tr("Write an amount of work, such as 5 Gflop.");
+        case Dimension::number:
+            break;
+    }
+    return FieldWords::tr("Write a number, such as 4 or 1.5.");
+}
+
+}  // namespace
+
+double twoDigits(double value) { return QString::number(value, 'e', 1).toDouble(); }
+
+QString fieldText(double value, const NumberRange& range) {
+    if (range.percent) return FieldWords::tr("%1 %").arg(toQString(formatNumber(value * 100)));
+    if (range.dimension == Dimension::number) return toQString(formatNumber(value));
+    if (range.dimension == Dimension::time && value > 60 && value < 1e12) {
+        if (std::fmod(value, 86400) == 0) return FieldWords::tr("%n day(s)", nullptr, static_cast<int>(value / 86400));
+        if (std::fmod(value, value > 7200 && value < 1e6 ? 900 : 3600) == 0) return toQString(formatNumber(value / 3600)) + " h";
+        if (std::fmod(value, 60) == 0 && value < 36'000) return toQString(formatNumber(value / 60)) + " min";
+    }
+    return quantityText(value, range.dimension);
+}
+
+Result<double> readField(const QString& typed, const NumberRange& range, const QString& shown) {
+    static const QRegularExpression bare("^[0-9.]+$"), withUnit("^[0-9.]+ ?([^0-9.]+)$");
+    const auto refuse = [](const QString& sentence) { return failure(sentence.toStdString()); };
+    QString text = toQString(plainTyped(typed.toStdString())).trimmed();
+    const bool negative = text.startsWith('-');
+    if (negative) text.remove(0, 1);
+    // "1,500" could be two numbers and stays refused. "5:30" is minutes and seconds only where the field shows seconds.
+    static const QRegularExpression decimalComma(R"(^(\d+),(\d{1,2}|\d{4,})(?![\d,.]))"), clock(R"(^(\d+):([0-5]\d)$)");
+    text.replace(decimalComma, R"(\1.\2)");
+    if (range.dimension == Dimension::time && !shown.isEmpty())
+        text.replace(clock, shown.endsWith(" s") ? R"(\1min\2s)" : R"(\1h\2min)");
+    if (bare.match(text).hasMatch()) text += withUnit.match(shown).captured(1);
+    const Result<double> size = parseQuantity(text.toStdString(), range.dimension);
+    if (!size) return refuse(expectedInField(range.dimension));
+    const double value = negative && *size > 0 ? -*size : *size;
+    if (range.whole && value != std::floor(value)) return refuse(FieldWords::tr("Write a whole number."));
+    if (value <= 0 && range.low > 0 && range.low < 1) return refuse(FieldWords::tr("It must be more than 0."));
+    if (value < range.low) return refuse(FieldWords::tr("It must be at least %1.").arg(fieldText(range.low, range)));
+    if (value > range.high) return refuse(FieldWords::tr("It must be at most %1.").arg(fieldText(range.high, range)));
+    return value;
+}
+
+}  // namespace loom

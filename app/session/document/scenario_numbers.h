@@ -1,0 +1,38 @@
+// Every number of a scenario by its path, also those left at their defaults: what sliders and the planner can vary.
+#pragma once
+
+#include <limits>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <QString>
+
+#include "app/session/document/number_range.h"
+#include "core/scenario/scenario.h"
+
+namespace loom {
+
+struct ScenarioNumber {
+    std::string path{};  // as `sweep --vary` takes it: "platform.nodes", "failures.random.0.mttf"
+    QString name{};      // in the window's language: "Node n3: speed"
+    QString help{};      // of a parameter of a registry
+    NumberRange range{};
+    std::optional<double> value{};  // none: not set, as the repair of a node that stays down
+};
+
+// Stands for a number that is not set, in fields and on sliders.
+inline constexpr double kUnsetNumber = std::numeric_limits<double>::lowest();
+inline std::optional<double> numberOrUnset(double value) { return value == kUnsetNumber ? std::nullopt : std::optional(value); }
+
+// Of tasks, nodes and every other list this many are listed.
+inline constexpr std::size_t kMostListedElements = 100;
+
+// Any thread. In time and size independent of the length of the scenario's lists.
+std::vector<ScenarioNumber> scenarioNumbers(const ScenarioFile& file);
+// Also finds those that are not listed.
+std::optional<ScenarioNumber> findNumber(const ScenarioFile& file, const std::string& path);
+// `value` is rounded and clamped to the range; none unsets the number. False when there is no such number.
+bool setNumber(ScenarioFile& file, const std::string& path, std::optional<double> value);
+
+}  // namespace loom

@@ -1,0 +1,139 @@
+#include "app/session/document/scenario_text.h"
+
+#include <map>
+#include <vector>
+
+#include "app/words/text.h"
+#include "core/scenario/unfinished.h"
+#include "core/scenario/workload_sources.h"
+
+namespace loom {
+
+namespace {
+
+constexpr std::size_t kMostListedLines = 1200;  // of the platform, and of all workloads together
+constexpr std::size_t kValuesInALine = 6;
+constexpr const char* kNotShown = "not-shown";
+
+std::size_t listedLines(const InlineWorkload& workload) {
+    std::size_t values = 0;
+    for (const InlineTask& task : workload.tasks) values += task.runtimes.size();
+    for (const InlineFile& file : workload.files) values += file.consumers.size();
+    return workload.tasks.size() + workload.edges.size() + workload.files.size() + values / kValuesInALine;
+}
+
+std::size_t listedLines(const InlinePlatform& platform) {
+    return platform.nodes.size() + platform.positions.size() + (platform.graph ? platform.graph->cables.size() : 0) +
+           (platform.bandwidth.size() + platform.latency.size()) / kValuesInALine;
+}
+
+Spec placeholderFor(const InlineWorkload& workload, std::size_t part) {
+    return {kNotShown, {{"tasks", std::to_string(workload.tasks.size())}, {"part", std::to_string(part)}}};
+}
+Spec placeholderFor(const InlinePlatform& platform) { return {kNotShown, {{"nodes", std::to_string(platform.nodes.size())}}}; }
+
+Status restoreNotShown(ScenarioFile& file, const ScenarioFile& base) {
+    Status status = Done{};
+    const auto refuse = [&](const std::string& place) {
+        status = failureAt(
+            place,
+            Document::tr("This stands for a list that is too long to show. Leave it as it was, or replace it.").toStdString());
+    };
+    if (const auto* spec = std::get_if<Spec>(&file.platform); spec != nullptr && spec->name == kNotShown) {
+        const auto* platform = std::get_if<InlinePlatform>(&base.platform);
+        if (platform == nullptr || *spec != placeholderFor(*platform)) refuse("platform");
+        file.platform = base.platform;
+    }
+    std::map<std::string, const InlineWorkload*> parts;
+    std::size_t part = 0;
+    forEachWorkloadSource(base, [&](const WorkloadSource& source, const std::string&) {
+        if (const auto* workload = std::get_if<InlineWorkload>(&source))
+            parts[placeholderFor(*workload, ++part).text()] = workload;
+    });
+    forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string& place) {
+        const auto* spec = std::get_if<Spec>(&source);
+        if (spec == nullptr || spec->name != kNotShown) return;
+        const auto found = parts.find(spec->text());
+        if (found == parts.end()) return refuse(place);
+        source = *found->second;
+    });
+    return status;
+}
+
+template <class Value>
+void mergeValue(Value& typed, const Value& base, const Value& current) {
+    if (typed == base) typed = current;
+}
+
+// Element by element while nothing was removed; what either side has appended stays.
+template <class Element>
+void mergeValue(std::vector<Element>& typed, const std::vector<Element>& base, const std::vector<Element>& current) {
+    if (typed == base) {
+        typed = current;
+    } else if (typed.size() >= base.size() && current.size() >= base.size()) {
+        for (std::size_t i = 0; i < base.size(); ++i) mergeValue(typed[i], base[i], current[i]);
+        typed.insert(typed.end(), current.begin() + std::ssize(base), current.end());
+    }
+}
+
+template <class Whole, class... Member>
+void mergeMembers(Whole& typed, const Whole& base, const Whole& current, Member... member) {
+    (mergeValue(typed.*member, base.*member, current.*member), ...);
+}
+
+void mergeScenario(ScenarioFile& typed, const ScenarioFile& base, const ScenarioFile& current) {
+    using File = ScenarioFile;
+    using Plan = FailurePlan;
+    mergeMembers(typed, base, current, &File::name, &File::description, &File::translations, &File::seed, &File::scheduler,
+                 &File::network, &File::compute, &File::platform, &File::sharing, &File::schedulerHost, &File::secondAttempts,
+                 &File::programs, &File::until, &File::retry, &File::information, &File::viewDelay, &File::fetchAhead,
+                 &File::disks, &File::real, &File::plan, &File::baseFolder);
+    // A file has either `workload` or `workloads`.
+    const bool tasksUntouched = typed.workload == base.workload && typed.workloads == base.workloads;
+    if (tasksUntouched || typed.workloads.empty() == current.workloads.empty())
+        mergeMembers(typed, base, current, &File::workload, &File::additions, &File::workloads);
+    mergeMembers(typed.failures, base.failures, current.failures, &Plan::crashes, &Plan::random, &Plan::slowdowns, &Plan::cuts,
+                 &Plan::randomCuts, &Plan::messages, &Plan::partitions, &Plan::stallTimeout);
+}
+
+}  // namespace
+
+ScenarioListing listScenario(const FilePtr& file) {
+    ScenarioListing listing{file};
+    ScenarioFile shown = *file;
+    if (const auto* platform = std::get_if<InlinePlatform>(&file->platform);
+        platform != nullptr && listedLines(*platform) > kMostListedLines) {
+        shown.platform = placeholderFor(*platform);
+        listing.abridged = true;
+    }
+    std::size_t room = kMostListedLines, part = 0;
+    forEachWorkloadSource(shown, [&](WorkloadSource& source, const std::string&) {
+        const auto* workload = std::get_if<InlineWorkload>(&source);
+        if (workload == nullptr) return;
+        ++part;
+        if (const std::size_t lines = listedLines(*workload); lines <= room) {
+            room -= lines;
+        } else {
+            source = placeholderFor(*workload, part);
+            listing.abridged = true;
+        }
+    });
+    listing.text = toQString(formatScenario(shown));
+    // An editor would turn these characters of names into blanks and line breaks.
+    for (const int code : {0xa0, 0x2028, 0x2029, 0xfdd0, 0xfdd1})
+        listing.text.replace(QChar(code), QString::asprintf("\\u%04x", code));
+    listing.cut = listing.text.size() > kMostEditedCharacters;
+    if (listing.cut) listing.text = listing.text.left(kMostEditedCharacters / 10) + "\n…";
+    return listing;
+}
+
+Result<ScenarioFile> readTypedScenario(const TypedScenario& typed, const ScenarioFile& current) {
+    Result<ScenarioFile> file = parseUnfinishedScenario(typed.text.toStdString(), {});
+    if (!file) return file;
+    if (const Status restored = restoreNotShown(*file, *typed.base); !restored) return restored.error();
+    file->baseFolder = typed.base->baseFolder;
+    if (typed.base.get() != &current) mergeScenario(*file, *typed.base, current);
+    return file;
+}
+
+}  // namespace loom

@@ -1,0 +1,114 @@
+#include "app/session/engine/open_files.h"
+
+#include <algorithm>
+
+#include <QFileInfo>
+
+#include "app/session/document/file_place.h"
+#include "core/archive/run_file_open.h"
+#include "core/import/importer.h"
+#include "core/runfile/load_scenario.h"
+#include "core/runfile/run_file.h"
+#include "core/scenario/fold_cores.h"
+#include "core/scenario/input_kind.h"
+#include "core/scenario/unfinished.h"
+#include "core/tournament/tournament_file.h"
+
+namespace loom {
+
+namespace {
+
+// What cannot be read here at all, its own reader refuses in better words.
+bool isPlatform(const std::string& path) {
+    const Result<std::string> content = readContent(path, {.bytes = 64u << 20});
+    return content && !platformKind(*content).empty();
+}
+
+Status openRun(const std::string& path, OpenedFiles& opened) {
+    const Result<RunPtr> run = loadRun(path);
+    if (!run) return run.error().in(path);
+    opened.run = *run;
+    opened.scenario = (*run)->scenario;
+    opened.file = std::make_shared<const ScenarioFile>(opened.scenario->file);
+    opened.digest = makeDigest(**run, WithFormulas::yes);
+    return Done{};
+}
+
+// Also a scenario that has no nodes or no tasks yet.
+Result<ScenarioFile> loadForEditing(const std::string& path) {
+    Result<ScenarioFile> whole = loadScenarioFile(path);
+    if (whole) return whole;
+    const Result<std::string> content = readContent(path, {.bytes = 64u << 20});
+    if (!content) return whole;
+    Result<ScenarioFile> unfinished = parseUnfinishedScenario(*content, path);
+    if (!unfinished) return whole;
+    unfinished->baseFolder = QFileInfo(QString::fromStdString(path)).absolutePath().toStdString();
+    return unfinished;
+}
+
+// A workload that cannot be resolved is refused. A scenario opens, for it can be corrected in the window.
+Status openScenario(const std::string& path, const QString& platform, OpenedFiles& opened) {
+    opened.mark = contentMark(opened.path);  // before: what changes meanwhile is seen as changed
+    Result<ScenarioFile> read = loadForEditing(path);
+    if (!read) return read.error().in(path);
+    opened.workload = isWorkloadAlone(*read, path);
+    // The file names no network: one in which transfers share links leaves out least.
+    if (opened.workload) read->network = Spec{"max-min", {}};
+    if (opened.workload && !platform.isEmpty()) {
+        read->platform = FileReference{QFileInfo(platform).absoluteFilePath().toStdString()};
+        opened.platform = platform;
+    }
+    Result<ScenarioPtr> scenario = resolveScenario(*read);
+    // The assumed nodes fit the widest task; else the first edit would write tasks of one core into the scenario.
+    if (scenario && opened.workload && platform.isEmpty() && std::ranges::any_of((*scenario)->warnings, tellsOfNarrowNodes)) {
+        const Result<ImportedWorkload> tasks = importWorkload(path);
+        if (!tasks) return tasks.error();
+        read->platform = assumedPlatform(*tasks->graph);
+        scenario = resolveScenario(*read);
+    }
+    if (!scenario && opened.workload) return scenario.error().in(path);
+    if (scenario && checkFinished(*read)) opened.scenario = std::move(*scenario);
+    opened.file = std::make_shared<const ScenarioFile>(std::move(*read));
+    return Done{};
+}
+
+Status openTournament(const std::string& path, OpenedFiles& opened) {
+    Result<Tournament> tournament = loadTournament(path);
+    if (!tournament) return tournament.error();
+    opened.tournament = std::make_shared<const Tournament>(std::move(*tournament));
+    return Done{};
+}
+
+}  // namespace
+
+PlatformSource assumedPlatform(const TaskGraph& tasks) {
+    std::uint32_t widest = 1;
+    for (const std::uint32_t cores : tasks.coreCounts()) widest = std::max(widest, cores);
+    PlatformSource platform = ScenarioFile{}.platform;
+    if (widest > 1) std::get<Spec>(platform).set("cores", std::to_string(widest));
+    return platform;
+}
+
+Result<OpenedFiles> openFiles(const QStringList& paths) {
+    OpenedFiles opened;
+    QString platform;
+    for (const QString& path : paths) {
+        const std::string name = path.toStdString();
+        QString& place = !looksLikeRun(name) && isPlatform(name) ? platform : opened.path;
+        if (place.isEmpty())
+            place = path;
+        else
+            opened.ignored << path;
+    }
+    if (opened.path.isEmpty()) {
+        opened.platform = platform;
+        return opened;
+    }
+    const std::string name = opened.path.toStdString();
+    const Status read = looksLikeRun(name) ? openRun(name, opened) : isTournamentFile(name) ? openTournament(name, opened) : openScenario(name, platform, opened);
+    if (!read) return read.error();
+    if (!platform.isEmpty() && opened.platform.isEmpty()) opened.ignored << platform;
+    return opened;
+}
+
+}  // namespace loom

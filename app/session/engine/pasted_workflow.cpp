@@ -1,0 +1,24 @@
+#include "app/session/engine/pasted_workflow.h"
+
+#include "app/session/engine/open_files.h"
+#include "core/base/plain_text.h"
+#include "core/import/importer.h"
+#include "core/scenario/inline_form.h"
+
+namespace loom {
+
+Result<PastedWorkflow> readPastedWorkflow(std::string text) {
+    const Result<std::string> plain = plainText(std::move(text));
+    if (!plain) return plain.error();
+    const WorkloadImporter* importer = importerOf(*plain);
+    if (importer == nullptr) return failure(kNoTaskHeading);
+    const Result<ImportedWorkload> workload = importer->read(*plain);
+    if (!workload) return workload.error();
+    auto file = std::make_shared<ScenarioFile>();
+    file->workload = inlineWorkload(*workload->graph);
+    file->network = Spec{"max-min", {}};  // as around a workload's file
+    file->platform = assumedPlatform(*workload->graph);
+    return PastedWorkflow{std::move(file), workload->warnings};
+}
+
+}  // namespace loom

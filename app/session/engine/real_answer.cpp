@@ -1,0 +1,61 @@
+#include "app/session/engine/real_answer.h"
+
+#include <algorithm>
+
+#include "sim/real/real_scenario.h"
+
+namespace loom {
+
+namespace {
+
+constexpr double kLongestUnasked = 60;  // s
+
+Scenario withoutDefaultLimit(Scenario scenario) {
+    Spec& kernel = scenario.file.real.kernel;
+    const Result<const RegistryEntry*> entry = findEntry(kernelRegistry(), kernel.name, "kernel");
+    const bool hasLimit =
+        entry && std::ranges::any_of((*entry)->params, [](const ParamDef& each) { return each.name == "limit"; });
+    if (hasLimit && kernel.find("limit") == nullptr) kernel.set("limit", "0");
+    return scenario;
+}
+
+RealAnswerPtr finishedAnswer(RealAnswer answer, Result<SameJob> job) {
+    if (job) {
+        answer.state = job->real.run ? RealAnswer::State::done : RealAnswer::State::tooLong;
+        answer.job = std::move(*job);
+        if (answer.job.simulated) answer.simulatedDigest = makeDigest(*answer.job.simulated, WithFormulas::yes);
+    } else {
+        answer.state = RealAnswer::State::failed;
+        answer.error = job.error();
+    }
+    return std::make_shared<const RealAnswer>(std::move(answer));
+}
+
+}  // namespace
+
+RealAnswerPtr measureAnswer(const Scenario& scenario, const RealOrder& order, RunControl& control,
+                            const std::function<void(const RealAnswerPtr&)>& started) {
+    RealAnswer answer;
+    answer.feed = std::make_shared<ImageFeed>();
+    answer.oneIn = order.oneIn;
+    answer.at = QDateTime::currentDateTime();
+    SameJobOptions options{.oneIn = order.oneIn, .feed = answer.feed};
+    if (!order.anyLength) options.longest = kLongestUnasked;
+    options.started = [&](const SameJob& job) {
+        const auto running = std::make_shared<RealAnswer>(answer);
+        running->state = RealAnswer::State::running;
+        running->job = job;
+        started(running);
+    };
+    return finishedAnswer(answer, measureSameJob(withoutDefaultLimit(scenario), control, options));
+}
+
+AnswersOverview overviewOf(const Run& simulated, const RunPtr& savedReal, const Progress& progress) {
+    AnswersOverview overview{modelledAnswers(simulated)};
+    if (progress.cancelled()) return overview;
+    if (const Result<RealScenario> real = realScenario(*simulated.scenario); !real) overview.refusal = real.error();
+    if (savedReal) overview.saved = finishedAnswer({}, sameJobOfSaved(savedReal, progress));
+    return overview;
+}
+
+}  // namespace loom

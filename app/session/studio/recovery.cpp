@@ -1,0 +1,223 @@
+#include "app/session/studio/recovery.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include <QDir>
+#include <QFileInfo>
+#include <QTextDocument>
+#include <QUuid>
+
+#include "app/session/studio/studio.h"
+#include "app/words/text.h"
+
+namespace loom {
+
+namespace {
+
+constexpr int kPause = 700;        // ms from an edit until it is written, with what else is edited meanwhile
+constexpr int kRenewal = 120'000;  // ms
+constexpr int kTries = 3;          // for a new folder, which another window may look into before it is locked
+
+// What is half removed holds no sitting.
+void removeSitting(const QString& folder) {
+    QFile::remove(folder + QStringLiteral("/sitting.json"));
+    QDir(folder).removeRecursively();
+}
+
+}  // namespace
+
+Recovery::Recovery(Studio* studio, QObject* parent) : QObject(parent), studio_(studio) {
+    pool_.setMaxThreadCount(1);
+    pause_.setSingleShot(true);
+    pause_.setInterval(kPause);
+    renewal_.setInterval(kRenewal);
+    connect(&pause_, &QTimer::timeout, this, &Recovery::keep);
+    connect(&renewal_, &QTimer::timeout, this, &Recovery::renew);
+    const Document* document = &studio->document();
+    connect(document, &Document::modelChanged, this, &Recovery::changed);
+    connect(document, &Document::modifiedChanged, this, &Recovery::changed);
+    connect(document, &Document::slidersChanged, this, &Recovery::changed);
+    connect(&studio->view(), &ViewState::bookmarksChanged, this, &Recovery::changed);
+    connect(&studio->runs(), &RunList::changed, this, &Recovery::changed);
+    connect(studio->script().text(), &QTextDocument::contentsChanged, this, &Recovery::changed);
+    connect(&studio->script(), &ScriptFile::modifiedChanged, this, &Recovery::changed);
+    renewal_.start();
+}
+
+Recovery::~Recovery() {
+    writing_ = false;
+    if (pause_.isActive() && !over_) keep();
+    pool_.waitForDone();
+}
+
+QString Recovery::root() {
+    const QString given = qEnvironmentVariable("XDG_STATE_HOME");
+    const QString state = QDir::isAbsolutePath(given) ? given : QDir::homePath() + QStringLiteral("/.local/state");
+    return state + QStringLiteral("/clusterloom/unsaved");
+}
+
+std::shared_ptr<Recovery::Kept> Recovery::own(const QString& folder, Result<FolderLock> lock) {
+    return lock ? std::make_shared<Kept>(Kept{folder, std::move(*lock), SittingWriter(folder)}) : nullptr;
+}
+
+Status Recovery::begin() {
+    if (kept_ && kept_->lock.holds()) return Done{};
+    kept_.reset();
+    Status made = Done{};
+    for (int i = 0; i < kTries && !kept_; ++i) {
+        const QString folder = root() + QLatin1Char('/') + QUuid::createUuid().toString(QUuid::WithoutBraces);
+        std::error_code error;
+        std::filesystem::create_directories(folder.toStdString(), error);
+        if (error) return failure("cannot be written: " + error.message());
+        Result<FolderLock> lock = FolderLock::take(folder);
+        if (lock)
+            kept_ = own(folder, std::move(lock));
+        else
+            made = failure(lock.error().cause);
+        if (!kept_) QDir().rmdir(folder);
+    }
+    return kept_ ? Done{} : made;
+}
+
+void Recovery::tell(const QString& cause) {
+    behind_ = true;
+    if (std::exchange(told_, true)) return;
+    emit failed(tr("Unsaved changes cannot be kept for the next start: %1").arg(root() + QStringLiteral(": ") + cause));
+}
+
+void Recovery::renew() {
+    if (kept_ && !behind_ && kept_->lock.holds())
+        kept_->lock.renew();
+    else
+        changed();
+    const std::size_t before = found_.size();
+    for (const QString& folder : std::exchange(elsewhere_, {})) lookInto(folder);
+    if (found_.size() > before) emit foundMore();
+}
+
+void Recovery::changed() {
+    if (!pause_.isActive() && !over_) pause_.start();
+}
+
+void Recovery::keep() {
+    pause_.stop();
+    if (writing_) return pause_.start();
+    Sitting sitting = studio_->sitting();
+    if (studio_->document().empty() || !sitting.unsaved()) return remove();
+    if (const Status begun = begin(); !begun) return tell(toQString(begun.error().cause));
+    writing_ = true;
+    behind_ = false;
+    pool_.start([this, kept = kept_, sitting = std::move(sitting)] {
+        const Status written = kept->writer.write(sitting);
+        const QString cause = written ? QString() : toQString(written.error().cause);
+        QMetaObject::invokeMethod(
+            this,
+            [this, cause] {
+                writing_ = false;
+                if (!cause.isEmpty()) tell(cause);
+            },
+            Qt::QueuedConnection);
+    });
+}
+
+void Recovery::remove() {
+    behind_ = false;
+    if (!kept_) return;
+    pool_.start([kept = std::exchange(kept_, nullptr)] {
+        if (kept->lock.holds()) removeSitting(kept->folder);
+    });
+}
+
+void Recovery::forget() {
+    over_ = true;
+    pause_.stop();
+    remove();
+    pool_.waitForDone();
+}
+
+QString Recovery::handOver(QString* error) {
+    pool_.waitForDone();
+    if (const Status begun = begin(); !begun) {
+        *error = root() + QStringLiteral(": ") + toQString(begun.error().cause);
+        return {};
+    }
+    if (const Status written = kept_->writer.write(studio_->sitting()); !written) {
+        *error = toQString(written.error().text());
+        return {};
+    }
+    pause_.stop();
+    over_ = true;
+    const QString folder = kept_->folder;
+    kept_.reset();
+    return folder;
+}
+
+void Recovery::takeBack(const QString& folder) {
+    over_ = false;
+    kept_ = own(folder, FolderLock::take(folder));
+    changed();
+}
+
+void Recovery::look() {
+    found_.clear();
+    elsewhere_.clear();
+    passedOver_.clear();
+    for (const QFileInfo& each : QDir(root()).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) lookInto(each.absoluteFilePath());
+}
+
+void Recovery::lookInto(const QString& folder) {
+    QString machine;
+    Result<FolderLock> lock = FolderLock::take(folder, &machine);
+    if (!machine.isEmpty()) {
+        elsewhere_ << folder;
+        passedOver_ =
+            tr("Unsaved work may still be open on %1. If that window is gone, it is offered here within a quarter of an "
+               "hour.")
+                .arg(machine);
+    }
+    if (!lock) return;
+    // Of a window that ended before it wrote anything.
+    if (QDir(folder).entryList(QDir::Files) == QStringList{QStringLiteral("lock")}) return removeSitting(folder);
+    Result<SittingNote> note = readSittingNote(folder);
+    if (!note) {
+        passedOver_ = toQString(note.error().text());
+        return;
+    }
+    const auto later = [&](const Found& each) { return each.note.when <= note->when; };
+    found_.insert(std::find_if(found_.begin(), found_.end(), later), {folder, *note, std::move(*lock)});
+}
+
+void Recovery::take(const QString& folder) {
+    const auto known = std::find_if(found_.begin(), found_.end(), [&](const Found& each) { return each.folder == folder; });
+    const int runs = known != found_.end() ? known->note.runs : 0;
+    std::shared_ptr<Kept> next =
+        own(folder, known != found_.end() ? Result<FolderLock>(std::move(known->lock)) : FolderLock::take(folder));
+    if (known != found_.end()) found_.erase(known);
+    if (!next) {
+        emit failed(tr("What was not saved is open in another window, or gone."));
+        return;
+    }
+    pool_.start([this, next, runs] {
+        const auto sitting = std::make_shared<const Result<Sitting>>(readSitting(next->folder));
+        QMetaObject::invokeMethod(
+            this,
+            [this, next, sitting, runs] {
+                if (!*sitting) return emit failed(toQString(sitting->error().text()));
+                remove();
+                kept_ = next;
+                studio_->restore(**sitting);
+                emit restored(std::max(0, runs - static_cast<int>((*sitting)->runs.size())));
+            },
+            Qt::QueuedConnection);
+    });
+}
+
+void Recovery::discard(const QString& folder) {
+    const auto known = std::find_if(found_.begin(), found_.end(), [&](const Found& each) { return each.folder == folder; });
+    if (known == found_.end()) return;
+    removeSitting(folder);
+    found_.erase(known);
+}
+
+}  // namespace loom

@@ -1,0 +1,170 @@
+#include "app/session/studio/run_headline.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <QCoreApplication>
+
+#include "app/session/studio/studio.h"
+#include "app/words/marks.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
+#include "core/platform/computing_nodes.h"
+#include "core/scenario/scheduler_choice.h"
+
+namespace loom {
+
+namespace {
+
+// Of a run that has ended.
+class RunHeadline {
+    Q_DECLARE_TR_FUNCTIONS(RunHeadline)
+
+public:
+    RunHeadline(const Run& run, const Digest& digest)
+        : run_(run), digest_(digest), scenario_(*run.scenario), end_(runSeconds(run, digest)) {}
+
+    [[nodiscard]] Headline unfinished() const {
+        const QString at = briefSeconds(run_.trace->end().seconds());
+        const QString text = run_.outcome == Outcome::timeUp      ? tr("The time limit of %1 came before the end.").arg(at)
+                             : run_.outcome == Outcome::cancelled ? tr("The run was cancelled at %1.").arg(at)
+                                                                  : tr("The run cannot end: it stops at %1.").arg(at);
+        QStringList detail = faults({});
+        if (run_.outcome == Outcome::stuck || run_.outcome == Outcome::failed)
+            detail.prepend(runFailureText(toQString(run_.failure)));
+        else if (hasTasks())
+            detail.prepend(
+                tr("%1 of %2 tasks are done").arg(countText(digest_.metrics.committed), countText(digest_.metrics.tasks)));
+        return {text, sentences(detail)};
+    }
+
+    [[nodiscard]] Headline alone() const {
+        const QString nodes = tr("%Ln node(s)", nullptr, computingNodeCount(*scenario_.platform)), end = briefSeconds(end_);
+        const QString detail = joinedSentences({sentences(faults({})), workloads()});
+        if (!hasTasks()) {
+            const int count = scenario_.population ? static_cast<int>(scenario_.population->processes.size()) : 0;
+            if (count == 0) return {tr("The scenario has no tasks yet.")};
+            return {tr("%Ln process(es) ran for %1 on a cluster of %2.", nullptr, count).arg(end, nodes), detail};
+        }
+        const QString tasks = tr("%Ln task(s)", nullptr, static_cast<int>(digest_.metrics.tasks));
+        const QString busy =
+            (run_.world == WorldKind::real ? tr("Its workers had a task %1 of the time.") : tr("The cores are %1 busy."))
+                .arg(percentText(digest_.metrics.utilisation * 100, 0));
+        if (run_.world == WorldKind::real)
+            return {joinedSentences({tr("The real run of %1 took %2.").arg(tasks, end), busy}), detail};
+        const QString text =
+            digest_.workloads.size() > 1
+                ? tr("%1 workloads share %2 and end at %3.").arg(countText(digest_.workloads.size()), nodes, end)
+                : tr("%1 finishes %2 on %3 in %4.").arg(toQString(schedulersText(scenario_.file)), tasks, nodes, end);
+        return {joinedSentences({text, busy}), joinedSentences({detail, missedPlan()})};
+    }
+
+    [[nodiscard]] Headline against(const RunHeadline& ghost, const QString& ghostName) const {
+        const QString now = briefSeconds(end_, ghost.end_), before = briefSeconds(ghost.end_, end_);
+        if (run_.world != ghost.run_.world && ghost.run_.complete()) {
+            return {run_.world == WorldKind::real ? tr("The real run took %1; the scenario's cluster needs %2.").arg(now, before)
+                                                  : tr("The scenario's cluster needs %1; the real run took %2.").arg(now, before),
+                    tr("Compared with %1.").arg(ghostName)};
+        }
+        const QString subject = !hasTasks()                    ? tr("The run")
+                                : digest_.workloads.size() > 1 ? tr("The last workload")
+                                                               : tr("The job");
+        const QString ends = !ghost.run_.complete() ? tr("%1 ends at %2; the other run did not end.").arg(subject, now)
+                             : now == before        ? tr("%1 still ends at %2.").arg(subject, now)
+                                                    : tr("%1 ends at %2 instead of %3.").arg(subject, now, before);
+        const QStringList added = faults(ghost.scenario_.file.failures), removed = ghost.faults(scenario_.file.failures);
+        const QStringList changes = differencePhrases(scenario_, ghost.scenario_);
+        const QString causes =
+            joinedSentences({changes.isEmpty() ? QString() : tr("With %1.").arg(listed(changes)), sentences(added)});
+        const QString gone = removed.isEmpty() ? QString() : tr("Only in the other run: %1").arg(sentences(removed));
+        // A single difference leads the sentence. Of several, none is known to be the cause.
+        if (added.size() + changes.size() == 1 && removed.isEmpty()) return {joinedSentences({causes, ends}), workloads()};
+        const QString detail = joinedSentences({causes, gone});
+        return {ends, detail.isEmpty() ? tr("Compared with %1.").arg(ghostName) : detail};
+    }
+
+private:
+    // Empty where the run is within 5 % of its plan.
+    [[nodiscard]] QString missedPlan() const {
+        if (!digest_.planned || std::abs(end_ - *digest_.planned) <= 0.05 * end_) return {};
+        return tr("The scheduler planned %1.").arg(briefSeconds(*digest_.planned, end_));
+    }
+
+    [[nodiscard]] bool hasTasks() const { return digest_.metrics.tasks > 0; }
+    // A real run keeps another clock than its failure plan.
+    [[nodiscard]] QStringList faults(const FailurePlan& except) const {
+        return run_.world == WorldKind::real ? QStringList() : faultPhrases(scenario_.file.failures, except, run_.trace->end());
+    }
+    static QString sentences(QStringList phrases) {
+        for (QString& phrase : phrases) phrase = tr("%1.").arg(phrase);
+        return joinedSentences(phrases);
+    }
+    [[nodiscard]] QString workloads() const {
+        if (digest_.workloads.size() < 2) return {};
+        const auto [first, last] = std::ranges::minmax(digest_.workloads, {}, &WorkloadFigures::end);
+        if (!first.end || !last.end || first.end == last.end) return {};
+        return tr("%1 ends first, at %2; %3 last, at %4.")
+            .arg(toQString(first.name), briefSeconds(*first.end, *last.end), toQString(last.name),
+                 briefSeconds(*last.end, *first.end));
+    }
+
+    const Run& run_;
+    const Digest& digest_;
+    const Scenario& scenario_;
+    double end_;  // s
+};
+
+}  // namespace
+
+Headline runHeadline(Studio& studio) {
+    const bool busy = studio.engine().busy();
+    if (studio.document().empty())
+        return {busy ? RunHeadline::tr("Opening…") : RunHeadline::tr("Open a scenario or an example to watch it run.")};
+    if (const std::optional<Error>& problem = studio.document().problem())
+        return {studio.view().run() ? RunHeadline::tr("This is the last run that was possible, not the scenario as it stands.")
+                                    : RunHeadline::tr("This scenario cannot run yet. It can still be saved."),
+                toQString(problem->text()).left(400)};
+    // A run enters the list when it has ended; before that the engine still writes its outcome.
+    const RunEntry* entry = studio.runs().byRun(studio.view().run());
+    if (entry == nullptr || !entry->digest) {
+        if (studio.realRunning()) return {RunHeadline::tr("The real run is under way on this computer…")};
+        return {busy ? RunHeadline::tr("Simulating %1…").arg(studio.document().title())
+                     : RunHeadline::tr("There is no finished run of this scenario.")};
+    }
+    const RunHeadline shown(*entry->run, *entry->digest);
+    if (!entry->run->complete()) return shown.unfinished();
+    const RunPtr& ghost = studio.view().ghost();
+    const DigestPtr ghostDigest = studio.ghostDigest();
+    if (!ghost || !ghostDigest) return shown.alone();
+    const RunEntry* listedGhost = studio.runs().byRun(ghost);
+    return shown.against(RunHeadline(*ghost, *ghostDigest),
+                         listedGhost != nullptr ? listedGhost->labelledCaption() : RunHeadline::tr("an earlier run"));
+}
+
+Headline comparisonHeadline(const Comparison& comparison) {
+    const auto& sides = comparison.sides();
+    if (sides.empty()) return {RunHeadline::tr("Open a scenario to compare runs of it.")};
+    const auto there = std::ranges::count_if(sides, [](const auto& side) { return side->run || !side->wrong.isEmpty(); });
+    if (there < std::ssize(sides)) return {RunHeadline::tr("Simulating: %1 of %2 runs are there…").arg(there).arg(sides.size())};
+    std::vector<const CompareSide*> ended;
+    for (const auto& side : sides)
+        if (side->seconds() > 0) ended.push_back(side.get());
+    if (ended.empty()) return {RunHeadline::tr("None of these runs ends.")};
+    std::ranges::stable_sort(ended, {}, &CompareSide::seconds);
+    const CompareSide &best = *ended.front(), &worst = *ended.back();
+    const QString shortest = briefSeconds(best.seconds(), worst.seconds()),
+                  longest = briefSeconds(worst.seconds(), best.seconds());
+    const QString winner = comparison.nameOf(best), loser = comparison.nameOf(worst);
+    if (ended.size() == 1) return {RunHeadline::tr("Only %1 ends, at %2.").arg(winner, shortest)};
+    const int unfinished = static_cast<int>(sides.size() - ended.size());
+    const QString detail = unfinished == 0 ? QString() : RunHeadline::tr("%n run(s) did not end.", nullptr, unfinished);
+    const auto ties = std::ranges::count(ended, best.seconds(), &CompareSide::seconds);
+    if (ties == std::ssize(ended)) return {RunHeadline::tr("%1 runs end at the same time, %2.").arg(ties).arg(shortest), detail};
+    const QString first = ties == 1 ? RunHeadline::tr("%1 ends first, at %2.").arg(winner, shortest)
+                                    : RunHeadline::tr("%1 runs tie for first, at %2.").arg(ties).arg(shortest);
+    const QString last =
+        ended.size() == 2 ? RunHeadline::tr("%1 takes %2 (%3).") : RunHeadline::tr("The slowest, %1, takes %2 (%3).");
+    return {joinedSentences({first, last.arg(loser, longest, changeText(worst.seconds(), best.seconds()))}), detail};
+}
+
+}  // namespace loom

@@ -1,0 +1,243 @@
+// Everything behind the window: the document, the runs made of it, the engine that makes them and the state the views
+// paint from. The window only shows it and passes on what people do.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+
+#include <QObject>
+#include <QTimer>
+
+#include "app/session/document/document.h"
+#include "app/session/engine/engine.h"
+#include "app/session/engine/network_watch.h"
+#include "app/session/sitting/comparison.h"
+#include "app/session/sitting/run_list.h"
+#include "app/session/sitting/script_file.h"
+#include "app/session/sitting/sitting.h"
+#include "app/state/playback.h"
+#include "app/state/view_state.h"
+
+namespace loom {
+
+class RecentFiles;
+
+// GUI thread only.
+class Studio : public QObject {
+    Q_OBJECT
+
+public:
+    explicit Studio(QObject* parent = nullptr);
+    ~Studio() override;
+
+    [[nodiscard]] ViewState& view() { return view_; }
+    [[nodiscard]] Document& document() { return document_; }
+    [[nodiscard]] RecentFiles& recent() { return *recent_; }
+    [[nodiscard]] RunList& runs() { return runs_; }
+    [[nodiscard]] Playback& playback() { return playback_; }
+    [[nodiscard]] Engine& engine() { return engine_; }
+    [[nodiscard]] NetworkWatch& network() { return network_; }
+    [[nodiscard]] Comparison& comparison() { return comparison_; }
+    [[nodiscard]] ScriptFile& script() { return script_; }
+    // The one `Part` of this studio, made on first use: state that must outlast a page, such as the planner or the lesson player.
+    template <class Part>
+    [[nodiscard]] Part& part() {
+        std::unique_ptr<QObject>& kept = parts_[Part::staticMetaObject.className()];
+        if constexpr (std::is_constructible_v<Part, Studio*>) {
+            if (!kept) kept = std::make_unique<Part>(this);
+        } else {
+            if (!kept) kept = std::make_unique<Part>();
+        }
+        return static_cast<Part&>(*kept);
+    }
+    // The tournament file that was opened last, once; then null.
+    [[nodiscard]] OpenedFilesPtr takeTournament() { return std::exchange(openedTournament_, {}); }
+    // Shows `file` in Watch: as one undoable edit where it is a variant `of` original(), else as a new document.
+    void showVariant(const FilePtr& file, const FilePtr& of, const QString& title);
+    // The document's effective file; while that is such a variant, what it was made of. Null without a document.
+    [[nodiscard]] FilePtr original() const;
+
+    // Reads in the background, one file or several dropped together; `opened`, `platformOpened` or `openFailed` follows, and until
+    // then everything stays as it is. A platform alone goes into the document.
+    void open(const QStringList& paths);
+    // After open(): a workflow that also names its machines does not replace the document; `ambiguous` follows instead.
+    void askIfAmbiguous() { askingRequest_ = loadRequest_; }
+    void openFirstExample();
+    // Asked when something read is about to replace the document.
+    void setMayReplace(std::function<bool()> mayReplace) { mayReplace_ = std::move(mayReplace); }
+    // Puts a platform's file into the document: one undoable edit once it is known that the document's tasks can run on it.
+    void usePlatform(const QString& path);
+    // Reads the document's workload again, with this in place of what its file leaves out: the same.
+    void assume(const Assumptions& assumptions);
+    // The document resolved, with what its importer reports; null until that is done.
+    [[nodiscard]] ScenarioPtr scenario() const;
+    // The workload's file, absolute; empty when the workload does not stand in a file of its own.
+    [[nodiscard]] QString workloadPath() const;
+    // Replaces the document at once and runs it.
+    void adopt(FilePtr file, const QString& path, const QByteArray& mark = {});
+    // The same with a run of `file` that was saved at `path`: it is shown instead of being computed again.
+    void adoptRun(const FilePtr& file, const RunPtr& run, const DigestPtr& digest, const QString& path = {});
+    // Why nothing may be saved at `path`: the document or one of its runs is read from there, it is open itself, or it came with
+    // the program. Empty: it may be. What is saved may take its `own` place.
+    [[nodiscard]] QString whyKept(const QString& path, const QString& own = {}) const;
+    // All that is open, and back to it: runs without results are made again behind the one on show.
+    [[nodiscard]] Sitting sitting() const;
+    void restore(const Sitting& sitting);
+    // The document came out of a saved run, which it is not saved to.
+    [[nodiscard]] bool cameOfARun() const { return cameOfARun_; }
+
+    // Text forms; false and one sentence when it names nothing known.
+    bool setScheduler(const QString& text, QString* error);
+    // Of one of several workloads; it lives where the one before it did. What is wrong comes as `failed`.
+    void setSchedulerOf(std::size_t workload, const QString& text);
+    // Runs a script as the document's scheduler: named from the scenario's folder where it is below that. The same script
+    // runs again, for its text may have changed.
+    bool runScript(const QString& path, QString* error);
+    bool setNetwork(const QString& text, QString* error);
+    // One undoable edit. Those of one drag are one step and one run, simulated a few times a second.
+    void edit(Model after, const QString& what, int mergeKey);
+    void setWhatIf(const WhatIf& whatIf, const QString& what, int mergeKey);
+    // The `mergeKey` of a drag that begins.
+    int newDrag() { return ++drags_; }
+    void nextSeed();
+    // Forks the run on show: the same past, then the fault. A repair and a pause take a tenth of the run; a slow node computes four
+    // times slower. In a real run still going a crash kills the node now.
+    void injectFault(const FaultRequest& request);
+    // The same with another failure plan, named after `what` happens then.
+    void forkPlan(Time at, const QString& what, const FailurePlan& plan);
+    // `index` counts the crashes of the effective failure plan. All calls up to the one with `dropped` are one undo step; the ghost
+    // is the run without that crash.
+    void moveCrash(std::size_t index, Time to, bool dropped);
+    void removeCrash(std::size_t index);
+    // The run on show becomes the ghost of one under this scheduler. What is wrong comes as `failed`.
+    void tryScheduler(const QString& text);
+    // Makes a run of the list the ghost; -1: none.
+    void compareWith(int serial);
+    // Reads a saved run in the background, adds it to the list and to an active comparison, and makes it the ghost.
+    void compareWithFile(const QString& path);
+    // Back to a run and its inputs.
+    void showRun(int serial);
+
+    // Measures the document on this computer; the run on show stays.
+    void startReal(const RealOrder& order = {});
+    void stopReal();
+    // Shows the document's real run, also while it goes on.
+    void watchReal();
+    // Kills a node of the real run under way.
+    void injectRealFault(const FaultRequest& request);
+    // The newest measurement of the document as it stands, in whatever state; null when there is none.
+    [[nodiscard]] RealAnswerPtr realAnswer() const;
+    [[nodiscard]] bool realRunning() const { return realRequest_ != 0; }
+    // Of the document as it stands; null when there is none (yet).
+    [[nodiscard]] const RunEntry* simulated() const;
+    [[nodiscard]] const RunEntry* measured() const;
+
+    [[nodiscard]] DigestPtr digest() const { return digest_; }            // of the run on show
+    [[nodiscard]] DigestPtr ghostDigest() const { return ghostDigest_; }  // of the ghost
+    // Of the selected task in the run on show; null until they are known.
+    [[nodiscard]] const TaskReasonsPtr& reasons() const { return reasons_; }
+    [[nodiscard]] bool explaining() const { return whyRequest_ != 0; }
+
+signals:
+    // `path` is empty for what came with the program.
+    void opened(const QString& path);
+    // Asks the window for a view of app/frame/view_table.cpp.
+    void viewWanted(const QString& key);
+    void platformOpened(const QString& path);
+    void tournamentOpened();
+    // What was opened is a workload of others, not a scenario.
+    void imported();
+    void ambiguous(const QString& path);
+    // Nothing has changed. `path` is what was to be opened, which the error need not lie in.
+    void openFailed(const QString& path, const loom::Error& error);
+    void failed(const QString& sentence);
+    void notice(const QString& sentence);
+    void answersChanged();
+    void digestChanged();
+    void reasonsChanged();
+
+private:
+    // An edit to be made once it is known to be possible.
+    struct Trial {
+        Model before, after;
+        QString what;
+        std::function<void(ScenarioFile&)> change;
+        QString path;           // of what made it necessary
+        bool platform = false;  // and that is a platform
+    };
+    struct CrashDrag {
+        std::size_t index;
+        int mergeKey;
+        Model baseline, last;
+    };
+    [[nodiscard]] Model withoutCrashes(std::size_t first, std::size_t count) const;
+    void takeForComparison(const OpenedFiles& files);
+    void computeGhost(const Model& model, const QString& title);
+    void ghostFinished(quint64 request, int, const RunPtr& run, const DigestPtr& digest);
+    void showAgainstBaseline(const RunEntry& entry, const RunEntry* otherwise);
+    void take(quint64 request, const OpenedFilesPtr& files);
+    void tryEdit(Trial trial);
+    void trialHolds(quint64 request);
+    bool takeOpenFailure(quint64 request, const Error& error);
+    void forgetDocument();
+    void modelChanged();
+    void requestRun();
+    void sendRun();
+    void runStarted(quint64 request, const RunPtr& run);
+    void runFinished(quint64 request, const RunPtr& run, const DigestPtr& digest);
+    [[nodiscard]] bool watchesPendingReal() const;
+    void realStarted(quint64 request, const RealAnswerPtr& answer);
+    void realFinished(quint64 request, const RealAnswerPtr& answer, const DigestPtr& digest);
+    void show(const RunEntry& entry, const RunEntry* ghost);
+    void makeAgain();
+    void askWhy();
+    void followScript();
+    [[nodiscard]] QString plainTitle() const;
+
+    ViewState view_;
+    Document document_;
+    RunList runs_;
+    Playback playback_;
+    Engine engine_;
+    NetworkWatch network_;
+    Comparison comparison_;
+    ScriptFile script_;
+
+    RunEntry draft_;        // of the run to ask for next
+    RunEntry sent_;         // of the run asked for last
+    Model realModel_;       // what the real run under way was made of
+    bool fresh_ = false;    // it is the first run of its document
+    bool cameOfARun_ = false;
+    bool waiting_ = false;  // a slider moved during the pause between two requests
+    bool playOn_ = false;   // play when the run is there
+    QTimer throttle_;
+    QTimer digestPause_;
+    quint64 runRequest_ = 0, realRequest_ = 0, whyRequest_ = 0, loadRequest_ = 0, askingRequest_ = 0;
+    QString loading_;  // the first path of what is being opened
+    Trial trial_;      // of the check under way
+    std::function<bool()> mayReplace_;
+    std::unique_ptr<RecentFiles> recent_;
+    std::map<std::string_view, std::unique_ptr<QObject>> parts_;  // by class name
+    OpenedFilesPtr openedTournament_;
+    FilePtr original_;
+    std::vector<std::weak_ptr<const ScenarioFile>> variants_;
+
+    int drags_ = 0;
+    std::optional<CrashDrag> crashDrag_;
+    RunEntry awaitedGhost_;  // its parent is the run that wants it
+    quint64 ghostRequest_ = 0, compareLoadRequest_ = 0;
+    quint64 remakeRequest_ = 0;
+    std::vector<int> remaking_;    // serials of the runs that are made again
+    std::optional<Time> resumeAt_;  // where the cursor stood
+
+    RealAnswerPtr pendingReal_;  // of realModel_, while it is no run of the list
+    DigestPtr digest_, ghostDigest_;
+    TaskReasonsPtr reasons_;
+};
+
+}  // namespace loom
