@@ -44,10 +44,13 @@ const std::vector<IncludeRule>& includeRules() {
         {"core/", {"core/", "sim/", "course/", "app/", "tests/"}},
         {"sim/", {"sim/", "course/play/", "course/pages/", "app/session/", "app/cli/", "tests/"}},
         {"course/", {"course/", "app/", "tests/"}},
+        {"app/window/", {"app/window/", "tests/"}},
+        {"app/cli/", {"app/cli/", "tests/"}},
+        {"app/rooms/", {"app/rooms/", "app/window/", "tests/"}},
+        {"app/views/", {"app/views/", "app/rooms/", "app/window/", "tests/"}},
         {"app/", {"app/", "tests/"}},
         {"tests/", {"tests/"}},
         {"boost/", {"core/graph/", "tests/"}},
-        {"nlohmann/json_fwd", {"core/import/", "core/runfile/", "core/scenario/", "core/tournament/", "app/cli/", "tests/"}},
         {"nlohmann/", {"core/import/", "core/runfile/", "core/scenario/", "core/tournament/", "app/cli/", "tests/"}},
         {"pugixml", {"core/text/"}},
         {"sqlite3", {"core/archive/", "tests/core/runfile/"}},
@@ -57,7 +60,6 @@ const std::vector<IncludeRule>& includeRules() {
         {"md4c", {"course/pages/"}},
         {"opencv2/", {"sim/real/", "tests/sim/real/"}},
         {"stb_", {"sim/real/", "tests/sim/real/"}},
-        {"mpi", {"sim/real/", "sim/sweep/"}},
         {"qcustomplot", {"app/views/charts/", "tests/app/"}},
         {"CLI/", {"app/cli/"}},
         {"gtest/", {"tests/"}},
@@ -96,7 +98,7 @@ const std::vector<Ban>& generalBans() {
     static const std::vector<Ban> bans{
         {std::regex("\\b(TODO|FIXME|XXX)\\b"), "unfinished business", {"tests/tidy/"}},
         {std::regex("using namespace std\\b"), "using namespace std", {"tests/tidy/"}},
-        {std::regex("/(work|root|tmp|home)/[a-z]"), "a path of some machine", {"tests/tidy/", "tests/sim/real/"}},
+        {std::regex("/(work|root|tmp|home)/[a-z]"), "a path of some machine", {"tests/tidy/"}},
     };
     return bans;
 }
@@ -155,20 +157,26 @@ Findings checkUnorderedIteration(const std::string& path, const std::string& tex
 }
 
 void addRoomUses(const std::string& path, const std::string& text, RoomUses& uses) {
-    static const std::regex room("^(core/[a-z]+)/");
-    static const std::regex include("^#include \"(core/[a-z]+)/");
-    std::smatch from, to;
-    if (!std::regex_search(path, from, room)) return;
-    for (const Line& line : linesOf(text))
-        if (std::regex_search(line.text, to, include) && to[1] != from[1]) uses[from[1]].insert(to[1]);
+    const std::string directive = "#include \"";
+    if (startsWith(path, "tests/")) return;
+    for (const Line& line : linesOf(text)) {
+        if (!startsWith(line.text, directive)) continue;
+        const std::string name = line.text.substr(directive.size(), line.text.find('"', directive.size()) - directive.size());
+        const auto common = static_cast<std::size_t>(std::ranges::mismatch(path, name).in1 - path.begin());
+        const std::size_t from = path.find('/', common), to = name.find('/', common);
+        if (from != std::string::npos && to != std::string::npos) uses[path.substr(0, from)].insert(name.substr(0, to));
+    }
 }
 
 Findings checkRoomOrder(const RoomUses& uses) {
+    RoomUses reached = uses;  // becomes the transitive closure (Warshall)
+    for (const auto& [via, beyond] : reached)
+        for (auto& [room, others] : reached)
+            if (room != via && others.contains(via)) others.insert(beyond.begin(), beyond.end());
     Findings out;
     for (const auto& [room, used] : uses)
         for (const std::string& other : used)
-            if (const auto back = uses.find(other); room < other && back != uses.end() && back->second.contains(room))
-                out.push_back(room + " and " + other + " include each other");
+            if (reached[other].contains(room)) out.push_back(room + " includes " + other + ", which leads back to it");
     return out;
 }
 

@@ -23,11 +23,11 @@ std::vector<std::string> typesDefined(const std::string& header);
 // The constants and types that a source file defines for itself. tests/run.sh compiles files of a folder together, so two of
 // them must not use one name.
 std::vector<std::string> ownNames(const std::string& source);
-// For each room of core the others that its files include: "core/trace" and "core/graph".
+// For each folder, at any depth, the folders beside it that its files include: "core/trace" and "core/graph".
 using RoomUses = std::map<std::string, std::set<std::string>>;
 // Adds what one file includes.
 void addRoomUses(const std::string& path, const std::string& text, RoomUses& uses);
-// Pairs of rooms that include each other.
+// Every use that lies on a circle of folders.
 Findings checkRoomOrder(const RoomUses& uses);
 // All rules of one file.
 Findings checkFile(const std::string& path, const std::string& text);

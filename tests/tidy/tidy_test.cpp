@@ -31,7 +31,7 @@ TEST(Tidy, TheHouseKeepsItsRules) {
             ADD_FAILURE() << finding;
 }
 
-TEST(Tidy, RoomsOfCoreIncludeEachOtherInOneDirection) {
+TEST(Tidy, RoomsIncludeEachOtherInOneDirection) {
     RoomUses uses;
     for (const fs::path& file : sources()) addRoomUses(fs::relative(file, sourceFolder()).generic_string(), readFile(file), uses);
     EXPECT_GT(uses.size(), 10u);
@@ -45,7 +45,23 @@ TEST(Tidy, RoomsThatIncludeEachOtherAreFound) {
     addRoomUses("sim/z.cpp", "#include \"core/a/x.h\"", uses);
     EXPECT_TRUE(checkRoomOrder(uses).empty());
     addRoomUses("core/b/deeper/z.h", "#include \"core/a/x.h\"", uses);
-    EXPECT_EQ(checkRoomOrder(uses), Findings{"core/a and core/b include each other"});
+    EXPECT_EQ(checkRoomOrder(uses), (Findings{"core/a includes core/b, which leads back to it",
+                                              "core/b includes core/a, which leads back to it"}));
+}
+
+TEST(Tidy, LongerCirclesAreFoundAtAnyDepth) {
+    RoomUses uses;
+    addRoomUses("app/views/a/x.cpp", "#include \"app/views/ab/x.h\"", uses);
+    addRoomUses("app/views/ab/x.cpp", "#include \"app/views/c/x.h\"", uses);
+    EXPECT_TRUE(checkRoomOrder(uses).empty());
+    addRoomUses("app/views/c/x.cpp", "#include \"app/views/a/x.h\"", uses);
+    EXPECT_EQ(checkRoomOrder(uses).size(), 3u);
+}
+
+TEST(Tidy, EverySourceLiesInARoom) {
+    for (const char* house : {"core", "sim", "course", "app", "app/session", "app/views", "app/rooms"})
+        for (const auto& entry : fs::directory_iterator(sourceFolder() / house))
+            EXPECT_TRUE(entry.path().extension() != ".h" && entry.path().extension() != ".cpp") << entry.path();
 }
 
 TEST(Tidy, EveryTypeIsDefinedOnce) {
