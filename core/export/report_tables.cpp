@@ -11,7 +11,7 @@ namespace loom {
 
 namespace {
 
-constexpr std::size_t kMostChain = 60, kMostLinks = 20, kMostAttempts = 500;
+constexpr std::size_t kMostChain = 60, kMostLinkRows = 20, kMostAttempts = 500;
 constexpr std::size_t kMostNames = 60;  // characters
 constexpr std::size_t kMostScenarioText = 65'536;
 
@@ -77,7 +77,7 @@ std::string linksSection(const ReportView& view) {
     for (std::size_t l = 0; l < uses.size(); ++l)
         if (uses[l].peak > 0) used.push_back(l);
     if (used.empty()) return heading(view.say(Phrase::links)) + paragraph(view.say(Phrase::noTransfers));
-    const std::size_t shown = std::min(used.size(), kMostLinks);
+    const std::size_t shown = std::min(used.size(), kMostLinkRows);
     std::stable_sort(used.begin(), used.end(), [&](std::size_t a, std::size_t b) { return uses[a].busySeconds > uses[b].busySeconds; });
     HtmlTable table({view.say(Phrase::link), view.say(Phrase::bandwidth), view.say(Phrase::transfers), view.say(Phrase::bytesMoved),
                      view.say(Phrase::busyShare), view.say(Phrase::peak)}, "tnnnnn");

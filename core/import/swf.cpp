@@ -11,12 +11,12 @@
 namespace loom {
 namespace {
 
-constexpr std::size_t kFields = 18;
+constexpr std::size_t kSwfFields = 18;
 constexpr double kUnknown = RecordedRun::kUnknown;
 
 // The fields by their numbers in the format's definition.
 enum Field : std::size_t {
-    jobNumber = 1, submit = 2, wait = 3, run = 4, processors = 5, memory = 7, wantedProcessors = 8, wantedTime = 9, wantedMemory = 10, status = 11,
+    jobNumber = 1, submit = 2, wait = 3, run = 4, processors = 5, usedMemory = 7, wantedProcessors = 8, wantedTime = 9, wantedMemory = 10, status = 11,
     user = 12, queue = 15, precedingJob = 17, thinkTime = 18
 };
 
@@ -27,7 +27,7 @@ constexpr double kFailed = 0, kCancelled = 5, kContinued = 2, kLastPart = 4;
 std::string idText(double number) { return std::to_string(std::llround(std::clamp(number, -1.0, 1e15))); }
 
 struct Job {
-    double field[kFields + 1];
+    double field[kSwfFields + 1];
     std::string_view id;
 
     // A field that is not negative; NaN when it is: the format writes -1.
@@ -66,11 +66,11 @@ public:
             }
             splitWords(line, words);
             if (words.empty()) continue;
-            if (words.size() < kFields) {
+            if (words.size() < kSwfFields) {
                 short_.add(words[0]);
                 continue;
             }
-            if (words.size() > kFields) long_.add(words[0]);
+            if (words.size() > kSwfFields) long_.add(words[0]);
             if (const Status added = addLine(lines, words); !added) return added;
         }
         addResumed();
@@ -134,7 +134,7 @@ void SwfReader::header(std::string_view line) {
 Status SwfReader::addLine(const Lines& lines, const std::vector<std::string_view>& words) {
     Job job{};
     job.id = words[0];
-    for (std::size_t i = 0; i < kFields; ++i) {
+    for (std::size_t i = 0; i < kSwfFields; ++i) {
         const std::optional<double> value = finiteNumber(words[i]);
         if (!value) return lines.wrong(words[i], "job " + shown(job.id) + ": field " + std::to_string(i + 1) + " is " + shown(words[i]) + ", not a number");
         job.field[i + 1] = *value;
@@ -158,7 +158,7 @@ void SwfReader::addPart(const Job& part) {
     if (part.field[run] >= 0) whole.field[run] = sum(whole.field[run], part.field[run]);
     whole.stopped = sum(whole.stopped, part.field[wait]);
     whole.field[status] = part.field[status];
-    for (const std::size_t field : {submit, processors, memory, wantedProcessors, wantedTime, wantedMemory})
+    for (const std::size_t field : {submit, processors, usedMemory, wantedProcessors, wantedTime, wantedMemory})
         if (!(whole.field[field] >= 0)) whole.field[field] = part.field[field];
 }
 
@@ -205,7 +205,7 @@ std::uint32_t SwfReader::addTask(const Job& job, double runtime) {
                                                     : "job";
     DraftTask task{name, kind, runtime, {}, {}};
     if (!std::isnan(width)) task.cores = width;
-    const double kilobytes = job.field[memory] > 0 ? job.field[memory] : job.field[wantedMemory];
+    const double kilobytes = job.field[usedMemory] > 0 ? job.field[usedMemory] : job.field[wantedMemory];
     if (kilobytes > 0 && !std::isnan(width)) task.memory = kilobytes * 1024 * width;
     task.release = job.known(submit);
     const std::uint32_t number = draft_.addTask(task);
@@ -334,8 +334,8 @@ public:
                 keys = keys || line.find(':') != std::string_view::npos;
                 continue;
             }
-            const auto fields = words(line, kFields + 1);
-            return (keys || fields.size() == kFields) && std::all_of(fields.begin(), fields.end(), isNumber);
+            const auto fields = words(line, kSwfFields + 1);
+            return (keys || fields.size() == kSwfFields) && std::all_of(fields.begin(), fields.end(), isNumber);
         }
         return keys;
     }

@@ -39,7 +39,7 @@ private:
         planned_ = Time::never();
         for (const NodeId node : view.estimate.workers())
             if (idle().has(node) && asks(view, node, from)) serve(view, node);
-        plan(view);
+        awaitHeartbeat(view);
     }
     // The node's first heartbeat at or after `from`.
     [[nodiscard]] Time heartbeat(const View& view, NodeId node, Time from) const {
@@ -72,7 +72,7 @@ private:
         }
     }
     // Tasks wait: the next heartbeat of a node that could take one.
-    void plan(const View& view) {
+    void awaitHeartbeat(const View& view) {
         for (const NodeId node : view.estimate.workers()) {
             const auto fits = [&](TaskId task) { return idle().fits(task, node); };
             if (!idle().has(node) || !pending_->first(node, Locality::any, idle().widest(node), fits).task.valid()) continue;

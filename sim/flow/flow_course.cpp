@@ -5,7 +5,6 @@
 namespace loom {
 
 namespace {
-constexpr double kEndless = 1e300;  // B: what is left of a flow does not enter its rate
 }
 
 Result<FlowCourse> FlowCourse::make(const Spec& network, const Platform& platform, LinkId watched) {
@@ -67,7 +66,7 @@ void FlowCourse::start(std::uint32_t slot, Time started, Time now) {
     }
     flow.flowing = true;
     flow.wire = demand.wire;
-    model_.flows->add(FlowSpec{FlowId(slot), demand.uses, kEndless, demand.penalty, demand.bound}, now);
+    model_.flows->add(FlowSpec{FlowId(slot), demand.uses, FlowSpec::kEndless, demand.penalty, demand.bound}, now);
     if (flow.share > 0) onLink_.push_back(slot);
 }
 

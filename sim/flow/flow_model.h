@@ -33,6 +33,7 @@ struct Use {
 
 // A flow that has paid its start-up. The uses are a view valid for the call only.
 struct FlowSpec {
+    static constexpr double kEndless = 1e300;  // B, where only rates are asked for: what is left of a flow does not enter its rate
     FlowId id;                   // chosen by the caller, small, reused after removal
     std::span<const Use> uses;   // a resource that occurs twice counts twice
     double work = 0;             // B; zero, or no uses and no bound: through at once

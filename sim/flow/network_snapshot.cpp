@@ -17,7 +17,6 @@ Result<NetworkSnapshot> networkSnapshot(const Spec& spec, const Platform& platfo
         conditions.set(*model, status, at);
         snapshot.bandwidth[status.link.index()] = status.up ? LinkConditions::bandwidth(platform, status) : 0;
     }
-    constexpr double kEndless = 1e300;  // B: what is left of a flow does not enter its rate
     std::vector<bool> flowing;
     for (const ActiveTransfer& transfer : transfers) {
         const FlowId id(snapshot.flows.size());
@@ -26,7 +25,7 @@ Result<NetworkSnapshot> networkSnapshot(const Spec& spec, const Platform& platfo
         const LinkId held = started > at ? LinkId::none() : conditions.holdsBack(demand.uses, started);
         FlowShare share{transfer, started > at, 0, held};
         flowing.push_back(!share.startingUp && !held.valid());
-        if (flowing.back()) model->flows->add(FlowSpec{id, demand.uses, kEndless, demand.penalty, demand.bound}, at);
+        if (flowing.back()) model->flows->add(FlowSpec{id, demand.uses, FlowSpec::kEndless, demand.penalty, demand.bound}, at);
         snapshot.flows.push_back(share);
     }
     for (std::size_t i = 0; i < snapshot.flows.size(); ++i) {
