@@ -354,6 +354,16 @@
         </message>
     </context>
     <context>
+        <name>loom::CardButton</name>
+        <message numerus="yes">
+            <source>%n hand(s)</source>
+            <translation>
+                <numerusform>%n hand</numerusform>
+                <numerusform>%n hands</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>loom::ChangeList</name>
         <message numerus="yes">
             <source>%n change(s)</source>
@@ -404,20 +414,6 @@
     <context>
         <name>loom::DagView</name>
         <message numerus="yes">
-            <source>%Ln task(s) shown as groups</source>
-            <translation>
-                <numerusform>%Ln task shown as groups</numerusform>
-                <numerusform>%Ln tasks shown as groups</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln line(s) between groups left out</source>
-            <translation>
-                <numerusform>%Ln line between groups left out</numerusform>
-                <numerusform>%Ln lines between groups left out</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>%Ln edge(s) from %1 to %2</source>
             <translation>
                 <numerusform>%Ln edge from %1 to %2</numerusform>
@@ -429,6 +425,20 @@
             <translation>
                 <numerusform>%Ln task</numerusform>
                 <numerusform>%Ln tasks</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%Ln task(s) shown as groups</source>
+            <translation>
+                <numerusform>%Ln task shown as groups</numerusform>
+                <numerusform>%Ln tasks shown as groups</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%Ln line(s) between groups left out</source>
+            <translation>
+                <numerusform>%Ln line between groups left out</numerusform>
+                <numerusform>%Ln lines between groups left out</numerusform>
             </translation>
         </message>
     </context>
@@ -527,6 +537,16 @@
             <translation>
                 <numerusform>%n transfer here now</numerusform>
                 <numerusform>%n transfers here now</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>loom::PaneOverlay</name>
+        <message numerus="yes">
+            <source>%n hand(s)</source>
+            <translation>
+                <numerusform>%n hand</numerusform>
+                <numerusform>%n hands</numerusform>
             </translation>
         </message>
     </context>

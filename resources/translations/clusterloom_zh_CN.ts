@@ -825,6 +825,22 @@
             <translation>Clusterloom 平台</translation>
         </message>
         <message>
+            <source>Logs in the Standard Workload Format</source>
+            <translation>标准工作负载格式（SWF）的作业日志</translation>
+        </message>
+        <message>
+            <source>Alibaba batch tasks</source>
+            <translation>阿里巴巴批处理任务</translation>
+        </message>
+        <message>
+            <source>Spark event logs</source>
+            <translation>Spark 事件日志</translation>
+        </message>
+        <message>
+            <source>Dask task streams and Chrome traces</source>
+            <translation>Dask 任务流和 Chrome 跟踪文件</translation>
+        </message>
+        <message>
             <source>Everything that can be opened</source>
             <translation>所有可以打开的文件</translation>
         </message>
@@ -835,6 +851,14 @@
         <message>
             <source>Saved runs</source>
             <translation>运行记录</translation>
+        </message>
+        <message>
+            <source>Lessons</source>
+            <translation>课程</translation>
+        </message>
+        <message>
+            <source>Spreadsheets of tasks</source>
+            <translation>任务电子表格</translation>
         </message>
         <message>
             <source>WfFormat workflows</source>
@@ -859,22 +883,6 @@
         <message>
             <source>Workflows of the Cloud Workflow Simulator</source>
             <translation>Cloud Workflow Simulator 工作流</translation>
-        </message>
-        <message>
-            <source>Logs in the Standard Workload Format</source>
-            <translation>标准工作负载格式（SWF）的作业日志</translation>
-        </message>
-        <message>
-            <source>Alibaba batch tasks</source>
-            <translation>阿里巴巴批处理任务</translation>
-        </message>
-        <message>
-            <source>Spark event logs</source>
-            <translation>Spark 事件日志</translation>
-        </message>
-        <message>
-            <source>Dask task streams and Chrome traces</source>
-            <translation>Dask 任务流和 Chrome 跟踪文件</translation>
         </message>
         <message>
             <source>Task lists</source>
@@ -919,6 +927,10 @@
             <source>%1 (first: %2)</source>
             <translation>%1（第一个：%2）</translation>
         </message>
+        <message>
+            <source>and %1 more</source>
+            <translation>另有 %1 条</translation>
+        </message>
         <message numerus="yes">
             <source>%n task(s)</source>
             <translation>
@@ -946,6 +958,25 @@
             <translation>
                 <numerusform>记录了 %n 台机器</numerusform>
             </translation>
+        </message>
+    </context>
+    <context>
+        <name>LessonCard</name>
+        <message>
+            <source>%1 min</source>
+            <translation>%1 分钟</translation>
+        </message>
+        <message>
+            <source>✓ done</source>
+            <translation>✓ 已学完</translation>
+        </message>
+        <message>
+            <source>step %1 of %2</source>
+            <translation>第 %1 步，共 %2 步</translation>
+        </message>
+        <message>
+            <source>▶ Go on</source>
+            <translation>▶ 继续</translation>
         </message>
     </context>
     <context>
@@ -1078,6 +1109,34 @@
         <message>
             <source>tasks</source>
             <translation>任务数</translation>
+        </message>
+        <message>
+            <source>images</source>
+            <translation>图像数</translation>
+        </message>
+        <message>
+            <source>partitions</source>
+            <translation>分区数</translation>
+        </message>
+        <message>
+            <source>bytes</source>
+            <translation>数据量</translation>
+        </message>
+        <message>
+            <source>width</source>
+            <translation>宽度</translation>
+        </message>
+        <message>
+            <source>stages</source>
+            <translation>阶段数</translation>
+        </message>
+        <message>
+            <source>load</source>
+            <translation>负载</translation>
+        </message>
+        <message>
+            <source>pieces</source>
+            <translation>分块数</translation>
         </message>
         <message>
             <source>work</source>
@@ -1542,6 +1601,14 @@
             <translation>通常用时 %1；每 20 晚有 19 晚不超过 %2。</translation>
         </message>
         <message>
+            <source>No number of nodes finishes within %1.</source>
+            <translation>节点再多也无法在 %1 内完成。</translation>
+        </message>
+        <message>
+            <source>The longest chain of tasks that wait for each other takes %1. Only shorter tasks or faster cores help.</source>
+            <translation>最长的一条任务依赖链就要 %1。只能缩短任务或换更快的核心。</translation>
+        </message>
+        <message>
             <source>No size up to %1 is enough.</source>
             <translation>试到 %1 仍然不够。</translation>
         </message>
@@ -1600,8 +1667,24 @@
             <translation>每列 %1 晚。%2：按时完成的比例在 %3 到 %4 之间（95% 置信区间）。</translation>
         </message>
         <message>
-            <source>To vary size or links, this cluster's nodes are put on one switch.</source>
-            <translation>改变规模或链路时，这个集群的节点改接到同一台交换机上。</translation>
+            <source>Durations in a file count for cores of 1 Gflop/s; these have %1.</source>
+            <translation>文件中的耗时按 1 Gflop/s 的核心计；这些核心的速度是 %1。</translation>
+        </message>
+        <message>
+            <source>Memory is taken to be unlimited; a task needs up to %1.</source>
+            <translation>内存按不限计算；单个任务最多需要 %1。</translation>
+        </message>
+        <message>
+            <source>Transfers take the shortest routes, not this cluster's own.</source>
+            <translation>传输走最短路径，而不是这个集群自己的路由。</translation>
+        </message>
+        <message>
+            <source>A node has %1 and %2.</source>
+            <translation>每个节点有 %1和 %2 内存。</translation>
+        </message>
+        <message>
+            <source>A node has %1.</source>
+            <translation>每个节点有 %1。</translation>
         </message>
         <message>
             <source>Job</source>
@@ -1616,8 +1699,8 @@
             <translation>每个节点每小时 %1，计费到作业完成为止。</translation>
         </message>
         <message>
-            <source>Added nodes are like today's. The scenario's own failures stay where their node or link does.</source>
-            <translation>新增节点与现有节点相同。场景中的故障只要所涉节点或链路还在，就照常发生。</translation>
+            <source>Added nodes repeat today's, with their failure rates. A crash at a stated time is not repeated.</source>
+            <translation>新增节点与现有节点相同，故障率也相同；指定时刻的崩溃不重复。</translation>
         </message>
         <message>
             <source>Random failures of every node</source>
@@ -2013,12 +2096,12 @@
             <translation>等待前驱</translation>
         </message>
         <message>
-            <source>Waiting for data</source>
-            <translation>接收输入</translation>
-        </message>
-        <message>
             <source>Ready</source>
             <translation>就绪</translation>
+        </message>
+        <message>
+            <source>Waiting for data</source>
+            <translation>接收输入</translation>
         </message>
         <message>
             <source>Running</source>
@@ -2170,12 +2253,12 @@
             </translation>
         </message>
         <message>
-            <source>The cores are %1 busy.</source>
-            <translation>核心利用率为 %1。</translation>
-        </message>
-        <message>
             <source>Its workers had a task %1 of the time.</source>
             <translation>工作线程有 %1 的时间在处理任务。</translation>
+        </message>
+        <message>
+            <source>The cores are %1 busy.</source>
+            <translation>核心利用率为 %1。</translation>
         </message>
         <message>
             <source>The real run of %1 took %2.</source>
@@ -2232,6 +2315,10 @@
         <message>
             <source>Only in the other run: %1</source>
             <translation>只在另一次运行中：%1</translation>
+        </message>
+        <message>
+            <source>The scheduler planned %1.</source>
+            <translation>调度器原本预计 %1。</translation>
         </message>
         <message>
             <source>%1.</source>
@@ -2730,16 +2817,16 @@
             <translation>丢失</translation>
         </message>
         <message>
+            <source>waiting for data</source>
+            <translation>接收输入</translation>
+        </message>
+        <message>
             <source>stopped</source>
             <translation>被停止</translation>
         </message>
         <message>
             <source>a program computes</source>
             <translation>程序在计算</translation>
-        </message>
-        <message>
-            <source>waiting for data</source>
-            <translation>接收输入</translation>
         </message>
         <message>
             <source>backup copy</source>
@@ -3429,10 +3516,6 @@
             <translation>原有集群</translation>
         </message>
         <message>
-            <source>%1, on one switch</source>
-            <translation>%1，接在同一台交换机上</translation>
-        </message>
-        <message>
             <source>%1 (%2 to %3)</source>
             <translation>%1（%2 至 %3）</translation>
         </message>
@@ -3509,6 +3592,10 @@
             <translation>有 %1 个调度器运行失败，不计名次。</translation>
         </message>
         <message>
+            <source>First failure: %1.</source>
+            <translation>首次失败：%1。</translation>
+        </message>
+        <message>
             <source>Pairs of case and seed that nobody finished, left out: %1.</source>
             <translation>有 %1 组算例和种子谁都没跑完，未计入。</translation>
         </message>
@@ -3517,12 +3604,12 @@
             <translation>%1（%2）</translation>
         </message>
         <message>
-            <source>rank %1</source>
-            <translation>第 %1 名</translation>
-        </message>
-        <message>
             <source>%1 on average</source>
             <translation>平均 %1</translation>
+        </message>
+        <message>
+            <source>rank %1</source>
+            <translation>第 %1 名</translation>
         </message>
         <message numerus="yes">
             <source>%n case(s)</source>
@@ -3541,12 +3628,12 @@
             <translation>95% 置信区间（名次经 Holm 校正，百分比未校正）</translation>
         </message>
         <message>
-            <source>makespan, geometric mean; bold on blue: nobody is shown to be faster in this case</source>
-            <translation>完工时间（几何平均）；蓝底粗体：该算例中没有谁显著更快</translation>
-        </message>
-        <message>
             <source>the same result under every seed</source>
             <translation>各种子的结果相同</translation>
+        </message>
+        <message>
+            <source>the seeds change nothing for %1 of %2 schedulers</source>
+            <translation>%2 个调度器中有 %1 个的结果不随种子变化</translation>
         </message>
         <message>
             <source>Ranks</source>
@@ -3585,8 +3672,20 @@
             <translation>失败次数</translation>
         </message>
         <message>
+            <source>Best rank</source>
+            <translation>最好名次</translation>
+        </message>
+        <message>
+            <source>Worst rank</source>
+            <translation>最差名次</translation>
+        </message>
+        <message>
             <source>Who wins where</source>
             <translation>谁在哪里胜出</translation>
+        </message>
+        <message>
+            <source>makespan, geometric mean; framed: the fastest; *: not shown to be slower</source>
+            <translation>完工时间的几何平均；带框：最快；*：差距不显著</translation>
         </message>
         <message>
             <source>Case</source>
@@ -3595,6 +3694,10 @@
         <message>
             <source>Makespan</source>
             <translation>完工时间</translation>
+        </message>
+        <message>
+            <source>percent longer than the fastest (framed), geometric mean; *: not shown to be slower</source>
+            <translation>比最快者（带框）多用时的百分比，几何平均；*：差距不显著</translation>
         </message>
         <message>
             <source>fastest</source>
@@ -3633,6 +3736,10 @@
         <message>
             <source>Start</source>
             <translation>开始</translation>
+        </message>
+        <message>
+            <source>All lessons</source>
+            <translation>全部课程</translation>
         </message>
         <message>
             <source>Cluster</source>
@@ -3745,6 +3852,22 @@
         <message>
             <source>Scenario</source>
             <translation>场景</translation>
+        </message>
+        <message>
+            <source>Look for and try</source>
+            <translation>看什么，试什么</translation>
+        </message>
+        <message>
+            <source>Lesson</source>
+            <translation>课程</translation>
+        </message>
+        <message>
+            <source>Text of the lesson</source>
+            <translation>课文</translation>
+        </message>
+        <message>
+            <source>Runs of the lesson</source>
+            <translation>本课的运行</translation>
         </message>
         <message>
             <source>Three answers</source>
@@ -4116,16 +4239,20 @@ Click for the other formulas.</source>
             <translation>工作负载文件只写了完工时间</translation>
         </message>
         <message>
-            <source>The three answers</source>
-            <translation>三个答案</translation>
+            <source>the workload's file states when %1 of %2 tasks ran</source>
+            <translation>工作负载文件记录了 %2 个任务中 %1 个的运行时刻</translation>
+        </message>
+        <message>
+            <source>planned %1, took %2</source>
+            <translation>预计 %1，实际用了 %2</translation>
+        </message>
+        <message>
+            <source>one worker does every task in turn. With a worker for every task, none waiting for another: %1. On this cluster, tasks waiting for those before them, no schedule is shorter than %2.</source>
+            <translation>由一个工作节点依次完成所有任务的总时间。若每个任务各有一个工作节点，且互不等待：%1。在这个集群上，任务要等待前驱，任何调度方案都不短于 %2。</translation>
         </message>
         <message>
             <source>Formula</source>
             <translation>公式</translation>
-        </message>
-        <message>
-            <source>the workload's file states when %1 of %2 tasks ran</source>
-            <translation>工作负载文件记录了 %2 个任务中 %1 个的运行时刻</translation>
         </message>
         <message>
             <source>Formula for the cluster</source>
@@ -4144,12 +4271,12 @@ Click for the other formulas.</source>
             <translation>实际运行</translation>
         </message>
         <message>
-            <source>one worker does every task in turn. With a worker for every task, none waiting for another: %1. On this cluster, tasks waiting for those before them, no schedule is shorter than %2.</source>
-            <translation>由一个工作节点依次完成所有任务的总时间。若每个任务各有一个工作节点，且互不等待：%1。在这个集群上，任务要等待前驱，任何调度方案都不短于 %2。</translation>
-        </message>
-        <message>
             <source>predicted from its own task times: %1 (%2)</source>
             <translation>按实测的任务耗时预测：%1（%2）</translation>
+        </message>
+        <message>
+            <source>The three answers</source>
+            <translation>三个答案</translation>
         </message>
     </context>
     <context>
@@ -4317,6 +4444,10 @@ Click for the other formulas.</source>
             <source>Your job takes %1 on this cluster.</source>
             <translation>你的作业在这个集群上用时 %1。</translation>
         </message>
+        <message>
+            <source>Before “%1” it took %2.</source>
+            <translation>“%1”之前用时 %2。</translation>
+        </message>
         <message numerus="yes">
             <source>%n change(s) ago it took %1.</source>
             <translation>
@@ -4331,10 +4462,6 @@ Click for the other formulas.</source>
             <source>Before the last change it took %1.</source>
             <translation>上一次修改之前用时 %1。</translation>
         </message>
-        <message>
-            <source>Before “%1” it took %2.</source>
-            <translation>“%1”之前用时 %2。</translation>
-        </message>
     </context>
     <context>
         <name>loom::Canvas</name>
@@ -4345,6 +4472,15 @@ Click for the other formulas.</source>
         <message>
             <source>Show as a table</source>
             <translation>以表格显示</translation>
+        </message>
+    </context>
+    <context>
+        <name>loom::CardButton</name>
+        <message numerus="yes">
+            <source>%n hand(s)</source>
+            <translation>
+                <numerusform>%n 人</numerusform>
+            </translation>
         </message>
     </context>
     <context>
@@ -4398,16 +4534,24 @@ Click for the other formulas.</source>
             <translation>吞吐量与利用率随时间的变化</translation>
         </message>
         <message>
-            <source>Tasks per second</source>
-            <translation>每秒完成的任务数</translation>
-        </message>
-        <message>
             <source>Busy cores</source>
             <translation>核心利用率</translation>
         </message>
         <message>
+            <source>Waiting tasks</source>
+            <translation>排队的任务</translation>
+        </message>
+        <message>
+            <source>Tasks per second</source>
+            <translation>每秒完成的任务数</translation>
+        </message>
+        <message>
             <source>dashed: the run compared with</source>
             <translation>虚线：用于对比的运行</translation>
+        </message>
+        <message>
+            <source>At %1: %2 tasks wait, %3 of the cores busy</source>
+            <translation>%1 时：%2 个任务在排队，%3 的核心忙碌</translation>
         </message>
         <message>
             <source>At %1: %2 tasks per second, %3 of the cores busy</source>
@@ -4421,6 +4565,10 @@ Click for the other formulas.</source>
     <context>
         <name>loom::ClusterDraft</name>
         <message>
+            <source>The cluster has no nodes yet.</source>
+            <translation>集群还没有节点。</translation>
+        </message>
+        <message>
             <source>A drawing cannot hold all rules of this platform. Once it is edited directly, every transfer takes one fixed shortest route and every node with cores computes, so times may differ.</source>
             <translation>图中无法保留这个平台的全部规则。直接编辑之后，每次传输都走一条固定的最短路径，有核心的节点都参与计算，用时可能不同。</translation>
         </message>
@@ -4433,6 +4581,12 @@ Click for the other formulas.</source>
         <message>
             <source>%1 of inputs</source>
             <translation>输入数据 %1</translation>
+        </message>
+        <message numerus="yes">
+            <source>%Ln node(s)</source>
+            <translation>
+                <numerusform>%Ln 个节点</numerusform>
+            </translation>
         </message>
         <message>
             <source>Drop it here: it joins %1</source>
@@ -4461,16 +4615,6 @@ Click for the other formulas.</source>
         <message>
             <source>make a copy of this rack</source>
             <translation>复制这个机架</translation>
-        </message>
-        <message>
-            <source>The cluster has no nodes yet.</source>
-            <translation>集群还没有节点。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln node(s)</source>
-            <translation>
-                <numerusform>%Ln 个节点</numerusform>
-            </translation>
         </message>
         <message>
             <source>Links: %1</source>
@@ -4831,20 +4975,12 @@ Click for the other formulas.</source>
     <context>
         <name>loom::CompareView</name>
         <message>
-            <source>&amp;Linked</source>
-            <translation>联动(&amp;L)</translation>
+            <source>Timelines only</source>
+            <translation>只看时间线</translation>
         </message>
         <message>
-            <source>&amp;Add a pane</source>
-            <translation>添加窗格(&amp;A)</translation>
-        </message>
-        <message>
-            <source>One cursor, zoom and selection for all panes (L)</source>
-            <translation>所有窗格共用光标、缩放与选择（L）</translation>
-        </message>
-        <message>
-            <source>The scheduler of a pane places all workloads. Choose a run to see each under its own.</source>
-            <translation>窗格的调度器负责全部工作负载。选择一次运行，可以看到它们各用自己调度器的结果。</translation>
+            <source>Table</source>
+            <translation>表格</translation>
         </message>
         <message>
             <source>Where they part</source>
@@ -4855,12 +4991,8 @@ Click for the other formulas.</source>
             <translation>比值</translation>
         </message>
         <message>
-            <source>Timelines only</source>
-            <translation>只看时间线</translation>
-        </message>
-        <message>
-            <source>Table</source>
-            <translation>表格</translation>
+            <source>&amp;Add a pane</source>
+            <translation>添加窗格(&amp;A)</translation>
         </message>
         <message>
             <source>Two to sixteen runs stand here on one time scale. Open a scenario first (Ctrl+O).</source>
@@ -4871,8 +5003,20 @@ Click for the other formulas.</source>
             <translation>并排对比多次运行</translation>
         </message>
         <message>
+            <source>&amp;Linked</source>
+            <translation>联动(&amp;L)</translation>
+        </message>
+        <message>
+            <source>One cursor, zoom and selection for all panes (L)</source>
+            <translation>所有窗格共用光标、缩放与选择（L）</translation>
+        </message>
+        <message>
             <source>Another scheduler beside these, sixteen at most</source>
             <translation>再添加一个调度器，最多十六个</translation>
+        </message>
+        <message>
+            <source>The scheduler of a pane places all workloads. Choose a run to see each under its own.</source>
+            <translation>窗格的调度器负责全部工作负载。选择一次运行，可以看到它们各用自己调度器的结果。</translation>
         </message>
         <message>
             <source>No divergent decision after this.</source>
@@ -4885,18 +5029,6 @@ Click for the other formulas.</source>
     </context>
     <context>
         <name>loom::ComparedRunsModel</name>
-        <message>
-            <source>does not end</source>
-            <translation>未能完成</translation>
-        </message>
-        <message>
-            <source>simulating …</source>
-            <translation>正在仿真…</translation>
-        </message>
-        <message>
-            <source>✓ shortest</source>
-            <translation>✓ 最短</translation>
-        </message>
         <message>
             <source>Run</source>
             <translation>运行</translation>
@@ -4916,6 +5048,18 @@ Click for the other formulas.</source>
         <message>
             <source>Data moved</source>
             <translation>传输量</translation>
+        </message>
+        <message>
+            <source>does not end</source>
+            <translation>未能完成</translation>
+        </message>
+        <message>
+            <source>simulating …</source>
+            <translation>正在仿真…</translation>
+        </message>
+        <message>
+            <source>✓ shortest</source>
+            <translation>✓ 最短</translation>
         </message>
     </context>
     <context>
@@ -4960,6 +5104,61 @@ Click for the other formulas.</source>
         </message>
     </context>
     <context>
+        <name>loom::CoursePage</name>
+        <message>
+            <source>Lessons</source>
+            <translation>课程</translation>
+        </message>
+        <message>
+            <source>‹ Start page</source>
+            <translation>‹ 开始页</translation>
+        </message>
+        <message>
+            <source>Open a lesson's file…</source>
+            <translation>打开课程文件…</translation>
+        </message>
+        <message>
+            <source>A term in %1 lessons.</source>
+            <translation>一个学期，%1 节课。</translation>
+        </message>
+        <message>
+            <source>You have done %1 of %2 lessons.</source>
+            <translation>共 %2 课，你已学完 %1 课。</translation>
+        </message>
+        <message>
+            <source>Guess first, then watch what happens. You may take them in any order.</source>
+            <translation>先猜一猜，再看结果。顺序可以自己定。</translation>
+        </message>
+        <message>
+            <source>Go on with lesson %1</source>
+            <translation>继续第 %1 课</translation>
+        </message>
+        <message>
+            <source>Begin lesson %1</source>
+            <translation>开始第 %1 课</translation>
+        </message>
+        <message>
+            <source>Week %1 · %2</source>
+            <translation>第 %1 周 · %2</translation>
+        </message>
+        <message>
+            <source>Weeks %1 · %2</source>
+            <translation>第 %1 周 · %2</translation>
+        </message>
+        <message>
+            <source>Still to come</source>
+            <translation>尚未推出</translation>
+        </message>
+        <message>
+            <source>Still to come: %1</source>
+            <translation>待补充：%1</translation>
+        </message>
+        <message>
+            <source>Builds on: %1</source>
+            <translation>先修课：%1</translation>
+        </message>
+    </context>
+    <context>
         <name>loom::DagView</name>
         <message>
             <source>Group automatically</source>
@@ -4990,8 +5189,16 @@ Click for the other formulas.</source>
             <translation>关键路径</translation>
         </message>
         <message>
-            <source>makespan %1</source>
-            <translation>完工时间 %1</translation>
+            <source>The task graph appears here.
+Open a scenario or a workflow file (Ctrl+O), or drop one on the window.</source>
+            <translation>任务图将显示在这里。
+打开场景或工作流文件（Ctrl+O），或把文件拖到窗口上。</translation>
+        </message>
+        <message>
+            <source>The file is read and the scheduler plans…
+This takes a while for many tasks; Ctrl+. cancels it.</source>
+            <translation>正在读取文件，调度器正在制定方案…
+任务很多时需要一些时间；按 Ctrl+. 取消。</translation>
         </message>
         <message>
             <source>Arranging the tasks…</source>
@@ -5006,16 +5213,56 @@ Click for the other formulas.</source>
             <translation>%1 时的任务图</translation>
         </message>
         <message>
-            <source>The file is read and the scheduler plans…
-This takes a while for many tasks; Ctrl+. cancels it.</source>
-            <translation>正在读取文件，调度器正在制定方案…
-任务很多时需要一些时间；按 Ctrl+. 取消。</translation>
+            <source>makespan %1</source>
+            <translation>完工时间 %1</translation>
         </message>
         <message>
-            <source>The task graph appears here.
-Open a scenario or a workflow file (Ctrl+O), or drop one on the window.</source>
-            <translation>任务图将显示在这里。
-打开场景或工作流文件（Ctrl+O），或把文件拖到窗口上。</translation>
+            <source>from %1 to %2</source>
+            <translation>从 %1 到 %2</translation>
+        </message>
+        <message>
+            <source>Double-click or Enter opens the group.</source>
+            <translation>双击或按 Enter 展开这一组。</translation>
+        </message>
+        <message numerus="yes">
+            <source>%Ln edge(s) from %1 to %2</source>
+            <translation>
+                <numerusform>从 %1 到 %2 有 %Ln 条边</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Task or group</source>
+            <translation>任务或分组</translation>
+        </message>
+        <message>
+            <source>State</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>Node</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>Since</source>
+            <translation>起始时刻</translation>
+        </message>
+        <message>
+            <source>Attempts</source>
+            <translation>尝试次数</translation>
+        </message>
+        <message>
+            <source>Kind</source>
+            <translation>类别</translation>
+        </message>
+        <message>
+            <source>Predecessors</source>
+            <translation>前驱</translation>
+        </message>
+        <message numerus="yes">
+            <source>%Ln task(s)</source>
+            <translation>
+                <numerusform>%Ln 个任务</numerusform>
+            </translation>
         </message>
         <message>
             <source>Task graph</source>
@@ -5075,54 +5322,6 @@ Open a scenario or a workflow file (Ctrl+O), or drop one on the window.</source>
             <source>%Ln line(s) between groups left out</source>
             <translation>
                 <numerusform>省略了 %Ln 条组间连线</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>from %1 to %2</source>
-            <translation>从 %1 到 %2</translation>
-        </message>
-        <message>
-            <source>Double-click or Enter opens the group.</source>
-            <translation>双击或按 Enter 展开这一组。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln edge(s) from %1 to %2</source>
-            <translation>
-                <numerusform>从 %1 到 %2 有 %Ln 条边</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Task or group</source>
-            <translation>任务或分组</translation>
-        </message>
-        <message>
-            <source>State</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>Node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Since</source>
-            <translation>起始时刻</translation>
-        </message>
-        <message>
-            <source>Attempts</source>
-            <translation>尝试次数</translation>
-        </message>
-        <message>
-            <source>Kind</source>
-            <translation>类别</translation>
-        </message>
-        <message>
-            <source>Predecessors</source>
-            <translation>前驱</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln 个任务</numerusform>
             </translation>
         </message>
     </context>
@@ -5392,6 +5591,18 @@ Open a scenario or a workflow file (Ctrl+O), or drop one on the window.</source>
             <translation>要导出的内容</translation>
         </message>
         <message>
+            <source>Copied.</source>
+            <translation>已复制。</translation>
+        </message>
+        <message>
+            <source>Saved %1.</source>
+            <translation>已保存 %1。</translation>
+        </message>
+        <message>
+            <source>Stopped: nothing was written.</source>
+            <translation>已停止：没有写入任何内容。</translation>
+        </message>
+        <message>
             <source>&amp;Export</source>
             <translation>导出(&amp;E)</translation>
         </message>
@@ -5410,34 +5621,6 @@ Open a scenario or a workflow file (Ctrl+O), or drop one on the window.</source>
         <message>
             <source>Copies the picture or the table to the clipboard</source>
             <translation>把图片或表格复制到剪贴板</translation>
-        </message>
-        <message>
-            <source>These files are there already. Replace them?</source>
-            <translation>以下文件已存在。要替换吗？</translation>
-        </message>
-        <message>
-            <source>The figure is being computed…</source>
-            <translation>正在计算插图…</translation>
-        </message>
-        <message>
-            <source>also writes %1</source>
-            <translation>同时写入 %1</translation>
-        </message>
-        <message>
-            <source>the command cannot repeat what was measured beyond the real run's schedule</source>
-            <translation>命令只能重现实际运行的时间线，不能重现其他实测结果</translation>
-        </message>
-        <message>
-            <source>Copying…</source>
-            <translation>正在复制…</translation>
-        </message>
-        <message>
-            <source>Stopping …</source>
-            <translation>正在停止…</translation>
-        </message>
-        <message>
-            <source>Stopped: nothing was written.</source>
-            <translation>已停止：没有写入任何内容。</translation>
         </message>
         <message>
             <source>Format</source>
@@ -5516,16 +5699,32 @@ Open a scenario or a workflow file (Ctrl+O), or drop one on the window.</source>
             <translation>存放表格的文件夹</translation>
         </message>
         <message>
+            <source>These files are there already. Replace them?</source>
+            <translation>以下文件已存在。要替换吗？</translation>
+        </message>
+        <message>
+            <source>The figure is being computed…</source>
+            <translation>正在计算插图…</translation>
+        </message>
+        <message>
+            <source>also writes %1</source>
+            <translation>同时写入 %1</translation>
+        </message>
+        <message>
+            <source>the command cannot repeat what was measured beyond the real run's schedule</source>
+            <translation>命令只能重现实际运行的时间线，不能重现其他实测结果</translation>
+        </message>
+        <message>
+            <source>Copying…</source>
+            <translation>正在复制…</translation>
+        </message>
+        <message>
             <source>Writing %1 …</source>
             <translation>正在写入 %1…</translation>
         </message>
         <message>
-            <source>Copied.</source>
-            <translation>已复制。</translation>
-        </message>
-        <message>
-            <source>Saved %1.</source>
-            <translation>已保存 %1。</translation>
+            <source>Stopping …</source>
+            <translation>正在停止…</translation>
         </message>
     </context>
     <context>
@@ -5799,6 +5998,10 @@ Open a scenario or a workflow file (Ctrl+O), or drop one on the window.</source>
             <source>smallest text %1 pt</source>
             <translation>最小字号 %1 pt</translation>
         </message>
+        <message>
+            <source>too small for print: make the figure larger</source>
+            <translation>文字太小，不适合印刷：请加大图的尺寸</translation>
+        </message>
     </context>
     <context>
         <name>loom::FlowTableModel</name>
@@ -5893,6 +6096,73 @@ every %2</source>
         <message>
             <source>%L1 of %L2 done</source>
             <translation>已完成 %L1/%L2</translation>
+        </message>
+    </context>
+    <context>
+        <name>loom::GuessForm</name>
+        <message>
+            <source>How sure?</source>
+            <translation>有多大把握？</translation>
+        </message>
+        <message>
+            <source>That is right. Now watch it happen.</source>
+            <translation>猜对了。来看看它是怎么发生的。</translation>
+        </message>
+        <message>
+            <source>Not yet. Try another number, or see what happens.</source>
+            <translation>还不对。换个数再试，或者直接揭晓。</translation>
+        </message>
+        <message>
+            <source>Your guess</source>
+            <translation>你猜是多少</translation>
+        </message>
+        <message>
+            <source>Am I close?</source>
+            <translation>接近了吗？</translation>
+        </message>
+        <message>
+            <source>Not at all</source>
+            <translation>没把握</translation>
+        </message>
+        <message>
+            <source>Fairly</source>
+            <translation>有一些</translation>
+        </message>
+        <message>
+            <source>Very</source>
+            <translation>很有把握</translation>
+        </message>
+        <message>
+            <source>In class: count hands (F4)</source>
+            <translation>课堂上：统计举手（F4）</translation>
+        </message>
+        <message>
+            <source>One less</source>
+            <translation>减一人</translation>
+        </message>
+        <message>
+            <source>Enter counts a hand; “12 x 5” counts five for 12.</source>
+            <translation>按 Enter 记一人；“12 x 5”表示五人猜 12。</translation>
+        </message>
+        <message>
+            <source>Each press of 1 to %1 counts a hand.</source>
+            <translation>按 1 到 %1，每按一次记一人。</translation>
+        </message>
+        <message>
+            <source>Backspace takes one back. So far: %1.</source>
+            <translation>按 Backspace 撤回一人。已记 %1 人。</translation>
+        </message>
+        <message>
+            <source>Type a number, such as %1.</source>
+            <translation>请输入一个数，例如 %1。</translation>
+        </message>
+        <message>
+            <source>Choose an answer first.</source>
+            <translation>先选一个答案。</translation>
+        </message>
+        <message>
+            <source>Say how sure you are (F3), or press again to go on without.</source>
+            <translation>选一下有多大把握（F3）；不想选就再按一次。</translation>
         </message>
     </context>
     <context>
@@ -6177,6 +6447,18 @@ every %2</source>
             <translation>完工时间</translation>
         </message>
         <message>
+            <source>Planned</source>
+            <translation>预计完工时间</translation>
+        </message>
+        <message>
+            <source>Mean response</source>
+            <translation>平均周转时间</translation>
+        </message>
+        <message>
+            <source>p99 response</source>
+            <translation>p99 周转时间</translation>
+        </message>
+        <message>
             <source>Lower bound</source>
             <translation>下界</translation>
         </message>
@@ -6241,6 +6523,57 @@ every %2</source>
         <message>
             <source>For the stated work on the scenario's cluster.</source>
             <translation>针对场景中的集群和给定的计算量。</translation>
+        </message>
+    </context>
+    <context>
+        <name>loom::LessonColumn</name>
+        <message>
+            <source>Read on ↓</source>
+            <translation>往下读 ↓</translation>
+        </message>
+        <message>
+            <source>▶ Play</source>
+            <translation>▶ 播放</translation>
+        </message>
+        <message>
+            <source>Show me</source>
+            <translation>演示给我看</translation>
+        </message>
+        <message>
+            <source>A hint</source>
+            <translation>提示</translation>
+        </message>
+        <message>
+            <source>‹ Back</source>
+            <translation>‹ 上一步</translation>
+        </message>
+        <message>
+            <source>Text of the lesson</source>
+            <translation>课文</translation>
+        </message>
+        <message>
+            <source>Lesson %1 · %2</source>
+            <translation>第 %1 课 · %2</translation>
+        </message>
+        <message>
+            <source>%1 of %2</source>
+            <translation>%1 / %2</translation>
+        </message>
+        <message>
+            <source>▶ Show what happens</source>
+            <translation>▶ 揭晓</translation>
+        </message>
+        <message>
+            <source>Guess first</source>
+            <translation>先猜一猜</translation>
+        </message>
+        <message>
+            <source>Finish</source>
+            <translation>结束本课</translation>
+        </message>
+        <message>
+            <source>Next ›</source>
+            <translation>下一步 ›</translation>
         </message>
     </context>
     <context>
@@ -6347,6 +6680,135 @@ every %2</source>
         </message>
     </context>
     <context>
+        <name>loom::LessonPage</name>
+        <message>
+            <source>Open lesson…</source>
+            <translation>打开课程…</translation>
+        </message>
+        <message>
+            <source>All lessons</source>
+            <translation>全部课程</translation>
+        </message>
+        <message>
+            <source>Go on</source>
+            <translation>继续</translation>
+        </message>
+        <message>
+            <source>Go back</source>
+            <translation>后退</translation>
+        </message>
+        <message>
+            <source>Show the answer, play, or go on</source>
+            <translation>揭晓、播放或继续</translation>
+        </message>
+        <message>
+            <source>A hint</source>
+            <translation>提示</translation>
+        </message>
+        <message>
+            <source>How sure?</source>
+            <translation>有多大把握？</translation>
+        </message>
+        <message>
+            <source>Count hands</source>
+            <translation>统计举手</translation>
+        </message>
+        <message>
+            <source>Take back a hand or a change</source>
+            <translation>撤回一次举手或改动</translation>
+        </message>
+        <message>
+            <source>Redo the change</source>
+            <translation>重做改动</translation>
+        </message>
+        <message>
+            <source>Play or pause</source>
+            <translation>播放或暂停</translation>
+        </message>
+        <message>
+            <source>To the start</source>
+            <translation>回到开头</translation>
+        </message>
+        <message>
+            <source>To the end</source>
+            <translation>跳到结尾</translation>
+        </message>
+        <message>
+            <source>Event back</source>
+            <translation>上一个事件</translation>
+        </message>
+        <message>
+            <source>Event forward</source>
+            <translation>下一个事件</translation>
+        </message>
+        <message>
+            <source>To a time</source>
+            <translation>跳到某一时刻</translation>
+        </message>
+        <message>
+            <source>No lesson is open.</source>
+            <translation>还没有打开课程。</translation>
+        </message>
+        <message>
+            <source>This lesson cannot be played. It opens as soon as its file is mended.</source>
+            <translation>这一课无法播放。文件改好后会自动打开。</translation>
+        </message>
+        <message>
+            <source>Opening the lesson…</source>
+            <translation>正在打开课程…</translation>
+        </message>
+        <message>
+            <source>Enter shows the answer</source>
+            <translation>Enter 揭晓</translation>
+        </message>
+        <message>
+            <source>Space shows the answer</source>
+            <translation>空格键揭晓</translation>
+        </message>
+        <message>
+            <source>Space goes on</source>
+            <translation>空格键继续</translation>
+        </message>
+        <message>
+            <source>Space plays or pauses</source>
+            <translation>空格键播放或暂停</translation>
+        </message>
+        <message>
+            <source>F11 fills the screen</source>
+            <translation>F11 全屏</translation>
+        </message>
+        <message>
+            <source>Esc leaves the lesson</source>
+            <translation>Esc 退出本课</translation>
+        </message>
+    </context>
+    <context>
+        <name>loom::LessonPlayer</name>
+        <message>
+            <source>The run cannot be changed at this point of the lesson.</source>
+            <translation>课程的这一步不能改动运行。</translation>
+        </message>
+        <message>
+            <source>%1 has no step %2; its last is %3.</source>
+            <translation>%1 没有第 %2 步，最后一步是第 %3 步。</translation>
+        </message>
+        <message>
+            <source>your changes</source>
+            <translation>你的改动</translation>
+        </message>
+        <message>
+            <source>the solution</source>
+            <translation>解法</translation>
+        </message>
+    </context>
+    <context>
+        <name>loom::LessonProgress</name>
+        <message>
+            <source>Your progress is not kept after closing: %1</source>
+            <translation>关闭程序后无法保留你的进度：%1</translation>
+        </message>
+    </context>
+    <context>
         <name>loom::LogModel</name>
         <message>
             <source>since term %1</source>
@@ -6397,6 +6859,14 @@ every %2</source>
         <message>
             <source>The translation for %1 is not there.</source>
             <translation>缺少 %1 的翻译。</translation>
+        </message>
+        <message>
+            <source>No figure is in sight.</source>
+            <translation>当前页面上没有插图。</translation>
+        </message>
+        <message>
+            <source>Copied the figure “%1”.</source>
+            <translation>已复制插图“%1”。</translation>
         </message>
         <message>
             <source>Keyboard shortcuts</source>
@@ -6463,6 +6933,94 @@ every %2</source>
             <translation>一个场景，三个答案：公式、集群仿真，以及在本机线程上的实际运行。&lt;br&gt;&lt;br&gt;本软件是自由软件，遵循 GNU 通用公共许可证第 3 版或更高版本。</translation>
         </message>
         <message>
+            <source>Open lesson</source>
+            <translation>打开课程</translation>
+        </message>
+        <message>
+            <source>Lessons (*.md)</source>
+            <translation>课程 (*.md)</translation>
+        </message>
+        <message>
+            <source>&amp;Lesson</source>
+            <translation>课程(&amp;L)</translation>
+        </message>
+        <message>
+            <source>&amp;All lessons</source>
+            <translation>全部课程(&amp;A)</translation>
+        </message>
+        <message>
+            <source>&amp;Back to the lesson</source>
+            <translation>回到本课(&amp;B)</translation>
+        </message>
+        <message>
+            <source>&amp;Keys</source>
+            <translation>按键(&amp;K)</translation>
+        </message>
+        <message>
+            <source>&amp;Save my answers…</source>
+            <translation>保存我的答案(&amp;S)…</translation>
+        </message>
+        <message>
+            <source>Start a&amp;gain…</source>
+            <translation>重新开始(&amp;G)…</translation>
+        </message>
+        <message>
+            <source>Open a &amp;copy of the run</source>
+            <translation>打开这次运行的副本(&amp;C)</translation>
+        </message>
+        <message>
+            <source>Page to &amp;print: questions only…</source>
+            <translation>打印用页面：只有题目(&amp;P)…</translation>
+        </message>
+        <message>
+            <source>Page to print: with s&amp;olutions…</source>
+            <translation>打印用页面：附答案(&amp;O)…</translation>
+        </message>
+        <message>
+            <source>&amp;Export for a browser…</source>
+            <translation>导出为网页(&amp;E)…</translation>
+        </message>
+        <message>
+            <source>&amp;Leave the lesson</source>
+            <translation>退出本课(&amp;L)</translation>
+        </message>
+        <message>
+            <source>Lesson: %1</source>
+            <translation>课程：%1</translation>
+        </message>
+        <message>
+            <source>Start again</source>
+            <translation>重新开始</translation>
+        </message>
+        <message>
+            <source>Your guesses in this lesson will be forgotten. Start again?</source>
+            <translation>你在这一课猜过的答案都会清除。要重新开始吗？</translation>
+        </message>
+        <message>
+            <source>Guess first: a copy would show the answer.</source>
+            <translation>先猜一猜：打开副本就看到答案了。</translation>
+        </message>
+        <message>
+            <source>This is a copy. Lesson › Back to the lesson goes on where you were.</source>
+            <translation>这是副本。选择“课程 › 回到本课”可以接着学。</translation>
+        </message>
+        <message>
+            <source>Save my answers</source>
+            <translation>保存我的答案</translation>
+        </message>
+        <message>
+            <source>Your name, for your teacher. Nothing is sent anywhere.</source>
+            <translation>填上你的名字，方便老师辨认。程序不会发送任何内容。</translation>
+        </message>
+        <message>
+            <source>Save as</source>
+            <translation>另存为</translation>
+        </message>
+        <message>
+            <source>Saved as %1.</source>
+            <translation>已保存为 %1。</translation>
+        </message>
+        <message>
             <source>&amp;File</source>
             <translation>文件(&amp;F)</translation>
         </message>
@@ -6473,6 +7031,10 @@ every %2</source>
         <message>
             <source>Open &amp;platform…</source>
             <translation>打开平台(&amp;P)…</translation>
+        </message>
+        <message>
+            <source>Open &amp;lesson…</source>
+            <translation>打开课程(&amp;L)…</translation>
         </message>
         <message>
             <source>Open &amp;recent</source>
@@ -6521,6 +7083,10 @@ every %2</source>
         <message>
             <source>&amp;Redo</source>
             <translation>重做(&amp;R)</translation>
+        </message>
+        <message>
+            <source>&amp;Paste tasks from a spreadsheet</source>
+            <translation>从电子表格粘贴任务(&amp;P)</translation>
         </message>
         <message>
             <source>&amp;Find a command, task or node…</source>
@@ -6589,6 +7155,38 @@ every %2</source>
         <message>
             <source>&amp;About Clusterloom</source>
             <translation>关于 Clusterloom(&amp;A)</translation>
+        </message>
+        <message>
+            <source>Import report…</source>
+            <translation>导入报告…</translation>
+        </message>
+        <message>
+            <source>Workflow or cluster?</source>
+            <translation>工作流还是集群？</translation>
+        </message>
+        <message>
+            <source>%1 holds a workflow and the machines it ran on. Which do you want?</source>
+            <translation>%1 中既有工作流，也有运行它的机器。你要用哪一个？</translation>
+        </message>
+        <message>
+            <source>Open the workflow</source>
+            <translation>打开工作流</translation>
+        </message>
+        <message>
+            <source>Use the machines as the cluster</source>
+            <translation>把这些机器用作集群</translation>
+        </message>
+        <message>
+            <source>Not pasted, line %1</source>
+            <translation>未粘贴，第 %1 行</translation>
+        </message>
+        <message>
+            <source>Not pasted</source>
+            <translation>未粘贴</translation>
+        </message>
+        <message>
+            <source>paste tasks</source>
+            <translation>粘贴任务</translation>
         </message>
         <message>
             <source>Open scenario, workload, saved run or platform</source>
@@ -6683,6 +7281,10 @@ every %2</source>
         <message>
             <source>%1 has changes that are not saved. Save them?</source>
             <translation>%1 有未保存的更改。要保存吗？</translation>
+        </message>
+        <message>
+            <source>Lesson %1</source>
+            <translation>课程 %1</translation>
         </message>
         <message>
             <source>Scheduler %1</source>
@@ -6875,14 +7477,6 @@ every %2</source>
         <message>
             <source>Select a node first, or a task that is placed on one.</source>
             <translation>请先选择一个节点，或一个已分配到节点的任务。</translation>
-        </message>
-        <message>
-            <source>No figure is in sight.</source>
-            <translation>当前页面上没有插图。</translation>
-        </message>
-        <message>
-            <source>Copied the figure “%1”.</source>
-            <translation>已复制插图“%1”。</translation>
         </message>
     </context>
     <context>
@@ -7166,6 +7760,31 @@ every %2</source>
         </message>
     </context>
     <context>
+        <name>loom::PaneOverlay</name>
+        <message numerus="yes">
+            <source>%n hand(s)</source>
+            <translation>
+                <numerusform>%n 人</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>answer %1</source>
+            <translation>选项 %1</translation>
+        </message>
+        <message>
+            <source>your guess: %1</source>
+            <translation>你猜：%1</translation>
+        </message>
+        <message>
+            <source>done at %1</source>
+            <translation>%1 完成</translation>
+        </message>
+        <message>
+            <source>stops at %1</source>
+            <translation>%1 停止</translation>
+        </message>
+    </context>
+    <context>
         <name>loom::PartingPanel</name>
         <message>
             <source>Previous divergent decision (Shift+N)</source>
@@ -7208,6 +7827,10 @@ every %2</source>
         <message>
             <source>&lt;b&gt;%1&lt;/b&gt; at %2, divergence %3 of %4. %5</source>
             <translation>&lt;b&gt;%1&lt;/b&gt;，%2，第 %3 处分歧，共 %4 处。%5</translation>
+        </message>
+        <message>
+            <source>&lt;b&gt;%1&lt;/b&gt; %2: placed again on %3</source>
+            <translation>&lt;b&gt;%1&lt;/b&gt; %2：再次分配到 %3</translation>
         </message>
         <message>
             <source>&lt;b&gt;%1&lt;/b&gt; %2: first placed on %3</source>
@@ -7267,6 +7890,22 @@ every %2</source>
         <message>
             <source>Nights, at most</source>
             <translation>最多仿真几晚</translation>
+        </message>
+        <message>
+            <source>Cores of a node</source>
+            <translation>每个节点的核数</translation>
+        </message>
+        <message>
+            <source>At least as many as the widest task needs</source>
+            <translation>不能少于单个任务所需的最多核数</translation>
+        </message>
+        <message>
+            <source>Its memory</source>
+            <translation>每个节点的内存</translation>
+        </message>
+        <message>
+            <source>unlimited</source>
+            <translation>不限</translation>
         </message>
         <message>
             <source>A node-hour costs</source>
@@ -7348,6 +7987,10 @@ every %2</source>
             <translation>观看平常的一晚</translation>
         </message>
         <message>
+            <source>Keep this answer</source>
+            <translation>保留这个答案</translation>
+        </message>
+        <message>
             <source>One page for the boss…</source>
             <translation>生成一页汇报…</translation>
         </message>
@@ -7372,8 +8015,8 @@ every %2</source>
             <translation>双击某一行，按它重新规划</translation>
         </message>
         <message>
-            <source>This command prints every simulated night</source>
-            <translation>这条命令会输出仿真的每一晚</translation>
+            <source>This command prints the same figures</source>
+            <translation>这条命令给出同样的数字</translation>
         </message>
         <message>
             <source>Copy</source>
@@ -7388,12 +8031,16 @@ every %2</source>
             <translation>继续</translation>
         </message>
         <message>
+            <source>Kept in the scenario: %1 (seeds %2, Clusterloom %3)</source>
+            <translation>场景中保留的答案：%1（种子 %2，Clusterloom %3）</translation>
+        </message>
+        <message>
             <source>Open a workflow first.</source>
             <translation>请先打开一个工作流。</translation>
         </message>
         <message>
-            <source>A plan says how many nodes finish a job in time. Nothing that is open has tasks.</source>
-            <translation>规划回答多少个节点能按时完成作业。当前打开的内容里没有任务。</translation>
+            <source>A plan says how many nodes finish a job in time. A spreadsheet with the columns task, duration and depends on will do: open it, or paste its cells.</source>
+            <translation>规划告诉你按时完成作业需要多少节点。有“任务”“耗时”“前置任务”三列的电子表格就够了：打开它，或粘贴单元格。</translation>
         </message>
         <message>
             <source>The scenario cannot run.</source>
@@ -7424,10 +8071,6 @@ every %2</source>
             <translation>试试更少节点</translation>
         </message>
         <message>
-            <source>Try the sizes between</source>
-            <translation>试试中间的规模</translation>
-        </message>
-        <message>
             <source>%1, a bad night</source>
             <translation>%1，糟糕的一晚</translation>
         </message>
@@ -7441,6 +8084,17 @@ every %2</source>
         <message>
             <source>Assumptions</source>
             <translation>假设</translation>
+        </message>
+    </context>
+    <context>
+        <name>loom::Planner</name>
+        <message>
+            <source>the plan's question</source>
+            <translation>规划的条件</translation>
+        </message>
+        <message>
+            <source>keep the answer</source>
+            <translation>保留答案</translation>
         </message>
     </context>
     <context>
@@ -7512,6 +8166,10 @@ every %2</source>
     <context>
         <name>loom::ProgramsView</name>
         <message>
+            <source>&amp;Heartbeats and answers</source>
+            <translation>心跳与应答(&amp;H)</translation>
+        </message>
+        <message>
             <source>Processes and their messages over time</source>
             <translation>各进程及其消息随时间的变化</translation>
         </message>
@@ -7522,10 +8180,6 @@ every %2</source>
         <message>
             <source>No messages yet: press Play.</source>
             <translation>还没有消息：请按播放。</translation>
-        </message>
-        <message>
-            <source>&amp;Heartbeats and answers</source>
-            <translation>心跳与应答(&amp;H)</translation>
         </message>
         <message>
             <source>Message back (Shift+M)</source>
@@ -7858,6 +8512,97 @@ every %2</source>
         </message>
     </context>
     <context>
+        <name>loom::RequestForm</name>
+        <message>
+            <source>Undo my changes</source>
+            <translation>撤销我的改动</translation>
+        </message>
+        <message>
+            <source>Scheduler</source>
+            <translation>调度器</translation>
+        </message>
+        <message>
+            <source>Choose…</source>
+            <translation>请选择…</translation>
+        </message>
+        <message>
+            <source>Type a value and press Enter, or use Up and Down</source>
+            <translation>输入数值后按 Enter，也可以用上下方向键</translation>
+        </message>
+        <message>
+            <source>Time to finish</source>
+            <translation>完工时间</translation>
+        </message>
+        <message>
+            <source>Mean stay</source>
+            <translation>平均周转时间</translation>
+        </message>
+        <message>
+            <source>One in a hundred stays longer than</source>
+            <translation>最慢的 1% 周转时间超过</translation>
+        </message>
+        <message>
+            <source>Mean wait</source>
+            <translation>平均等待时间</translation>
+        </message>
+        <message>
+            <source>Data moved</source>
+            <translation>传输量</translation>
+        </message>
+        <message>
+            <source>Work lost</source>
+            <translation>白做的工作</translation>
+        </message>
+        <message>
+            <source>Nodes</source>
+            <translation>节点数</translation>
+        </message>
+        <message>
+            <source>Attempts</source>
+            <translation>尝试次数</translation>
+        </message>
+        <message>
+            <source>Speed-up</source>
+            <translation>加速比</translation>
+        </message>
+        <message>
+            <source>Rounds</source>
+            <translation>轮数</translation>
+        </message>
+        <message>
+            <source>Messages per member</source>
+            <translation>人均消息数</translation>
+        </message>
+        <message>
+            <source>Share never told</source>
+            <translation>始终不知道的比例</translation>
+        </message>
+        <message>
+            <source>Time without a leader</source>
+            <translation>没有领导者的时间</translation>
+        </message>
+        <message>
+            <source>Elections</source>
+            <translation>选举次数</translation>
+        </message>
+        <message>
+            <source>Utilisation</source>
+            <translation>利用率</translation>
+        </message>
+        <message>
+            <source>Mean of %1 runs</source>
+            <translation>%1 次运行的平均值</translation>
+        </message>
+        <message>
+            <source>✓ Done</source>
+            <translation>✓ 完成了</translation>
+        </message>
+        <message>
+            <source>○ Not done yet</source>
+            <translation>○ 还没完成</translation>
+        </message>
+    </context>
+    <context>
         <name>loom::RoleRing</name>
         <message>
             <source>Cluster with roles</source>
@@ -7970,6 +8715,49 @@ every %2</source>
         <message>
             <source>runs of this sitting</source>
             <translation>本次会话的运行</translation>
+        </message>
+    </context>
+    <context>
+        <name>loom::RunPane</name>
+        <message>
+            <source>Details</source>
+            <translation>详情</translation>
+        </message>
+        <message>
+            <source>Show this run in the other views</source>
+            <translation>在其他视图中显示这次运行</translation>
+        </message>
+        <message>
+            <source>Processes and their messages over time</source>
+            <translation>各进程及其消息随时间的变化</translation>
+        </message>
+        <message>
+            <source>What will happen?</source>
+            <translation>结果会怎样？</translation>
+        </message>
+        <message>
+            <source>Your run</source>
+            <translation>你的运行</translation>
+        </message>
+        <message>
+            <source>Hidden until you have guessed.</source>
+            <translation>猜过之后才揭晓。</translation>
+        </message>
+        <message>
+            <source>Not measured yet.</source>
+            <translation>还没有实测。</translation>
+        </message>
+        <message>
+            <source>Measured on this computer.</source>
+            <translation>在这台电脑上实测。</translation>
+        </message>
+        <message>
+            <source>One of %1 runs. Their mean: %2</source>
+            <translation>%1 次运行中的一次。平均：%2</translation>
+        </message>
+        <message>
+            <source>One of %1 runs.</source>
+            <translation>%1 次运行中的一次。</translation>
         </message>
     </context>
     <context>
@@ -8503,7 +9291,34 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
         </message>
     </context>
     <context>
+        <name>loom::StageView</name>
+        <message>
+            <source>Crash…</source>
+            <translation>制造故障…</translation>
+        </message>
+        <message>
+            <source>Cut…</source>
+            <translation>切断网络…</translation>
+        </message>
+        <message>
+            <source>Heal</source>
+            <translation>恢复网络</translation>
+        </message>
+    </context>
+    <context>
         <name>loom::StartPage</name>
+        <message>
+            <source>Lessons</source>
+            <translation>课程</translation>
+        </message>
+        <message>
+            <source>Guess first, then watch what happens.</source>
+            <translation>先猜一猜，再看结果。</translation>
+        </message>
+        <message>
+            <source>All %1 lessons ›</source>
+            <translation>全部 %1 课 ›</translation>
+        </message>
         <message>
             <source>Examples</source>
             <translation>示例</translation>
@@ -8565,7 +9380,73 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
         </message>
     </context>
     <context>
+        <name>loom::StepDots</name>
+        <message>
+            <source>Step %1 of %2</source>
+            <translation>第 %1 步，共 %2 步</translation>
+        </message>
+    </context>
+    <context>
+        <name>loom::StopText</name>
+        <message>
+            <source>Measuring on this computer…</source>
+            <translation>正在这台电脑上实测…</translation>
+        </message>
+        <message>
+            <source>Watch…</source>
+            <translation>请看…</translation>
+        </message>
+        <message>
+            <source>Your guess: %1</source>
+            <translation>你猜的是：%1</translation>
+        </message>
+        <message>
+            <source>The class guessed: %1</source>
+            <translation>全班猜的是：%1</translation>
+        </message>
+        <message>
+            <source>✓ Right</source>
+            <translation>✓ 猜对了</translation>
+        </message>
+        <message>
+            <source>✗ Not so, although you were sure</source>
+            <translation>✗ 很有把握，却没猜中</translation>
+        </message>
+        <message>
+            <source>✗ Not so</source>
+            <translation>✗ 没猜中</translation>
+        </message>
+        <message>
+            <source>Hands that were right: %1 of %2</source>
+            <translation>%2 人举手，%1 人猜对</translation>
+        </message>
+        <message>
+            <source>Try %1. The first guess: %2</source>
+            <translation>这是第 %1 次猜。第一次猜的是：%2</translation>
+        </message>
+        <message>
+            <source>What if?</source>
+            <translation>换个做法呢？</translation>
+        </message>
+        <message>
+            <source>Try something else on a copy…</source>
+            <translation>在副本上试试别的…</translation>
+        </message>
+        <message>
+            <source>Save my answers…</source>
+            <translation>保存我的答案…</translation>
+        </message>
+    </context>
+    <context>
         <name>loom::Studio</name>
+        <message>
+            <source>%1: the network is cut</source>
+            <translation>%1：网络分区</translation>
+        </message>
+        <message>
+            <source>%1: the network heals</source>
+            <translation>%1：网络恢复</translation>
+        </message>
         <message>
             <source>Cancelled.</source>
             <translation>已取消。</translation>
@@ -8597,14 +9478,6 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
         <message>
             <source>fork of %1 at %2</source>
             <translation>%1 在 %2 时的分叉</translation>
-        </message>
-        <message>
-            <source>The real run is over; choose the simulation to fork it.</source>
-            <translation>实际运行已结束；请选择仿真来分叉。</translation>
-        </message>
-        <message>
-            <source>In a real run a node can only crash for good.</source>
-            <translation>实际运行中只能使节点永久崩溃。</translation>
         </message>
         <message>
             <source>%1 is already down at %2.</source>
@@ -8655,6 +9528,14 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
             <translation>对 %1 的假设</translation>
         </message>
         <message>
+            <source>The real run is over; choose the simulation to fork it.</source>
+            <translation>实际运行已结束；请选择仿真来分叉。</translation>
+        </message>
+        <message>
+            <source>In a real run a node can only crash for good.</source>
+            <translation>实际运行中只能使节点永久崩溃。</translation>
+        </message>
+        <message>
             <source>%1 came with the program and stays as it is.</source>
             <translation>%1 是随程序安装的文件，不会被改写。</translation>
         </message>
@@ -8689,14 +9570,6 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
         <message>
             <source>%1 belongs to the kernel of real runs, and would be lost.</source>
             <translation>%1 属于实际运行的计算程序，写入会使它丢失。</translation>
-        </message>
-        <message>
-            <source>%1: the network is cut</source>
-            <translation>%1：网络分区</translation>
-        </message>
-        <message>
-            <source>%1: the network heals</source>
-            <translation>%1：网络恢复</translation>
         </message>
     </context>
     <context>
@@ -9057,6 +9930,10 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
     <context>
         <name>loom::TopologyView</name>
         <message>
+            <source>Select the busiest link</source>
+            <translation>选中最繁忙的链路</translation>
+        </message>
+        <message>
             <source>%1, latency %2</source>
             <translation>%1，延迟 %2</translation>
         </message>
@@ -9097,10 +9974,6 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
         <message>
             <source>Flows</source>
             <translation>传输数</translation>
-        </message>
-        <message>
-            <source>Select the busiest link</source>
-            <translation>选中最繁忙的链路</translation>
         </message>
         <message>
             <source>Network</source>
@@ -9225,6 +10098,10 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
             <translation>继续</translation>
         </message>
         <message>
+            <source>Run it again</source>
+            <translation>重新运行</translation>
+        </message>
+        <message>
             <source>Show that case</source>
             <translation>查看该算例</translation>
         </message>
@@ -9269,12 +10146,20 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
             <translation>比赛未保存。</translation>
         </message>
         <message>
-            <source>The tournament is saved as it goes.</source>
-            <translation>比赛结果随时自动保存。</translation>
+            <source>Kept under Earlier for at least 30 days.</source>
+            <translation>在“以往的比赛”中至少保留 30 天。</translation>
+        </message>
+        <message>
+            <source>Saved in %1.</source>
+            <translation>已保存到 %1。</translation>
         </message>
         <message>
             <source>That did not work.</source>
             <translation>操作没有成功。</translation>
+        </message>
+        <message>
+            <source>Out of date: %1 has changed or is missing.</source>
+            <translation>结果已过时：%1 已改动或不存在。</translation>
         </message>
         <message>
             <source>Which scheduler is best here?</source>
@@ -9428,6 +10313,10 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
     <context>
         <name>loom::WhatIfPanel</name>
         <message>
+            <source>Workflow…</source>
+            <translation>工作流…</translation>
+        </message>
+        <message>
             <source>Reset</source>
             <translation>重置</translation>
         </message>
@@ -9436,12 +10325,20 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
             <translation>让所有滑块回到起始位置</translation>
         </message>
         <message>
+            <source>sliders reset</source>
+            <translation>重置滑块</translation>
+        </message>
+        <message>
             <source>Add a slider</source>
             <translation>添加滑块</translation>
         </message>
         <message>
             <source>Add a slider: search any number</source>
             <translation>添加滑块：搜索场景里的任意数值</translation>
+        </message>
+        <message>
+            <source>Add a slider for a parameter of the workflow</source>
+            <translation>为工作流的参数添加滑块</translation>
         </message>
         <message>
             <source>No number is called that.</source>
@@ -9464,16 +10361,12 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
             <translation>任务还没有全部完成，运行就停止了。</translation>
         </message>
         <message>
-            <source>Makespan %1, %2 against run %3 (%4)</source>
-            <translation>完工时间 %1，与运行 %3（%4）相比 %2</translation>
-        </message>
-        <message>
-            <source>sliders reset</source>
-            <translation>重置滑块</translation>
-        </message>
-        <message>
             <source>Makespan %1</source>
             <translation>完工时间 %1</translation>
+        </message>
+        <message>
+            <source>Makespan %1, %2 against run %3 (%4)</source>
+            <translation>完工时间 %1，与运行 %3（%4）相比 %2</translation>
         </message>
     </context>
     <context>
@@ -9486,14 +10379,6 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
             <source>from level %1</source>
             <translation>第 %1 层起</translation>
         </message>
-        <message>
-            <source>Tasks are folded by level and kind; all are in the table.</source>
-            <translation>任务已按层和类别折叠，全部任务见表格。</translation>
-        </message>
-        <message>
-            <source>%1 levels are folded into each column, without the edges among them; all tasks are in the table.</source>
-            <translation>每列折叠了 %1 层，列内的边未画出；全部任务见表格。</translation>
-        </message>
         <message numerus="yes">
             <source>%Ln task(s)</source>
             <translation>
@@ -9505,6 +10390,14 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
             <translation>
                 <numerusform>%Ln 条边</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>Tasks are folded by level and kind; all are in the table.</source>
+            <translation>任务已按层和类别折叠，全部任务见表格。</translation>
+        </message>
+        <message>
+            <source>%1 levels are folded into each column, without the edges among them; all tasks are in the table.</source>
+            <translation>每列折叠了 %1 层，列内的边未画出；全部任务见表格。</translation>
         </message>
         <message numerus="yes">
             <source>no cycle; the longest chain has %n task(s)</source>
@@ -9527,6 +10420,10 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
         <message>
             <source>Written by tasks</source>
             <translation>任务写出的数据</translation>
+        </message>
+        <message>
+            <source>Duration</source>
+            <translation>耗时</translation>
         </message>
         <message>
             <source>Mean runtime</source>
