@@ -78,6 +78,8 @@ double coresInAll(const TaskGraph& graph, TaskId task, bool plain) {
 
 void measureTasks(const TaskGraph& graph, const std::vector<Time>& times, TaskId reducer, ScenarioFacts& facts) {
     std::uint64_t firstItem = std::numeric_limits<std::uint64_t>::max(), endItem = 0;
+    facts.compute.reserve(graph.taskCount());
+    facts.transfer.reserve(graph.taskCount());
     const bool plain = graph.distinctTerms().empty();
     for (std::size_t i = 0; i < graph.taskCount(); ++i) {
         const TaskId task(i);

@@ -37,6 +37,9 @@ public:
     }
 
 private:
+    // A plan or a bag of tasks asks for one effect a task in one instant. That memory is released before the trace grows.
+    static constexpr std::size_t kMostKeptEffects = 1 << 15;
+
     LoopResult cancelled() { return end(Outcome::cancelled, "the run was cancelled"); }
 
     // The run goes on to its time limit though nobody has anything left that must be done.
@@ -67,6 +70,7 @@ private:
     void settle() {
         for (std::size_t i = 0; i < logics_.size(); ++i) call(i, [](Logic& p, Context& c) { p.settle(c); });
         if (options_.arbiter != nullptr) giveTurns();
+        if (effects_.capacity() > kMostKeptEffects) effects_ = std::vector<Effect>();
         std::uint64_t done = 0;
         finished_ = true;
         for (const Logic* logic : logics_) {
