@@ -89,6 +89,9 @@ Result<DotToken> DotLexer::quotedText() {
     token.quoted = true;
     token.offset = at_;
     for (++at_; at_ < content_.size(); ++at_) {
+        const std::size_t first = at_;
+        while (at_ + 1 < content_.size() && content_[at_] != '"' && content_[at_] != '\\') ++at_;
+        token.text += content_.substr(first, at_ - first);
         const std::string_view rest = content_.substr(at_, 3);
         if (rest[0] == '"') {
             ++at_;

@@ -49,6 +49,14 @@ std::string lineAndColumn(std::string_view text, std::size_t offset) {
     return std::to_string(line) + ":" + std::to_string(std::max<std::size_t>(column, 1));
 }
 
+// The keys are const, so a vector that grows by itself copies every member with all that it contains.
+void growMembers(Json::object_t& members) {
+    Json::object_t larger;
+    larger.reserve(std::max<std::size_t>(3, 2 * members.size()));
+    for (auto& [key, value] : members) larger.emplace_back(key, std::move(value));
+    members.swap(larger);
+}
+
 // Builds the tree on an explicit stack of what is open.
 class TreeBuilder final : public Sax {
 public:
@@ -100,6 +108,7 @@ private:
         }
         // Past the map's own insertion, which searches all keys: repetition was refused above.
         auto& members = parent.get_ref<Json::object_t&>();
+        if (members.size() == members.capacity()) growMembers(members);
         members.emplace_back(std::move(pendingKey_), std::move(value));
         return &members.back().second;
     }

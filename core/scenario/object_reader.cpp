@@ -114,8 +114,9 @@ ObjectReader::ObjectReader(const Json& value, std::string path, const std::vecto
 const Json* ObjectReader::find(std::string_view key) const {
     assert(std::find(keys_->begin(), keys_->end(), key) != keys_->end());
     if (!ok_) return nullptr;
-    const auto it = object_->find(std::string(key));
-    return it == object_->end() ? nullptr : &*it;
+    for (const auto& [name, value] : object_->get_ref<const Json::object_t&>())
+        if (name == key) return &value;
+    return nullptr;
 }
 
 std::string ObjectReader::pathOf(std::string_view key) const {

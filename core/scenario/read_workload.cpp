@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -80,13 +81,26 @@ Result<InlineFile> readFile(const Json& value, const std::string& path) {
     return file;
 }
 
+template <class T>
+void readWorkloadList(ObjectReader& reader, const char* key, std::vector<T>& out, Result<T> (*read)(const Json&, const std::string&)) {
+    if (const Json* list = reader.find(key); list != nullptr && list->is_array())
+        out.reserve(static_cast<std::size_t>(
+            std::count_if(list->begin(), list->end(), [](const Json& each) { return each.is_object() && !each.empty(); })));
+    reader.array(key, [&out, read](const Json& value, const std::string& path) -> Status {
+        Result<T> element = read(value, path);
+        if (!element) return element.error();
+        out.push_back(std::move(*element));
+        return Done{};
+    });
+}
+
 Result<InlineWorkload> readInlineWorkload(const Json& value, const std::string& path) {
     InlineWorkload workload;
     ObjectReader reader(value, path, keys::workload);
     reader.require("tasks");
-    reader.array("tasks", into<InlineTask>(workload.tasks, readTask));
-    reader.array("edges", into<InlineEdge>(workload.edges, readEdge));
-    reader.array("files", into<InlineFile>(workload.files, readFile));
+    readWorkloadList(reader, "tasks", workload.tasks, readTask);
+    readWorkloadList(reader, "edges", workload.edges, readEdge);
+    readWorkloadList(reader, "files", workload.files, readFile);
     if (!reader.ok()) return reader.error();
     return workload;
 }
