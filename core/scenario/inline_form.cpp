@@ -89,6 +89,8 @@ InlineWorkload inlinePiece(const TaskGraph& graph, const Addition& piece, const 
     out.tasks.reserve(piece.tasks);
     for (TaskId task = piece.firstTask; piece.has(task); ++task.value) out.tasks.emplace_back(inlineTask(graph, task, platform)).release -= piece.at;
     const std::size_t firstEdge = firstEdgeObject(graph, piece);
+    out.files.reserve(firstEdge - piece.firstData.index());
+    out.edges.reserve(piece.firstData.index() + piece.objects - firstEdge);
     for (std::size_t d = piece.firstData.index(); d < firstEdge; ++d) {
         const DataId data(d);
         InlineFile file{names.nameOf(graph, data), graph.dataBytes(data), taskName(graph, graph.producer(data)), {}};

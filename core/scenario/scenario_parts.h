@@ -32,7 +32,10 @@ void readSecondAttempts(ObjectReader& outer, SecondAttempts& out);
 void readAdditions(ObjectReader& outer, std::vector<AdditionSpec>& out);
 Result<ProgramSpec> readProgram(const Json& value, const std::string& path);
 
+// An inline workload gives a placeholder (a discarded value): formatScenario writes it row by row, without a tree of the whole.
 Json workloadJson(const WorkloadSource& source);
+Json inlineTaskJson(const InlineTask& task);
+Json inlineFileJson(const InlineFile& file);
 Json platformJson(const PlatformSource& source);
 void putTerms(Json& task, const TaskTerms& terms);
 Json failuresJson(const FailurePlan& failures);

@@ -10,46 +10,6 @@ void putText(Json& object, const char* key, const std::string& value) {
     if (!value.empty()) object[key] = value;
 }
 
-Json taskJson(const InlineTask& task) {
-    Json out = Json::object();
-    out["id"] = task.id;
-    putText(out, "kind", task.kind);
-    if (task.runtimes.empty()) out["work"] = quantityJson(task.work, Dimension::work);
-    if (!task.runtimes.empty()) {
-        Json& runtimes = out["runtimes"] = Json::object();
-        auto& members = runtimes.get_ref<Json::object_t&>();
-        for (const auto& [node, seconds] : task.runtimes) members.emplace_back(node, quantityJson(seconds, Dimension::time));
-    }
-    if (task.cores != 1) out["cores"] = task.cores;
-    if (task.serialFraction) out["serialFraction"] = quantityJson(*task.serialFraction, Dimension::number);
-    for (double efficiency : task.efficiency) out["efficiency"].push_back(quantityJson(efficiency, Dimension::number));
-    putQuantity(out, "memory", task.memory, 0, Dimension::memory);
-    putText(out, "accelerator", task.accelerator);
-    if (task.firstItem != 0) out["firstItem"] = task.firstItem;
-    if (task.itemCount != 0) out["itemCount"] = task.itemCount;
-    putQuantity(out, "release", task.release, 0, Dimension::time);
-    if (task.priority != 0) out["priority"] = task.priority;
-    putTerms(out, task.terms);
-    return out;
-}
-
-Json edgeJson(const InlineEdge& edge) {
-    Json out = Json::object();
-    out["from"] = edge.from;
-    out["to"] = edge.to;
-    putQuantity(out, "bytes", edge.bytes, 0, Dimension::bytes);
-    return out;
-}
-
-Json fileJson(const InlineFile& file) {
-    Json out = Json::object();
-    out["id"] = file.id;
-    putQuantity(out, "bytes", file.bytes, 0, Dimension::bytes);
-    putText(out, "producer", file.producer);
-    if (!file.consumers.empty()) out["consumers"] = file.consumers;
-    return out;
-}
-
 void putProfile(Json& object, const char* key, const Profile& profile, Dimension dimension) {
     if (profile.empty()) return;
     Json& out = object[key] = Json::object();
@@ -166,15 +126,6 @@ Json inlinePlatformJson(const InlinePlatform& platform) {
     return out;
 }
 
-Json inlineWorkloadJson(const InlineWorkload& workload) {
-    Json out = Json::object();
-    out["tasks"] = Json::array();
-    for (const InlineTask& task : workload.tasks) out["tasks"].push_back(taskJson(task));
-    for (const InlineEdge& edge : workload.edges) out["edges"].push_back(edgeJson(edge));
-    for (const InlineFile& file : workload.files) out["files"].push_back(fileJson(file));
-    return out;
-}
-
 Json referenceJson(const FileReference& file) {
     Json out = Json::object();
     out["file"] = file.path;
@@ -236,6 +187,40 @@ Json slowdownJson(const Slowdown& slowdown) {
 
 }  // namespace
 
+Json inlineTaskJson(const InlineTask& task) {
+    Json out = Json::object();
+    out.get_ref<Json::object_t&>().reserve(4);
+    out["id"] = task.id;
+    putText(out, "kind", task.kind);
+    if (task.runtimes.empty()) out["work"] = quantityJson(task.work, Dimension::work);
+    if (!task.runtimes.empty()) {
+        Json& runtimes = out["runtimes"] = Json::object();
+        auto& members = runtimes.get_ref<Json::object_t&>();
+        for (const auto& [node, seconds] : task.runtimes) members.emplace_back(node, quantityJson(seconds, Dimension::time));
+    }
+    if (task.cores != 1) out["cores"] = task.cores;
+    if (task.serialFraction) out["serialFraction"] = quantityJson(*task.serialFraction, Dimension::number);
+    for (double efficiency : task.efficiency) out["efficiency"].push_back(quantityJson(efficiency, Dimension::number));
+    putQuantity(out, "memory", task.memory, 0, Dimension::memory);
+    putText(out, "accelerator", task.accelerator);
+    if (task.firstItem != 0) out["firstItem"] = task.firstItem;
+    if (task.itemCount != 0) out["itemCount"] = task.itemCount;
+    putQuantity(out, "release", task.release, 0, Dimension::time);
+    if (task.priority != 0) out["priority"] = task.priority;
+    putTerms(out, task.terms);
+    return out;
+}
+
+Json inlineFileJson(const InlineFile& file) {
+    Json out = Json::object();
+    out.get_ref<Json::object_t&>().reserve(4);
+    out["id"] = file.id;
+    putQuantity(out, "bytes", file.bytes, 0, Dimension::bytes);
+    putText(out, "producer", file.producer);
+    if (!file.consumers.empty()) out["consumers"] = file.consumers;
+    return out;
+}
+
 Json workloadJson(const WorkloadSource& source) {
     if (const auto* spec = std::get_if<Spec>(&source)) return spec->text();
     if (const auto* file = std::get_if<FileReference>(&source)) {
@@ -243,7 +228,7 @@ Json workloadJson(const WorkloadSource& source) {
         if (!file->assume.empty()) out["assume"] = assumptionsJson(file->assume);
         return out;
     }
-    return inlineWorkloadJson(std::get<InlineWorkload>(source));
+    return Json(Json::value_t::discarded);
 }
 
 Json platformJson(const PlatformSource& source) {
