@@ -231,15 +231,16 @@ void printRows(const SweepPlan& plan, const SweepResult& result) {
 
 void printCsv(const Json& rows) {
     if (rows.empty()) return;
-    std::vector<std::string> columns, heading;
+    std::vector<std::string> columns, appended, heading;  // newer columns go last, so that older ones keep their positions
     std::set<std::string> seen{"failure"};
     for (const TimeColumn& column : kTimeColumns) seen.insert(column.key);
     for (const Json& row : rows)
         for (const auto& [key, value] : row.items())
-            if (seen.insert(key).second) columns.push_back(key);
+            if (seen.insert(key).second) (key.ends_with(".commandsCommitted") ? appended : columns).push_back(key);
     columns.push_back("failure");
     for (const TimeColumn& column : kTimeColumns)
         if (rows.front().contains(column.key)) columns.push_back(column.key);
+    columns.insert(columns.end(), appended.begin(), appended.end());
     for (const std::string& column : columns) heading.push_back(csvCell(column));
     printCsvLine(heading);
     for (const Json& row : rows) {

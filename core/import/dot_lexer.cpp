@@ -8,7 +8,9 @@
 namespace loom {
 namespace {
 
-bool wordLetter(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || static_cast<unsigned char>(c) >= 0x80; }
+bool wordLetter(char c) {
+    return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || static_cast<unsigned char>(c) >= 0x80;
+}
 
 }  // namespace
 
@@ -18,7 +20,9 @@ bool DotToken::isWord(std::string_view keyword) const {
                       [](unsigned char a, char b) { return std::tolower(a) == b; });
 }
 
-Error DotLexer::wrong(std::size_t offset, std::string cause) const { return failureAt(placeOf(content_, offset), std::move(cause)); }
+Error DotLexer::wrong(std::size_t offset, std::string cause) const {
+    return failureAt(placeOf(content_, offset), std::move(cause));
+}
 
 // Behind blanks, comments and lines of a C preprocessor; false when a comment does not end.
 bool DotLexer::skipBlanks() {
@@ -69,12 +73,13 @@ DotToken DotLexer::word() {
     DotToken token;
     token.kind = DotKind::id;
     token.offset = at_;
-    const bool numeral = content_[at_] == '-' || content_[at_] == '.' || std::isdigit(static_cast<unsigned char>(content_[at_])) != 0;
+    const bool numeral =
+        content_[at_] == '-' || content_[at_] == '.' || std::isdigit(static_cast<unsigned char>(content_[at_])) != 0;
     ++at_;
     while (at_ < content_.size()) {
         const char c = content_[at_], last = content_[at_ - 1];
-        const bool exponentSign = numeral && (c == '+' || c == '-') && (last == 'e' || last == 'E') && at_ + 1 < content_.size() &&
-                                  std::isdigit(static_cast<unsigned char>(content_[at_ + 1])) != 0;
+        const bool exponentSign = numeral && (c == '+' || c == '-') && (last == 'e' || last == 'E') &&
+                                  at_ + 1 < content_.size() && std::isdigit(static_cast<unsigned char>(content_[at_ + 1])) != 0;
         if (!wordLetter(c) && !(numeral && c == '.') && !exponentSign) break;
         ++at_;
     }

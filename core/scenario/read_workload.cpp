@@ -86,12 +86,7 @@ void readWorkloadList(ObjectReader& reader, const char* key, std::vector<T>& out
     if (const Json* list = reader.find(key); list != nullptr && list->is_array())
         out.reserve(static_cast<std::size_t>(
             std::count_if(list->begin(), list->end(), [](const Json& each) { return each.is_object() && !each.empty(); })));
-    reader.array(key, [&out, read](const Json& value, const std::string& path) -> Status {
-        Result<T> element = read(value, path);
-        if (!element) return element.error();
-        out.push_back(std::move(*element));
-        return Done{};
-    });
+    reader.array(key, into(out, read));
 }
 
 Result<InlineWorkload> readInlineWorkload(const Json& value, const std::string& path) {

@@ -63,6 +63,8 @@ TEST_F(MeasuresCli, AProgramsFigureIsAveragedByName) {
     EXPECT_GT(committed, 0);
     EXPECT_LE(committed, 6);
     EXPECT_DOUBLE_EQ(jsonOf("sweep s.json --repeat 6" + raft)["rows"][0]["log.commandsCommitted"], committed / 6);
+    EXPECT_THAT(call("sweep s.json --csv" + raft).output,
+                testing::HasSubstr(",failure,meanResponse,p99Response,planned,log.commandsCommitted\n"));
 }
 
 TEST_F(MeasuresCli, PlannedStandsBesideActual) {
