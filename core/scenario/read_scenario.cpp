@@ -197,9 +197,9 @@ Result<ScenarioFile> readScenario(const Json& root) {
     reader.choice("fetch", fetchWords(), fetch);
     if (const Status status = readDisks(reader, file.disks); !status) reader.fail(status.error());
     if (const Status status = readReal(reader, file.real); !status) reader.fail(status.error());
+    readPart(reader, "plan", file.plan, readCapacityQuestion);
     if (!reader.ok()) return reader.error();
     file.fetchAhead = fetch == 1;
-    readPart(reader, "plan", file.plan, readCapacityQuestion);
     return file;
 }
 
