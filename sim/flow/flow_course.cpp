@@ -4,9 +4,6 @@
 
 namespace loom {
 
-namespace {
-}
-
 Result<FlowCourse> FlowCourse::make(const Spec& network, const Platform& platform, LinkId watched) {
     Result<NetworkModel> model = makeNetworkModel(network, platform);
     if (!model) return model.error();

@@ -55,9 +55,9 @@ TwinWindow::TwinWindow(Canvas* canvas)
     connect(closer, &QPushButton::clicked, this, &QDialog::reject);
     connect(save_, &QPushButton::clicked, this, &TwinWindow::askForPath);
     connect(canvas, &Canvas::twinChanged, this, &TwinWindow::followCanvas);
-    connect(table_->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this](const QItemSelection& chosen) {
-        if (following_ || chosen.isEmpty()) return;
-        if (const int row = chosen.first().top(); row < canvas_->twinRowCount()) canvas_->selectTwinRow(row);
+    connect(table_->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this](const QItemSelection& rows) {
+        if (following_ || rows.isEmpty()) return;
+        if (const int row = rows.first().top(); row < canvas_->twinRowCount()) canvas_->selectTwinRow(row);
     });
     reader_.setSingleShot(true);
     connect(&reader_, &QTimer::timeout, this, &TwinWindow::readSlice);
