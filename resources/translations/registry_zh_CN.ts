@@ -3075,15 +3075,15 @@
         </message>
         <message>
             <source>%1 could be hours and minutes or minutes and seconds</source>
-            <translation>%1 可能是“时:分”，也可能是“分:秒”</translation>
+            <translation>%1 可能是“时：分”，也可能是“分：秒”</translation>
         </message>
         <message>
             <source>write h:min:s, as %1:%2:%3</source>
-            <translation>请写成“时:分:秒”，如 %1:%2:%3</translation>
+            <translation>请写成“时：分：秒”，如 %1:%2:%3</translation>
         </message>
         <message>
             <source>write h:min:s, as %1:%2:%3, or a number with a unit</source>
-            <translation>请写成“时:分:秒”，如 %1:%2:%3，或带单位的数字</translation>
+            <translation>请写成“时：分：秒”，如 %1:%2:%3，或带单位的数字</translation>
         </message>
         <message>
             <source>%1 has a decimal comma</source>

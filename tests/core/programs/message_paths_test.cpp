@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <tuple>
 
@@ -81,14 +82,16 @@ std::vector<Path> foundBetween(const MessagePaths& paths, Group group, std::size
 
 std::vector<Path> expectedBetween(const Trace& trace, Group group, std::size_t begin, std::size_t end) {
     std::vector<Path> out;
+    std::map<std::uint32_t, std::vector<std::size_t>> about;
+    for (std::size_t e = 0; e < trace.size(); ++e) about[trace[e].subject].push_back(e);
     for (std::size_t s = 0; s < std::min(end, trace.size()); ++s) {
         const Record& sent = trace[s];
         const bool hidden = sent.extra == 1 || sent.extra == 2;
         if (sent.kind != RecordKind::messageSent || hidden != (group == Group::hidden)) continue;
         bool open = true;
-        for (std::size_t e = s; open && e < trace.size(); ++e) {
+        for (const std::size_t e : about[sent.subject]) {
             const bool lost = trace[e].kind == RecordKind::messageLost;
-            if (trace[e].subject != sent.subject || (!lost && trace[e].kind != RecordKind::messageArrived)) continue;
+            if (e < s || (!lost && trace[e].kind != RecordKind::messageArrived)) continue;
             open = false;
             if (e >= begin) out.emplace_back(sent.subject, sent.time.nanoseconds(), trace[e].time.nanoseconds(), lost);
         }
