@@ -11,10 +11,12 @@
 #include <nlohmann/json.hpp>
 
 #include "app/cli/arguments.h"
+#include "app/cli/input.h"
 #include "app/cli/output.h"
 #include "core/base/file.h"
 #include "course/catalogue/catalogue.h"
 #include "course/pages/lesson_pages.h"
+#include "course/play/lesson_scenarios.h"
 
 namespace loom::cli {
 
@@ -33,6 +35,20 @@ PlayedLesson withRecordedRealRuns(const PlayedLesson& played) {
     return more ? *more : played;
 }
 
+// A page replaces no Markdown file, which may be a translation, and nothing that the lesson reads.
+Status checkReplacesNoSource(const std::string& out, const Lesson& lesson) {
+    if (std::error_code ignored; out.ends_with(".md") && std::filesystem::exists(out, ignored))
+        return Error{out, "", "a Markdown file is not replaced by a page; give the page another name"};
+    for (const ScenarioBlock& block : lesson.scenarios) {
+        const Result<ScenarioFile> scenario = scenarioOfBlock(lesson, block);
+        if (!scenario) return scenario.error();
+        const std::string input =
+            block.file.empty() ? lesson.file : (std::filesystem::path(lesson.file).parent_path() / block.file).string();
+        if (const Status free = checkReplacesNone(out, filesRead(input, *scenario)); !free) return free;
+    }
+    return Done{};
+}
+
 int writeLessonPage(const LessonPageOptions& options, bool paper) {
     const Result<std::string> file = findLesson(options.lesson, options.language);
     Result<Lesson> lesson = file ? readLesson(*file) : file.error();
@@ -49,6 +65,7 @@ int writeLessonPage(const LessonPageOptions& options, bool paper) {
 
     const Result<PlayedLesson> played = PlayedLesson::play(std::move(*lesson));
     if (!played) return reportError(played.error(), kRunFailed);
+    if (const Status free = checkReplacesNoSource(out, played->lesson()); !free) return reportError(free.error());
     const Progress progress;
     const Result<std::string> page =
         paper ? printedLesson(*played, options.answers == "end" ? PrintedAnswers::end : PrintedAnswers::none, progress)

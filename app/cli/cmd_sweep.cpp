@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <cstdio>
 #include <utility>
 
@@ -7,10 +8,26 @@
 #include "app/cli/deadline_report.h"
 #include "app/cli/output.h"
 #include "app/cli/sweep_report.h"
+#include "core/scenario/fold_cores.h"
+#include "core/scenario/workload_sources.h"
+#include "core/text/lines.h"
 
 namespace loom::cli {
 
 namespace {
+
+bool isCoresAxis(const Axis& axis) { return axis.path == "cluster.cores" || axis.path == "platform.cores"; }
+
+// For the fewest cores of the axis. What is wrong with a value is left to the sweep.
+void warnOfNarrowNodes(const ScenarioFile& base, const Axis& axis) {
+    if (!isCoresAxis(axis) || !hasWorkloadSource<FileReference>(base)) return;
+    const auto cores = [](const std::string& value) { return finiteNumber(std::string_view(value)).value_or(0); };
+    const Setting fewest{axis.path, *std::ranges::min_element(axis.values, {}, cores)};
+    const Result<ScenarioFile> file = ScenarioVariation(base).with({&fewest, 1});
+    if (const Result<ScenarioPtr> scenario = file ? resolveScenario(*file) : file.error())
+        for (const std::string& warning : (*scenario)->warnings)
+            if (tellsOfNarrowNodes(warning)) reportWarning(settingsText({&fewest, 1}) + ": " + warning);
+}
 
 int runAndPrint(const SweepPlan& plan, const SweepOptions& options) {
     const Result<std::optional<DeadlineTerms>> terms = readDeadlineTerms(options.deadline, options.price);
@@ -52,14 +69,17 @@ int sweep(SweepOptions options) {
         if (!listed) return reportError(listed.error());
         schedulers = std::move(*listed);
     }
-    const Result<ScenarioPtr> scenario = loadScenario(options.input, options.overrides, schedulers);
-    if (!scenario) return reportError(scenario.error());
-    SweepPlan plan{*scenario, {}, std::move(schedulers), {}, options.repeat};
+    std::vector<Axis> axes;
     for (const std::string& text : options.vary) {
         Result<Axis> axis = parseAxis(text);
         if (!axis) return reportError(failure("--vary: " + axis.error().text()));
-        plan.axes.push_back(std::move(*axis));
+        axes.push_back(std::move(*axis));
     }
+    options.overrides.variesCores = std::ranges::any_of(axes, isCoresAxis);
+    const Result<ScenarioPtr> scenario = loadScenario(options.input, options.overrides, schedulers);
+    if (!scenario) return reportError(scenario.error());
+    for (const Axis& axis : axes) warnOfNarrowNodes((*scenario)->file, axis);
+    SweepPlan plan{*scenario, std::move(axes), std::move(schedulers), {}, options.repeat};
     if (!options.networks.empty()) {
         Result<std::vector<Spec>> networks = networkList("--networks", options.networks);
         if (!networks) return reportError(networks.error());

@@ -8,6 +8,7 @@
 #include "core/archive/input_file.h"
 #include "core/import/importer.h"
 #include "core/runfile/load_scenario.h"
+#include "core/scenario/fold_cores.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/setting_text.h"
@@ -147,10 +148,12 @@ Result<ScenarioFile> scenarioOfWord(const std::string& word) {
 }
 
 // Each under the name of the file that it is about.
-void tellWarnings(const Scenario& scenario, const std::string& input, const std::string& platform) {
+void tellWarnings(const Scenario& scenario, const std::string& input, const Overrides& overrides) {
+    const std::string& platform = overrides.platform;
     const auto* reference = std::get_if<FileReference>(&scenario.file.platform);
     const std::vector<std::string> ofPlatform = reference != nullptr ? scenario.platform->warnings() : std::vector<std::string>();
     for (const std::string& warning : scenario.warnings) {
+        if (overrides.variesCores && tellsOfNarrowNodes(warning)) continue;
         const bool isOfPlatform = std::find(ofPlatform.begin(), ofPlatform.end(), warning) != ofPlatform.end();
         const std::string platformFile = platform.empty() && isOfPlatform ? reference->path : platform;
         reportWarning((isOfPlatform ? platformFile : input) + ": " + warning);
@@ -204,7 +207,7 @@ Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overr
     for (const Spec& scheduler : schedulersInUse((*scenario)->file))
         if (namesScript(scheduler))
             if (const auto script = openScheduler(scheduler, (*scenario)->file.baseFolder); !script) return script.error();
-    tellWarnings(**scenario, path, overrides.platform);
+    tellWarnings(**scenario, path, overrides);
     return scenario;
 }
 

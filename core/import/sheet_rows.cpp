@@ -27,6 +27,12 @@ bool SheetRows::next() {
     cells_.clear();
     while (cells_.empty() && !rest_.empty()) {
         line_ = nextLine_++;
+        if (rest_[0] == '\n') {  // a sparse sheet has up to a million of these
+            const std::size_t empty = std::min(rest_.find_first_not_of('\n'), rest_.size());
+            nextLine_ += empty - 1;
+            rest_.remove_prefix(empty);
+            continue;
+        }
         for (bool more = true; more;) {
             std::string cell = takeCell();
             if (cells_.size() < kMostSheetColumns) cells_.push_back(std::move(cell));

@@ -11,6 +11,7 @@
 #include "core/import/sheet_numbers.h"
 #include "core/import/task_heading.h"
 #include "core/import/workload_draft.h"
+#include "core/text/lines.h"
 #include "core/text/text_encoding.h"
 
 namespace loom {
@@ -34,10 +35,30 @@ std::vector<std::string_view> piecesOfList(std::string_view list, std::string_vi
     return pieces;
 }
 
+// Logs have rows for steps, retries and jobs that never ran, and submission times: as a table of tasks they give wrong sums.
+bool isJobLog(const TaskHeading& heading) {
+    const auto has = [&](std::string_view words) {
+        return std::ranges::any_of(heading.titles, [&](const std::string& title) { return isAmongWords(title, words); });
+    };
+    return !heading.has(TaskHeading::parents) &&
+           (has("|submit|submit_s|submit_time|submission_time|native_id|realtime|alloccpus|") ||
+            (has("|jobid|") && has("|elapsed|")));
+}
+
+// With the untitled columns at its end, which spreadsheets write when a note stands beside the table.
+std::size_t widthOfHeading(const TaskHeading& heading, std::string_view text) {
+    Lines lines(text);
+    std::string_view line;
+    for (std::size_t i = 0; i < heading.rows.line(); ++i) lines.next(line);
+    const char separator = heading.rows.separator();
+    const std::size_t untitled = separator == '|' ? 0 : line.size() - (line.find_last_not_of(separator) + 1);
+    return std::max(heading.titles.size(), heading.rows.cells().size() + untitled);
+}
+
 class TaskTableReader {
 public:
-    TaskTableReader(const TaskHeading& heading, WorkloadDraft& draft)
-        : heading_(heading), draft_(draft), rows_(heading.rows), numbers_(rows_.separator()) {}
+    TaskTableReader(const TaskHeading& heading, std::size_t width, WorkloadDraft& draft)
+        : heading_(heading), width_(width), draft_(draft), rows_(heading.rows), numbers_(rows_.separator()) {}
 
     Status read() {
         if (!heading_.has(TaskHeading::duration) && !heading_.ignored.empty() && !draft_.assume().runtime)
@@ -75,7 +96,7 @@ private:
 
     Status survey() {
         if (rows_.endsInsideQuotes()) return wrong("a quotation mark is not closed");
-        if (rows_.cells().size() > heading_.titles.size())
+        if (rows_.cells().size() > width_)
             return wrong("the row has more cells than the heading; put a cell with separators in quotation marks");
         for (const Field field : {Field::duration, Field::cores, Field::memory, Field::output}) numbers_.learn(cell(field));
         const bool total = isAmongWords(taskName(), "|total|total:|totals|grand total|sum|summe|gesamt|合计|总计|");
@@ -184,6 +205,7 @@ private:
     }
 
     const TaskHeading& heading_;
+    std::size_t width_;
     WorkloadDraft& draft_;
     SheetRows rows_;
     SheetNumbers numbers_;
@@ -218,8 +240,12 @@ private:
         if (!text) return text.error();
         const std::optional<TaskHeading> heading = findTaskHeading(*text);
         if (!heading) return failure(kNoTaskHeading);
+        if (isJobLog(*heading))
+            return failure(
+                "a log of jobs (from sacct or Nextflow) is not read; convert it to SWF, or keep a row a task with name, duration "
+                "and cores");
         if (!isPlainEncoding(encoding)) draft.tellRead("the text is read as '" + encoding + "'");
-        return TaskTableReader(*heading, draft).read();
+        return TaskTableReader(*heading, widthOfHeading(*heading, *text), draft).read();
     }
 };
 

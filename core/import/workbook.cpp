@@ -60,15 +60,28 @@ public:
         walk("xl/sharedStrings.xml", {}, &WorkbookReader::takeString);
         walk("xl/styles.xml", {}, &WorkbookReader::takeStyles);
         for (const std::string& sheet : sheets_) {
-            csv_.clear();
-            rows_ = 0;
-            walk(sheet, "sheetData", &WorkbookReader::takeRow);
-            if (status_ && findTaskHeading(csv_)) return std::move(csv_);
+            const std::uint64_t allowed = left_;
+            readSheet(sheet);
+            const std::optional<TaskHeading> heading = status_ ? findTaskHeading(csv_) : std::nullopt;
+            if (!heading) continue;
+            // Notes beside the table are left out.
+            if (heading->rows.separator() == ',' && widest_ > heading->titles.size()) {
+                lastColumn_ = heading->titles.size();
+                left_ = allowed;
+                readSheet(sheet);
+            }
+            return std::move(csv_);
         }
         return status_ ? failure(kNoTaskHeading) : status_.error();
     }
 
 private:
+    void readSheet(const std::string& part) {
+        csv_.clear();
+        rows_ = widest_ = 0;
+        walk(part, "sheetData", &WorkbookReader::takeRow);
+    }
+
     bool spend(std::uint64_t bytes) {
         if (bytes > left_) status_ = failure("the workbook is too large; save the sheet as CSV");
         left_ -= std::min(bytes, left_);
@@ -141,7 +154,8 @@ private:
                 if (c >= 'A' && c <= 'Z') named = named * 26 + static_cast<std::size_t>(c - 'A' + 1);
             column = std::max(column + 1, named);
             std::string text = status_ ? textOf(cell) : std::string();
-            if (text.empty()) continue;
+            if (text.empty() || column > lastColumn_) continue;
+            widest_ = std::max(widest_, column);
             append(std::string(column - written, ',') + csvText(text));
             written = column;
         }
@@ -162,7 +176,7 @@ private:
                                              {33, true}, {45, true}, {46, true}, {47, true}};
     std::vector<bool> timeStyles_;
     std::string csv_;
-    std::size_t rows_ = 0;
+    std::size_t rows_ = 0, widest_ = 0, lastColumn_ = kMostSheetColumns;
 };
 
 }  // namespace

@@ -1,4 +1,8 @@
 // The tables of single facts: the metrics, what a search found, and the records as they are.
+#include <algorithm>
+#include <string_view>
+#include <vector>
+
 #include "core/measures/measures.h"
 #include "core/runfile/run_table_writers.h"
 #include "core/trace/words.h"
@@ -7,7 +11,11 @@ namespace loom {
 
 Status writeMetricRows(const Run& run, RowSink& sink) {
     const RunMeasures measures(run);
-    for (const MeasureDef& measure : measureTable()) {
+    // The rows up to "slr" have fixed positions, so those that may be absent come behind them.
+    std::vector<MeasureDef> rows(measureTable().begin(), measureTable().end());
+    const auto slr = std::ranges::find_if(rows, [](const MeasureDef& row) { return std::string_view(row.name) == "slr"; });
+    std::stable_partition(rows.begin(), slr + 1, [](const MeasureDef& row) { return row.listing != MeasureListing::unlessZero; });
+    for (const MeasureDef& measure : rows) {
         const std::optional<double> value = measures.listed(measure);
         if (!value || (*value == 0 && measure.listing == MeasureListing::unlessZero)) continue;
         sink.text(measure.name);

@@ -17,7 +17,8 @@ namespace {
 
 constexpr std::uint64_t kMostLessonSeeds = 100'000;
 constexpr std::uint64_t kMostControlValues = 1000;
-constexpr std::size_t kMostChoices = 9;  // one key of the keyboard each
+constexpr std::size_t kLongestStrayValue = 20;  // bytes; a longer "word: ..." within a question is part of it
+constexpr std::size_t kMostChoices = 9;         // one key of the keyboard each
 
 bool mayRepeat(const std::string& key) {
     return key == "-" || key == "hint" || key == "tempting" || key == "change" || key == "try" || key == "note";
@@ -64,13 +65,16 @@ std::vector<KeyedLine> BlockReader::lines(const std::vector<std::string>& keys, 
         const bool capital = text[0] >= 'A' && text[0] <= 'Z';
         const std::string meant = known || line.key.empty() ? line.key : nearestWord(line.key, keys);
         if (words != nullptr && (found.empty() || words->empty())) {
-            const bool wrapped = words->empty() || (meant.empty() && !endsSentence(*words));
+            const bool prose = endsSentence(text) || line.value.size() > kLongestStrayValue;
+            const bool wrapped = prose && (words->empty() || (meant.empty() && !endsSentence(*words)));
             if (line.key.empty() || (known ? capital && words->empty() : capital || wrapped)) {
                 appendWrapped(*words, text);
                 continue;
             }
         }
-        if (line.key.empty()) {
+        if (line.key.empty() && !found.empty() && (found.back().key == "play" || found.back().key == "=") && settingOf(text)) {
+            found.push_back({line.number, "=", text});
+        } else if (line.key.empty()) {
             refuse(line.number, shown(text) + " has no key; each line here is 'key: value', such as '" + keys.front() + ": ...'");
         } else if (!known) {
             refuse(line.number, unknownWord("key", line.key, keys));
@@ -207,6 +211,7 @@ DoBlock BlockReader::request() {
     for (const KeyedLine& line : lines({"until", "play", "change", "hint"}, &block.request)) {
         if (line.key == "until") block.until = {line.number, std::string(line.value)};
         if (line.key == "play") block.play = recipe(line.number, line.value);
+        if (line.key == "=") addSetting(block.play, line.number, line.value);
         if (line.key == "change") block.controls.push_back(control(line));
         if (line.key == "hint") block.hints.push_back(remarkOf(line));
     }
@@ -254,6 +259,9 @@ AskBlock BlockReader::ask() {
     require(!block.number || block.choices.empty(), "a question has choices or a 'number', not both");
     require(block.number || block.choices.size() >= 2, "a question needs at least two choices, or a 'number'");
     require(block.choices.size() <= kMostChoices, "a question has at most nine choices");
+    for (TemptingAnswer& each : tempting)
+        if (const auto [code, unit] = splitOffUnit(each.value.code); block.number && unit == block.number->unit)
+            each.value.code = std::string(code);
     if (block.number)
         block.number->tempting = std::move(tempting);
     else if (!tempting.empty() && usable_)

@@ -5,8 +5,11 @@
 #include <utility>
 
 #include "core/runfile/load_scenario.h"
+#include "core/scenario/workload_sources.h"
 #include "core/text/json_value.h"
 #include "core/text/lines.h"
+#include "core/workloads/generator.h"
+#include "core/workloads/registry.h"
 
 namespace loom {
 
@@ -53,6 +56,23 @@ std::string comparableText(ScenarioFile file) {
     return formatScenario(file);
 }
 
+// Building a graph cannot be cancelled, so the parameters that count tasks are looked at first.
+Status checkGeneratedSize(const ScenarioFile& file) {
+    constexpr int kMostLessonTasks = 500'000;
+    Status status = Done{};
+    forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string& place) {
+        const auto* spec = std::get_if<Spec>(&source);
+        if (spec == nullptr) return;
+        const Result<const RegistryEntry*> entry = findEntry(workloadRegistry(), spec->name, "workload");
+        const Result<Params> params = entry ? checkParams(*spec, **entry) : entry.error();
+        if (!params) return;
+        for (const ParamDef& param : (*entry)->params)
+            if (param.type == ParamType::integer && param.high == kMostTasks && params->integer(param.name) > kMostLessonTasks)
+                status = failureAt(place, "a lesson takes at most " + std::to_string(kMostLessonTasks) + " tasks");
+    });
+    return status;
+}
+
 }  // namespace
 
 Error scenarioFault(const Lesson& lesson, const ScenarioBlock& block, const Error& error) {
@@ -74,6 +94,7 @@ Result<ScenarioFile> scenarioOfBlock(const Lesson& lesson, const ScenarioBlock& 
     std::replace(path.begin(), path.end(), '\\', '/');
     Result<ScenarioFile> file = block.fileLine != 0 ? loadScenarioFile((folder / path).string()) : parseScenario(block.json, "");
     if (!file) return scenarioFault(lesson, block, file.error());
+    if (const Status fits = checkGeneratedSize(*file); !fits) return scenarioFault(lesson, block, fits.error());
     if (block.fileLine == 0) file->baseFolder = folder.string();
     return file;
 }
@@ -105,6 +126,7 @@ Result<RunSetup> applyRecipe(const Lesson& lesson, RunSetup base, const RunRecip
     if (recipe.settings.empty()) return base;
     Result<ScenarioFile> file = ScenarioVariation(base.file).with(recipe.settings);
     if (!file) return lesson.faultAt(lineOfRefusal(base.file, recipe, file.error()), file.error().text());
+    if (const Status fits = checkGeneratedSize(*file); !fits) return lesson.faultAt(recipe.line, fits.error().text());
     base.file = std::move(*file);
     return base;
 }

@@ -2922,6 +2922,14 @@
             <translation>文件中没有任务</translation>
         </message>
         <message>
+            <source>a log of jobs (from sacct or Nextflow) is not read; convert it to SWF, or keep a row a task with name, duration and cores</source>
+            <translation>无法读取作业日志（来自 sacct 或 Nextflow）；请转换为 SWF，或整理成每个任务一行，只保留名称、耗时和核数</translation>
+        </message>
+        <message>
+            <source>a lesson takes at most %1 tasks</source>
+            <translation>一节课最多只能有 %1 个任务</translation>
+        </message>
+        <message>
             <source>a quotation mark is not closed</source>
             <translation>引号没有闭合</translation>
         </message>

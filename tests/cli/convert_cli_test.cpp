@@ -111,5 +111,11 @@ TEST_F(Convert, GenerateWritesGraphsToo) {
     EXPECT_TRUE(holds(readFile(folder_.path() / "f.json"), "\"clusterloom\": 1"));
 }
 
+TEST_F(Convert, OptionalMetricsMoveNoOthers) {
+    ASSERT_EQ(command("run " + example("15-wide-jobs") + " --save run.loom").status, 0);
+    const std::string csv = converted("run.loom m.csv --table metrics", "m.csv");
+    EXPECT_TRUE(holds(csv.substr(csv.find("\nslr,")), "\nsavePoints,"));
+}
+
 }  // namespace
 }  // namespace loom::test

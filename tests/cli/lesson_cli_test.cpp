@@ -83,5 +83,15 @@ TEST_F(LessonCommand, ResultsKnowTheShippedLessons) {
         EXPECT_THAT(output, testing::HasSubstr(part));
 }
 
+TEST_F(LessonCommand, APageReplacesNoSource) {
+    folder_.write("a.en.md", edited("## Numbers", "```scenario other\nfile: s.json\n```"));
+    folder_.write("a.zh.md", kSmallLesson);
+    folder_.write("s.json", R"({"clusterloom": 1})");
+    folder_.write("a.html", "earlier");
+    EXPECT_EQ(lesson("print a.en.md --out a.zh.md").status, 2);
+    EXPECT_EQ(lesson("export a.en.md --out s.json").status, 2);
+    EXPECT_EQ(lesson("print a.en.md --out a.html").status, 0);
+}
+
 }  // namespace
 }  // namespace loom::test

@@ -209,5 +209,11 @@ TEST(Search, SaysHowItCameToItsPlan) {
     EXPECT_FALSE(json::parse(clusterloom("run --json --scheduler heft " + canonical).output).contains("search"));
 }
 
+TEST(SweepCli, WarnsOfNarrowNodesByTheVariedCores) {
+    const std::string command = "sweep '" LOOM_SOURCE_DIR "/tests/core/import/nightly.xlsx' --vary cluster.cores=";
+    EXPECT_EQ(clusterloom(command + "16").errors.find("more cores"), std::string::npos);
+    EXPECT_NE(clusterloom(command + "16,4").errors.find("cluster.cores=4: 6 tasks ask for more cores"), std::string::npos);
+}
+
 }  // namespace
 }  // namespace loom::test

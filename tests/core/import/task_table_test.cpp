@@ -78,5 +78,17 @@ TEST(TaskTable, AWorkbookEqualsItsCsv) {
     }
 }
 
+TEST(TaskTable, LogsOfJobsAreRefused) {
+    for (const char* text : {"JobID|Elapsed\n1|00:10:00\n1.batch|00:10:00\n", "name\tduration\trealtime\na\t9s\t2s\n",
+                             "job,submit_s,runtime_s\n1,0,5\n"})
+        EXPECT_TRUE(tableSummary(text).starts_with("a log of jobs")) << text;
+}
+
+TEST(TaskTable, NotesBesideTheTableAndEmptyRowsAreLeftOut) {
+    EXPECT_EQ(tableSummary("task,duration,,\r\na,1,,a note\r\n"), "a=1 ");
+    EXPECT_EQ(tableSummary(*readWholeFile(LOOM_SOURCE_DIR "/tests/core/import/side-note.xlsx", 1 << 20)), "a=1 ");
+    EXPECT_EQ(tableSummary("task,duration" + std::string(1000, '\n') + ",1"), "1001: the task has no name");
+}
+
 }  // namespace
 }  // namespace loom::test

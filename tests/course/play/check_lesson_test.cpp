@@ -33,6 +33,12 @@ struct LessonMistake {
 };
 
 constexpr LessonMistake kMistakes[] = {
+    {"And five?", "colour: red\nAnd five?", 24, "unknown key 'colour'"},
+    {"Beat it.", "Beat it\ncolour: red", 39, "unknown key 'colour'"},
+    {"width=12", "width=3000000", 8, "at most 500000 tasks"},
+    {"seed = 2", "workload.width = 3000000", 14, "at most 500000 tasks"},
+    {"jobs, platform.nodes = 6", "jobs\nseed = 2\nplatform.ndoes = 6", 42, "did you mean 'nodes'"},
+    {"12 / 5 |", "four.makespan s |", 32, "too near"},
     {"title:", "titel:", 2, "did you mean 'title'"},
     {"revision: 1", "revision: one", 3, "whole number"},
     {"1\n---", "1\n", 1, "head is not closed"},
