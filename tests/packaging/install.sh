@@ -27,7 +27,7 @@ if [ -x "$top/bin/clusterloom-gui" ]; then
   validate desktop-file-validate "$top/share/applications/org.clusterloom.Clusterloom.desktop"
   validate appstreamcli validate --no-net "$top/share/metainfo/org.clusterloom.Clusterloom.metainfo.xml"
   for size in 16 48 512; do [ -s "$top/share/icons/hicolor/${size}x$size/apps/clusterloom.png" ] || fail "no icon of $size pixels"; done
-  "$top/bin/clusterloom-gui" --help-all | grep -q -- --screenshot || fail "--help-all does not list the options"
+  "$top/bin/clusterloom-gui" --help-all | grep -- --screenshot >/dev/null || fail "--help-all does not list the options"
   "$top/bin/clusterloom-gui" --screenshot "$scratch/window.png" --size 800x600 "$scratch/run.loom"
 fi
 
