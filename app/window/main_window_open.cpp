@@ -23,8 +23,22 @@
 #include "app/words/import_text.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"
+#include "course/catalogue/catalogue.h"
 
 namespace loom {
+
+namespace {
+
+// Markdown with a lesson's head or one of its scenarios, however faulty. Other Markdown is left to the importers.
+bool isLessonFile(const QString& path) {
+    if (!path.endsWith(QLatin1String(".md"), Qt::CaseInsensitive)) return false;
+    const Result<std::string> bytes = lessonBytes(path.toStdString());
+    if (!bytes) return false;
+    const LessonDraft draft = draftLesson(*bytes, path.toStdString());
+    return !draft.lesson.headLines.empty() || !draft.lesson.scenarios.empty() || !draft.broken.empty();
+}
+
+}  // namespace
 
 namespace {
 
@@ -61,8 +75,10 @@ void MainWindow::offerImportReport() {
 }
 
 void MainWindow::askWhatItIs(const QString& path) {
-    auto* box = new QMessageBox(QMessageBox::Question, tr("Workflow or cluster?"),
-                                tr("%1 holds a workflow and the machines it ran on. Which do you want?").arg(QFileInfo(path).fileName()), QMessageBox::Cancel, this);
+    auto* box =
+        new QMessageBox(QMessageBox::Question, tr("Workflow or cluster?"),
+                        tr("%1 holds a workflow and the machines it ran on. Which do you want?").arg(QFileInfo(path).fileName()),
+                        QMessageBox::Cancel, this);
     box->setObjectName(QStringLiteral("whatItIs"));
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);
@@ -83,7 +99,8 @@ void MainWindow::pasteWorkflow() {
     const auto take = [this](const Result<PastedWorkflow>& pasted) {
         if (!pasted) {
             const Error& error = pasted.error();
-            const QString lead = toQString(error.place).toInt() > 0 ? tr("Not pasted, line %1").arg(toQString(error.place)) : tr("Not pasted");
+            const QString lead =
+                toQString(error.place).toInt() > 0 ? tr("Not pasted, line %1").arg(toQString(error.place)) : tr("Not pasted");
             return showMessage(labelled(lead, registryText(error.cause)));
         }
         if (!studio_.document().empty() && !mayDiscard()) return;
@@ -98,7 +115,7 @@ void MainWindow::pasteWorkflow() {
 }
 
 void MainWindow::openPaths(const QStringList& paths) {
-    if (!paths.isEmpty() && paths.first().endsWith(QLatin1String(".md"), Qt::CaseInsensitive)) return openLesson(paths.first());
+    if (!paths.isEmpty() && isLessonFile(paths.first())) return openLesson(paths.first());
     // A scheduler's script is no scenario: it is opened where it is written.
     const bool script = paths.size() == 1 && paths.first().endsWith(QLatin1String(".lua"), Qt::CaseInsensitive);
     oneFileFromStart_ = paths.size() == 1 && rooms_->current().room == Room::start;
