@@ -23,6 +23,21 @@
 
 namespace loom {
 
+namespace {
+
+void confirmInLesson(QWidget* window, const QString& title, const QString& text, const std::function<void()>& action) {
+    auto* question = new QMessageBox(QMessageBox::Question, title, text, QMessageBox::Yes | QMessageBox::Cancel, window);
+    question->setDefaultButton(QMessageBox::Cancel);
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    const auto finish = [action](int button) {
+        if (button == QMessageBox::Yes) action();
+    };
+    QObject::connect(question, &QDialog::finished, window, finish, Qt::QueuedConnection);
+    question->open();
+}
+
+}  // namespace
+
 bool MainWindow::inLesson() const { return &rooms_->current() == findView("lesson"); }
 
 void MainWindow::connectLesson() {
@@ -70,10 +85,18 @@ void MainWindow::buildLessonMenu() {
     add("copyLessonRun", tr("Open a &copy of the run"), [this] { copyLessonRun(); });
     menu->addSeparator();
     const auto addPage = [&](const char* name, const QString& text, const char* suffix, std::optional<PrintedAnswers> answers) {
-        add(name, text, [this, suffix, answers] {
+        const auto write = [this, suffix, answers] {
+            if (!studio_.part<LessonPlayer>().stop()) return;
             writeLessonFile(suffix, "html", [played = studio_.part<LessonPlayer>().played(), answers](const Progress& progress) {
                 return answers ? printedLesson(played, *answers, progress) : exportedLesson(played, progress);
             });
+        };
+        add(name, text, [this, answers, write] {
+            const LessonPlayer& player = studio_.part<LessonPlayer>();
+            if (answers != PrintedAnswers::end || player.answers({}).answers.size() == player.played().lesson().asks().size())
+                return write();
+            confirmInLesson(this, tr("Page with solutions"),
+                            tr("The page shows the answers to questions that you have not guessed yet. Write it anyway?"), write);
         });
     };
     addPage("printLesson", tr("Page to &print: questions only…"), "questions", PrintedAnswers::none);
@@ -107,15 +130,8 @@ void MainWindow::followLesson() {
 }
 
 void MainWindow::restartLesson() {
-    auto* question = new QMessageBox(QMessageBox::Question, tr("Start again"),
-                                     tr("Your guesses in this lesson will be forgotten. Start again?"),
-                                     QMessageBox::Yes | QMessageBox::Cancel, this);
-    question->setDefaultButton(QMessageBox::Cancel);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    connect(question, &QDialog::finished, this, [this](int button) {
-        if (button == QMessageBox::Yes) studio_.part<LessonPlayer>().startAgain();
-    });
-    question->open();
+    confirmInLesson(this, tr("Start again"), tr("Your guesses in this lesson will be forgotten. Start again?"),
+                    [this] { studio_.part<LessonPlayer>().startAgain(); });
 }
 
 void MainWindow::copyLessonRun() {

@@ -63,6 +63,7 @@ QLayout* GuessForm::makeNumberRow() {
     setFocusPolicy(Qt::ClickFocus);  // typing goes on after a click on any of the buttons
     setFocusProxy(field_);
     if (player_->guess().value && !player_->countsHands()) field_->setText(toQString(formatNumber(*player_->guess().value)));
+    field_->selectAll();
     connect(field_, &QLineEdit::textEdited, this, &GuessForm::takeTyped);
     connect(field_, &QLineEdit::returnPressed, this, [this] {
         if (player_->countsHands())

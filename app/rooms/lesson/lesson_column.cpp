@@ -59,9 +59,11 @@ LessonColumn::LessonColumn(LessonPlayer* player, QWidget* parent)
     addRow({more_, reveal_, play_, showMe_, hint_}, nullptr);
     addRow({back_, dots_, next_}, dots_);
 
-    for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
-        new QShortcut(
-            key, scroll_, [this] { turnPage(1); }, Qt::WidgetShortcut);
+    // In class Enter ends the count of a number, so the same habit must not uncover the answer to a choice.
+    const auto pressEnter = [this] {
+        if (!player_->stop()->ask || !player_->countsHands()) turnPage(1);
+    };
+    for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter}) new QShortcut(key, scroll_, pressEnter, Qt::WidgetShortcut);
     connect(dots_, &StepDots::chosen, this, [this](int step) { player_->goToStep(static_cast<std::size_t>(step)); });
     connect(player, &LessonPlayer::stateChanged, this, &LessonColumn::refresh);
     connect(scroll_->verticalScrollBar(), &QScrollBar::rangeChanged, this, &LessonColumn::showButtons);
@@ -69,6 +71,7 @@ LessonColumn::LessonColumn(LessonPlayer* player, QWidget* parent)
 }
 
 void LessonColumn::rebuild() {
+    const bool onDots = dots_->hasFocus();  // hiding a field passes its focus on, perhaps to them
     text_ = nullptr;
     // One of its controls may have a dialog open.
     if (QWidget* old = scroll_->widget()) {
@@ -94,7 +97,7 @@ void LessonColumn::rebuild() {
     for (QWidget* widget : text_->findChildren<QWidget*>())
         if ((widget->focusPolicy() & Qt::TabFocus) != 0 && widget->focusProxy() == nullptr && widget->window() == window())
             setTabOrder(std::exchange(before, widget), widget);
-    if (isVisible() && !dots_->hasFocus()) takeKeys();
+    if (isVisible() && !onDots) takeKeys();
 }
 
 void LessonColumn::takeKeys() {

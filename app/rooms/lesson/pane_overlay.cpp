@@ -101,6 +101,11 @@ void PaneOverlay::paintHands(QPainter& painter, const QRectF& area) const {
         std::ranges::adjacent_find(all, [&](const Pile& a, const Pile& b) { return b.x - a.x < 5 * line; }) != all.end();
     const double base = area.bottom() - (onAxis ? 0 : line + 6), room = std::max(4.0, base - area.top() - line - 12);
     const int most = std::max(5, std::ranges::max(all, {}, &Pile::hands).hands);
+    const AskBlock& ask = *player_->stop()->ask;
+    const bool worded = std::ranges::all_of(all, [&](const Pile& pile) {
+        return QFontMetricsF(boldLessonFont(font(), 1)).horizontalAdvance(guessText(ask, pile.low)) <
+               area.width() / static_cast<double>(all.size()) - 8;
+    });
     for (const Pile& pile : all) {
         const double tall = room * pile.hands / most;
         painter.setPen(pile.chosen ? colors.accent : colors.edge);
@@ -109,12 +114,13 @@ void PaneOverlay::paintHands(QPainter& painter, const QRectF& area) const {
         painter.setFont(pile.chosen ? boldLessonFont(font(), 1) : font());
         painter.setPen(pile.chosen ? colors.accent : colors.text);
         const auto write = [&](double top, const QString& text) {
-            painter.drawText(QRectF(pile.x - 4 * line, top, 8 * line, line + 4), Qt::AlignCenter, text);
+            painter.drawText(QRectF(pile.x - width(), top, 2 * width(), line + 4), Qt::AlignCenter, text);
         };
         write(base - tall - line - 4, tight ? QString::number(pile.hands) : tr("%n hand(s)", nullptr, pile.hands));
         const QString values =
             toQString(formatNumber(pile.low, 3) + (pile.high == pile.low ? "" : "–" + formatNumber(pile.high, 3)));
-        if (!onAxis) write(base, numbers || tight ? values : tr("answer %1").arg(values));
+        if (onAxis) continue;
+        write(base, numbers || tight ? values : worded ? guessText(ask, pile.low) : tr("answer %1").arg(values));
     }
 }
 

@@ -187,8 +187,10 @@ QStringList RequestForm::figures() const {
         if (measure == attempt->measures.end())  // a program's figure, named without the program
             measure = std::ranges::find_if(attempt->measures,
                                            [&](const auto& each) { return each.first.ends_with('.' + name.toStdString()); });
-        if (measure != attempt->measures.end())
-            lines << labelled(titles.value(name, registryText(words.toStdString())), lessonMeasureText(measure->second));
+        if (measure == attempt->measures.end()) continue;
+        const QString value =
+            name == "neverTold" ? percentText(measure->second.value * 100, 1) : lessonMeasureText(measure->second);
+        lines << labelled(titles.value(name, registryText(words.toStdString())), value);
     }
     lines.removeDuplicates();
     if (!lines.isEmpty() && attempt->setup.repeat > 1) lines << tr("Mean of %1 runs").arg(attempt->setup.repeat);

@@ -171,6 +171,7 @@ QLayout* StageView::makeControls() {
         button->setMenu(menu);
         row->addWidget(button);
     };
+    row->addWidget(new QLabel(tr("At the cursor:")));
     addMenu("lessonCrash", tr("Crash…"), makeFaultsMenu(studio, this));
     if (!panes_.front()->showsPrograms()) return row;
     addMenu("lessonCut", tr("Cut…"), makeCutMenu(studio, this));

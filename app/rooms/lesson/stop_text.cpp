@@ -17,6 +17,15 @@
 
 namespace loom {
 
+namespace {
+
+QString whoGuessedWhat(const AskBlock& ask, const StudentGuess& guess) {
+    return (guess.hands.empty() ? StopText::tr("Your guess: %1") : StopText::tr("The class guessed: %1"))
+        .arg(guessText(ask, *guess.value));
+}
+
+}  // namespace
+
 StopText::StopText(LessonPlayer* player, const QFont& base, QWidget* parent)
     : QWidget(parent), player_(player), stop_(player->stop()), column_(new QVBoxLayout(this)) {
     setFont(base);
@@ -64,10 +73,10 @@ void StopText::addProse(const std::string& markdown) {
 
 void StopText::addWaiting() {
     waiting_ << addHeading(stop_->measuring ? tr("Measuring on this computer…") : tr("Watch…"), 1.5);
+    if (stop_->measuring) waiting_ << add(mutedLabel(tr("The work is really being done, so this takes a moment.")));
     if (!stop_->judged) return;
     waiting_ << add(phraseLabel(stop_->judged->question));
-    if (const std::optional<double>& value = player_->guess().value)
-        waiting_ << addHeading(tr("Your guess: %1").arg(guessText(*stop_->judged, *value)), 1);
+    if (player_->guess().value) waiting_ << addHeading(whoGuessedWhat(*stop_->judged, player_->guess()), 1);
 }
 
 void StopText::addVerdict() {
@@ -82,9 +91,7 @@ void StopText::addVerdict() {
     auto* card = new QWidget;
     auto* lines = new QVBoxLayout(card);
     lines->setContentsMargins(12, 8, 12, 8);
-    const QString given = guessText(ask, *guess.value);
     const bool inClass = !guess.hands.empty();
-    const QString whose = inClass ? tr("The class guessed: %1").arg(given) : tr("Your guess: %1").arg(given);
     QLabel* head = plainLabel(verdict.right               ? tr("✓ Right")
                               : guess.sure == kSureAnswer ? tr("✗ Not so, although you were sure")
                                                           : tr("✗ Not so"));
@@ -92,7 +99,7 @@ void StopText::addVerdict() {
     head->setFont(boldLessonFont(font(), 1));
     head->setForegroundRole(verdict.right ? QPalette::Link : QPalette::BrightText);
     lines->addWidget(head);
-    if (ask.number || !verdict.right) lines->addWidget(plainLabel(whose));
+    if (ask.number || !verdict.right) lines->addWidget(plainLabel(whoGuessedWhat(ask, guess)));
     if (!verdict.reply.empty()) lines->addWidget(phraseLabel(verdict.reply));
     if (inClass)
         lines->addWidget(plainLabel(tr("Hands that were right: %1 of %2").arg(stop_->rightHands).arg(guess.hands.size())));

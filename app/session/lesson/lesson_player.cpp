@@ -33,7 +33,6 @@ LessonPlayer::LessonPlayer() : patience_(this), lane_(std::make_unique<Lane>()) 
     // Polling also notices editors that replace the file, and network folders.
     connect(&fileWatch_, &QTimer::timeout, this, [this] {
         if (const QString now = fileStamp(); now.isEmpty() || now == stamp_) return;
-        edits_.clear();
         load({});
     });
     connect(&progress_, &LessonProgress::failed, this, &LessonPlayer::message);
@@ -50,8 +49,8 @@ LessonStage& LessonPlayer::stage() {
         judgeRequest();
         store();
     });
-    connect(stage_.get(), &LessonStage::edited, this, [this, &studio] {
-        if (stop_ && !moving_) edits_[stop_->index] = studio.document().effective();
+    connect(stage_.get(), &LessonStage::edited, this, [this] {
+        keepEdit();
         judgeRequest();
     });
     connect(&studio.view(), &ViewState::selectionChanged, this, &LessonPlayer::judgeRequest);
@@ -80,7 +79,6 @@ void LessonPlayer::open(const QString& path, std::optional<LessonPlace> place) {
     const bool shipped = isShippedLesson(path.toStdString());
     path_ = shipped ? path : QFileInfo(path).absoluteFilePath();
     record_ = progress_.record(path_);
-    edits_.clear();
     drop({});
     sinceStored_.start();
     fileWatch_.start(kFileWatchPause);
@@ -146,6 +144,7 @@ void LessonPlayer::take(const PlayedLesson& played, std::optional<LessonPlace> p
     played_ = played;
     stops_ = lessonStops(played.lesson());
     dropStaleGuesses();
+    for (const auto& [name, kept] : record_.guesses) countsHands_ = countsHands_ || !kept.hands.empty();
     if (!place) return goTo(std::min(static_cast<std::size_t>(record_.step), stops_.size() - 1));
     const std::size_t first = firstStopOf(place->step - 1), end = firstStopOf(place->step);
     if (first == end)
@@ -181,6 +180,9 @@ void LessonPlayer::prepare(std::size_t index, bool withRealRuns) {
 void LessonPlayer::enter(const PreparedStopPtr& stop) {
     const int index = static_cast<int>(stop->index);
     const bool onwards = stop_ && stop_->index <= stop->index;
+    // A run that was shown up to a moment goes on from there.
+    const bool resumes = onwards && stop_->ask && stop->reveal && stop_->runs.size() == 1 && stop->runs.size() == 1;
+    const Time shownUpTo = resumes ? stop_->runs.front().cut : Time::zero();
     moving_ = true;
     stop_ = stop;
     attempt_.reset();
@@ -196,12 +198,12 @@ void LessonPlayer::enter(const PreparedStopPtr& stop) {
     emit stopChanged();
     if (stop->measuring) return prepare(stop->index, true);
     moving_ = false;
+    if (shownUpTo > Time::zero()) stage_->studio().view().setCursor(shownUpTo);
     if (stop->reveal && onwards)
         stage_->unveil();
     else if (!stage_->watched() && (stop->reveal || settled()))
         stage_->finish();
-    if (const auto edit = edits_.find(stop->index); edit != edits_.end())
-        stage_->studio().document().edit({edit->second, {}}, tr("your changes"));
+    restoreEdit();
     judgeRequest();
     store();
 }

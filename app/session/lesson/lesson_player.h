@@ -2,7 +2,6 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -114,6 +113,8 @@ private:
     [[nodiscard]] QString requestKey() const;
     void judgeRequest();
     void tickOff();
+    void keepEdit();
+    void restoreEdit();
 
     LessonProgress progress_;
     std::unique_ptr<LessonStage> stage_;  // made on first use
@@ -122,7 +123,6 @@ private:
     std::vector<LessonStop> stops_;
     PreparedStopPtr stop_;
     LessonRecord record_;
-    std::map<std::size_t, FilePtr> edits_;  // the student's scenario, by stop
     LessonRunPtr attempt_;
     std::optional<double> committed_;  // the guess that was last counted as a try
     bool countsHands_ = false, revealed_ = false;

@@ -1,5 +1,6 @@
 // What a student does to the runs: requests that tick themselves off, and the tries of a reveal.
 #include <algorithm>
+#include <utility>
 
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
@@ -14,6 +15,26 @@ QString LessonPlayer::requestKey() const {
 void LessonPlayer::tickOff() {
     record_.requestsDone.insert(requestKey());
     store();
+}
+
+void LessonPlayer::keepEdit() {
+    if (!stop_ || moving_) return;
+    const Document& document = stage_->studio().document();
+    if (document.modified())
+        record_.edits[record_.step] = {stop_->startHash, toQString(formatScenario(*document.effective()))};
+    else
+        record_.edits.erase(record_.step);
+    store();
+}
+
+void LessonPlayer::restoreEdit() {
+    Document& document = stage_->studio().document();
+    const auto edit = record_.edits.find(record_.step);
+    if (document.locked() || edit == record_.edits.end() || edit->second.start != stop_->startHash) return;
+    Result<ScenarioFile> file = parseScenario(edit->second.scenario.toStdString(), {});
+    if (!file) return;
+    file->baseFolder = document.effective()->baseFolder;
+    document.edit({std::make_shared<const ScenarioFile>(std::move(*file)), {}}, tr("your changes"));
 }
 
 void LessonPlayer::judgeRequest() {

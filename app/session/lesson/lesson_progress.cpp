@@ -42,8 +42,17 @@ QJsonObject recordAsJson(const LessonRecord& record) {
     }
     QJsonArray done;
     for (const QString& request : record.requestsDone) done << request;
-    return {{"step", record.step},       {"furthest", record.furthest}, {"finished", record.finished},
-            {"seconds", record.seconds}, {"guesses", guesses},          {"done", done}};
+    QJsonArray edits;
+    for (const auto& [stop, edit] : record.edits)  // large scenarios must not make the guesses unreadable
+        if (std::cmp_less(edit.scenario.size(), kLargestRecord / 4 / record.edits.size()))
+            edits << QJsonObject{{"stop", stop}, {"start", edit.start}, {"scenario", edit.scenario}};
+    return {{"step", record.step},
+            {"furthest", record.furthest},
+            {"finished", record.finished},
+            {"seconds", record.seconds},
+            {"guesses", guesses},
+            {"done", done},
+            {"edits", edits}};
 }
 
 LessonRecord recordOfJson(const QJsonObject& json) {
@@ -59,6 +68,10 @@ LessonRecord recordOfJson(const QJsonObject& json) {
         record.guesses[name.toStdString()] = std::move(guess);
     }
     for (const auto request : json["done"].toArray()) record.requestsDone.insert(request.toString());
+    for (const auto entry : json["edits"].toArray()) {
+        const QJsonObject edit = entry.toObject();
+        record.edits[count(edit["stop"])] = {edit["start"].toString(), edit["scenario"].toString()};
+    }
     return record;
 }
 

@@ -25,12 +25,19 @@ struct StudentGuess {
     QString form{};               // the question's conditions; a guess does not outlive them
 };
 
+// What a student has made of a request's scenario.
+struct StudentEdit {
+    QString start{};     // hash of the scenario before; an edit does not outlive it
+    QString scenario{};  // JSON
+};
+
 struct LessonRecord {
     int step = 0, furthest = 0;
     bool finished = false;
     int seconds = 0;
     std::map<std::string, StudentGuess> guesses{};  // by the name of the question
     std::set<QString> requestsDone{};
+    std::map<int, StudentEdit> edits{};  // by stop
 };
 
 // GUI thread. Lessons are named by their path; the languages of one lesson share a record.

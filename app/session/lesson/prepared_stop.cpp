@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include <QCryptographicHash>
 #include <QRegularExpression>
 #include <QTextDocumentFragment>
 
@@ -98,6 +99,8 @@ Status prepareRequest(const PlayedLesson& played, const DoBlock& request, const 
     const Result<RunSetup> solution = played.setupOf(request.play), start = played.startOf(request);
     if (!solution || !start) return (solution ? start : solution).error();
     out.solution = *solution;
+    const QByteArray text = QByteArray::fromStdString(formatScenario(start->file));
+    out.startHash = QString::fromLatin1(QCryptographicHash::hash(text, QCryptographicHash::Sha256).toHex());
     if (!out.runs.empty() && out.runs.front().sight == RunSight::hidden) return Done{};
     const LessonRunPtr opened = played.run(request.opened);
     const bool same = opened && opened->setup.file == start->file;
@@ -105,6 +108,9 @@ Status prepareRequest(const PlayedLesson& played, const DoBlock& request, const 
     if (!made) return made.error();
     out.runs = {stageRun(**made, out.wantsWatching() ? RunSight::fresh : RunSight::seen)};
     out.runs.front().label = toQString(played.filled((*made)->label));
+    // Crashes and cuts happen at the cursor, and at the end of the run they would do nothing.
+    if (!out.at && !request.restricted && (*made)->run && solution->file.failures != start->file.failures)
+        out.at = Time::fromSeconds((*made)->run->trace->end().seconds() / 2);
     if (!request.play.select.empty() && !out.views.contains("inspector")) out.views << "inspector";
     return Done{};
 }

@@ -46,6 +46,7 @@ struct PreparedStop {
     QStringList views{};  // keys of the view table
     std::optional<Time> at{};
     std::optional<RunSetup> solution{};  // of the request
+    QString startHash{};                 // of the scenario that the request starts from
     bool measuring = false;              // real runs are under way; the stop comes again
     QString problem{};
 

@@ -85,8 +85,9 @@ void ChartsPanel::followDigest() {
 }
 
 QRect ChartsPanel::plotBox(int plot, const QRect& target) const {
+    if (queueShown_ && plot == 1) return {};
     const bool flat = target.width() > 3 * target.height();
-    const QSize half = flat ? QSize(target.width() / 2, target.height()) : QSize(target.width(), target.height() / 2);
+    const QSize half = queueShown_ ? target.size() : flat ? QSize(target.width() / 2, target.height()) : QSize(target.width(), target.height() / 2);
     const QPoint corner = target.topLeft() + plot * (flat ? QPoint(half.width(), 0) : QPoint(0, half.height()));
     return QRect(corner, half).adjusted(kValueGutter, fontMetrics().height() + 12, -kTimelineMargin, -kTimeAxisHeight - 2);
 }
@@ -96,7 +97,7 @@ TimeScale ChartsPanel::scaleOf(const QRect& box) const {
 }
 
 Time ChartsPanel::timeAt(QPointF position) const {
-    const TimeScale scale = scaleOf(plotBox(position.x() >= plotBox(1, rect()).left() - kValueGutter ? 1 : 0, rect()));
+    const TimeScale scale = scaleOf(plotBox(!queueShown_ && position.x() >= plotBox(1, rect()).left() - kValueGutter ? 1 : 0, rect()));
     return scale.time(std::max(scale.left, std::min(position.x(), scale.right)));
 }
 
@@ -145,6 +146,7 @@ void ChartsPanel::paintCanvas(QPainter& painter) {
     painter.setPen(Theme::instance().colors().accent);
     for (const int plot : {0, 1}) {
         const QRect box = plotBox(plot, rect());
+        if (!box.isValid()) continue;
         const double x = scaleOf(box).x(studio_->view().cursor());
         if (x >= box.left() && x <= box.right() + 1) painter.drawLine(QPointF(x, box.top()), QPointF(x, box.bottom()));
     }

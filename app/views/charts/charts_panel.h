@@ -20,7 +20,7 @@ class ChartsPanel : public Canvas {
 public:
     explicit ChartsPanel(Studio* studio, QWidget* parent = nullptr);
 
-    // Plots the tasks that wait in place of the throughput.
+    // Plots only the tasks that wait. Tooltip and table keep the utilisation.
     void setQueueShown(bool shown);
 
     void paintVector(QPainter& painter, const QRect& target) override;

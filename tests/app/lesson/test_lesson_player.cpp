@@ -139,6 +139,7 @@ private slots:
         QVERIFY(beginShop());
         for (const QString command : {"printLesson", "printSolutions", "exportLesson"}) {
             DialogAnswers answers;
+            if (command == "printSolutions") answers.press(QMessageBox::Yes);
             answers.name(command);
             window_->runCommand(command);
             QTRY_VERIFY(QFileInfo(folder_->filePath(command + ".html")).size() > 0);
@@ -168,7 +169,8 @@ private slots:
         QVERIFY(words().contains("right: 2 of 7") && words().contains("The class guessed: 8.5 s"));
         picture();
         hit("lessonNext");
-        press("1 2 2 2 4 1 Backspace");
+        QVERIFY(!inSight("lessonDots")->hasFocus());
+        press("1 Return 2 2 2 4 1 Backspace");
         QVERIFY(words().contains("3 hands") && player().momentOf(2) == Time::fromSeconds(28));
         picture();
         press("PgDown");
@@ -225,6 +227,42 @@ private slots:
 
         write("shop.zh.md", shopWith("number: two.makespan", "number: two.stay"));
         QTRY_VERIFY(player().stop() && stop().ask && !player().guess().value);
+    }
+
+    void aPuzzleIsKeptUntilItsScenarioChanges() {
+        qputenv("XDG_STATE_HOME", folder_->path().toUtf8());
+        player().progress().persist();
+        QVERIFY(begin(write("puzzle.md", kShopLesson)));
+        answer("9");
+        press("PgDown 1 F3 Space Space");
+        setControl({"platform.nodes", "1"});
+        player().progress().flush();
+        LessonPlayer later;
+        later.progress().persist();
+        later.open(player().path());
+        QTRY_VERIFY(later.stage().latest() == Time::fromSeconds(17));
+        write("puzzle.md", shopWith("11 Gf", "120 Gf"));
+        QTRY_VERIFY(words().contains("Time to finish: 123 s"));
+        QVERIFY(!player().stage().studio().document().modified());
+    }
+
+    void theCursorStartsWhereSomethingIsToCome() {
+        const QByteArray crash = "play: two, failures = {\"crashes\": [{\"node\": \"n0\", \"at\": \"1 s\"}]}";
+        QVERIFY(begin(write("shop.md", shopWith("play: shop, platform.nodes = 3", crash)
+                                           .replace("show: timeline", "at: 8 s")
+                                           .replace("```do", "```view\nopen: two\n```\n```do"))));
+        Theme::instance().setReducedMotion(false);
+        Studio& own = player().stage().studio();
+        connect(&own.playback(), &Playback::playingChanged, window_.get(), [&own] { own.playback().setPlaying(false); });
+        press("F4 9 PgDown");
+        QVERIFY(stop().reveal && own.view().cursor() == Time::fromSeconds(8) && words().contains("The class guessed: 9 s"));
+        press("End PgDown 1 PgDown End PgDown");
+        QVERIFY(stop().request && own.view().cursor() == Time::fromSeconds(7));
+    }
+
+    void shippedPicturesSuitTheirQuestions() {
+        QVERIFY(begin(toQString(*findLesson("7.zh"))) && player().momentOf(4) == Time::fromSeconds(15));
+        QVERIFY(begin(toQString(*findLesson("8"))) && words().contains("Waiting tasks") && !words().contains("Busy cores"));
     }
 
     void randomInputBreaksNothing() {
