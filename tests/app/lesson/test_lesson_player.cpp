@@ -70,6 +70,7 @@ private slots:
         press("F3 Return");
 
         window_->runCommand("saveAnswers");
+        QTRY_COMPARE(QApplication::activeWindow(), dialog("studentName"));
         QTest::keyClicks(dialog("studentName")->focusWidget(), "Li/Na");
         QTest::keyClick(dialog("studentName"), Qt::Key_Return);
         DialogAnswers answers;
