@@ -1680,7 +1680,7 @@
         </message>
         <message>
             <source>A node has %1 and %2.</source>
-            <translation>每个节点有 %1和 %2 内存。</translation>
+            <translation>每个节点有 %1，内存 %2。</translation>
         </message>
         <message>
             <source>A node has %1.</source>
@@ -6969,6 +6969,14 @@ every %2</source>
             <translation>打开这次运行的副本(&amp;C)</translation>
         </message>
         <message>
+            <source>Page with solutions</source>
+            <translation>带答案的页面</translation>
+        </message>
+        <message>
+            <source>The page shows the answers to questions that you have not guessed yet. Write it anyway?</source>
+            <translation>页面里有你还没猜过的题目的答案。仍要生成吗？</translation>
+        </message>
+        <message>
             <source>Page to &amp;print: questions only…</source>
             <translation>打印用页面：只有题目(&amp;P)…</translation>
         </message>
@@ -9293,6 +9301,10 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
     <context>
         <name>loom::StageView</name>
         <message>
+            <source>At the cursor:</source>
+            <translation>在光标处：</translation>
+        </message>
+        <message>
             <source>Crash…</source>
             <translation>制造故障…</translation>
         </message>
@@ -9403,6 +9415,10 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
         <message>
             <source>The class guessed: %1</source>
             <translation>全班猜的是：%1</translation>
+        </message>
+        <message>
+            <source>The work is really being done, so this takes a moment.</source>
+            <translation>这次是真的在计算，请稍等片刻。</translation>
         </message>
         <message>
             <source>✓ Right</source>

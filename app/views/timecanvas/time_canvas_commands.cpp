@@ -4,6 +4,7 @@
 
 #include <QInputDialog>
 #include <QKeyEvent>
+#include <QLocale>
 #include <QMenu>
 
 #include "app/views/timecanvas/time_canvas.h"
