@@ -36,8 +36,6 @@ std::vector<Spec> schedulersInUse(const ScenarioFile& file) {
 
 std::string schedulersText(const ScenarioFile& file) { return joinTexts(schedulersInUse(file), " + ", &Spec::text); }
 
-const Spec& schedulerOf(const Scenario& scenario, TaskId task) {
-    return schedulerOf(scenario.file, workloadOf(scenario, task));
-}
+const Spec& schedulerOf(const Scenario& scenario, TaskId task) { return schedulerOf(scenario.file, workloadOf(scenario, task)); }
 
 }  // namespace loom

@@ -25,7 +25,8 @@ std::set<std::string> wordsOfCode(std::string_view code) {
 
 void addStopsOfStep(const Lesson& lesson, std::size_t step, std::vector<LessonStop>& stops) {
     const auto begin = [&](std::size_t part, const AskBlock* pending) {
-        stops.push_back({.step = step, .first = part, .end = part, .pending = pending, .view = stops.empty() ? nullptr : stops.back().view});
+        stops.push_back(
+            {.step = step, .first = part, .end = part, .pending = pending, .view = stops.empty() ? nullptr : stops.back().view});
     };
     std::size_t verdict = 0;  // the stop that judges the last question
     begin(lesson.steps[step].first, nullptr);
@@ -57,7 +58,9 @@ public:
     RunSights(const Lesson& lesson, const std::vector<LessonStop>& stops) : lesson_(lesson), answers_(stops.size()) {
         for (const RunBlock& run : lesson.runs) {
             const auto base = families_.find(run.recipe.base);
-            families_[run.name] = run.recipe.real.value_or(false) ? run.name : base == families_.end() ? run.recipe.base : base->second;
+            families_[run.name] = run.recipe.real.value_or(false) ? run.name
+                                  : base == families_.end()       ? run.recipe.base
+                                                                  : base->second;
         }
         const RevealBlock* reveal = nullptr;
         Answer next;
@@ -76,7 +79,8 @@ public:
         const bool viewed = read(stop, answers_[index]);
         if (stop.ask != nullptr) {
             // An opened run that no question is about is there to reason from.
-            if (viewed && !stop.view->at && !lastAsked_.contains(open_.front()) && open_.front() != answerRun(answers_[index])) seen_.insert(open_.front());
+            if (viewed && !stop.view->at && !lastAsked_.contains(open_.front()) && open_.front() != answerRun(answers_[index]))
+                seen_.insert(open_.front());
             return beforeGuess(*stop.ask, answers_[index], viewed);
         }
         if (stop.reveal != nullptr) open_ = stop.reveal->show;
@@ -102,7 +106,8 @@ private:
 
     [[nodiscard]] bool known(const std::string& name) const { return seen_.contains(name) || printed_.contains(name); }
 
-    // Notes the runs of which the text states the makespan, or a measure that the next question reads. True if the stop opens a run.
+    // Notes the runs of which the text states the makespan, or a measure that the next question reads. True if the stop opens a
+    // run.
     bool read(const LessonStop& stop, const Answer& next) {
         bool viewed = false;
         for (std::size_t i = stop.first; i < stop.end; ++i) {
@@ -115,8 +120,9 @@ private:
             for (std::size_t at = 0; (at = text.find("<!--")) != std::string_view::npos;) {
                 text.remove_prefix(at + 4);
                 const std::string_view figure = text.substr(0, text.find_first_of(" -<")), rest = text.substr(figure.size());
-const bool tells = figure.ends_with(".makespan") || next.code.find(figure) != std::string::npos;
-                if (tells && (rest.starts_with("-->") || rest.starts_with(" |"))) printed_.emplace(figure.substr(0, figure.find('.')));
+                const bool tells = figure.ends_with(".makespan") || next.code.find(figure) != std::string::npos;
+                if (tells && (rest.starts_with("-->") || rest.starts_with(" |")))
+                    printed_.emplace(figure.substr(0, figure.find('.')));
             }
         }
         return viewed;
@@ -124,7 +130,9 @@ const bool tells = figure.ends_with(".makespan") || next.code.find(figure) != st
 
     // A request uncovers its run, unless that run alone answers the next question and the request can do without its end.
     [[nodiscard]] bool staysHidden(const LessonStop& stop, const std::string& name, const Answer& next) const {
-        const bool answers = next.asked.contains(name) && std::ranges::all_of(next.asked, [&](const std::string& each) { return each == name || known(each); });
+        const bool answers = next.asked.contains(name) && std::ranges::all_of(next.asked, [&](const std::string& each) {
+                                 return each == name || known(each);
+                             });
         const bool hasPast = stop.view != nullptr && stop.view->at.value_or(0) > 0;
         const RunRecipe& play = stop.request->play;
         return answers && play.base == name && play.settings.empty() && (hasPast || !play.select.empty());
@@ -151,10 +159,12 @@ const bool tells = figure.ends_with(".makespan") || next.code.find(figure) != st
         if (viewed || secret.empty()) std::ranges::for_each(open_, offer);
         if (answer.reveal != nullptr) std::ranges::for_each(answer.reveal->show, offer);
         if (runs.empty()) std::ranges::for_each(answer.asked, offer);
-        if (runs.empty() && !open_.empty() && !secret.empty() && families_[open_.back()] == families_[secret]) offer(open_.back());
+        if (runs.empty() && !open_.empty() && !secret.empty() && families_[open_.back()] == families_[secret])
+            offer(open_.back());
         const bool isOpen = !open_.empty() && open_.front() == secret;
         if (!open_.empty() && !isOpen && !known(open_.front())) runs.push_back({open_.front(), RunSight::hidden});
-        if (!secret.empty()) runs.push_back({secret, RunSight::hidden, isOpen || (ask.number && codeMentions(answer.code, "makespan"))});
+        if (!secret.empty())
+            runs.push_back({secret, RunSight::hidden, isOpen || (ask.number && codeMentions(answer.code, "makespan"))});
         return runs;
     }
 

@@ -1,5 +1,4 @@
-// Simulations that are asked why while they run, and under a scheduler of the caller's. Inside sim only; sim/session/session.h is the
-// door.
+// Simulations that are asked why while they run, or run under a scheduler of the caller. Inside sim only.
 #pragma once
 
 #include "sim/coordinator/run_log.h"
