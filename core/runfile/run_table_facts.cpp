@@ -11,10 +11,12 @@ namespace loom {
 
 Status writeMetricRows(const Run& run, RowSink& sink) {
     const RunMeasures measures(run);
-    // The rows up to "slr" have fixed positions, so those that may be absent come behind them.
+    // Programs read this table by position: it holds the measures up to "slr", those that may be absent last.
     std::vector<MeasureDef> rows(measureTable().begin(), measureTable().end());
     const auto slr = std::ranges::find_if(rows, [](const MeasureDef& row) { return std::string_view(row.name) == "slr"; });
-    std::stable_partition(rows.begin(), slr + 1, [](const MeasureDef& row) { return row.listing != MeasureListing::unlessZero; });
+    rows.erase(slr + 1, rows.end());
+    std::stable_partition(rows.begin(), rows.end(),
+                          [](const MeasureDef& row) { return row.listing != MeasureListing::unlessZero; });
     for (const MeasureDef& measure : rows) {
         const std::optional<double> value = measures.listed(measure);
         if (!value || (*value == 0 && measure.listing == MeasureListing::unlessZero)) continue;

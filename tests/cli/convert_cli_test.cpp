@@ -115,6 +115,7 @@ TEST_F(Convert, OptionalMetricsMoveNoOthers) {
     ASSERT_EQ(command("run " + example("15-wide-jobs") + " --save run.loom").status, 0);
     const std::string csv = converted("run.loom m.csv --table metrics", "m.csv");
     EXPECT_TRUE(holds(csv.substr(csv.find("\nslr,")), "\nsavePoints,"));
+    EXPECT_FALSE(holds(csv, "Response"));
 }
 
 }  // namespace
