@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <limits>
 #include <map>
+#include <set>
 #include <utility>
 
+#include "core/base/join.h"
 #include "core/text/lines.h"
 #include "course/format/lesson_units.h"
 #include "course/play/choice_coverage.h"
@@ -157,7 +159,20 @@ private:
         if (holdsAtOnce(request)) rehearsal_.fault(request.line, "the condition holds before anything is done");
         if (!*after && !solved->setup.real)
             rehearsal_.fault(request.line, "the condition does not hold after what 'play' does" +
-                                               (solved->failure.empty() ? "" : ": " + solved->failure));
+                                               (solved->failure.empty() ? valuesRead(request, solved) : ": " + solved->failure));
+    }
+
+    // " (shown.makespan is 2 s, ...)"; empty when the condition reads no number.
+    std::string valuesRead(const DoBlock& request, const LessonRunPtr& solved) {
+        std::set<std::string> values;
+        const ShownLessonRun shown{solved, true, request.play.select};
+        const auto note = [&](const std::string& run, const std::string& name, const LessonMeasure& measure) {
+            if (!run.empty())
+                values.insert(run + "." + name + " is " + numberWithUnit(measure.value, measure.unit == "%" ? "" : measure.unit));
+            return measure.value;
+        };
+        if (!conditionHolds(request.until.code, {&played().runs(), &shown, note}) || values.empty()) return {};
+        return " (" + joinTexts(values, ", ") + ")";
     }
 
     void checkNumber(const AskBlock& ask, const AskNumber& number, const AskSolution& solution) {

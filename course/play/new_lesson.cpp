@@ -31,7 +31,9 @@ cures: Every further computer helps.
 ```
 
 <!-- A run starts from a scenario or an earlier run, and changes it with lines PATH = VALUE.
-     A crash: failures = {"crashes": [{"node": "n0", "at": "2 s"}]}   A mean over seeds: repeat = 20   On real threads: answer = real -->
+     A crash: failures = {"crashes": [{"node": "n0", "at": "2 s"}]}   A mean over seeds: repeat = 20   On real threads: answer = real
+     A cut link: failures = {"cuts": [{"link": "n0.up", "at": "1 s", "repair": "2 s"}]}
+     For programs and partitions, start from Raft: "clusterloom lesson new NAME --from 19". -->
 
 ```run four
 jobs
@@ -134,7 +136,9 @@ cures: 多一台电脑，总会快一点。
 ```
 
 <!-- run 块从一个场景或前面的某次运行出发，每行一处改动：路径 = 值。
-     让节点崩溃：failures = {"crashes": [{"node": "n0", "at": "2 s"}]}   对多个种子取平均：repeat = 20   真实运行：answer = real -->
+     让节点崩溃：failures = {"crashes": [{"node": "n0", "at": "2 s"}]}   对多个种子取平均：repeat = 20   真实运行：answer = real
+     切断链路：failures = {"cuts": [{"link": "n0.up", "at": "1 s", "repair": "2 s"}]}
+     程序和网络分区可以从 Raft 一课改起：“clusterloom lesson new NAME --from 19”。 -->
 
 ```run four
 jobs

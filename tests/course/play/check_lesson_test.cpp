@@ -93,7 +93,7 @@ constexpr LessonMistake kMistakes[] = {
     {"12 / 5", "law(\"mm1\", 1)", 35, "arrival rate, service rate"},
     {"until:", "untill:", 39, "did you mean 'until'"},
     {"< 3", "< 4", 37, "holds before anything is done"},
-    {"< 3", "< 2", 37, "does not hold after what 'play' does"},
+    {"< 3", "< 2", 37, "does not hold after what 'play' does (shown.makespan is 2 s)"},
     {"play: jobs, platform.nodes = 6", "", 37, "'play: RUN' is missing"},
     {"= 6", "= 6\nchange: platform.ndoes | Nodes", 41, "ndoes"},
 };
