@@ -69,7 +69,7 @@ TEST(AllCommands, ABadScriptIsNamedAndKeepsItsExitStatus) {
                                                        {"answers", 2, 2},
                                                        {"ties", 1, 2},
                                                        {"compare", 1, 1},
-                                                       {"sweep --scheduler heft", 1, 1},
+                                                       {"sweep", 1, 2},
                                                        {"tournament --scheduler heft", 0, 2}}) {
         for (const auto& [script, status] :
              {std::pair("function plan() error('no') end", failing), {"function plan(", unloadable}}) {
