@@ -46,6 +46,9 @@ target_compile_options(loom_options INTERFACE -ffp-contract=off)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
   target_compile_options(loom_options INTERFACE -Wno-restrict)  # false alarm in optimised std::string (GCC bug 105329)
 endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND PROJECT_IS_TOP_LEVEL)
+  target_compile_options(loom_options INTERFACE --param=ggc-min-heapsize=1048576)  # kB before g++ first collects its garbage
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND PROJECT_IS_TOP_LEVEL)
   target_compile_options(loom_options INTERFACE "SHELL:-Xclang -fno-pch-timestamp")  # ccache manual, "Precompiled headers"
 endif()

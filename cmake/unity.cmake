@@ -3,10 +3,13 @@
 # neither options for single units nor an order of them.
 
 # Inside another project, and in other build types, every file gets the flags of the build type.
+set(LOOM_UNIT_FILES 32)  # keeps the rebuild after a change under a minute
 if(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release)
   set(LOOM_HOT_LEVEL -O3)
   set(LOOM_COLD_LEVEL -O1)
   set(LOOM_HOT_FOLDERS "^(core|sim)|^app/views/(canvas|cluster|dag|timecanvas|timeline|topology)$")
+  set(LOOM_COLD_FOLDERS "^core/(api|laws|measures|prediction|tournament)$|^sim/(adversary|api|explain)$")
+  set(LOOM_UNIT_FILES 128)
 elseif(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Debug)
   set(LOOM_HOT_LEVEL -O1)
   set(LOOM_COLD_LEVEL -O0)
@@ -27,7 +30,7 @@ function(loom_precompile target)
   endif()
 endfunction()
 
-# loom_unite(TARGET [REGEX...]): compiles up to 32 files of a folder as one unit. Files that match a REGEX stay apart.
+# loom_unite(TARGET [REGEX...]): compiles up to LOOM_UNIT_FILES files of a folder as one unit. Files that match a REGEX stay apart.
 function(loom_unite target)
   if(NOT LOOM_UNITY)
     return()
@@ -44,7 +47,7 @@ function(loom_unite target)
     set(unit ${source})
     if(NOT apart OR NOT path MATCHES "${apart}")
       string(MAKE_C_IDENTIFIER ${folder} name)
-      math(EXPR part "0${${name}_files} / 32")
+      math(EXPR part "0${${name}_files} / ${LOOM_UNIT_FILES}")
       math(EXPR ${name}_files "0${${name}_files} + 1")
       list(APPEND names ${name}_${part})
       string(APPEND ${name}_${part}_text "#include \"${path}\"\n")
@@ -52,7 +55,7 @@ function(loom_unite target)
       list(APPEND units ${unit})
       set_source_files_properties(${source} PROPERTIES HEADER_FILE_ONLY ON)
     endif()
-    if(LOOM_HOT_FOLDERS AND folder MATCHES "${LOOM_HOT_FOLDERS}")
+    if(LOOM_HOT_FOLDERS AND folder MATCHES "${LOOM_HOT_FOLDERS}" AND NOT (LOOM_COLD_FOLDERS AND folder MATCHES "${LOOM_COLD_FOLDERS}"))
       list(APPEND hot ${unit})
       # A precompiled header serves one optimisation level.
       set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS ${LOOM_HOT_LEVEL} SKIP_PRECOMPILE_HEADERS ON)

@@ -25,4 +25,4 @@ target_link_libraries(loom_core PRIVATE $<BUILD_INTERFACE:loom_options> $<BUILD_
                       $<BUILD_INTERFACE:nlohmann_json::nlohmann_json> SQLite::SQLite3 ZLIB::ZLIB pugixml::pugixml
                       $<BUILD_INTERFACE:${LOOM_ZSTD}> $<INSTALL_INTERFACE:clusterloom::zstd>)
 loom_precompile(loom_core <nlohmann/json.hpp>)
-loom_unite(loom_core "/workloads/" "/platform/builders/" "/text/json_fault\\.cpp$")
+loom_unite(loom_core)

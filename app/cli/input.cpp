@@ -20,6 +20,11 @@
 
 namespace loom::cli {
 
+bool isFile(const std::string& word) {
+    std::error_code failed;
+    return std::filesystem::exists(std::filesystem::symlink_status(word, failed));
+}
+
 Result<Spec> parseOption(const std::string& option, const std::string& text) {
     Result<Spec> spec = parseSpec(text);
     if (!spec) return failure(option + ": " + spec.error().cause);
@@ -27,12 +32,6 @@ Result<Spec> parseOption(const std::string& option, const std::string& text) {
 }
 
 namespace {
-
-// A link that leads nowhere is a file that cannot be opened.
-bool isFile(const std::string& word) {
-    std::error_code failed;
-    return std::filesystem::exists(std::filesystem::symlink_status(word, failed));
-}
 
 // Registry text, or the file of that name, which is not opened.
 Result<PlatformSource> sourceOfWord(const std::string& word) {

@@ -26,6 +26,9 @@ struct Overrides {
     [[nodiscard]] bool sets(std::string_view key) const;
 };
 
+// A link that leads nowhere counts: it is a file that cannot be opened.
+bool isFile(const std::string& word);
+
 // Loads a scenario or workload file, applies the overrides and resolves it; warnings go to standard error. A scheduler's script on
 // the command line is looked for from the current folder first, then from the scenario's.
 Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides);

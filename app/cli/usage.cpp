@@ -1,10 +1,9 @@
 #include "app/cli/usage.h"
 
 #include <algorithm>
-#include <filesystem>
-#include <system_error>
 
 #include "app/cli/arguments.h"
+#include "app/cli/input.h"
 #include "core/base/nearest.h"
 #include "core/base/typed_text.h"
 #include "core/platform/platform.h"
@@ -15,11 +14,6 @@
 namespace loom::cli {
 
 namespace {
-
-bool isFile(const std::string& word) {
-    std::error_code failed;
-    return std::filesystem::exists(word, failed);
-}
 
 // The option that a registered name or a text form belongs to, with what it names.
 struct Home {

@@ -15,7 +15,7 @@ constexpr std::size_t kSwfFields = 18;
 constexpr double kUnknown = RecordedRun::kUnknown;
 
 // The fields by their numbers in the format's definition.
-enum Field : std::size_t {
+enum SwfField : std::size_t {
     jobNumber = 1, submit = 2, wait = 3, run = 4, processors = 5, usedMemory = 7, wantedProcessors = 8, wantedTime = 9, wantedMemory = 10, status = 11,
     user = 12, queue = 15, precedingJob = 17, thinkTime = 18
 };

@@ -7,14 +7,13 @@
 #include <utility>
 #include <vector>
 
+#include "core/text/json_characters.h"
 #include "core/text/place.h"
 
 namespace loom {
 
 namespace {
 
-bool isBlank(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r'; }
-bool isDigit(char c) { return c >= '0' && c <= '9'; }
 bool isWordPart(char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '$' || c == '.' || c == '+' || c == '-';
 }
@@ -44,7 +43,7 @@ bool isNumber(std::string_view word) {
     std::size_t at = 0;
     const auto digits = [&] {
         const std::size_t from = at;
-        while (at < word.size() && isDigit(word[at])) ++at;
+        while (at < word.size() && isJsonDigit(word[at])) ++at;
         return at - from;
     };
     const auto take = [&](std::string_view any) {
@@ -71,7 +70,7 @@ public:
     // Nothing: the grammar holds.
     std::optional<Error> run() {
         for (Expected expected = Expected::value; !fault_;) {
-            while (at_ < text_.size() && isBlank(text_[at_])) ++at_;
+            while (at_ < text_.size() && isJsonBlank(text_[at_])) ++at_;
             if (at_ == text_.size()) {
                 if (!open_.empty() || expected != Expected::next) end();
                 break;
@@ -131,7 +130,7 @@ private:
                                                               : "a value is missing before the comma");
         if (key) {
             const std::string_view word = wordAt(at_);
-            const bool isKey = !word.empty() && !isDigit(word[0]);
+            const bool isKey = !word.empty() && !isJsonDigit(word[0]);
             fail(at_,
                  isKey ? "the key " + quoted(word) + " must stand in double quotes"
                        : "expected a key in double quotes" +
@@ -239,7 +238,7 @@ private:
         const std::string_view bare = word[0] == '-' || word[0] == '+' ? word.substr(1) : word;
         if (bare == "NaN" || bare == "nan" || bare == "Infinity" || bare == "inf" || bare == "Inf")
             return fail(from, quoted(word) + " is no number in JSON; leave it out or write null");
-        if (isDigit(bare.empty() ? ' ' : bare[0]) || bare.starts_with("."))
+        if (isJsonDigit(bare.empty() ? ' ' : bare[0]) || bare.starts_with("."))
             return fail(
                 from,
                 quoted(word) +
@@ -267,7 +266,7 @@ std::string causeIn(std::string what) {
 
 bool meansJson(std::string_view text) {
     for (std::size_t at = 0; at < text.size();) {
-        if (isBlank(text[at])) {
+        if (isJsonBlank(text[at])) {
             ++at;
             continue;
         }

@@ -6,12 +6,10 @@
 
 #include "core/base/plain_text.h"
 #include "core/base/units.h"
+#include "core/text/json_characters.h"
 
 namespace loom {
 namespace {
-
-bool isBlank(char c) { return c == ' ' || c == '\n' || c == '\t' || c == '\r'; }
-bool isDigit(char c) { return c >= '0' && c <= '9'; }
 
 // The characters at which a text needs a closer look: its end, escapes, and what may not stand in one.
 constexpr std::array<bool, 256> kStops = [] {
@@ -118,7 +116,7 @@ bool JsonPicker::fail(std::string cause) {
 
 // False at the end of the text.
 bool JsonPicker::skipBlanks() {
-    while (at_ != last_ && isBlank(*at_)) ++at_;
+    while (at_ != last_ && isJsonBlank(*at_)) ++at_;
     return at_ != last_;
 }
 
@@ -220,7 +218,7 @@ bool JsonPicker::readEscape() {
     if (escape != 'u') return true;
     for (int i = 0; i < 4; ++i, ++at_) {
         if (at_ == last_) return false;
-        if (!isDigit(*at_) && !(*at_ >= 'a' && *at_ <= 'f') && !(*at_ >= 'A' && *at_ <= 'F'))
+        if (!isJsonDigit(*at_) && !(*at_ >= 'a' && *at_ <= 'f') && !(*at_ >= 'A' && *at_ <= 'F'))
             return fail("\\u needs four hexadecimal digits");
     }
     return true;
@@ -236,8 +234,8 @@ bool JsonPicker::readWord(std::string_view word) {
 // One or more; what follows them is there, or the text is over.
 bool JsonPicker::readDigits() {
     if (at_ == last_) return false;
-    if (!isDigit(*at_)) return fail("this is no value");
-    while (at_ != last_ && isDigit(*at_)) ++at_;
+    if (!isJsonDigit(*at_)) return fail("this is no value");
+    while (at_ != last_ && isJsonDigit(*at_)) ++at_;
     return at_ != last_ || final_;
 }
 

@@ -29,7 +29,7 @@ private:
 };
 
 // Gap and size of every job have a stream each, so no parameter changes another's draws.
-Result<TaskGraph> build(const Params& params, std::uint64_t seed) {
+Result<TaskGraph> buildArrivals(const Params& params, std::uint64_t seed) {
     const auto tasks = static_cast<std::size_t>(params.integer("tasks"));
     const double work = params.number("work");
     const double offered = params.number("load") * static_cast<double>(params.integer("servers")) * params.number("speed");
@@ -79,7 +79,7 @@ Generator arrivalsGenerator() {
               choiceParam("sizes", UnitDistribution::words(), "distribution of the work of a job"),
               numberParam("spread", "2", 0, 100, "standard deviation over mean of a lognormal distribution"),
               integerParam("cores", "1", 1, 1e6, "cores that a job takes")}},
-            build};
+            buildArrivals};
 }
 
 }  // namespace loom

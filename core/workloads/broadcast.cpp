@@ -17,7 +17,7 @@ TaskId addPinned(GraphBuilder& builder, const std::string& kind, const std::stri
     return builder.addTask(task);
 }
 
-Result<TaskGraph> build(const Params& params, std::uint64_t) {
+Result<TaskGraph> buildBroadcast(const Params& params, std::uint64_t) {
     const auto nodes = static_cast<std::size_t>(params.integer("nodes"));
     const auto pieces = static_cast<std::size_t>(params.integer("pieces"));
     const double messages = static_cast<double>(nodes - 1) * static_cast<double>(pieces);
@@ -52,7 +52,7 @@ Generator broadcastGenerator() {
               bytesParam("bytes", "100 MB", "bytes that every node gets"),
               choiceParam("shape", {"direct", "chain", "tree"}, "to all at once, each to the next, or along a binomial tree"),
               integerParam("pieces", "1", 1, 1e6, "pieces that are sent one after another")}},
-            build};
+            buildBroadcast};
 }
 
 }  // namespace loom

@@ -5,7 +5,7 @@
 namespace loom {
 namespace {
 
-Result<TaskGraph> build(const Params& params, std::uint64_t) {
+Result<TaskGraph> buildChain(const Params& params, std::uint64_t) {
     const std::int64_t tasks = params.integer("tasks");
     GraphBuilder builder;
     builder.reserve(static_cast<std::size_t>(tasks), static_cast<std::size_t>(tasks));
@@ -31,7 +31,7 @@ Generator chainGenerator() {
               bytesParam("bytes", "1 MB", "bytes from one task to the next"), partsParam(),
  timeParam("save-every", "0 s", "computing time between two save points of a task, s; 0 = never"),
  timeParam("save-cost", "0 s", "time that a save point takes, s")}},
-            build};
+            buildChain};
 }
 
 }  // namespace loom

@@ -40,7 +40,7 @@ private:
     std::vector<DataId> latest_;
 };
 
-Result<TaskGraph> build(const Params& params, std::uint64_t) {
+Result<TaskGraph> buildCholesky(const Params& params, std::uint64_t) {
     const std::int64_t tiles = params.integer("tiles");
     const auto n = static_cast<double>(tiles);
     if (const Status fits = withinLimits(n * (n + 1) * (n + 2) / 6, n * (n + 1) * (n + 2) / 2); !fits) return fits.error();
@@ -68,7 +68,7 @@ Generator choleskyGenerator() {
              {integerParam("tiles", "10", 1, 280, "tiles along a side of the matrix"),
               integerParam("tile", "960", 1, 100000, "rows and columns of a tile"),
               integerParam("element", "8", 1, 64, "bytes of a matrix element")}},
-            build};
+            buildCholesky};
 }
 
 }  // namespace loom

@@ -41,7 +41,7 @@ std::int64_t eccentricity(const Neighbours& graph) {
     return hops[reached.back()];
 }
 
-Result<TaskGraph> build(const Params& params, std::uint64_t seed) {
+Result<TaskGraph> buildFlood(const Params& params, std::uint64_t seed) {
     const bool ring = params.text("graph") == "ring";
     const std::int64_t vertices = params.integer("vertices");
     const std::int64_t drawn = params.integer("shortcuts") + (ring ? 0 : vertices * params.integer("degree") / 2);
@@ -65,7 +65,7 @@ Generator floodGenerator() {
           integerParam("workers", "8", 1, kMostTasks, "tasks of a round"), workParam("work", "1 Mflop", "work of a task, flop"),
           workParam("join-work", "1 kflop", "work of a fork or join, flop"),
           bytesParam("bytes", "16 B", "bytes on each dependency")}},
-        build};
+        buildFlood};
 }
 
 }  // namespace loom

@@ -3,7 +3,7 @@
 namespace loom {
 namespace {
 
-Result<TaskGraph> build(const Params& params, std::uint64_t) {
+Result<TaskGraph> buildForkJoin(const Params& params, std::uint64_t) {
     return forkJoinStages(params, params.integer("width"), params.integer("stages"));
 }
 
@@ -41,7 +41,7 @@ Generator forkJoinGenerator() {
           integerParam("stages", "1", 1, kMostTasks, "number of stages"), workParam("work", "1 Gflop", "work of a branch, flop"),
           workParam("join-work", "100 Mflop", "work of a fork or join, flop"),
           bytesParam("bytes", "1 MB", "bytes on each dependency")}},
-        build};
+        buildForkJoin};
 }
 
 }  // namespace loom

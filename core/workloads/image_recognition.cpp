@@ -23,7 +23,7 @@ TaskId addPart(GraphBuilder& builder, const char* kind, std::int64_t index, Part
     return builder.addTask(task);
 }
 
-Result<TaskGraph> build(const Params& params, std::uint64_t) {
+Result<TaskGraph> buildImageRecognition(const Params& params, std::uint64_t) {
     const std::int64_t images = params.integer("images");
     const std::int64_t partitions = params.integer("partitions");
     if (partitions > images)
@@ -65,7 +65,7 @@ Generator imageRecognitionGenerator() {
               bytesParam("image", "110 kB", "bytes of one stored image"),
               bytesParam("tensor", "602112", "bytes of one prepared image"),
               bytesParam("result", "4 kB", "bytes of the result for one image")}},
-            build};
+            buildImageRecognition};
 }
 
 }  // namespace loom

@@ -42,7 +42,7 @@ Result<Shape> shapeOf(const Params& params) {
 
 // Task t draws its work, its parents and their bytes from a stream of its own, so that more tasks or other parameters
 // leave the rest as it was. Values are whole, as files would hold them.
-Result<TaskGraph> build(const Params& params, std::uint64_t seed) {
+Result<TaskGraph> buildLayered(const Params& params, std::uint64_t seed) {
     const Result<Shape> checked = shapeOf(params);
     if (!checked) return checked.error();
     const Shape& shape = *checked;
@@ -78,7 +78,7 @@ Generator layeredGenerator() {
               workParam("max-work", "1.5 Gflop", "most work of a task, flop"),
               bytesParam("min-bytes", "5 MB", "fewest bytes on a dependency"),
               bytesParam("max-bytes", "15 MB", "most bytes on a dependency"), partsParam()}},
-            build};
+            buildLayered};
 }
 
 }  // namespace loom

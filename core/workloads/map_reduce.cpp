@@ -21,7 +21,7 @@ std::vector<double> partitionSizes(std::size_t reduces, double skew, double hot)
     return sizes;
 }
 
-Result<TaskGraph> build(const Params& params, std::uint64_t) {
+Result<TaskGraph> buildMapReduce(const Params& params, std::uint64_t) {
     const std::int64_t maps = params.integer("maps");
     const std::int64_t reduces = params.integer("reduces");
     const double edges = static_cast<double>(maps) * static_cast<double>(reduces);
@@ -59,7 +59,7 @@ Generator mapReduceGenerator() {
           numberParam("skew", "0", 0, 10, "Zipf exponent of the bytes and work of the reduces; 0 = even"),
           numberParam("hot", "0", 0, 1, "share of all bytes and reduce work that the first reduce gets at least"),
           numberParam("combiner", "1", 0, 1, "share of the bytes and reduce work left after each map has combined its output; 1 = no combiner")}},
-        build};
+        buildMapReduce};
 }
 
 }  // namespace loom

@@ -110,7 +110,7 @@ private:
     std::vector<DataId> projected_, areas_, fits_, corrected_;
 };
 
-Result<TaskGraph> build(const Params& params, std::uint64_t seed) {
+Result<TaskGraph> buildMontage(const Params& params, std::uint64_t seed) {
     const double images = params.number("images");
     if (const Status fits = withinLimits(6 * images + 6, 16 * images + 6); !fits) return fits.error();
     return Mosaic(params, seed).build();
@@ -126,7 +126,7 @@ Generator montageGenerator() {
               bytesParam("image", "4 MB", "bytes of one raw image; a projected one has twice as many"),
               workParam("second", "1 Gflop", "work of what takes one second in the published profile, flop"),
               numberParam("spread", "0.1", 0, 0.9, "work varies uniformly by this share up and down")}},
-            build};
+            buildMontage};
 }
 
 }  // namespace loom

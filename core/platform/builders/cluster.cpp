@@ -6,7 +6,7 @@ namespace loom {
 
 namespace {
 
-Result<Platform> build(const Params& params, std::uint64_t seed, std::string description) {
+Result<Platform> buildCluster(const Params& params, std::uint64_t seed, std::string description) {
     Result<std::vector<NodeInfo>> nodes = makeNodes(params, static_cast<std::size_t>(params.integer("nodes")), seed);
     if (!nodes) return nodes.error();
     const NodeId storage = storageNode(params, *nodes);
@@ -52,7 +52,7 @@ PlatformBuilder clusterBuilder() {
                            latencyParam("backboneLatency", "0", "latency of the backbone, s"),
                            choiceParam("backboneSharing", "shared", {"shared", "fatpipe"}, "whether flows share the backbone")} +
                  nodeParams(StorageNode::offered)},
-            build};
+            buildCluster};
 }
 
 }  // namespace loom

@@ -8,7 +8,7 @@ namespace loom {
 
 namespace {
 
-Result<Platform> build(const Params& params, std::uint64_t seed, std::string description) {
+Result<Platform> buildDragonfly(const Params& params, std::uint64_t seed, std::string description) {
     const auto whole = [&](const char* name) { return static_cast<std::uint32_t>(params.integer(name)); };
     const DragonflyShape shape{whole("groups"),  whole("groupCables"),  whole("chassis"), whole("chassisCables"),
                                whole("routers"), whole("routerCables"), whole("nodes")};
@@ -38,7 +38,7 @@ PlatformBuilder dragonflyBuilder() {
                        integerParam("chassisCables", "1", 1, 1e4, "cables in parallel between two chassis"),
                        integerParam("routerCables", "1", 1, 1e4, "cables in parallel between two routers of a chassis")} +
                  portParams() + linkParams() + nodeParams(StorageNode::none)},
-            build};
+            buildDragonfly};
 }
 
 }  // namespace loom

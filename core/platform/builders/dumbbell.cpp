@@ -6,7 +6,7 @@ namespace loom {
 
 namespace {
 
-Result<Platform> build(const Params& params, std::uint64_t seed, std::string description) {
+Result<Platform> buildDumbbell(const Params& params, std::uint64_t seed, std::string description) {
     const auto left = static_cast<std::size_t>(params.integer("left")), right = static_cast<std::size_t>(params.integer("right"));
     Result<std::vector<NodeInfo>> nodes = makeNodes(params, left + right, seed);
     if (!nodes) return nodes.error();
@@ -37,7 +37,7 @@ PlatformBuilder dumbbellBuilder() {
                  ParamDefs{bandwidthParam("bottleneck", "1Gbps", "bandwidth of the cable between the sides, each direction, B/s"),
                            latencyParam("bottleneckLatency", "10ms", "latency of the cable between the sides, s")} +
                  nodeParams(StorageNode::offered)},
-            build};
+            buildDumbbell};
 }
 
 }  // namespace loom

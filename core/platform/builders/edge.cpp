@@ -14,7 +14,7 @@ struct Tier {
     float height;
 };
 
-Result<Platform> build(const Params& params, std::uint64_t seed, std::string description) {
+Result<Platform> buildEdge(const Params& params, std::uint64_t seed, std::string description) {
     const auto whole = [&](const char* name) { return static_cast<std::size_t>(params.integer(name)); };
     const std::size_t fogs = whole("fogs"), perFog = whole("devices");
     const auto cores = [&](const char* name) { return static_cast<std::uint32_t>(params.integer(name)); };
@@ -85,7 +85,7 @@ PlatformBuilder edgeBuilder() {
                    choiceParam("heterogeneity", "none", {"none", "uniform", "log-normal"},
                                "how speeds vary around their tier's, drawn from the seed"),
                    numberParam("spread", "0.3", 0, 0.99, "uniform: speed times 1 - spread to 1 + spread; log-normal: sigma")}},
-        build};
+        buildEdge};
 }
 
 }  // namespace loom

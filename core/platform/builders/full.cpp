@@ -5,7 +5,7 @@ namespace loom {
 
 namespace {
 
-Result<Platform> build(const Params& params, std::uint64_t seed, std::string) {
+Result<Platform> buildFull(const Params& params, std::uint64_t seed, std::string) {
     Result<std::vector<NodeInfo>> nodes = makeNodes(params, static_cast<std::size_t>(params.integer("nodes")), seed);
     if (!nodes) return nodes.error();
     const std::size_t n = nodes->size();
@@ -24,7 +24,7 @@ PlatformBuilder fullBuilder() {
                        bandwidthParam("bandwidth", "10Gbps", "bandwidth of a pair's link, B/s"),
                        latencyParam("latency", "50us", "latency of a pair's link, s")} +
                  nodeParams(StorageNode::offered)},
-            build};
+            buildFull};
 }
 
 }  // namespace loom

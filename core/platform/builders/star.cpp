@@ -5,7 +5,7 @@ namespace loom {
 
 namespace {
 
-Result<Platform> build(const Params& params, std::uint64_t seed, std::string description) {
+Result<Platform> buildStar(const Params& params, std::uint64_t seed, std::string description) {
     Result<std::vector<NodeInfo>> nodes = makeNodes(params, static_cast<std::size_t>(params.integer("nodes")), seed);
     if (!nodes) return nodes.error();
     const NodeId storage = storageNode(params, *nodes);
@@ -26,7 +26,7 @@ PlatformBuilder starBuilder() {
                      bandwidthParam("loopback", "0", "bandwidth of a node to itself, B/s; 0 = copies on a node cost nothing", 0),
                      latencyParam("loopbackLatency", "0", "latency of a node to itself, s")} +
                  nodeParams(StorageNode::offered)},
-            build};
+            buildStar};
 }
 
 }  // namespace loom

@@ -8,7 +8,7 @@ namespace loom {
 
 namespace {
 
-Result<Platform> build(const Params& params, std::uint64_t seed, std::string description) {
+Result<Platform> buildTorus(const Params& params, std::uint64_t seed, std::string description) {
     const Result<std::vector<std::vector<std::uint32_t>>> lists = crossedLists(params.text("dims"));
     if (!lists) return failure("parameter 'dims': " + lists.error().cause);
     if (lists->size() != 1) return failure("parameter 'dims' must be sizes with 'x' between them, as 4x4x4");
@@ -32,7 +32,7 @@ PlatformBuilder torusBuilder() {
              "Dally, IEEE TC 1990",
              ParamDefs{textParam("dims", "4x4x4", "sizes of the dimensions; the first varies fastest"), usedParam()} + portParams() + linkParams() +
                  nodeParams(StorageNode::none)},
-            build};
+            buildTorus};
 }
 
 }  // namespace loom

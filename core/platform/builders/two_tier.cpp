@@ -5,7 +5,7 @@ namespace loom {
 
 namespace {
 
-Result<Platform> build(const Params& params, std::uint64_t seed, std::string description) {
+Result<Platform> buildTwoTier(const Params& params, std::uint64_t seed, std::string description) {
     TwoTierShape shape;
     shape.racks = static_cast<std::size_t>(params.integer("racks"));
     shape.perRack = static_cast<std::size_t>(params.integer("nodes"));
@@ -30,7 +30,7 @@ PlatformBuilder twoTierBuilder() {
                      numberParam("oversubscription", "1", 1e-3, 1e6, "bandwidth of a rack's nodes over bandwidth of its uplink"),
                      latencyParam("uplinkLatency", "50us", "latency of a rack's uplink, s; a route between racks crosses two")} +
                  nodeParams(StorageNode::offered)},
-            build};
+            buildTwoTier};
 }
 
 }  // namespace loom

@@ -13,7 +13,7 @@ double pairValue(const std::vector<double>& list, std::size_t i, std::size_t j, 
     return list[(i * (2 * n - i - 1) / 2 + (j - i - 1)) % list.size()];
 }
 
-Result<Platform> build(const Params& params, std::uint64_t seed, std::string description) {
+Result<Platform> buildWan(const Params& params, std::uint64_t seed, std::string description) {
     const auto regions = static_cast<std::size_t>(params.integer("regions"));
     const auto perRegion = static_cast<std::size_t>(params.integer("nodes"));
     const Result<std::vector<double>> latencies = quantityList(params, "wanLatency", Dimension::time, 0, 1e6);
@@ -63,7 +63,7 @@ PlatformBuilder wanBuilder() {
                  textParam("wanBandwidth", "1Gbps",
                            "bandwidths in the same order, each direction; 0 = no cable between the two")} +
              nodeParams(StorageNode::offered)},
-        build};
+        buildWan};
 }
 
 }  // namespace loom
