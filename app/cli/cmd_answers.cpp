@@ -114,7 +114,7 @@ int answers(const RunOptions& options) {
         if (real->shareOfWork > 0)
             table.add({"the same at full length", seconds(atFullLength), percentDifference(atFullLength, makespan), "simulation"});
     }
-    table.add({"simulation of the real run", seconds(real->predictedMakespan), percentDifference(real->predictedMakespan, real->measuredMakespan), "real run"});
+    table.add({"simulated afterwards from its task times", seconds(real->predictedMakespan), percentDifference(real->predictedMakespan, real->measuredMakespan), "real run"});
     table.print();
     std::printf("\nserial total: one worker does every task and transfer in turn\n"
                 "parallel form: a worker for every task, none waits for another\n"
@@ -122,7 +122,7 @@ int answers(const RunOptions& options) {
     if (real->shareOfWork <= 0) std::printf("real: the tasks do work of their own, not the work they state: no difference to the simulation\n");
     for (const std::string& text : real->notes) std::printf("real: %s\n", text.c_str());
     if (!real->results.summary.empty()) std::printf("real: %s\n", real->results.summary.c_str());
-    printSteps(job->answers, "the job of the real run, answered three times with the task times of this machine");
+    printSteps(job->answers, "the job of the real run, answered three times with task times calibrated before it");
     return status;
 }
 
