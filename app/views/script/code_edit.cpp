@@ -5,6 +5,7 @@
 #include <QFontDatabase>
 #include <QHelpEvent>
 #include <QKeyEvent>
+#include <QMimeData>
 #include <QPainter>
 #include <QTextBlock>
 #include <QToolTip>
@@ -159,6 +160,11 @@ bool CodeEdit::event(QEvent* event) {
         }
     }
     return QPlainTextEdit::event(event);
+}
+
+// Qt 6.4 reads the first format of what is pasted, and crashes on an empty clipboard or selection, which has none.
+void CodeEdit::insertFromMimeData(const QMimeData* source) {
+    if (source->hasText()) QPlainTextEdit::insertFromMimeData(source);
 }
 
 void CodeEdit::keyPressEvent(QKeyEvent* event) {

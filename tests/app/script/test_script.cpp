@@ -1,4 +1,5 @@
 // The scheduler's script: colours, lines, saving runs it, mistakes are marked on their line.
+#include <QClipboard>
 #include <QDialogButtonBox>
 #include <QDragEnterEvent>
 #include <QLabel>
@@ -17,6 +18,7 @@
 #include <QtTest>
 
 #include "app/views/script/code_edit.h"
+#include "app/views/script/json_edit.h"
 #include "app/views/script/lua_highlighter.h"
 #include "app/views/script/script_panel.h"
 #include "app/window/main_window.h"
@@ -344,6 +346,18 @@ private slots:
         QVERIFY(error.contains(QStringLiteral("MB")));
         QVERIFY(!script().open(folder_->filePath(QStringLiteral("none.lua")), &error));
         QVERIFY(script().empty());
+    }
+
+    void anEmptyClipboardPastesNothing() {
+        QGuiApplication::clipboard()->setMimeData(new QMimeData);
+        JsonEdit json;
+        for (CodeEdit* each : std::initializer_list<CodeEdit*>{edit(), &json}) {
+            QTest::keyClick(each, Qt::Key_V, Qt::ControlModifier);
+            QCOMPARE(each->toPlainText(), QString());
+        }
+        QGuiApplication::clipboard()->setText(QStringLiteral("-- pasted"));
+        QTest::keyClick(edit(), Qt::Key_V, Qt::ControlModifier);
+        QCOMPARE(edit()->toPlainText(), QStringLiteral("-- pasted"));
     }
 
     void theTextSurvivesAnotherLanguage() {
