@@ -9,7 +9,6 @@
 #include "app/cli/commands.h"
 #include "app/cli/output.h"
 #include "app/cli/watched.h"
-#include "core/base/file.h"
 #include "core/base/typed_text.h"
 #include "core/schedule/scheduler.h"
 #include "sim/adversary/adversary.h"
@@ -126,6 +125,7 @@ int adversary(const AdversaryOptions& options) {
     const Result<AdversaryPlan> plan = planOf(options);
     if (!plan) return reportError(plan.error());
     if (const Status sound = checkAdversary(*plan); !sound) return reportError(sound.error());
+    if (const Status free = checkOutput(options.outFile, false); !free) return reportError(free.error());
     for (const Spec* scheduler : {&plan->loser, &plan->winner}) {
         if (!namesScript(*scheduler)) continue;
         if (const Status free = checkReplacesNone(options.outFile, {{FileRole::script, scheduler->name}}); !free) return reportError(free.error());
@@ -141,7 +141,7 @@ int adversary(const AdversaryOptions& options) {
     if (options.json) printJson(resultJson(*plan, *result));
     else printResult(*plan, *result);
     if (options.outFile.empty()) return kDone;
-    const Status written = writeFileAtomically(options.outFile, formatScenario(result->worst));
+    const Status written = saveScenarioFile(result->worst, options.outFile);
     return written ? kDone : reportError(written.error());
 }
 

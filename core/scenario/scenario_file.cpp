@@ -66,7 +66,14 @@ ScenarioFile seenFrom(ScenarioFile file, const std::string& folder) {
 }
 
 Status saveScenarioFile(const ScenarioFile& file, const std::string& path) {
-    return writeFileAtomically(path, formatScenario(seenFrom(file, folderOf(path))));
+    const std::string folder = folderOf(path);
+    ScenarioFile saved = seenFrom(file, folder);
+    // What lies in or below the folder moves with it.
+    forEachPath(saved, [&](std::string& named) {
+        if (!fs::path(named).is_absolute()) return;
+        if (const std::string below = relativePath(absolutePath(named), folder); *fs::path(below).begin() != "..") named = below;
+    });
+    return writeFileAtomically(path, formatScenario(saved));
 }
 
 }  // namespace loom

@@ -10,7 +10,6 @@
 #include "app/session/document/moved_path.h"
 #include "app/session/document/scenario_numbers.h"
 #include "app/words/text.h"
-#include "core/base/file.h"
 #include "core/scenario/input_kind.h"
 
 namespace loom {
@@ -170,12 +169,11 @@ bool Document::save(const QString& path, QString* error) {
         *error = tr("Not saved: the text of the scenario has changes that are not applied. Correct or discard them in Build > Text.");
         return false;
     }
-    const std::string text = formatScenario(seenFrom(*effective_, QFileInfo(path).absolutePath().toStdString()));
-    if (const Status saved = writeFileAtomically(path.toStdString(), text); !saved) {
+    if (const Status saved = saveScenarioFile(*effective_, path.toStdString()); !saved) {
         *error = QString::fromStdString(saved.error().text());
         return false;
     }
-    mark_ = contentMarkOf(QByteArray::fromStdString(text));
+    mark_ = contentMark(path);
     if (path == source_) source_.clear();
     if (path_ != path) {
         path_ = path;

@@ -10,7 +10,6 @@
 #include "app/session/studio/studio.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/words/text.h"
-#include "core/base/file.h"
 #include "core/runfile/run_file.h"
 #include "core/tournament/tournament_file.h"
 
@@ -43,9 +42,7 @@ struct FilesBeside {
         });
     }
     QString addScenario(const FilePtr& file) {
-        return add("scenario.json", [file, folder = figure.absolutePath().toStdString()](const std::string& path) {
-            return writeFileAtomically(path, formatScenario(seenFrom(*file, folder)));
-        });
+        return add("scenario.json", [file](const std::string& path) { return saveScenarioFile(*file, path); });
     }
 };
 

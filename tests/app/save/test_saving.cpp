@@ -217,6 +217,22 @@ private slots:
         QVERIFY(child<QLabel>("messageText")->text().contains(path));
     }
 
+    void filesInAndBelowItsFolderMoveWithAScenario() {
+        const QDir folder(folder_->filePath(QStringLiteral("w")));
+        QVERIFY(folder.mkpath(QStringLiteral("flows")));
+        ScenarioFile file;
+        file.scheduler = {write(QStringLiteral("w/my.lua"), "function plan() end").toStdString(), {}};
+        file.workload = FileReference{write(QStringLiteral("w/flows/w.json"), kWorkflow).toStdString()};
+        const QString outside = folder_->filePath(QStringLiteral("cluster.xml"));
+        file.platform = FileReference{outside.toStdString()};
+        Document made;
+        made.reset(std::make_shared<const ScenarioFile>(file), {}, {}, {});
+        QString error;
+        QVERIFY(made.save(folder.filePath(QStringLiteral("sc.json")), &error) && !made.changedOutside());
+        const QByteArray text = bytesOf(made.path());
+        QVERIFY2(text.contains("\"my.lua\"") && text.contains("\"flows/w.json\"") && text.contains(outside.toUtf8()), text);
+    }
+
     void namesAreCompletedOnce() {
         const QStringList json{QStringLiteral("json")}, dot{QStringLiteral("dot"), QStringLiteral("gv")};
         QCOMPARE(withEnding(QStringLiteral("/a/b"), json), QStringLiteral("/a/b.json"));
