@@ -58,11 +58,14 @@ QStringList StatusLine::facts() const {
     const Document& document = studio_->document();
     if (document.empty()) return {studio_->engine().busy() ? tr("Loading …") : tr("Ready")};
     const QString origin = studio_->cameOfARun() ? tr("saved run") : tr("example");
-    QStringList parts{document.title(),
-                      document.modified()         ? tr("not saved")
-                      : document.path().isEmpty() ? origin
-                                                  : tr("saved"),
-                      tr("seed %1").arg(document.model().file->seed)};
+    QStringList parts{document.title()};
+    const bool scriptUnsaved = studio_->script().modified();
+    if (document.modified())
+        parts << tr("not saved");
+    else if (!scriptUnsaved)
+        parts << (document.path().isEmpty() ? origin : tr("saved"));
+    if (scriptUnsaved) parts << tr("script not saved");
+    parts << tr("seed %1").arg(document.model().file->seed);
     const ViewState& view = studio_->view();
     if (view.replay() == nullptr) return parts;
     const std::size_t events = view.run()->trace->size();

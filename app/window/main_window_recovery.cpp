@@ -89,6 +89,11 @@ void MainWindow::showRecovery() {
 
 void MainWindow::recover() {
     if (!recovery_ || recovery_->found().empty() || !mayDiscard()) return;
+    // No other page shows a script that was never run.
+    const auto showScript = [this] {
+        if (studio_.script().modified()) showView("script");
+    };
+    connect(recovery_.get(), &Recovery::restored, this, showScript, Qt::SingleShotConnection);
     recovery_->take(recovery_->found().front().folder);
 }
 

@@ -88,6 +88,7 @@ SchedulerPage::SchedulerPage(Studio* studio, QWidget* parent)
     });
     connect(conditions_, &SentenceList::edited, this,
             [this](const QString& what, const ScenarioChange& change) { edit(what, change); });
+    if (studio->script().modified()) showScript();
 }
 
 QWidget* SchedulerPage::makeParameters() {

@@ -121,6 +121,8 @@ private slots:
         QCOMPARE(*document().model().whatIf.nodes, 6u);
         QCOMPARE(studio().script().text()->toPlainText(), kScript);
         QVERIFY(studio().script().modified());
+        QVERIFY(child<QWidget>("scriptEdit")->isVisible());
+        QTRY_VERIFY(child<QLabel>("statusText")->text().contains(QStringLiteral("script not saved")));
         const auto& runs = studio().runs().entries();
         QCOMPARE(runs.size(), std::size_t{3});
         QVERIFY(QTest::qWaitFor([&] { return runs[0].run && runs[1].run && runs[2].run; }, 20'000));
