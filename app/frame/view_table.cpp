@@ -34,7 +34,7 @@ constexpr ViewInfo kViewTable[]{
     panelRow("failure-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
 
     pageRow(Room::build, "scheduler", QT_TRANSLATE_NOOP("Views", "Scheduler")),
-    panelRow("script", QT_TRANSLATE_NOOP("Views", "Scheduler script")),
+    panelRow("script", QT_TRANSLATE_NOOP("Views", "Scheduler script in Lua")),
     panelRow("scheduler-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
 
     pageRow(Room::build, "text", QT_TRANSLATE_NOOP("Views", "Text")),

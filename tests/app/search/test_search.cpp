@@ -130,6 +130,12 @@ private slots:
         }
     }
 
+    void theScriptsEditorIsFoundByItsLanguage() {
+        QVERIFY(show());
+        choose("lua");
+        QVERIFY(child<QWidget>("scriptEdit")->isVisible());
+    }
+
     void aLessonIsFoundByItsTitle() {
         QVERIFY(show());
         choose("shortest first");
