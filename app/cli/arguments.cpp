@@ -59,6 +59,16 @@ std::string keepPipe(int pipe, const std::string& name, std::string& path) {
     return {};
 }
 
+// For an option that other commands have, where the nearest spelling would mislead; else empty.
+std::string adviceOnOption(const CLI::App& command, const std::string& name) {
+    const auto has = [&](const char* option) { return command.get_option_no_throw(option) != nullptr; };
+    if (name == "--out" && has("--save")) return "did you mean '--save'?";
+    if (name == "--out" && has("--csv")) return "this command prints its table: --csv > FILE";
+    if (name == "--networks" && command.get_name() == "tournament")
+        return "a tournament has one network model: write --network MODEL, and hold one for each";
+    return {};
+}
+
 }  // namespace
 
 CLI::Validator inputFile() {
@@ -135,7 +145,8 @@ Status checkOptions(const CLI::App& command, const std::vector<std::string>& wor
         if (word == "--") break;
         const std::string name(word.substr(0, word.find('=')));
         if (word.substr(0, 2) != "--" || std::find(known.begin(), known.end(), name) != known.end()) continue;
-        return failure(unknownWord("option", name, known));
+        const std::string advice = adviceOnOption(command, name);
+        return failure(advice.empty() ? unknownWord("option", name, known) : "unknown option '" + name + "'; " + advice);
     }
     return Done{};
 }

@@ -20,6 +20,9 @@ std::string canonical() { return "'" + (sourceFolder() / "examples/01-canonical-
 TEST(Arguments, MistakesAreNamedInOneLine) {
     const std::pair<std::string, std::string> mistakes[] = {
         {"run --schedular heft S", "unknown option '--schedular'; did you mean '--scheduler'? (see 'clusterloom run --help')"},
+        {"run --out F S", "did you mean '--save'?"},
+        {"compare --out F S", "--csv > FILE"},
+        {"tournament --networks all S", "write --network MODEL"},
         {"run --jsn S", "did you mean '--json'?"},
         {"run ''", "INPUT: needs a value"},
         {"info ''", "FILE: needs a value"},
