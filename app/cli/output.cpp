@@ -13,6 +13,7 @@
 
 #include "core/base/time.h"
 #include "core/text/text_escape.h"
+#include "core/tournament/tournament_file.h"
 
 namespace loom::cli {
 
@@ -58,6 +59,7 @@ std::string oneLine(const std::string& text) {
 
 Status checkOutput(const std::string& path, bool json) {
     if (json && path == "/dev/stdout") return failure("--json and the file cannot both go to standard output");
+    if (isTournamentFile(path)) return Error{path, {}, "is a saved tournament and would be lost; write to another file"};
     return Done{};
 }
 

@@ -21,7 +21,7 @@ std::string oneLine(const std::string& text);
 // `error: FILE:PLACE: what is wrong` on standard error; returns `status`.
 int reportError(const Error& error, int status = kBadInput);
 void reportWarning(const std::string& text);  // the same one once
-// With --json nothing else may be written to standard output.
+// Asked before any file is written. With --json nothing else may go to standard output, and nothing replaces a tournament.
 Status checkOutput(const std::string& path, bool json);
 // What errors, warnings and headings call a file that the user knows by another name than its path.
 void callFile(const std::string& path, const std::string& name);

@@ -81,9 +81,10 @@ std::string csvCell(const Json& value) {
     return csvText(value.get_ref<const std::string&>());
 }
 
-void printCsvLine(const std::vector<std::string>& cells) {
-    for (std::size_t i = 0; i < cells.size(); ++i) std::printf("%s%s", i == 0 ? "" : ",", cells[i].c_str());
-    std::printf("\n");
+std::string csvRowText(const std::vector<std::string>& cells) {
+    std::string line;
+    for (std::size_t i = 0; i < cells.size(); ++i) line += (i == 0 ? "" : ",") + cells[i];
+    return line + '\n';
 }
 
 // Specs as their registry spells them; scripts stand in none.
@@ -229,8 +230,8 @@ void printRows(const SweepPlan& plan, const SweepResult& result) {
     table.print();
 }
 
-void printCsv(const Json& rows) {
-    if (rows.empty()) return;
+std::string csvOfRows(const Json& rows) {
+    if (rows.empty()) return {};
     std::vector<std::string> columns, appended, heading;  // newer columns go last, so that older ones keep their positions
     std::set<std::string> seen{"failure"};
     for (const TimeColumn& column : kTimeColumns) seen.insert(column.key);
@@ -242,12 +243,18 @@ void printCsv(const Json& rows) {
         if (rows.front().contains(column.key)) columns.push_back(column.key);
     columns.insert(columns.end(), appended.begin(), appended.end());
     for (const std::string& column : columns) heading.push_back(csvCell(column));
-    printCsvLine(heading);
+    std::string text = csvRowText(heading);
     for (const Json& row : rows) {
         std::vector<std::string> cells;
         for (const std::string& column : columns) cells.push_back(row.contains(column) ? csvCell(row[column]) : "");
-        printCsvLine(cells);
+        text += csvRowText(cells);
     }
+    return text;
+}
+
+void printCsv(const Json& rows) {
+    const std::string text = csvOfRows(rows);
+    std::fwrite(text.data(), 1, text.size(), stdout);
 }
 
 int sweepStatus(const SweepResult& result, const std::string& path) {

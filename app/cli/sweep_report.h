@@ -25,6 +25,7 @@ std::string seedsText(const Scenario& scenario, const SweepPlan& plan);
 // Varied values, schedulers and networks only where the plan names several.
 void printRows(const SweepPlan& plan, const SweepResult& result);
 // The same rows as comma-separated values.
+std::string csvOfRows(const nlohmann::ordered_json& rows);
 void printCsv(const nlohmann::ordered_json& rows);
 // Errors for the rows that failed and for a cancelled sweep; the command's exit status.
 int sweepStatus(const SweepResult& result, const std::string& path);

@@ -3,6 +3,7 @@
 #include <cstdio>
 #include <filesystem>
 #include <optional>
+#include <utility>
 
 #include <nlohmann/json.hpp>
 
@@ -14,7 +15,9 @@
 #include "app/cli/watched.h"
 #include "app/common/paced_checkpoint.h"
 #include "app/common/version.h"
+#include "core/base/file.h"
 #include "core/base/shell_text.h"
+#include "core/base/typed_text.h"
 #include "core/scenario/scenario_paths.h"
 #include "core/schedule/scheduler.h"
 #include "core/tournament/tournament_file.h"
@@ -33,6 +36,7 @@ struct TournamentOptions {
     std::optional<std::uint64_t> seed;
     std::optional<std::uint32_t> repeat;
     std::string outFile, table;
+    std::string tableFile;  // what --out names, where that ends in .csv
     unsigned jobs = 0;
     bool again = false, replace = false, verify = false, json = false, csv = false;
 };
@@ -155,12 +159,26 @@ void printHowToRepeat(const TournamentOptions& options, bool stored) {
     const bool inPlace = options.outFile.empty() && stored && (!options.again || options.replace);
     const std::string& path = inPlace ? options.inputs.front() : options.outFile;
     if (path.empty())
-        std::printf("not saved: --out FILE keeps it for figures and --verify\n");
+        std::printf("not saved: --out FILE.json keeps it for figures and --verify\n");
     else
         std::printf(
             "repeat: clusterloom tournament %s --verify\nfigure: clusterloom-gui %s --figure tournament-ranks --width 85mm --out "
             "ranks.pdf\n",
             shellLine({path}).c_str(), shellLine({path}).c_str());
+}
+
+nlohmann::ordered_json chosenRows(const Tournament& tournament, const std::string& table) {
+    return table == "ranks" ? rankRows(tournament) : table == "cases" ? caseRows(tournament) : tournamentRows(tournament);
+}
+
+// Before the runs, which may take long.
+Status checkTableFile(const TournamentOptions& options, const TournamentQuestion& question) {
+    std::vector<NamedFile> read = namedFiles(question);
+    for (const std::string& input : options.inputs) read.push_back({FileRole::input, input});
+    if (Status free = checkReplacesNone(options.tableFile, read); !free) return free;
+    if (Status free = checkOutput(options.tableFile, options.json); !free && !options.replace) return free;
+    const Result<ReplacementFile> beside = ReplacementFile::beside(options.tableFile);
+    return beside ? Status(Done{}) : beside.error();
 }
 
 int holdTournament(TournamentOptions options) {
@@ -172,6 +190,10 @@ int holdTournament(TournamentOptions options) {
     Result<Tournament> tournament = stored ? storedTournament(options) : askedTournament(options);
     if (!tournament) return reportError(tournament.error());
     if (options.verify) return verifyAndPrint(*tournament, options);
+    if (lowerCase(options.outFile).ends_with(".csv")) {
+        options.tableFile = std::exchange(options.outFile, {});
+        if (const Status free = checkTableFile(options, tournament->question); !free) return reportError(free.error());
+    }
     if (stored && tournament->complete())
         if (const Status inputs = checkInputs(*tournament); !inputs)
             reportWarning("these are the recorded results; " + inputs.error().text() + kRunAnew);
@@ -181,13 +203,15 @@ int holdTournament(TournamentOptions options) {
     if (options.json) {
         printJson(tournamentJson(*tournament));
     } else if (options.csv) {
-        printCsv(options.table == "ranks"   ? rankRows(*tournament)
-                 : options.table == "cases" ? caseRows(*tournament)
-                                            : tournamentRows(*tournament));
+        printCsv(chosenRows(*tournament, options.table));
     } else {
         printTournament(*tournament);
         printHowToRepeat(options, stored);
     }
+    if (!options.tableFile.empty())
+        if (const Status written = writeFileAtomically(options.tableFile, csvOfRows(chosenRows(*tournament, options.table)));
+            !written)
+            return reportError(written.error());
     if (tournament->complete()) return kDone;
     return reportError(failure("cancelled; " + std::to_string(tournament->runsDone()) + " of " +
                                std::to_string(tournament->question.runs()) + " runs are done"),
@@ -220,7 +244,9 @@ void addTournamentCommand(CLI::App& app, int& status) {
     command->add_option("--seed", options.seed, "the first seed (default: 1)")->transform(wholeNumber(0, UINT64_MAX));
     command->add_option("--repeat,--seeds", options.repeat, "seeds per case (default: 20)")->transform(wholeNumber(1, 100'000));
     command->add_option("--name", options.name, "a title for the citation");
-    command->add_option("--out", options.outFile, "the tournament file, written as runs end; the same command resumes it")
+    command
+        ->add_option("--out", options.outFile,
+                     "the tournament file, written as runs end; the same command resumes it; FILE.csv gets the table instead")
         ->transform(outputFile());
     command->add_flag("--again", options.again,
                       "run a file's question from the start; without --replace the file stays as it is");

@@ -16,6 +16,12 @@ namespace {
 
 using nlohmann::ordered_json;
 
+std::string schedulerNames(const TournamentQuestion& question, const std::vector<std::size_t>& schedulers) {
+    std::string names;
+    for (const std::size_t s : schedulers) names += (names.empty() ? "" : ", ") + question.schedulerName(s);
+    return names;
+}
+
 std::string verdictOf(const TournamentQuestion& question, const Ranking& ranking) {
     if (ranking.trials == 0) return ranking.lostTrials > 0 ? "no scheduler finished" : "no seed is complete";
     const std::vector<std::size_t> contenders = ranking.contenders();
@@ -26,9 +32,7 @@ std::string verdictOf(const TournamentQuestion& question, const Ranking& ranking
     if (ranking.winner())
         return first + " wins; next is " + question.schedulerName(ranking.order[1]) + ", " + percentDifference(second.ratio, 1);
     if (ranking.seeds < kLeastRankedSeeds) return "no winner: fewer than " + std::to_string(kLeastRankedSeeds) + " seeds";
-    std::string names;
-    for (const std::size_t s : contenders) names += (names.empty() ? "" : ", ") + question.schedulerName(s);
-    return "no winner among " + names;
+    return "no winner among " + schedulerNames(question, contenders);
 }
 
 ordered_json rankingJson(const TournamentQuestion& question, const Ranking& ranking) {
@@ -43,6 +47,8 @@ ordered_json rankingJson(const TournamentQuestion& question, const Ranking& rank
                         {"ratio", rank.ratio},
                         {"fastest", rank.fastest}});
         if (rank.ranked() && ranking.seeds > 1) row.update({{"ratioLow", rank.ratioLow}, {"ratioHigh", rank.ratioHigh}});
+        row["aheadOf"] = ordered_json::array();
+        for (const std::size_t beaten : ranking.beatenBy(s)) row["aheadOf"].push_back(question.schedulerName(beaten));
         ranks.push_back(std::move(row));
     }
     const std::optional<std::size_t> winner = ranking.winner();
@@ -53,8 +59,18 @@ ordered_json rankingJson(const TournamentQuestion& question, const Ranking& rank
             {"ranks", std::move(ranks)}};
 }
 
+// Names whichever are fewer: those below it that it beats, or those that it does not.
+std::string aheadOfText(const TournamentQuestion& question, const Ranking& ranking, std::size_t scheduler) {
+    const std::vector<std::size_t> beaten = ranking.beatenBy(scheduler);
+    if (beaten.empty()) return "none";
+    std::vector<std::size_t> level(std::ranges::find(ranking.order, scheduler) + 1, ranking.order.end());
+    std::erase_if(level, [&](std::size_t s) { return !ranking.ranks[s].ranked() || ranking.beats(scheduler, s); });
+    if (level.empty()) return "all below";
+    return beaten.size() <= level.size() ? schedulerNames(question, beaten) : "all below but " + schedulerNames(question, level);
+}
+
 void printRankTable(const TournamentQuestion& question, const Ranking& ranking) {
-    Table table({"rank", "scheduler", "behind", "95 % interval", "fastest", "failed"});
+    Table table({"rank", "scheduler", "behind", "95 % interval", "fastest", "failed", "significantly ahead of"});
     for (const std::size_t s : ranking.order) {
         const SchedulerRank& rank = ranking.ranks[s];
         if (!rank.ranked()) {
@@ -66,22 +82,51 @@ void printRankTable(const TournamentQuestion& question, const Ranking& ranking) 
                    rank.ratioLow == rank.ratioHigh
                        ? kNoFigure
                        : percentDifference(rank.ratioLow, 1) + " to " + percentDifference(rank.ratioHigh, 1),
-                   std::to_string(rank.fastest) + " of " + std::to_string(ranking.trials), "0"});
+                   std::to_string(rank.fastest) + " of " + std::to_string(ranking.trials), "0",
+                   aheadOfText(question, ranking, s)});
     }
     table.print();
 }
 
-void printRankNotes(const TournamentQuestion& question, const Ranking& ranking) {
+void printRankMethod() {
+    std::printf(
+        "\nbehind: how much longer than the first (geometric mean)\n"
+        "test: every two schedulers by a paired t-test over the seeds (log makespans), with Holm's correction at 5 %%\n"
+        "rank: the places that the tests leave open; two whose ranks overlap differ only if the last column says so\n");
+}
+
+void printRankConditions(const TournamentQuestion& question) {
     std::set<std::string> networks;
     std::string names;
     for (const ScenarioFile& workflow : question.workflows)
         if (networks.insert(workflow.network.text()).second) names += (names.empty() ? "" : "; ") + workflow.network.text();
-    std::printf("\nbehind: how much longer than the first (geometric mean)\nnetwork: %s\n", names.c_str());
-    if (const auto steady = std::ranges::count(ranking.ranks, true, &SchedulerRank::steady); steady > 1)
+    std::printf("network: %s\n", names.c_str());
+    const std::vector<OwnCluster> clusters = ownClusters(question);
+    for (const OwnCluster& own : clusters) {
+        std::string line = "own cluster: " + own.name;
+        if (clusters.size() > 1)
+            for (std::size_t i = 0; i < own.workflows.size(); ++i) line += (i == 0 ? " for " : ", ") + own.workflows[i];
+        std::printf("%s\n", oneLine(line).c_str());
+    }
+}
+
+void printSeedNotes(const TournamentRanking& ranking) {
+    const std::size_t schedulers = ranking.overall.ranks.size();
+    const auto steady = std::ranges::count(ranking.overall.ranks, true, &SchedulerRank::steady);
+    if (steady > 1) {
         std::printf(
-            "the seeds change nothing for %td of %zu schedulers: any difference between those counts, but for these cases only;\n"
-            "a platform such as star[heterogeneity=uniform] draws other speeds under each seed\n",
-            steady, ranking.ranks.size());
+            "the seeds change nothing for %td of %zu schedulers: any difference between those counts, but for these cases "
+            "only;\n",
+            steady, schedulers);
+    } else if (ranking.steady.cases > 0) {
+        std::printf("the seeds change nothing in %zu of %zu cases", ranking.steady.cases, ranking.cases.size());
+        if (ranking.steady.schedulers < schedulers)
+            std::printf(" for %zu of %zu schedulers", ranking.steady.schedulers, schedulers);
+        std::printf(": the intervals show only how the rest varies;\n");
+    } else {
+        return;
+    }
+    std::printf("a platform such as star[heterogeneity=uniform] draws other speeds under each seed\n");
 }
 
 // Every row begins as `start` and has all columns, also where a scheduler has no rank.
@@ -93,6 +138,7 @@ void addRankRows(const TournamentQuestion& question, const Ranking& ranking, ord
     for (const ordered_json& rank : all["ranks"]) {
         rows.push_back(start);
         rows.back().update(rank);
+        rows.back().erase("aheadOf");  // a list is no cell
         if (!rank.contains("bestRank")) rows.back()["failure"] = "did not finish every run";
     }
 }
@@ -132,7 +178,9 @@ void printTournament(const Tournament& tournament) {
     const TournamentRanking ranking = rankTournament(tournament);
     std::printf("%s\n\n", verdictOf(question, ranking.overall).c_str());
     printRankTable(question, ranking.overall);
-    printRankNotes(question, ranking.overall);
+    printRankMethod();
+    printRankConditions(question);
+    printSeedNotes(ranking);
     if (ranking.overall.lostTrials > 0)
         std::printf("left out: %zu pairs of case and seed that no scheduler finished\n", ranking.overall.lostTrials);
     if (question.cases() > 1) {

@@ -9,7 +9,6 @@
 #include "core/import/importer.h"
 #include "core/runfile/load_scenario.h"
 #include "core/scenario/cluster_settings.h"
-#include "core/scenario/input_kind.h"
 #include "core/scenario/scenario_paths.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload_sources.h"
@@ -48,15 +47,6 @@ Status scaleCluster(ScenarioFile& file, const TournamentCluster& cluster) {
     const Setting settings[]{{kClusterNodes, exactNumber(nodes)},
                              {kClusterBandwidth, exactNumber(own->bandwidth * cluster.bandwidthFactor)}};
     return applyClusterSettings(file, settings);
-}
-
-ScenarioFile onClusterOf(ScenarioFile file, const ScenarioFile* like) {
-    if (like == nullptr) return file;
-    file.platform = like->platform;
-    file.network = like->network;
-    if (auto* reference = std::get_if<FileReference>(&file.platform))
-        reference->path = absolutePath(reference->path, like->baseFolder);
-    return file;
 }
 
 }  // namespace
@@ -120,6 +110,18 @@ std::string clusterName(const TournamentCluster& cluster) {
     return std::to_string(std::get<InlinePlatform>(*cluster.platform).nodes.size()) + " nodes";
 }
 
+std::vector<OwnCluster> ownClusters(const TournamentQuestion& question) {
+    std::vector<OwnCluster> found;
+    if (std::ranges::all_of(question.clusters, [](const TournamentCluster& each) { return each.platform.has_value(); }))
+        return found;
+    for (const ScenarioFile& workflow : question.workflows) {
+        const std::string name = clusterName({workflow.platform});
+        const auto known = std::ranges::find(found, name, &OwnCluster::name);
+        (known == found.end() ? found.emplace_back(OwnCluster{name}) : *known).workflows.push_back(workflow.name);
+    }
+    return found;
+}
+
 ScenarioFile asTournamentWorkflow(ScenarioFile file) {
     const ScenarioFile defaults;
     useScheduler(file, defaults.scheduler);
@@ -129,7 +131,7 @@ ScenarioFile asTournamentWorkflow(ScenarioFile file) {
     return file;
 }
 
-Result<ScenarioFile> loadTournamentWorkflow(const std::string& word, const ScenarioFile* like) {
+Result<ScenarioFile> loadTournamentWorkflow(const std::string& word) {
     std::error_code failed;
     if (!std::filesystem::exists(word, failed)) {
         const Result<WorkloadSource> source = parseWorkloadSource(word);
@@ -138,14 +140,13 @@ Result<ScenarioFile> loadTournamentWorkflow(const std::string& word, const Scena
             ScenarioFile file;
             file.name = spec->text();
             file.workload = *spec;
-            return onClusterOf(std::move(file), like);
+            return file;
         }
     }
     Result<ScenarioFile> file = loadScenarioFile(word);
     if (!file) return file.error().in(word);
     if (file->name.empty()) file->name = std::filesystem::path(word).stem().string();
-    const bool alone = isWorkloadAlone(*file, word);
-    return onClusterOf(asTournamentWorkflow(std::move(*file)), alone ? like : nullptr);
+    return asTournamentWorkflow(std::move(*file));
 }
 
 Status settleQuestion(TournamentQuestion& question) {

@@ -25,6 +25,11 @@ struct TournamentCluster {
     friend bool operator==(const TournamentCluster&, const TournamentCluster&) = default;
 };
 
+struct OwnCluster {
+    std::string name{};
+    std::vector<std::string> workflows{};  // the names of those that have it
+};
+
 // A case is one workflow on one cluster; the cluster changes fastest.
 struct TournamentCell {
     std::size_t caseIndex = 0;
@@ -83,10 +88,12 @@ struct Tournament {
 // "own", "own[nodesFactor=2,bandwidthFactor=0.1]", a builder's text, or a path that starts at `folder`.
 Result<TournamentCluster> parseTournamentCluster(const std::string& word, const std::string& folder);
 std::string clusterName(const TournamentCluster& cluster);
+// What "own" stands for, each cluster once; empty where no case runs on it.
+std::vector<OwnCluster> ownClusters(const TournamentQuestion& question);
 // With absolute paths, and without the seed and the schedulers that a tournament replaces.
 ScenarioFile asTournamentWorkflow(ScenarioFile file);
-// From a scenario, a workload's file, a saved run, or a generator's text. What has no cluster and network takes those of `like`.
-Result<ScenarioFile> loadTournamentWorkflow(const std::string& word, const ScenarioFile* like = nullptr);
+// From a scenario, a workload's file, a saved run, or a generator's text. What names no cluster has a scenario's default.
+Result<ScenarioFile> loadTournamentWorkflow(const std::string& word);
 
 // Checks counts and registry texts, and spells these as the registries do. Opens no file.
 Status settleQuestion(TournamentQuestion& question);

@@ -115,6 +115,12 @@ Ranking rankCases(const Tournament& tournament, std::size_t firstCase, std::size
 
 }  // namespace
 
+std::vector<std::size_t> Ranking::beatenBy(std::size_t a) const {
+    std::vector<std::size_t> found = order;
+    std::erase_if(found, [&](std::size_t s) { return !beats(a, s); });
+    return found;
+}
+
 std::vector<std::size_t> Ranking::contenders() const {
     std::vector<std::size_t> found = order;
     std::erase_if(found, [&](std::size_t s) { return !ranks[s].ranked() || beats(order.front(), s); });
@@ -130,6 +136,9 @@ TournamentRanking rankTournament(const Tournament& tournament) {
     const std::size_t first = all.overall.order.front();
     for (std::size_t c = 0; c < tournament.question.cases(); ++c) {
         const Ranking& here = all.cases.emplace_back(rankCases(tournament, c, 1));
+        if (const auto steady = static_cast<std::size_t>(std::ranges::count(here.ranks, true, &SchedulerRank::steady));
+            steady > 1)
+            all.steady = {all.steady.cases + 1, all.steady.cases == 0 ? steady : std::min(steady, all.steady.schedulers)};
         const auto rival = std::ranges::find_if(here.order, [&](std::size_t s) { return here.beats(s, first); });
         if (!all.overall.ranks[first].ranked() || rival == here.order.end()) continue;
         const double ratio = here.ranks[first].ratio / here.ranks[*rival].ratio;

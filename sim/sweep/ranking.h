@@ -32,6 +32,8 @@ struct Ranking {
     bool seedsMatter = false;    // some ranked scheduler's score differs between seeds
 
     [[nodiscard]] bool beats(std::size_t a, std::size_t b) const { return shownFaster[a * ranks.size() + b]; }
+    // Those that `a` is shown to be faster than, fastest first.
+    [[nodiscard]] std::vector<std::size_t> beatenBy(std::size_t a) const;
     // The first, and the ranked ones that it is not shown to beat.
     [[nodiscard]] std::vector<std::size_t> contenders() const;
     // Shown to be faster than every other ranked scheduler.
@@ -45,10 +47,17 @@ struct Reversal {
     double ratio = 1;           // the overall first's makespan to that scheduler's
 };
 
+// The cases in which the seeds change nothing for two schedulers or more. They add nothing to the width of those intervals.
+struct SteadyCases {
+    std::size_t cases = 0;
+    std::size_t schedulers = 0;  // at least so many in each of them
+};
+
 struct TournamentRanking {
     Ranking overall{};
     std::vector<Ranking> cases{};
     std::optional<Reversal> reversal{};
+    SteadyCases steady{};
 };
 
 TournamentRanking rankTournament(const Tournament& tournament);

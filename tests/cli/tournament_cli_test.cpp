@@ -61,6 +61,46 @@ TEST(TournamentCommand, AnEditedScriptIsNoticedAndRunsAgain) {
     EXPECT_EQ(call("t.json --verify").status, 0);
 }
 
+TEST(TournamentCommand, NoOtherCommandWritesOverItsFile) {
+    const ScratchFolder folder;
+    ASSERT_EQ(clusterloom("tournament chain --seeds 1 --out t.json", folder.path()).status, 0);
+    const std::string file = readFile(folder.path() / "t.json");
+    for (const std::string command : {"adversary heft cpop --evaluations 9 --out", "generate chain", "convert chain",
+                                      "run chain --save", "run chain --trace", "run chain --report", "run chain --player"}) {
+        const CommandResult result = clusterloom(command + " t.json", folder.path());
+        EXPECT_EQ(result.status, 2) << command;
+        EXPECT_THAT(result.errors, HasSubstr("is a saved tournament")) << command;
+    }
+    EXPECT_EQ(readFile(folder.path() / "t.json"), file);
+}
+
+TEST(TournamentCommand, ACsvFileGetsTheTable) {
+    const ScratchFolder folder;
+    const auto call = [&](const std::string& words) { return clusterloom("tournament " + words, folder.path()); };
+    ASSERT_EQ(call("chain --seeds 2 --out t.json").status, 0);
+    for (const std::string table : {"--table ranks", "--csv"}) {
+        EXPECT_EQ(call("t.json --out r.csv " + table).status, 0);
+        EXPECT_EQ(readFile(folder.path() / "r.csv"), call("t.json " + table).output);
+    }
+    EXPECT_THAT(call("t.json --table ranks").output,
+                testing::StartsWith("scheduler,bestRank,worstRank,makespan,ratio,ratioLow,ratioHigh,fastest,failures,failure\n"));
+    folder.write("w.csv", "task,runtime\na,1\n");
+    EXPECT_THAT(call("w.csv --csv --out w.csv").errors, HasSubstr("would be lost"));
+}
+
+TEST(TournamentCommand, SaysWhoIsAheadByWhichTestAndWhereSeedsChangeNothing) {
+    const ScratchFolder folder;
+    folder.write("slow.lua", "function plan() schedule.place(1, 2) end");
+    const std::string ask = std::string("tournament --schedulers heft,cpop,slow.lua --seeds 5") + kOneTask;
+    EXPECT_THAT(clusterloom(ask, folder.path()).output,
+                testing::AllOf(HasSubstr("paired t-test"), testing::ContainsRegex("heft .* 0  slow.lua\n"),
+                               testing::ContainsRegex("cpop .* 0  all below\n"), testing::Not(HasSubstr("own cluster"))));
+    EXPECT_THAT(clusterloom(ask + "--json", folder.path()).output,
+                testing::ContainsRegex("\"aheadOf\": \\[\\s*\"slow.lua\"\\s*\\]"));
+    EXPECT_THAT(clusterloom("tournament chain montage --seeds 5").output,
+                testing::AllOf(HasSubstr("change nothing in 1 of 2 cases:"), HasSubstr("own cluster: star[nodes=4]\n")));
+}
+
 // Programs rely on these. In a comparison one bad script leaves the rows of the others; in a tournament a failure is a result.
 TEST(AllCommands, ABadScriptIsNamedAndKeepsItsExitStatus) {
     const ScratchFolder folder;

@@ -25,6 +25,7 @@ namespace loom {
 namespace {
 
 constexpr int kCheckTextWidth = 240;
+constexpr std::array kTypedExamples{"heft[insertion=false]", "cholesky[tiles=7]", "star[nodes=16,bandwidth=1Gbps]"};
 
 // A check box does not wrap, and takes & for a shortcut.
 QString checkBoxText(const QString& text, const QFontMetrics& metrics) {
@@ -115,7 +116,7 @@ void TournamentForm::fillMenu(Part part, QMenu* menu) {
         into->addAction(titleOf(part, {word}), this, [this, part, word] { add(part, {word}); });
     };
     menu->addAction(part == schedulers ? tr("Lua scripts…") : tr("Files…"), this, [this, part] { askForFiles(part); });
-    menu->addAction(tr("With parameters…"), this, [this, part] { askForText(part); });
+    menu->addAction(tr("With parameters…"), this, [this, part] { askForText(part, kTypedExamples[part]); });
     menu->addSeparator();
     if (part == workflows) {
         for (const RegistryEntry& entry : workloadRegistry()) offer(menu, toQString(entry.name));
@@ -146,15 +147,24 @@ void TournamentForm::askForFiles(Part part) {
     dialog->open();
 }
 
-void TournamentForm::askForText(Part part) {
-    constexpr std::array kExamples{"heft[insertion=false]", "cholesky[tiles=7]", "star[nodes=16,bandwidth=1Gbps]"};
+void TournamentForm::askForText(Part part, const QString& text, const QString& refusal) {
     auto* dialog = new QInputDialog(this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Add"));
-    dialog->setLabelText(tr("A name with parameters, as on the command line:"));
-    dialog->setTextValue(kExamples[part]);
-    connect(dialog, &QInputDialog::textValueSelected, this, [this, part](const QString& text) {
-        if (!text.trimmed().isEmpty()) add(part, {text.trimmed()});
+    const QString request = tr("Names with parameters, separated by commas as on the command line:");
+    dialog->setLabelText(refusal.isEmpty() ? request : "⚠ " + refusal + '\n' + request);
+    dialog->setTextValue(text);
+    for (QLabel* label : dialog->findChildren<QLabel*>()) {
+        label->setTextFormat(Qt::PlainText);
+        label->setWordWrap(true);
+        label->setMinimumWidth(2 * kCheckTextWidth);
+    }
+    connect(dialog, &QInputDialog::textValueSelected, this, [this, part](const QString& typed) {
+        const Result<QStringList> words = part == schedulers  ? study_->typedSchedulers(typed)
+                                          : part == workflows ? TournamentStudy::typedWorkflows(typed)
+                                                              : TournamentStudy::typedClusters(typed);
+        if (words) return add(part, *words);
+        askForText(part, typed, registryText(words.error().text()));
     });
     dialog->open();
 }

@@ -40,7 +40,8 @@ private:
     [[nodiscard]] static QString titleOf(Part part, const TournamentEntry& entry);
     void fillMenu(Part part, QMenu* menu);
     void askForFiles(Part part);
-    void askForText(Part part);
+    // `refusal` says what was wrong with `text`.
+    void askForText(Part part, const QString& text, const QString& refusal = {});
     void add(Part part, const QStringList& words);
     void rebuild();
     void showCount();

@@ -19,6 +19,7 @@
 #include "app/views/save/save_dialog.h"
 #include "app/views/study/study_figure.h"
 #include "app/words/marks.h"
+#include "app/words/run_words.h"
 #include "app/words/text.h"
 
 namespace loom {
@@ -73,7 +74,7 @@ void TournamentPage::makeTools() {
     setPrimary(start_);
     save_ = addTool("saveTournament", tr("Save the tournament as…"), [this] { saveAs(); });
     cite_ = addTool("citeTournament", tr("Copy the citation"), [this] {
-        QGuiApplication::clipboard()->setText(shown_->citation);
+        QGuiApplication::clipboard()->setText(TournamentText::citation(*shown_));
         reveal("tournament-citation");
     });
     auto* earlier = new QMenu(this);
@@ -82,9 +83,10 @@ void TournamentPage::makeTools() {
     stop_ = addSentenceAction("stopTournament", tr("Stop"), [this] { study_->stop(); });
     resume_ = addSentenceAction("resumeTournament", tr("Go on"), [this] { study_->resume(); });
     again_ = addSentenceAction("repeatTournament", tr("Run it again"), [this] { start_->trigger(); });
+    update_ = addSentenceAction("updateTournament", tr("Update the file"), [this] { study_->updateFormerFile(); });
     reversal_ = addSentenceAction("showReversal", tr("Show that case"), [this] { selectReversal(); });
     watch_ = addSentenceAction("watchCell", tr("Watch one of its runs"), [this] { cases_->openSelected(); });
-    for (QAction* action : {save_, cite_, resume_, reversal_}) action->setEnabled(false);
+    for (QAction* action : {save_, cite_, resume_, reversal_, update_}) action->setEnabled(false);
 }
 
 void TournamentPage::makeFolds() {
@@ -177,6 +179,11 @@ void TournamentPage::showReport() {
                                               : tr("Saved in %1.").arg(QFileInfo(shown_->path).fileName()));
 }
 
+QString TournamentPage::staleFile() const {
+    const bool settled = shown_ && shown_->runsDone == shown_->tournament.question.runs() && !study_->busy();
+    return settled && !study_->outdated() ? QFileInfo(study_->formerFile()).fileName() : QString();
+}
+
 Headline TournamentPage::headline() const {
     if (const int selected = cases_->selectedTwinRow(); selected >= 0) {
         const std::vector<std::size_t>& order = shown_->ranking.overall.order;
@@ -186,7 +193,12 @@ Headline TournamentPage::headline() const {
     if (const std::optional<Error>& input = study_->outdated(); input && shown_)
         return {TournamentText::headline(*shown_).text,
                 "⚠ " + tr("Out of date: %1 has changed or is missing.").arg(QFileInfo(toQString(input->file)).fileName())};
-    if (shown_) return TournamentText::headline(*shown_);
+    if (shown_) {
+        Headline said = TournamentText::headline(*shown_);
+        if (const QString stale = staleFile(); !stale.isEmpty())
+            said.detail = joinedSentences({"⚠ " + tr("%1 still holds the former result.").arg(stale), said.detail});
+        return said;
+    }
     return {tr("Which scheduler is best here?"),
             study_->busy() ? tr("Reading the inputs…")
                            : tr("Every chosen scheduler runs every workflow on every cluster, under the same seeds.")};
@@ -203,6 +215,9 @@ void TournamentPage::refresh() {
     again_->setVisible(study_->outdated() && !busy);
     resume_->setVisible(shown_ && !complete && !busy && !study_->outdated());
     reversal_->setVisible(complete && shown_->ranking.reversal && !selected && !study_->error() && !study_->outdated());
+    const bool stale = !staleFile().isEmpty();
+    update_->setEnabled(stale);
+    update_->setVisible(stale && !selected);
     watch_->setVisible(selected);
     setSentence(headline());
 }

@@ -39,6 +39,8 @@ private:
     void selectReversal();
     void refresh();
     void showReport();
+    // The name of the file that the results on show have left behind; else empty.
+    [[nodiscard]] QString staleFile() const;
     [[nodiscard]] Headline headline() const;
 
     TournamentStudy* study_;
@@ -49,7 +51,7 @@ private:
     CellTableView *table_ = nullptr, *runs_ = nullptr;
     QPlainTextEdit* citation_ = nullptr;
     QAction *start_ = nullptr, *stop_ = nullptr, *resume_ = nullptr, *save_ = nullptr, *cite_ = nullptr;
-    QAction *reversal_ = nullptr, *watch_ = nullptr, *again_ = nullptr;
+    QAction *reversal_ = nullptr, *watch_ = nullptr, *again_ = nullptr, *update_ = nullptr;
 };
 
 }  // namespace loom

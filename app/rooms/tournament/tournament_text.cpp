@@ -18,13 +18,19 @@ QString contestantName(const TournamentQuestion& question, std::size_t scheduler
     return toQString(question.schedulerName(scheduler)).left(kLongestName);
 }
 
-// With as many decimals as a small difference needs to be seen.
-QString excessText(double ratio) {
+constexpr int kExcessDigits = 3, kMostExcessDigits = 5;
+
+// With at least `digits` significant digits, however small the difference is.
+QString excessText(double ratio, int digits = kExcessDigits) {
     const double percent = std::abs(ratio - 1) * 100;
-    return percentText(percent, percent > 0 ? std::clamp(-static_cast<int>(std::floor(std::log10(percent))), 1, 7) : 0);
+    if (percent == 0) return percentText(0, 0);
+    const int decimals = digits - 1 - static_cast<int>(std::floor(std::log10(percent)));
+    return percentText(percent, std::clamp(decimals, percent < 1000 ? 1 : 0, 6 + digits));
 }
 
-QString signedExcess(double ratio) { return (ratio > 1 ? "+" : ratio < 1 ? "−" : "") + excessText(ratio); }
+QString signedExcess(double ratio, int digits = kExcessDigits) {
+    return (ratio > 1 ? "+" : ratio < 1 ? "−" : "") + excessText(ratio, digits);
+}
 
 // Percent, in four characters where possible.
 QString briefExcess(double ratio) {
@@ -56,9 +62,41 @@ QString TournamentText::caseName(const TournamentQuestion& question, std::size_t
     return question.workflows.size() == 1 ? where : listed({workflow, where});
 }
 
-QString TournamentText::behind(const SchedulerRank& rank) {
-    if (rank.ratioLow == rank.ratioHigh) return signedExcess(rank.ratio);
-    return tr("%1 (%2 to %3)").arg(signedExcess(rank.ratio), signedExcess(rank.ratioLow), signedExcess(rank.ratioHigh));
+QString TournamentText::behind(const SchedulerRank& rank, QChar gap) {
+    for (int digits = kExcessDigits; digits <= kMostExcessDigits; ++digits)
+        if (const QString low = signedExcess(rank.ratioLow, digits), high = signedExcess(rank.ratioHigh, digits); low != high)
+            return signedExcess(rank.ratio, digits) + gap + tr("(%1 to %2)").arg(low, high);
+    return signedExcess(rank.ratio);  // its ends would read the same
+}
+
+// Empty where the seeds change everything or nothing.
+QString TournamentText::seedNote(const TournamentRanking& ranking) {
+    const std::size_t schedulers = ranking.overall.ranks.size();
+    if (!ranking.overall.seedsMatter) return {};
+    if (const auto steady = std::ranges::count(ranking.overall.ranks, true, &SchedulerRank::steady); steady > 1)
+        return tr("the seeds change nothing for %1 of %2 schedulers").arg(steady).arg(schedulers);
+    const auto [cases, steady] = ranking.steady;
+    if (cases == 0) return {};
+    if (steady == schedulers) return tr("the seeds change nothing in %1 of %2 cases").arg(cases).arg(ranking.cases.size());
+    return tr("the seeds change nothing in %1 of %2 cases for %3 of %4 schedulers")
+        .arg(cases)
+        .arg(ranking.cases.size())
+        .arg(steady)
+        .arg(schedulers);
+}
+
+// Empty where no case runs on a workflow's own cluster.
+QString TournamentText::ownClusterNote(const TournamentQuestion& question) {
+    const std::vector<OwnCluster> clusters = ownClusters(question);
+    QStringList parts;
+    for (const OwnCluster& own : clusters) {
+        const QString name = toQString(own.name).left(kLongestName);
+        const QString whose = own.workflows.size() == 1 ? toQString(own.workflows.front()).left(kLongestName)
+                                                        : tr("%1 workflows").arg(own.workflows.size());
+        parts << (clusters.size() == 1 ? name : tr("%1 for %2").arg(name, whose));
+    }
+    if (parts.size() > kMostNamed) parts = parts.first(kMostNamed) << QStringLiteral("…");
+    return parts.isEmpty() ? QString() : labelled(tr("own cluster"), listed(parts));
 }
 
 QString TournamentText::unranked(const Ranking& ranking, const SchedulerRank& rank) {
@@ -131,7 +169,7 @@ Headline TournamentText::cell(const TournamentReport& report, std::size_t caseIn
                 .left(2 * kLongestName)};
     const QString makespan = secondsText(rank.makespan);
     QStringList facts{ranking.seedsMatter ? tr("%1 on average").arg(makespan) : makespan, tr("rank %1").arg(rankInterval(rank))};
-    if (rank.ratio > 1) facts << behind(rank);
+    if (rank.ratio > 1) facts << behind(rank, ' ');
     return {labelled(who, listed(facts)), verdict(question, ranking)};
 }
 
@@ -143,18 +181,22 @@ RankFigure TournamentText::ranks(const TournamentReportPtr& report) {
     notes << (overall.seedsMatter || overall.seeds < kLeastRankedSeeds
                   ? tr("95 % intervals (ranks with Holm's correction, percentages without)")
                   : tr("the same result under every seed"));
-    if (const auto steady = std::ranges::count(overall.ranks, true, &SchedulerRank::steady); steady > 1 && overall.seedsMatter)
-        notes << tr("the seeds change nothing for %1 of %2 schedulers").arg(steady).arg(overall.ranks.size());
+    notes << seedNote(report->ranking);
+    notes.removeAll(QString());
     RankFigure figure{{tr("Ranks"), listed(notes)}, tr("Possible ranks"), tr("Longer than the first, geometric mean")};
     for (const std::size_t s : overall.order) {
         const SchedulerRank& rank = overall.ranks[s];
         figure.rows.push_back({contestantName(question, s), rankInterval(rank),
-                               rank.ranked() ? behind(rank) : unranked(overall, rank), static_cast<int>(rank.bestRank),
+                               rank.ranked() ? behind(rank, '\n') : unranked(overall, rank), static_cast<int>(rank.bestRank),
                                static_cast<int>(rank.worstRank), rank.ratio - 1, rank.ratioLow - 1, rank.ratioHigh - 1});
     }
     const auto row = [report, rows = figure.rows](int index) -> QList<TwinCell> {
         const RankRow& shown = rows[index];
-        const SchedulerRank& rank = report->ranking.overall.ranks[report->ranking.overall.order[index]];
+        const Ranking& ranking = report->ranking.overall;
+        const SchedulerRank& rank = ranking.ranks[ranking.order[index]];
+        QStringList beaten;
+        for (const std::size_t s : ranking.beatenBy(ranking.order[index]))
+            beaten << contestantName(report->tournament.question, s);
         const auto excess = [&](double ratio) { return rank.ranked() ? TwinCell{signedExcess(ratio), ratio - 1} : TwinCell{}; };
         const auto place = [&](int value) { return rank.ranked() ? TwinCell{QString::number(value)} : TwinCell{}; };
         return {{shown.name},
@@ -165,17 +207,21 @@ RankFigure TournamentText::ranks(const TournamentReportPtr& report) {
                 {QString::number(rank.fastest)},
                 {QString::number(rank.failures)},
                 place(shown.bestRank),
-                place(shown.worstRank)};
+                place(shown.worstRank),
+                rank.ranked() ? TwinCell{secondsText(rank.makespan), rank.makespan} : TwinCell{},
+                {listed(beaten)}};
     };
     figure.table = {{{tr("Scheduler")},
                      {tr("Possible ranks")},
-                     {tr("Longer than the first")},
-                     {tr("At least")},
-                     {tr("At most")},
+                     {tr("Longer than the first"), tr("fraction")},
+                     {tr("At least"), tr("fraction")},
+                     {tr("At most"), tr("fraction")},
                      {tr("Times fastest")},
                      {tr("Failed runs")},
                      {tr("Best rank")},
-                     {tr("Worst rank")}},
+                     {tr("Worst rank")},
+                     {tr("Makespan, geometric mean"), "s"},
+                     {tr("Significantly ahead of")}},
                     static_cast<int>(figure.rows.size()),
                     row};
     return figure;
@@ -192,6 +238,8 @@ HeatFigure TournamentText::cases(const TournamentReportPtr& report) {
     for (std::size_t c = 0; c < question.cases(); ++c) figure.rows << caseName(question, c);
     for (const std::size_t s : report->ranking.overall.order) figure.columns << contestantName(question, s);
     figure.briefNote = tr("percent longer than the fastest (framed), geometric mean; *: not shown to be slower");
+    if (const QString own = ownClusterNote(question); !own.isEmpty())
+        for (QString* note : {&figure.heading.note, &figure.briefNote}) *note = tr("%1; %2").arg(*note, own);
     figure.cell = [report](int row, int column) {
         const std::size_t scheduler = report->ranking.overall.order[column];
         const Ranking& ranking = report->ranking.cases[row];
@@ -201,7 +249,7 @@ HeatFigure TournamentText::cases(const TournamentReportPtr& report) {
         const QString doubt = rank.ratio > 1 && rank.bestRank == 1 ? "*" : "";
         if (rank.ranked())
             return HeatCell{{secondsText(rank.makespan), rank.makespan},
-                            rank.ratio > 1 ? signedExcess(rank.ratio) + doubt : tr("fastest"),
+                            rank.ratio > 1 ? signedExcess(rank.ratio, 1) + doubt : tr("fastest"),
                             tip,
                             std::log2(rank.ratio),
                             rank.ratio <= 1,
@@ -235,7 +283,9 @@ QString TournamentText::citation(const TournamentReport& report) {
                        {},
                        tr("Every two schedulers are compared by a paired t-test over the seeds, on the mean logarithm of their "
                           "makespans, with Holm's "
-                          "correction at 5 %. The ranks hold for the chosen cases, each with equal weight.")}
+                          "correction at 5 %. The ranks hold for the chosen cases, each with equal weight."),
+                       tr("A rank interval holds the places that the tests leave open. Two schedulers whose intervals overlap "
+                          "differ only if one is significantly ahead of the other.")}
         .join('\n');
 }
 

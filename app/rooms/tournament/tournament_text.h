@@ -30,7 +30,10 @@ public:
 private:
     static QString caseName(const TournamentQuestion& question, std::size_t caseIndex);
     static QString verdict(const TournamentQuestion& question, const Ranking& ranking);
-    static QString behind(const SchedulerRank& rank);
+    // `gap` stands between the value and its interval.
+    static QString behind(const SchedulerRank& rank, QChar gap);
+    static QString seedNote(const TournamentRanking& ranking);
+    static QString ownClusterNote(const TournamentQuestion& question);
     static QString unranked(const Ranking& ranking, const SchedulerRank& rank);
 };
 

@@ -41,7 +41,7 @@ QStringList RecentFiles::paths() const {
     return paths;
 }
 
-void RecentFiles::add(const QString& path) { put({.path = path}); }
+void RecentFiles::add(const QString& path, RecentFile::Kind kind) { put({.path = path, .kind = kind}); }
 
 void RecentFiles::put(RecentFile file) {
     if (file.path.isEmpty()) return;

@@ -14,7 +14,7 @@ class Studio;
 
 struct RecentFile {
     // Stored by number: append only.
-    enum class Kind : std::uint8_t { unknown, scenario, workload, run, platform };
+    enum class Kind : std::uint8_t { unknown, scenario, workload, run, platform, tournament };
     QString path{};      // absolute
     QDateTime opened{};  // invalid in a list written by an older version
     Kind kind = Kind::unknown;
@@ -32,8 +32,8 @@ public:
 
     [[nodiscard]] const std::vector<RecentFile>& files() const { return files_; }
     [[nodiscard]] QStringList paths() const;
-    // For files that do not pass through Studio::open: scripts, and what was just saved.
-    void add(const QString& path);
+    // For files that do not pass through Studio::open: scripts, tournaments, and what was just saved.
+    void add(const QString& path, RecentFile::Kind kind = RecentFile::Kind::unknown);
     void remove(const QString& path);
     void clear();
     // From now on the list is read from and kept in QSettings.

@@ -16,6 +16,7 @@
 #include "core/scenario/scenario_paths.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload_sources.h"
+#include "core/schedule/scheduler.h"
 #include "core/tournament/tournament_file.h"
 #include "sim/sweep/axis.h"
 #include "sim/sweep/tournament_run.h"
@@ -50,20 +51,43 @@ std::optional<Error> changedInput(const Tournament& tournament) {
     return inputs ? std::nullopt : std::optional(inputs.error());
 }
 
+Result<Spec> chosenScheduler(const std::string& word, const FilePtr& open) {
+    Result<Spec> spec = namesScript({word, {}}) ? Result<Spec>(Spec{word, {}}) : parseSpec(word);
+    if (!spec) return spec.error().in(word);
+    if (namesScript(*spec)) spec->name = absolutePath(spec->name, open ? open->baseFolder : std::string());
+    return spec;
+}
+
+// `describe` puts a word into a scenario, where it is checked as the start would check it.
+Result<QStringList> checkedWords(const QString& list, const std::function<Status(const std::string&, ScenarioFile&)>& describe) {
+    QStringList words;
+    for (const std::string& word : splitList(list.toStdString())) {
+        if (word.empty()) continue;
+        ScenarioFile probe;
+        if (const Status described = describe(word, probe); !described) return described.error();
+        if (const Status known = settleRegistryTexts(probe); !known) return failure(known.error().cause);
+        std::string missing;
+        forEachPath(probe, [&](const std::string& path) {
+            if (!QFileInfo::exists(toQString(path))) missing = path;
+        });
+        if (!missing.empty()) return Error{missing, {}, TournamentStudy::tr("there is no such file").toStdString()};
+        words << toQString(word);
+    }
+    return words;
+}
+
 Result<ScenarioFile> chosenWorkflow(const TournamentEntry& entry, const FilePtr& open) {
     if (entry.held) return *entry.held;
     if (entry.word.isEmpty()) return open ? Result<ScenarioFile>(asTournamentWorkflow(*open)) : failure("no scenario is open");
-    return loadTournamentWorkflow(entry.word.toStdString(), open.get());
+    return loadTournamentWorkflow(entry.word.toStdString());
 }
 
 Result<TournamentQuestion> questionOf(const TournamentChoice& choice, const FilePtr& open) {
     TournamentQuestion question{.seed = choice.seed, .seeds = choice.seeds};
     for (const TournamentEntry& entry : choice.schedulers) {
         if (!entry.chosen) continue;
-        const std::string word = entry.word.toStdString();
-        Result<Spec> spec = namesScript({word, {}}) ? Result<Spec>(Spec{word, {}}) : parseSpec(word);
-        if (!spec) return spec.error().in(word);
-        if (namesScript(*spec)) spec->name = absolutePath(spec->name, open ? open->baseFolder : std::string());
+        Result<Spec> spec = chosenScheduler(entry.word.toStdString(), open);
+        if (!spec) return spec.error();
         question.schedulers.push_back(std::move(*spec));
     }
     for (const TournamentEntry& entry : choice.workflows) {
@@ -117,7 +141,7 @@ TournamentChoice usualChoice() {
 TournamentStudy::TournamentStudy(Studio* studio) : studio_(studio), choice_(usualChoice()) {
     connect(studio, &Studio::opened, this, [this] {
         if (busy() || !report_ || report_->unsaved) return;
-        report_ = nullptr;  // it is about another scenario, and safe in its file
+        report_ = former_ = nullptr;  // it is about another scenario, and safe in its file
         outdated_.reset();
         if (choice_.workflows.front().held) {
             choice_ = usualChoice();
@@ -141,6 +165,43 @@ QFileInfoList TournamentStudy::earlier() { return QDir(tournamentFolder()).entry
 QString TournamentStudy::ownFolder() const {
     const QString folder = report_ ? QFileInfo(report_->path).absolutePath() : QString();
     return folder == QDir::cleanPath(tournamentFolder()) ? QString() : folder;
+}
+
+QString TournamentStudy::formerFile() const {
+    return former_ && report_ && former_->digest != report_->digest ? former_->path : QString();
+}
+
+Result<QStringList> TournamentStudy::typedSchedulers(const QString& list) const {
+    if (list.trimmed() == QLatin1String("all")) {
+        QStringList all;
+        for (const RegistryEntry& entry : schedulerRegistry()) all << toQString(entry.name);
+        return all;
+    }
+    return checkedWords(list, [open = studio_->original()](const std::string& word, ScenarioFile& probe) -> Status {
+        const Result<Spec> spec = chosenScheduler(word, open);
+        if (!spec) return spec.error();
+        probe.scheduler = *spec;
+        return Done{};
+    });
+}
+
+Result<QStringList> TournamentStudy::typedWorkflows(const QString& list) {
+    return checkedWords(list, [](const std::string& word, ScenarioFile& probe) -> Status {
+        if (QFileInfo::exists(toQString(word))) return Done{};
+        const Result<WorkloadSource> source = parseWorkloadSource(word);
+        if (!source) return source.error().in(word);
+        probe.workload = *source;
+        return Done{};
+    });
+}
+
+Result<QStringList> TournamentStudy::typedClusters(const QString& list) {
+    return checkedWords(list, [](const std::string& word, ScenarioFile& probe) -> Status {
+        const Result<TournamentCluster> cluster = parseTournamentCluster(word, {});
+        if (!cluster) return cluster.error();
+        if (cluster->platform) probe.platform = *cluster->platform;
+        return Done{};
+    });
 }
 
 void TournamentStudy::checkInputsAgain() {
@@ -182,15 +243,23 @@ void TournamentStudy::work(std::function<Status(Progress&, const StudyJob::Post&
 
 void TournamentStudy::publish(const Tournament& tournament, const QString& path, const Status& saved,
                               const StudyJob::Post& post) {
-    TournamentReport made{tournament, rankTournament(tournament), tournament.runsDone(),
-                          toQString(tournamentCitation(tournament)), path};
+    TournamentReport made{tournament,
+                          rankTournament(tournament),
+                          tournament.runsDone(),
+                          toQString(tournamentCitation(tournament)),
+                          tournamentDigest(tournament),
+                          path};
     if (!saved) made.unsaved = saved.error();
     post([this, report = std::make_shared<const TournamentReport>(std::move(made))] {
         if (report->unsaved && !(report_ && report_->unsaved && report_->path == report->path))
             emit studio_->failed(tr("The tournament is not saved: %1").arg(registryText(report->unsaved->text())));
         const bool otherFile = !report_ || report_->path != report->path;
+        if (otherFile && !ownFolder().isEmpty()) former_ = report_;
         report_ = report;
-        if (otherFile && !ownFolder().isEmpty()) studio_->recent().add(report->path);
+        if (otherFile && !ownFolder().isEmpty()) {
+            former_ = nullptr;
+            studio_->recent().add(report->path, RecentFile::Kind::tournament);
+        }
         emit changed();
     });
 }
@@ -243,6 +312,7 @@ void TournamentStudy::show(const std::shared_ptr<const Tournament>& tournament, 
     work([this, tournament, path](Progress&, const StudyJob::Post& post) -> Status {
         post([this, found = changedInput(*tournament)] { outdated_ = found; });
         publish(*tournament, path, Done{}, post);
+        post([this] { former_ = nullptr; });  // one that is opened takes no other's place
         return Done{};
     });
 }
@@ -256,13 +326,31 @@ void TournamentStudy::setOptions(const QMap<QString, QString>& options) {
     if (options.contains("tournament")) studio_->open({options.value("tournament")});
 }
 
+Status TournamentStudy::saveAndPublish(const Tournament& tournament, const QString& path, const StudyJob::Post& post) {
+    Status saved = checkReplacesNone(path.toStdString(), namedFiles(tournament.question));
+    if (saved) saved = saveTournament(tournament, path.toStdString());
+    if (saved) publish(tournament, path, saved, post);
+    return saved;
+}
+
 void TournamentStudy::saveAs(const QString& path) {
     if (!report_) return;
     work([this, report = report_, path](Progress&, const StudyJob::Post& post) {
-        Status saved = checkReplacesNone(path.toStdString(), namedFiles(report->tournament.question));
-        if (saved) saved = saveTournament(report->tournament, path.toStdString());
-        if (saved) publish(report->tournament, path, saved, post);
-        return saved;
+        return saveAndPublish(report->tournament, path, post);
+    });
+}
+
+void TournamentStudy::updateFormerFile() {
+    if (formerFile().isEmpty()) return;
+    work([this, report = report_, former = former_](Progress&, const StudyJob::Post& post) -> Status {
+        const std::string path = former->path.toStdString();
+        if (const Result<Tournament> there = loadTournament(path);
+            QFileInfo::exists(former->path) && (!there || tournamentDigest(*there) != former->digest))
+            return Error{
+                path, {}, tr("another program has changed it; save the tournament under a name of your choice").toStdString()};
+        Tournament tournament = report->tournament;
+        tournament.question.name = former->tournament.question.name;  // the title that it is cited by
+        return saveAndPublish(tournament, former->path, post);
     });
 }
 

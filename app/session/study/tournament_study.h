@@ -33,6 +33,7 @@ struct TournamentReport {
     TournamentRanking ranking{};
     std::size_t runsDone = 0;
     QString citation{};
+    std::string digest{};
     QString path{};                  // of its file
     std::optional<Error> unsaved{};  // why that does not hold these results
 };
@@ -50,6 +51,11 @@ public:
     // Those that were started in a window, newest first.
     [[nodiscard]] static QFileInfoList earlier();
 
+    // The words of a list as on the command line, or why one of them cannot take part. They read no file.
+    [[nodiscard]] Result<QStringList> typedSchedulers(const QString& list) const;
+    [[nodiscard]] static Result<QStringList> typedWorkflows(const QString& list);
+    [[nodiscard]] static Result<QStringList> typedClusters(const QString& list);
+
     // The form edits it in place.
     [[nodiscard]] TournamentChoice& choice() { return choice_; }
     [[nodiscard]] const TournamentReportPtr& report() const { return report_; }
@@ -59,6 +65,8 @@ public:
     [[nodiscard]] const std::optional<Error>& outdated() const { return outdated_; }
     // Where the report's file lies; empty while it is only among the earlier ones.
     [[nodiscard]] QString ownFolder() const;
+    // The file that the tournament before this one was saved in, while it holds other results than these; else empty.
+    [[nodiscard]] QString formerFile() const;
     [[nodiscard]] bool busy() const { return job_.busy(); }
 
     // Runs what is chosen; goes on with an earlier tournament of the same question.
@@ -73,6 +81,7 @@ public:
     void resume();
     void checkInputsAgain();
     void saveAs(const QString& path);
+    void updateFormerFile();
 
 signals:
     void changed();
@@ -82,6 +91,7 @@ private:
     void work(std::function<Status(Progress&, const StudyJob::Post&)> step);
     void publish(const Tournament& tournament, const QString& path, const Status& saved, const StudyJob::Post& post);
     Status run(Tournament& tournament, const QString& path, Progress& progress, const StudyJob::Post& post);
+    Status saveAndPublish(const Tournament& tournament, const QString& path, const StudyJob::Post& post);
     void followDocument();
 
     Studio* studio_;
@@ -89,6 +99,7 @@ private:
     QString ownScheduler_;  // the entry that was added for the document's
     bool hadTasks_ = true;
     TournamentReportPtr report_;
+    TournamentReportPtr former_;  // the last one with a file of its own, once another has been run
     std::optional<Error> error_, outdated_;
     StudyJob job_, opening_, checking_;
 };

@@ -16,12 +16,15 @@ constexpr double kRankMargin = 14, kWidestName = 220, kRankTextWidth = 56, kTall
 
 void RankChart::setFigure(RankFigure figure) {
     figure_ = std::move(figure);
-    nameWidth_ = textWidth_ = leastRow_ = 0;
+    nameWidth_ = textWidth_ = wrappedTextWidth_ = leastRow_ = 0;
     for (const RankRow& row : figure_.rows) {
         nameWidth_ =
             std::max(nameWidth_, std::min(kWidestName, QFontMetricsF(emphasised(font())).horizontalAdvance(row.name) + 2));
         leastRow_ = std::max(leastRow_, wrappedHeight(emphasised(font()), row.name, kWidestName) + 8);
-        if (row.bestRank > 0) textWidth_ = std::max(textWidth_, QFontMetricsF(font()).horizontalAdvance(row.behindText) + 12);
+        if (row.bestRank == 0) continue;
+        const auto widthOf = [this](const QString& text) { return QFontMetricsF(font()).horizontalAdvance(text) + 12; };
+        textWidth_ = std::max(textWidth_, widthOf(QString(row.behindText).replace('\n', ' ')));
+        for (const QString& line : row.behindText.split('\n')) wrappedTextWidth_ = std::max(wrappedTextWidth_, widthOf(line));
     }
     const double least = std::max(600.0, nameWidth_ + textWidth_ + 300);
     setMinimumSize(QSizeF(least, rowBox(twinRowCount(), {least, 0}).top() + 8).toSize());
@@ -33,21 +36,27 @@ QRectF RankChart::rowBox(int row, QSizeF size) const {
     double least = leastRow_;
     if (const double names = nameWidthIn(size.width()); names < nameWidth_)
         for (const RankRow& each : figure_.rows) least = std::max(least, wrappedHeight(emphasised(font()), each.name, names) + 2);
+    if (textWidthIn(size.width()) < textWidth_) least = std::max(least, 2.0 * fontMetrics().height() + 4);
     const double each = std::max(least, std::min(kTallestRankRow, (size.height() - top - 8) / std::max(1, twinRowCount())));
     return {kRankMargin, top + row * each, room, each};
 }
 
-double RankChart::leastWidthBesideNames() const {
-    const double behind = std::max(kLeastBar + textWidth_, QFontMetricsF(font()).horizontalAdvance(figure_.behindTitle) + 2);
+double RankChart::textWidthIn(double room) const {
+    const double whole = leastWidthBesideNames(textWidth_);
+    return nameWidth_ + whole > room && leastWidthBesideNames(wrappedTextWidth_) < whole ? wrappedTextWidth_ : textWidth_;
+}
+
+double RankChart::leastWidthBesideNames(double textWidth) const {
+    const double behind = std::max(kLeastBar + textWidth, QFontMetricsF(font()).horizontalAdvance(figure_.behindTitle) + 2);
     return std::ceil(2 * kRankMargin + kNameGap + kRankTextWidth + kTrackGap + behind);
 }
 
 double RankChart::nameWidthIn(double room) const {
-    return std::min(nameWidth_, std::max(kNarrowestName, room - leastWidthBesideNames()));
+    return std::min(nameWidth_, std::max(kNarrowestName, room - leastWidthBesideNames(textWidthIn(room))));
 }
 
 QSizeF RankChart::leastSizeIn(int room) const {
-    const double least = std::max<double>(room, nameWidthIn(room) + leastWidthBesideNames());
+    const double least = std::max<double>(room, nameWidthIn(room) + leastWidthBesideNames(textWidthIn(room)));
     return {least, std::floor(rowBox(twinRowCount(), {least, 0}).top() + 8)};
 }
 
@@ -66,7 +75,7 @@ void RankChart::paintRows(QPainter& painter, QSizeF size) const {
     QRectF box = rowBox(0, size);
     const double names = nameWidthIn(size.width());
     const double rankLeft = box.left() + names + kNameGap, trackLeft = rankLeft + kRankTextWidth;
-    const double room = box.right() - trackLeft - textWidth_ - kTrackGap;
+    const double room = box.right() - trackLeft - textWidthIn(size.width()) - kTrackGap;
     const double track = size.width() < minimumWidth() ? 0 : room * 0.4, barLeft = trackLeft + track + kTrackGap;
     double low = 0, high = 0.01;
     int ranked = 1;
@@ -88,8 +97,12 @@ void RankChart::paintRows(QPainter& painter, QSizeF size) const {
         paintWrapped(painter, {box.left(), box.top(), names, box.height()}, row.name, colors.text, Qt::AlignVCenter);
         paintIfFits(painter, from(rankLeft), row.rankText, colors.text, Qt::AlignLeft);
         painter.setFont(font());
-        paintIfFits(painter, from(row.bestRank > 0 ? x(row.high) + 8 : trackLeft), row.behindText,
-                    row.bestRank > 0 ? colors.text : colors.warning, Qt::AlignLeft);
+        const QRectF beside = from(row.bestRank > 0 ? x(row.high) + 8 : trackLeft);
+        const QString line = QString(row.behindText).replace('\n', ' ');
+        if (row.bestRank > 0 && QFontMetricsF(font()).horizontalAdvance(line) + 2 > beside.width())
+            paintWrapped(painter, beside, row.behindText, colors.text, Qt::AlignVCenter);
+        else
+            paintIfFits(painter, beside, line, row.bestRank > 0 ? colors.text : colors.warning, Qt::AlignLeft);
         box.translate(0, box.height());
         if (row.bestRank == 0) continue;
         if (track > 0) {

@@ -9,7 +9,8 @@
 namespace loom {
 
 struct RankRow {
-    QString name{}, rankText{}, behindText{};
+    QString name{}, rankText{};
+    QString behindText{};                  // a line end in it is a blank where there is room
     int bestRank = 0, worstRank = 0;       // 0: it has none, and `behindText` says why
     double behind = 0, low = 0, high = 0;  // parts of 1
 };
@@ -44,11 +45,13 @@ private:
     [[nodiscard]] QSizeF leastSizeIn(int room) const;
     // Long names wrap before the text shrinks.
     [[nodiscard]] double nameWidthIn(double room) const;
-    [[nodiscard]] double leastWidthBesideNames() const;
+    // So do long texts beside the bars.
+    [[nodiscard]] double textWidthIn(double room) const;
+    [[nodiscard]] double leastWidthBesideNames(double textWidth) const;
     void paintRows(QPainter& painter, QSizeF size) const;
 
     RankFigure figure_;
-    double nameWidth_ = 0, textWidth_ = 0, leastRow_ = 0;
+    double nameWidth_ = 0, textWidth_ = 0, wrappedTextWidth_ = 0, leastRow_ = 0;
 };
 
 }  // namespace loom
