@@ -1,5 +1,7 @@
 #include "app/style/input_guard.h"
 
+#include <utility>
+
 #include <QAbstractButton>
 #include <QAbstractSlider>
 #include <QAbstractSpinBox>
@@ -47,7 +49,20 @@ void InputGuard::install() {
         qApp->installEventFilter(new InputGuard(qApp));
 }
 
+// The list of a combo box closes as soon as it is asked about a shortcut, so the shortcut and the key press would go to the
+// window behind it. True for an event that is to be dropped.
+bool InputGuard::keepsKeyInPopup(QEvent* event) {
+    if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress) return false;
+    const auto* key = static_cast<QKeyEvent*>(event);
+    const bool open = QApplication::activePopupWidget() != nullptr;
+    if (event->type() == QEvent::KeyPress) return std::exchange(popupKey_, 0) == key->key() && key->key() != 0 && !open;
+    popupKey_ = open && !key->modifiers().testFlag(Qt::ControlModifier) ? key->key() : 0;
+    if (popupKey_ != 0) event->accept();
+    return false;
+}
+
 bool InputGuard::eventFilter(QObject* object, QEvent* event) {
+    if (keepsKeyInPopup(event)) return true;
     if (event->type() == QEvent::ShortcutOverride && controlNeedsKey(object, static_cast<QKeyEvent*>(event)->key())) {
         event->accept();
         return true;
