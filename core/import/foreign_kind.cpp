@@ -49,6 +49,8 @@ std::string foreignKind(std::string_view content) {
         if (content.starts_with(kind.magic)) return std::string(kind.name);
     const std::string_view text = withoutLeadingBlanks(content);
     if (text.starts_with("{")) {
+        if (!firstTopLevelKey(text, {"clusterloom-answers"}).empty())
+            return "a student's answers to a lesson; 'clusterloom lesson results FOLDER' judges a folder of such files";
         if (!firstTopLevelKey(text, {"nodes", "builder"}).empty()) return "a platform; it is given with --platform";
         const std::string keys = keysOf(text);
         return keys.empty() ? "JSON without a key" : "JSON with the keys " + keys;
