@@ -20,7 +20,8 @@ struct Unit {
     const char* name;
 double least = 1;  // where secondsText begins to use it
 };
-constexpr Unit kUnits[] = {{1, "ns"}, {1e3, "\u00b5s"}, {1e6, "ms"}, {1e9, "s"}, {60e9, "min", 10}, {3600e9, "h", 2}, {86400e9, "d", 2}};
+constexpr Unit kUnits[] = {{1, "ns"}, {1e3, "\u00b5s"}, {1e6, "ms"}, {1e9, "s"}, {60e9, "min", 10}, {3600e9, "h", 2},
+                           {86400e9, QT_TRANSLATE_NOOP("TimeUnit", "d"), 2}};
 
 const Unit& unitFor(double ns) {
     const Unit* best = &kUnits[0];

@@ -11,9 +11,33 @@ namespace loom {
 namespace {
 
 constexpr std::size_t kMostNames = 500;  // bars whose names are measured
-constexpr double kPlatePadding = 7, kFlagStem = 9;
+constexpr double kPlatePadding = 7, kFlagStem = 9, kFlagOverhang = 6;
 
 double widthIn(const QFont& font, const QString& text) { return std::ceil(QFontMetricsF(font).horizontalAdvance(text)); }
+
+// How far to move flags that are centred on their stems, so that all stand side by side; nowhere if they cannot.
+std::vector<double> flagShifts(const std::vector<QRectF>& flags, double width) {
+    constexpr double kGap = 5;
+    std::vector<std::size_t> order;
+    for (std::size_t i = 0; i < flags.size(); ++i)
+        if (!flags[i].isEmpty()) order.push_back(i);
+    std::ranges::sort(order, {}, [&](std::size_t i) { return flags[i].center().x(); });
+    std::vector<double> shifts(flags.size());
+    double edge = kGap;
+    for (const std::size_t i : order) {  // as far left as they go
+        const double most = flags[i].width() / 2 - kFlagOverhang;
+        shifts[i] = std::max(-most, edge - flags[i].left());
+        if (shifts[i] > most) return std::vector<double>(flags.size());
+        edge = flags[i].right() + shifts[i] + kGap;
+    }
+    edge = width - kGap;
+    for (std::size_t n = order.size(); n-- > 0;) {  // and back towards the middle
+        const std::size_t i = order[n];
+        shifts[i] = std::max(shifts[i], std::min(0.0, edge - flags[i].right()));
+        edge = flags[i].left() + shifts[i] - kGap;
+    }
+    return shifts;
+}
 
 }  // namespace
 
@@ -54,12 +78,18 @@ void TimeScene::placeHeadLabels() {
         if (layout.shows(ends->main)) mainEndLabel = beside(main, ends->mainText, layout.boldFont, main >= thin);
         if (layout.shows(ends->thin)) thinEndLabel = beside(thin, ends->thinText, layout.font, main < thin);
     }
+    std::vector<QRectF> flags;
     for (const TimeMark& mark : source.marks(layout.scale)) {
-        const QRectF flag = plate(layout.scale.x(mark.at), flagTop, mark.text), raised = flag.translated(0, upper - flagTop);
-        const QPointF aside(flag.width() / 2 - 6, 0);
-        marks.push_back({mark, mark.text.isEmpty() ? QRectF()
-                                                   : claim({flag, flag.translated(-aside), flag.translated(aside), raised,
-                                                            raised.translated(-aside), raised.translated(-2 * aside)})});
+        marks.push_back({mark, {}});
+        flags.push_back(mark.text.isEmpty() ? QRectF() : plate(layout.scale.x(mark.at), flagTop, mark.text));
+    }
+    const std::vector<double> shifts = flagShifts(flags, layout.size.width());
+    for (std::size_t i = 0; i < flags.size(); ++i) {
+        if (flags[i].isEmpty()) continue;
+        const QRectF flag = flags[i], raised = flag.translated(0, upper - flagTop);
+        const QPointF aside(flag.width() / 2 - kFlagOverhang, 0);
+        marks[i].flag = claim({flag.translated(shifts[i], 0), flag, flag.translated(-aside), flag.translated(aside), raised,
+                               raised.translated(-aside), raised.translated(-2 * aside)});
     }
     for (const TimeRegion& region : source.outline().regions) {
         const Time begin = std::max(region.begin, layout.scale.begin), end = std::min(region.end, layout.scale.end);
@@ -88,14 +118,15 @@ void TimeScene::placeCallouts() {
     }
 }
 
-// In one line, beside the flag of its moment.
+// In one line, beside the flag of its moment, or a line higher where there is room for two.
 bool TimeScene::placeCalloutAbove(const TimeCallout& callout, QPointF origin) {
     const double height = layout.lineHeight + kPlatePadding, width = widthIn(layout.boldFont, callout.brief) + 20;
     QRectF flag(origin.x(), layout.plot.top() - height - 1 - kFlagStem, 0, height);
     for (const PlacedMark& placed : marks)
         if (placed.mark.at == callout.at && !placed.flag.isEmpty()) flag = placed.flag;
-    const QRectF box =
-        claim({QRectF(flag.right() + 5, flag.top(), width, height), QRectF(flag.left() - 5 - width, flag.top(), width, height)});
+    const QRectF right(flag.right() + 5, flag.top(), width, height), left(flag.left() - 5 - width, flag.top(), width, height);
+    const QPointF up(0, layout.plot.top() - 2 * height - 2 - flag.top());
+    const QRectF box = claim({right, left, right.translated(up), left.translated(up)});
     if (!box.isEmpty()) callouts.push_back({callout, box, true, QRectF(origin, QSizeF(1, 1))});
     return !box.isEmpty();
 }

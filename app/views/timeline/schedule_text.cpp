@@ -161,7 +161,10 @@ TimeCallout ScheduleSource::calloutOf(std::span<const NodeOutage> outages) const
     if (const auto n = static_cast<int>(results.size()); n > 0)
         parts << (!isNamed ? tr("%Ln result(s)", nullptr, n)
                            : (n == 1 ? tr("the result of %1") : tr("the results of %1")).arg(enumerated(resultNames)));
-    if (const auto n = static_cast<int>(attempts.size()); n > 0)
+    // Several crashes may hit one task again and again.
+    if (const auto n = static_cast<int>(attempts.size()); n > 0 && outages.size() > 1)
+        parts << tr("%Ln attempt(s)", nullptr, n);
+    else if (n > 0)
         parts << (!isNamed ? tr("%Ln running task(s)", nullptr, n) : tr("the unfinished %1").arg(enumerated(attemptNames)));
     const QString crashes = countText(outages.size()), time = briefSeconds(work);
     callout.title =

@@ -108,6 +108,20 @@ private slots:
                 QVERIFY(other.bar.place.track != TimeTrack::main || !other.box.intersects(thin.box.adjusted(1, 1, -1, -1)));
     }
 
+    void flagsOfNearCrashesMakeRoomForEachOther() {
+        ScenarioFile file = *loadScenarioFile(LOOM_SOURCE_DIR "/examples/05-node-crash/scenario.json");
+        file.failures.crashes.push_back({"n5", s(33)});
+        RunControl control;
+        state_->setGhost(*simulate(*resolveScenario(file), control));
+        file.failures.crashes.push_back({"n0", s(17.2)});
+        view_->resize(1280, 520);
+        state_->setRun(*simulate(*resolveScenario(file), control));
+        state_->fitRange();
+        view_->finishRendering();
+        QCOMPARE(scene().marks.size(), std::size_t{3});
+        for (const auto& [mark, flag] : scene().marks) QVERIFY(flag.contains(scene().layout.scale.x(mark.at), flag.center().y()));
+    }
+
     void lostWorkIsCountedAndCalledOut() {
         QCOMPARE(scene().callouts.size(), std::size_t{1});
         const TimeCallout& callout = scene().callouts.front().callout;
