@@ -196,7 +196,12 @@ Result<bool> PlayedLesson::isDone(const DoBlock& request, const ShownLessonRun& 
     }
     Result<bool> holds = conditionHolds(request.until.code, {&runs_, &inWindow});
     if (!holds) return lesson_->faultAt(request.until.line, holds.error().cause);
-    return holds;
+    if (!*holds || inWindow.run == nullptr || inWindow.run->failure.empty()) return holds;
+    // A run that does not finish counts only where the author's solution is such a run.
+    if (const Result<RunSetup> goal = setupOf(request.play); goal && goal->real) return inWindow.run->setup.real;
+    const Result<LessonRunPtr> solved = perform(request.play);
+    if (!solved) return solved.error();
+    return !(*solved)->failure.empty();
 }
 
 }  // namespace loom

@@ -76,7 +76,8 @@ public:
     [[nodiscard]] Result<LessonRunPtr> perform(const RunRecipe& recipe, const Progress* progress = nullptr) const;
     // What a request's controls start from: the opened run if they lead from it to `play`, else `play` without their settings.
     [[nodiscard]] Result<RunSetup> startOf(const DoBlock& request) const;
-    // Whether `until` holds. Make its run with the `repeat` of startOf().
+    // Whether `until` holds and the run finishes, unless that of `play` does not either. Make its run with the `repeat` of
+    // startOf().
     [[nodiscard]] Result<bool> isDone(const DoBlock& request, const ShownLessonRun& inWindow) const;
 
 private:

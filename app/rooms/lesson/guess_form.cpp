@@ -45,6 +45,9 @@ GuessForm::GuessForm(LessonPlayer* player, const QFont& base, QWidget* parent)
     column->addWidget(remark_);
     column->addLayout(makeHandsRow());
     column->addWidget(handsHelp_);
+    restart_ = lessonButton("lessonClearHands", tr("Clear all hands and start again…"), [this] { emit restartRequested(); });
+    setButtonLook(restart_, ButtonLook::link);
+    column->addWidget(restart_, 0, Qt::AlignLeft);
     remark_->hide();
     connect(player, &LessonPlayer::guessChecked, this, [this](bool right, const QString& reply) {
         say(right             ? tr("That is right. Now watch it happen.")
@@ -116,9 +119,10 @@ QLayout* GuessForm::makeHandsRow() {
 void GuessForm::refresh() {
     const StudentGuess& guess = player_->guess();
     const bool inClass = player_->countsHands();
+    const std::vector<double> favourites = player_->favourites();
     for (std::size_t i = 0; i < choices_.size(); ++i) {
         const auto value = static_cast<double>(i + 1);
-        choices_[i]->setChecked(guess.value == value);
+        choices_[i]->setChecked(std::ranges::count(favourites, value) > 0);
         choices_[i]->setHands(static_cast<int>(std::ranges::count(guess.hands, value)));
     }
     for (int i = 0; i < kSureAnswer; ++i) sure_->button(i)->setChecked(guess.sure == i + 1);
@@ -126,7 +130,7 @@ void GuessForm::refresh() {
     for (QWidget* alone : std::initializer_list<QWidget*>{sure_, sureTitle_, check_})
         if (alone != nullptr) alone->setVisible(!inClass);
     counts_->setChecked(inClass);
-    undo_->setVisible(!guess.hands.empty());
+    for (QPushButton* button : {undo_, restart_}) button->setVisible(!guess.hands.empty());
     handsHelp_->setVisible(inClass);
     handsHelp_->setText((ask_.number ? tr("Enter counts a hand; “12 x 5” counts five for 12.")
                                      : tr("Each press of 1 to %1 counts a hand.").arg(choices_.size())) +

@@ -35,6 +35,7 @@ public:
 
 signals:
     void entered();
+    void restartRequested();
     // The column scrolls to this part.
     void pointedAt(QWidget* part);
 
@@ -53,7 +54,7 @@ private:
     AskBlock ask_;
     std::vector<CardButton*> choices_;
     QLineEdit* field_ = nullptr;
-    QPushButton *check_ = nullptr, *undo_ = nullptr;
+    QPushButton *check_ = nullptr, *undo_ = nullptr, *restart_ = nullptr;
     Segments* sure_ = nullptr;
     QCheckBox* counts_ = nullptr;
     QLabel *sureTitle_, *handsHelp_, *remark_;

@@ -86,8 +86,8 @@ CardButton::CardButton(std::string_view markdown, int key, QWidget* parent)
 }
 
 void CardButton::setHands(int hands) {
-    hands_->setText(hands > 0 ? QString::number(hands) : QString());
-    setAccessibleDescription(hands > 0 ? tr("%n hand(s)", nullptr, hands) : QString());
+    hands_->setText(hands > 0 ? tr("%n hand(s)", nullptr, hands) : QString());
+    setAccessibleDescription(hands_->text());
 }
 
 void CardButton::paintEvent(QPaintEvent* /*event*/) {

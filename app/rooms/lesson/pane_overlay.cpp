@@ -65,7 +65,8 @@ void PaneOverlay::paintCurtain(QPainter& painter, const QRectF& area) const {
     painter.setClipping(false);
 }
 
-// On the time axis where guesses are moments, else side by side in `area`. Those nearer than `gap` are one pile.
+// On the time axis where guesses are moments, else side by side in `area`. Those nearer than `gap` are one pile,
+// which stands at the chosen guess if it holds that.
 std::vector<PaneOverlay::Pile> PaneOverlay::piles(const QRectF& area, double gap) const {
     const StudentGuess& guess = player_->guess();
     const TimeScale& scale = timeLayout().scale;
@@ -74,16 +75,18 @@ std::vector<PaneOverlay::Pile> PaneOverlay::piles(const QRectF& area, double gap
         for (std::size_t choice = 1; choice <= ask->choices.size(); ++choice) counts[static_cast<double>(choice)] = 0;
     if (guess.value) counts[*guess.value] = 0;
     for (const double hand : guess.hands) ++counts[hand];
+    const std::vector<double> favourites = player_->favourites();
     std::vector<Pile> single, merged;
     for (const auto& [value, hands] : counts) {
         const std::optional<Time> moment = player_->momentOf(value);
         const double share = (static_cast<double>(single.size()) + 0.5) / static_cast<double>(counts.size());
         const double x = moment ? scale.x(std::clamp(*moment, scale.begin, scale.end)) : area.left() + share * area.width();
-        single.push_back({x, value, value, hands, value == guess.value});
+        single.push_back({x, value, value, hands, std::ranges::count(favourites, value) > 0});
     }
     std::ranges::stable_sort(single, {}, &Pile::x);
     for (const Pile& pile : single) {
         if (merged.empty() || pile.x - merged.back().x >= gap) merged.push_back({pile.x, pile.low});
+        if (pile.chosen) merged.back().x = pile.x;
         merged.back().high = pile.high;
         merged.back().hands += pile.hands;
         merged.back().chosen = merged.back().chosen || pile.chosen;

@@ -181,6 +181,8 @@ QStringList RequestForm::figures() const {
     const LessonRunPtr& attempt = player_->attempt();
     QStringList lines;
     if (!attempt || !player_->stage().watched()) return lines;
+    if (!attempt->failure.empty() && !player_->fulfilled() && studio_->document().modified())
+        return {tr("This run cannot finish. Choose “Undo my changes” and try again.")};
     for (const QRegularExpressionMatch& match : read.globalMatch(toQString(player_->stop()->request->until.code))) {
         const QString name = match.captured(1), words = name.section('.', -1).replace(capital, " \\1").toLower();
         auto measure = attempt->measures.find(name.toStdString());
@@ -200,8 +202,8 @@ QStringList RequestForm::figures() const {
 void RequestForm::refresh() {
     figures_->setText(figures().join('\n'));
     figures_->setVisible(!figures_->text().isEmpty());
-    state_->setText(player_->settled() ? tr("✓ Done") : tr("○ Not done yet"));
-    state_->setForegroundRole(player_->settled() ? QPalette::Link : QPalette::PlaceholderText);
+    state_->setText(player_->fulfilled() ? tr("✓ Done") : tr("○ Not done yet"));
+    state_->setForegroundRole(player_->fulfilled() ? QPalette::Link : QPalette::PlaceholderText);
     reset_->setVisible(studio_->document().modified());
 }
 

@@ -19,9 +19,12 @@ namespace loom {
 
 namespace {
 
-QString whoGuessedWhat(const AskBlock& ask, const StudentGuess& guess) {
-    return (guess.hands.empty() ? StopText::tr("Your guess: %1") : StopText::tr("The class guessed: %1"))
-        .arg(guessText(ask, *guess.value));
+QString whoGuessedWhat(const AskBlock& ask, const LessonPlayer& player) {
+    QStringList guesses;
+    for (const double value : player.favourites()) guesses << guessText(ask, value);
+    if (guesses.size() > 1) return StopText::tr("Equally many hands for:") + "\n• " + guesses.join("\n• ");
+    return (player.guess().hands.empty() ? StopText::tr("Your guess: %1") : StopText::tr("The class guessed: %1"))
+        .arg(guesses.front());
 }
 
 }  // namespace
@@ -46,6 +49,7 @@ StopText::StopText(LessonPlayer* player, const QFont& base, QWidget* parent)
         guess_ = new GuessForm(player, base);
         add(guess_);
         connect(guess_, &GuessForm::pointedAt, this, &StopText::pointedAt);
+        connect(guess_, &GuessForm::restartRequested, this, [this] { emit commandRequested("restartLesson"); });
         hints_ = stop_->ask->hints;
     } else if (stop_->request) {
         request_ = new RequestForm(player, base);
@@ -76,7 +80,7 @@ void StopText::addWaiting() {
     if (stop_->measuring) waiting_ << add(mutedLabel(tr("The work is really being done, so this takes a moment.")));
     if (!stop_->judged) return;
     waiting_ << add(phraseLabel(stop_->judged->question));
-    if (player_->guess().value) waiting_ << addHeading(whoGuessedWhat(*stop_->judged, player_->guess()), 1);
+    if (player_->guess().value) waiting_ << addHeading(whoGuessedWhat(*stop_->judged, *player_), 1);
 }
 
 void StopText::addVerdict() {
@@ -91,16 +95,17 @@ void StopText::addVerdict() {
     auto* card = new QWidget;
     auto* lines = new QVBoxLayout(card);
     lines->setContentsMargins(12, 8, 12, 8);
-    const bool inClass = !guess.hands.empty();
-    QLabel* head = plainLabel(verdict.right               ? tr("✓ Right")
+    const bool inClass = !guess.hands.empty(), split = player_->favourites().size() > 1;
+    QLabel* head = plainLabel(split                       ? tr("The class is split")
+                              : verdict.right             ? tr("✓ Right")
                               : guess.sure == kSureAnswer ? tr("✗ Not so, although you were sure")
                                                           : tr("✗ Not so"));
     head->setObjectName("lessonVerdict");
     head->setFont(boldLessonFont(font(), 1));
-    head->setForegroundRole(verdict.right ? QPalette::Link : QPalette::BrightText);
+    head->setForegroundRole(split ? QPalette::WindowText : verdict.right ? QPalette::Link : QPalette::BrightText);
     lines->addWidget(head);
-    if (ask.number || !verdict.right) lines->addWidget(plainLabel(whoGuessedWhat(ask, guess)));
-    if (!verdict.reply.empty()) lines->addWidget(phraseLabel(verdict.reply));
+    if (ask.number || split || !verdict.right) lines->addWidget(plainLabel(whoGuessedWhat(ask, *player_)));
+    if (!split && !verdict.reply.empty()) lines->addWidget(phraseLabel(verdict.reply));
     if (inClass)
         lines->addWidget(plainLabel(tr("Hands that were right: %1 of %2").arg(stop_->rightHands).arg(guess.hands.size())));
     if (guess.first && guess.tries > 1)

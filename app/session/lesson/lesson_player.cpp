@@ -186,6 +186,7 @@ void LessonPlayer::enter(const PreparedStopPtr& stop) {
     moving_ = true;
     stop_ = stop;
     attempt_.reset();
+    missed_ = false;
     committed_ = guess().first ? guess().value : std::nullopt;
     countsHands_ = countsHands_ || !guess().hands.empty();
     record_.step = index;

@@ -68,6 +68,8 @@ public:
     // The guess of a class is its commonest choice, or the median of its numbers.
     void addHands(double value, std::size_t count = 1);
     void undoHand();
+    // The guess, if there is one; of a class whose vote is tied, all values that lead.
+    [[nodiscard]] std::vector<double> favourites() const;
     // Commits the guess and tells whether it is right, without the answer: `guessChecked` follows.
     void checkGuess();
     // Where a guess lies on the time axis, if it does.
@@ -78,6 +80,8 @@ public:
     [[nodiscard]] bool helpOffered() const { return !patience_.isActive(); }
     void offerHelp();
     void showMe();
+    // The request is done by the run on show. It stays settled() when the student changes a run that did it.
+    [[nodiscard]] bool fulfilled() const { return settled() && !missed_; }
     // The student's run as the request's condition sees it; null until it is known.
     [[nodiscard]] const LessonRunPtr& attempt() const { return attempt_; }
     void tryRun(std::size_t index);
@@ -126,6 +130,7 @@ private:
     LessonRunPtr attempt_;
     std::optional<double> committed_;  // the guess that was last counted as a try
     bool countsHands_ = false, revealed_ = false;
+    bool missed_ = false;  // the run on show does not do the request
     bool moving_ = false;  // the stop on show is about to be replaced
     QTimer patience_, fileWatch_;
     QElapsedTimer sinceStored_;

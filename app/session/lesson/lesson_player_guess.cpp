@@ -1,6 +1,7 @@
 // Guesses of one student and hands of a class.
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <utility>
 
 #include "app/session/lesson/lesson_player.h"
@@ -89,6 +90,20 @@ void LessonPlayer::undoHand() {
         own.hands.pop_back();
         own.value = guessOfClass(own.hands, stop_->ask->number.has_value());
     });
+}
+
+std::vector<double> LessonPlayer::favourites() const {
+    const StudentGuess& given = guess();
+    if (!given.value) return {};
+    std::map<double, std::size_t> votes;
+    for (const double hand : given.hands) ++votes[hand];
+    // Numbers are told by their median, which fails only between two equal camps.
+    const bool numbers = (stop_->ask ? stop_->ask : stop_->judged)->number.has_value();
+    if (!votes.contains(*given.value) || (numbers && votes.size() != 2)) return {*given.value};
+    std::vector<double> leading;
+    for (const auto& [value, count] : votes)
+        if (count == votes.at(*given.value)) leading.push_back(value);
+    return leading;
 }
 
 void LessonPlayer::commitGuess() {

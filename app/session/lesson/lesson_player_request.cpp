@@ -13,6 +13,7 @@ QString LessonPlayer::requestKey() const {
 }
 
 void LessonPlayer::tickOff() {
+    missed_ = false;
     record_.requestsDone.insert(requestKey());
     store();
 }
@@ -50,6 +51,10 @@ void LessonPlayer::judgeRequest() {
         const Result<bool> done = made ? lesson.isDone(*request, {*made, watched, selected}) : false;
         return [this, made, hidden, done] {
             attempt_ = made && !hidden ? *made : nullptr;
+            // What was watched or selected once need not stay so.
+            const std::string& until = stop_->request->until.code;
+            const bool byRunAlone = !codeMentions(until, "watched") && !codeMentions(until, "selected");
+            missed_ = !(done && *done) && byRunAlone && !stage_->studio().document().locked();
             if (done && *done && !settled()) return tickOff();
             emit stateChanged();
         };

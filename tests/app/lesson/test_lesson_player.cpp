@@ -17,6 +17,12 @@ class TestLessonPlayer : public LessonStudent {
         press("F3 Return");
     }
 
+    bool beginAt(const char* lesson, LessonPlace place) {
+        window_->openLesson(toQString(*findLesson(lesson)), &place);
+        settle();
+        return player().stop() != nullptr;
+    }
+
     // Drawn, spoken, in tooltips and in tables.
     QString everythingReadable() {
         QStringList all{words(), window_->windowTitle()};
@@ -180,6 +186,72 @@ private slots:
         picture();
     }
 
+    void aTiedVoteIsNotJudgedAndHandsCanBeCleared() {
+        QVERIFY(beginAt("10", {3, 1}));
+        press("F11 F4 1 1 3 3");
+        QVERIFY(inSight<QAbstractButton>("lessonChoice1")->isChecked() && inSight<QAbstractButton>("lessonChoice3")->isChecked());
+        const QList<QLabel*> labels = inSight("lessonChoice1")->findChildren<QLabel*>();
+        QCOMPARE(std::ranges::count(labels, QString("2 hands"), &QLabel::text), 1);
+        press("PgDown");
+        QCOMPARE(inSight<QLabel>("lessonVerdict")->text(), "The class is split");
+        QVERIFY(!words().contains("The class guessed") && words().contains("right: 2 of 4"));
+        hit("lessonBack");
+        DialogAnswers answers;
+        answers.press(QMessageBox::Yes);
+        hit("lessonClearHands");
+        QTRY_VERIFY(player().stop() && stop().index == 0 && player().answers({}).answers.empty());
+    }
+
+    void theMarkOfAClassStandsAtItsGuess() {
+        QVERIFY(beginShop());
+        press("F4");
+        for (const char* typed : {"9 x 12", "8.6 x 3"}) {
+            type(typed);
+            press("Return");
+        }
+        press("Space");
+        const auto* canvas = inSight<ScheduleCanvas>("scheduleCanvas");
+        const double x = canvas->mapTo(window_.get(), canvas->position(NodeId(0), 0, Time::fromSeconds(9))).x();
+        const auto texts = TextRecorder::textsOf(*window_);
+        const auto mark = std::ranges::find(texts, QString("15"), &DrawnText::text);
+        QVERIFY(mark != texts.end() && std::abs(mark->widget->mapTo(window_.get(), mark->ink.center()).x() - x) < 4);
+    }
+
+    void aKeyThatClosesAListDoesNothingElse() {
+        QVERIFY(beginAt("11", {4, 1}));
+        for (const char* keys : {"Down Return", "Enter", "Esc", "F4"}) {
+            hit("lessonControl/scheduler");
+            QVERIFY(QApplication::activePopupWidget() != nullptr);
+            press(keys);
+            QVERIFY2(QApplication::activePopupWidget() == nullptr && window_->inLesson(), keys);
+            QVERIFY2(!player().helpOffered() && !player().countsHands(), keys);
+            QVERIFY(activate());
+        }
+        QCOMPARE(inSight<QComboBox>("lessonControl/scheduler")->currentText(), "fifo");
+        press("Esc");
+        QVERIFY(!window_->inLesson());
+    }
+
+    void theVerdictOnAPuzzleIsOfItsPresentSettings() {
+        QVERIFY(beginAt("11", {4, 1}));
+        fulfilRequest();
+        QCOMPARE(inSight<QLabel>("lessonRequestState")->text(), "✓ Done");
+        setControl({"platform.nodes", "12"});
+        QCOMPARE(inSight<QLabel>("lessonRequestState")->text(), "○ Not done yet");
+        QVERIFY(inSight("lessonNext")->isEnabled());
+    }
+
+    void aRunThatCannotFinishIsNotDone() {
+        QVERIFY(beginAt("10", {1, 1}));
+        answer("54");
+        crashByRightClick(NodeId(1), Time::fromSeconds(25));
+        crashByRightClick(NodeId(0), Time::fromSeconds(48));
+        settle();
+        QVERIFY(!player().settled() && words().contains("This run cannot finish"));
+        hit("lessonReset");
+        fulfilRequest();
+    }
+
     void aRequestTicksItselfOffAndLeavesTheDocumentAlone() {
         studio().nextSeed();
         const Model own = document().model();
@@ -264,6 +336,15 @@ private slots:
     void shippedPicturesSuitTheirQuestions() {
         QVERIFY(begin(toQString(*findLesson("7.zh"))) && player().momentOf(4) == Time::fromSeconds(15));
         QVERIFY(begin(toQString(*findLesson("8"))) && words().contains("Waiting tasks") && !words().contains("Busy cores"));
+    }
+
+    void manyCrashesOfOneTaskAreCalledOutAboveItsBar() {
+        QVERIFY(beginAt("12", {4, 1}));
+        fulfilRequest();
+        const TimeScene& scene = inSight<ScheduleCanvas>("scheduleCanvas")->scene();
+        QCOMPARE(scene.callouts.size(), std::size_t{1});
+        QVERIFY(scene.callouts[0].box.bottom() <= scene.layout.plot.top());
+        QVERIFY(scene.callouts[0].callout.title.contains("51 attempt"));
     }
 
     void randomInputBreaksNothing() {

@@ -96,6 +96,16 @@ TEST(PlayedLesson, APuzzleCountsOnlyWithTheChangesItOffers) {
     }
 }
 
+TEST(PlayedLesson, ARunThatCannotFinishCountsOnlyIfTheSolutionCannot) {
+    const std::string crash = R"({"crashes": [{"node": "n0", "at": 1}]})";
+    for (const std::string nodes : {"1", "6"}) {
+        const PlayedLesson played = playedText(
+            edited("shown.makespan < 3", "shown.crashed('n0') > 0", edited("= 6", "= " + nodes + "\nfailures = " + crash)));
+        const LessonRunPtr stuck = *played.perform({0, "jobs", {{"platform.nodes", "1"}, {"failures", crash}}});
+        EXPECT_EQ(*played.isDone(std::get<DoBlock>(played.lesson().parts.back()), {stuck}), nodes == "1");
+    }
+}
+
 TEST(PlayedLesson, RealRunsAreMadeOnRequestAndAllCanBeCancelled) {
     const PlayedLesson played = playedText(edited("seed = 2", "answer = real\nworkload.work = 1kflop"));
     const AskBlock& ask = *played.lesson().asks()[0];
