@@ -124,8 +124,8 @@ void addSettings(CLI::App& command, Overrides& overrides) {
         ->take_all()->allow_extra_args(false);
 }
 
-void addLanguage(CLI::App& command, std::string& language) {
-    command.add_option("--language,--lang", language, "of the HTML pages")
+void addLanguage(CLI::App& command, std::string& language, const char* help) {
+    command.add_option("--language,--lang", language, help)
         ->transform(CLI::IsMember({"en", "zh"}, CLI::ignore_case))
         ->transform([](const std::string& word) { return word == "zh_CN" ? std::string("zh") : word; })
         ->capture_default_str();

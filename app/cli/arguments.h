@@ -27,7 +27,7 @@ CLI::Validator wholeNumber(std::uint64_t low, std::uint64_t high);
 // Options that several commands have.
 void addAssume(CLI::App& command, std::vector<std::string>& assume);
 void addSettings(CLI::App& command, Overrides& overrides);
-void addLanguage(CLI::App& command, std::string& language);
+void addLanguage(CLI::App& command, std::string& language, const char* help = "of the HTML pages");
 // In every command of `app` that takes lists, "--scheduler a --scheduler b" becomes "--schedulers a,b"; platforms and networks too.
 void joinRepeatedLists(CLI::App& app);
 

@@ -259,15 +259,11 @@ void addLessonCommand(CLI::App& app, int& status) {
         command->add_flag("--json", options.json, "one JSON object");
         return command->callback([&status, act] { status = act(options); });
     };
-    const auto addLanguage = [](CLI::App* command, const char* help) {
-        command->add_option("--language,--lang", options.language, help)
-            ->transform(CLI::IsMember({"en", "zh"}, CLI::ignore_case));
-    };
-    addLanguage(add("list", "List the lessons of the shipped course", listLessons), "of the titles");
+    addLanguage(*add("list", "List the lessons of the shipped course", listLessons), options.language, "of the titles");
 
     CLI::App* create = add("new", "Write a short lesson to start from; overwrites nothing", writeNewLesson);
     create->add_option("NAME", options.path, "the file becomes NAME.en.md")->required()->check(notEmpty());
-    addLanguage(create, "of the lesson");
+    addLanguage(*create, options.language, "of the lesson");
     create->add_option("--from", options.lessons, "copy this lesson instead: a shipped one's number or name, or a file")
         ->expected(1)
         ->allow_extra_args(false);
@@ -301,7 +297,7 @@ void addLessonCommand(CLI::App& app, int& status) {
         ->allow_extra_args(false);
     results->add_flag("--csv", options.csv, "comma-separated values, a row a student")->excludes("--json");
     results->add_flag("--questions", options.questions, "only the table of questions, also with --csv");
-    addLanguage(results, "of the questions and choices");
+    addLanguage(*results, options.language, "of the questions and choices");
     results->footer(std::string(kNotForExams) + "\nExample:\n  clusterloom lesson results handed-in --csv > class.csv");
 
     // Last: commands inherit the footer that their parent has when they are added.

@@ -14,6 +14,7 @@
 #include "app/cli/input.h"
 #include "app/cli/output.h"
 #include "core/base/file.h"
+#include "core/base/typed_text.h"
 #include "course/catalogue/catalogue.h"
 #include "course/pages/lesson_pages.h"
 #include "course/play/lesson_scenarios.h"
@@ -49,6 +50,16 @@ Status checkReplacesNoSource(const std::string& out, const Lesson& lesson) {
     return Done{};
 }
 
+void warnOfOtherEnding(const std::string& out, bool paper) {
+    const std::string ending = lowerCase(std::filesystem::path(out).extension().string());
+    if (ending.empty() || ending == ".html" || ending == ".htm") return;
+    reportWarning(Error{out, "",
+                        std::string("the page is HTML, whatever its name; end the name in .html and ") +
+                            (paper ? "print it from a browser, which can also save a PDF"
+                                   : "open it in a browser; 'lesson print' writes a page to print from there")}
+                      .text());
+}
+
 int writeLessonPage(const LessonPageOptions& options, bool paper) {
     const Result<std::string> file = findLesson(options.lesson, options.language);
     Result<Lesson> lesson = file ? readLesson(*file) : file.error();
@@ -72,6 +83,7 @@ int writeLessonPage(const LessonPageOptions& options, bool paper) {
               : exportedLesson(options.noReal ? *played : withRecordedRealRuns(*played), progress);
     if (!page) return reportError(page.error(), kRunFailed);
     if (const Status written = writeFileAtomically(out, *page); !written) return reportError(written.error());
+    warnOfOtherEnding(out, paper);
     if (options.json)
         printJson({{"file", out}, {"bytes", page->size()}});
     else if (!isStandardOutput(out))
@@ -92,8 +104,7 @@ void addLessonPageCommands(CLI::App& lesson, int& status) {
             ->add_option("-o,--out", options.out,
                          "the page; else standard output, or on a terminal a file named after the lesson")
             ->transform(outputFile());
-        command->add_option("--language,--lang", options.language, "of a shipped lesson")
-            ->transform(CLI::IsMember({"en", "zh"}, CLI::ignore_case));
+        addLanguage(*command, options.language, "of a shipped lesson");
         command->add_flag("--json", options.json, "write a file, and print one JSON object");
         return command->callback([&status, paper] { status = writeLessonPage(options, paper); });
     };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -30,41 +31,64 @@ std::string shortCell(const std::string& text) {
     return oneLine(text.substr(0, end)) + (end < text.size() ? "..." : "");
 }
 
+// Questions have the numbers, and choices the letters, that the worksheet gives them.
+std::string questionTitle(const QuestionResult& question) {
+    return "Q" + std::to_string(question.number) + " " + oneLine(question.ask);
+}
+std::string choiceLetter(int choice) { return {static_cast<char>('A' + choice - 1)}; }
+
+// Of a choice only its letter.
+std::string briefAnswer(const QuestionResult& question, const std::string& answer) {
+    return question.hasChoices ? choiceLetter(answer.front() - '0') : shortCell(answer);
+}
+
+// What the table has no room for: the question, and the choices that it names.
+void printQuestionWords(const QuestionResult& question) {
+    std::printf("Q%d %s\n", question.number, oneLine(question.question).c_str());
+    if (!question.hasChoices) return;
+    for (const std::string& choice : std::set{question.solution, question.commonest})
+        if (!choice.empty()) std::printf("   %s%s\n", briefAnswer(question, choice).c_str(), oneLine(choice.substr(1)).c_str());
+}
+
 void printQuestionResults(const LessonResults& lesson) {
-    Table table({"question", "answers", "right", "sure and wrong", "right answer", "commonest wrong answer"});
+    Table table({"question", "answers", "right", "sure and wrong", "right answer", "commonest wrong"});
     const QuestionResult* worst = nullptr;
     std::string remarks;
     for (const QuestionResult& question : lesson.questions) {
         const bool marked = hasMarks(question);
-        const std::string commonest = question.commonestCount == 0
-                                          ? kNoFigure
-                                          : "(" + std::to_string(question.commonestCount) + "x) " + shortCell(question.commonest);
-        table.add({oneLine(question.ask), std::to_string(question.answered),
+        const std::string commonest = question.commonestCount == 0 ? kNoFigure
+                                                                   : "(" + std::to_string(question.commonestCount) + "x) " +
+                                                                         briefAnswer(question, question.commonest);
+        table.add({questionTitle(question), std::to_string(question.answered),
                    marked ? numberWithUnit(std::round(100 * shareRight(question)), "%") : kNoFigure,
                    marked ? std::to_string(question.sureAndWrong) : kNoFigure,
-                   question.solution.empty() ? "not judged" : shortCell(question.solution), marked ? commonest : kNoFigure});
+                   question.solution.empty() ? "not judged" : briefAnswer(question, question.solution),
+                   marked ? commonest : kNoFigure});
         if (question.measured && question.answered > 0)
-            remarks +=
-                "'" + oneLine(question.ask) + "' depends on each student's computer. Commonest answer: " + commonest + "\n";
+            remarks += "Question " + std::to_string(question.number) +
+                       " depends on each student's computer. Commonest answer: " + commonest + "\n";
         if (question.sureAndWrong > (worst == nullptr ? 0 : worst->sureAndWrong)) worst = &question;
     }
     table.print();
-    if (worst != nullptr) remarks += "Begin next time with " + oneLine("'" + worst->ask + "': " + worst->question) + "\n";
+    std::printf("\n");
+    for (const QuestionResult& question : lesson.questions) printQuestionWords(question);
+    if (worst != nullptr) remarks += "Begin next time with question " + std::to_string(worst->number) + ".\n";
     if (!remarks.empty()) std::printf("\n%s", remarks.c_str());
 }
 
-std::string answerCell(const std::optional<MarkedAnswer>& answer, const std::string& unit) {
+std::string answerCell(const std::optional<MarkedAnswer>& answer, const QuestionResult& question) {
     if (!answer) return kNoFigure;
     const char* mark = !answer->right                      ? ""
                        : *answer->right                    ? "right: "
                        : answer->given.sure == kSureAnswer ? "sure, wrong: "
                                                            : "wrong: ";
-    return mark + oneLine(numberWithUnit(answer->given.first, unit));
+    const double first = answer->given.first;
+    return mark + (question.hasChoices ? choiceLetter(static_cast<int>(first)) : oneLine(numberWithUnit(first, question.unit)));
 }
 
 void printStudentResults(const LessonResults& lesson) {
     std::vector<std::string> heading{"student", "minutes", "right"};
-    for (const QuestionResult& question : lesson.questions) heading.push_back(oneLine(question.ask));
+    for (const QuestionResult& question : lesson.questions) heading.push_back(questionTitle(question));
     Table table(std::move(heading));
     for (const StudentResult& student : lesson.students) {
         const AnswerSheet& sheet = student.sheet;
@@ -73,7 +97,7 @@ void printStudentResults(const LessonResults& lesson) {
             sheet.revision != lesson.revision ? "revision " + std::to_string(sheet.revision)
                                               : std::to_string(student.right) + " of " + std::to_string(student.judged)};
         for (std::size_t i = 0; i < student.answers.size(); ++i)
-            cells.push_back(answerCell(student.answers[i], lesson.questions[i].unit));
+            cells.push_back(answerCell(student.answers[i], lesson.questions[i]));
         table.add(std::move(cells));
     }
     table.print();

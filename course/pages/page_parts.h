@@ -21,10 +21,6 @@ bool viewShows(const ViewBlock* view, std::string_view key);
 double latestEnd(std::span<const LessonRunPtr> runs);
 // In tasks.
 double longestQueue(std::span<const LessonRunPtr> runs);
-// False for a request to watch the open run or to select something in it.
-inline bool changesTheRun(const DoBlock& request) {
-    return !request.play.settings.empty() || request.play.base != request.opened;
-}
 // What `play:` changes and selects, in the words of the request's controls; empty where it does neither.
 std::string solutionHtml(const PlayedLesson& played, const DoBlock& request);
 // The run of a recipe; one without a trace where that would be a real run that is not made yet.

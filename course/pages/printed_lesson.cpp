@@ -101,19 +101,19 @@ private:
         } else if (const auto* request = std::get_if<DoBlock>(&part)) {
             const bool puzzle = changesTheRun(*request);
             const std::string text = secrets_.masked(request->request);
-            if (puzzle) ++number_;
+            if (puzzle) number_ = worksheetNumber(lesson_, part);
             sheet_ += "<div class=\"task\">" + needsProgram() +
                       (puzzle ? numbered(text) + kLines : "<p>" + words(text) + "</p>") + "</div>\n";
             if (!puzzle) drawKnownRuns(stop);  // a puzzle often starts close to an earlier answer
         } else if (const auto* ask = std::get_if<AskBlock>(&part)) {
             drawKnownRuns(stop);
+            number_ = worksheetNumber(lesson_, part);
             addQuestion(*ask, !played_.missingRealRuns(part).empty());
         }
         if (index + 1 == stop.end && number_ == 0) drawKnownRuns(stop);
     }
 
     void addQuestion(const AskBlock& ask, bool real) {
-        ++number_;
         sheet_ += "<div class=\"task\">" + (real ? needsProgram() : "") + numbered(secrets_.masked(ask.question));
         WorksheetSecrets ofChoices = secrets_;  // a figure in a choice is an offer, not a given
         for (std::size_t i = 0; i < ask.choices.size(); ++i)

@@ -13,6 +13,7 @@
 #include "core/text/lines.h"
 #include "course/catalogue/catalogue.h"
 #include "course/format/lesson_units.h"
+#include "course/play/lesson_stops.h"
 #include "course/play/played_lesson.h"
 
 namespace loom {
@@ -166,8 +167,14 @@ LessonResults markLesson(PlayedLesson played, std::vector<StudentResult> student
         return lowerCase(a.sheet.name) < lowerCase(b.sheet.name);
     });
     LessonResults results{lesson.id, lesson.title, lesson.file, lesson.revision, {}, std::move(students)};
-    for (std::size_t i = 0; i < asks.size(); ++i)
-        results.questions.push_back(markQuestion(played, *asks[i], i, results.students, notes));
+    for (const LessonPart& part : lesson.parts) {
+        const auto* ask = std::get_if<AskBlock>(&part);
+        if (ask == nullptr) continue;
+        QuestionResult question = markQuestion(played, *ask, results.questions.size(), results.students, notes);
+        question.number = worksheetNumber(lesson, part);
+        question.hasChoices = !ask->number;
+        results.questions.push_back(std::move(question));
+    }
     return results;
 }
 

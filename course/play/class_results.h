@@ -19,6 +19,8 @@ struct QuestionResult {
     std::size_t answered = 0, right = 0, sureAndWrong = 0;
     std::string commonest{};  // wrong answer; of a question that is not judged, answer. Numbers near each other count as one.
     std::size_t commonestCount = 0;
+    int number = 0;           // on the worksheet
+    bool hasChoices = false;  // `solution` and `commonest` then begin with the choice's digit
 };
 
 struct MarkedAnswer {

@@ -178,6 +178,15 @@ private:
 
 }  // namespace
 
+bool changesTheRun(const DoBlock& request) { return !request.play.settings.empty() || request.play.base != request.opened; }
+
+int worksheetNumber(const Lesson& lesson, const LessonPart& part) {
+    return static_cast<int>(std::count_if(lesson.parts.data(), &part + 1, [](const LessonPart& each) {
+        const auto* request = std::get_if<DoBlock>(&each);
+        return request != nullptr ? changesTheRun(*request) : std::holds_alternative<AskBlock>(each);
+    }));
+}
+
 bool codeMentions(std::string_view code, std::string_view name) { return wordsOfCode(code).contains(std::string(name)); }
 
 std::string codeOfAsk(const AskBlock& ask) {

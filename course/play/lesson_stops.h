@@ -38,6 +38,11 @@ struct LessonStop {
 // At least one.
 std::vector<LessonStop> lessonStops(const Lesson& lesson);
 
+// False for a request to watch the open run or to select something in it.
+bool changesTheRun(const DoBlock& request);
+// On the worksheet, where questions and the requests that change a run are counted together, from 1.
+int worksheetNumber(const Lesson& lesson, const LessonPart& part);
+
 // Whether the Lua code has `name` as a whole word.
 bool codeMentions(std::string_view code, std::string_view name);
 // The conditions of its choices, or the expression of its number.

@@ -52,11 +52,12 @@ platform.nodes = 11
 label: Eleven computers
 ```
 
-<!-- A view opens a run and hides its future. It can show timeline, graph, cluster, network, programs and charts. -->
+<!-- A view opens a run and hides its future. It can show timeline, graph, cluster, network, programs and charts.
+     The cluster is left out while several runs are on show, as at the question below. -->
 
 ```view
 open: four
-show: timeline, cluster
+show: timeline
 ```
 
 <!-- Never type a figure: write a question mark and the expression in a comment, and let "lesson fill" compute it.
@@ -157,11 +158,12 @@ platform.nodes = 11
 label: 十一台电脑
 ```
 
-<!-- view 块打开一次运行，并遮住还没发生的部分。可以显示 timeline、graph、cluster、network、programs 和 charts。 -->
+<!-- view 块打开一次运行，并遮住还没发生的部分。可以显示 timeline、graph、cluster、network、programs 和 charts。
+     同时显示多次运行时（比如下面这道题），cluster 不会出现。 -->
 
 ```view
 open: four
-show: timeline, cluster
+show: timeline
 ```
 
 <!-- 数字不要手写：写一个问号，紧跟写有表达式的注释，"lesson fill" 会算出来。

@@ -79,8 +79,47 @@ TEST_F(LessonCommand, ResultsJudgeAnewAndNameWhatTheyLeaveOut) {
 TEST_F(LessonCommand, ResultsKnowTheShippedLessons) {
     folder_.write("a.json", readFile(LOOM_SOURCE_DIR "/tests/fuzz/corpus/lesson/answers.json"));
     const std::string output = lesson("results .").output;
-    for (const char* part : {"The fifth computer", "0 of 2", "sure, wrong: 1", "wrong: 4.1 s", "not judged", "not for an exam"})
+    for (const char* part : {"The fifth computer", "0 of 2", "sure, wrong: A", "wrong: 4.1 s", "not judged", "not for an exam"})
         EXPECT_THAT(output, testing::HasSubstr(part));
+}
+
+TEST_F(LessonCommand, ResultsNumberQuestionsAndChoicesAsTheWorksheetDoes) {
+    folder_.write("a.json", R"({"clusterloom-answers": 1, "lesson": "10-one-second", "revision": 1, "name": "A",
+        "answers": [{"ask": "how-long", "first": 54}, {"ask": "how-many", "first": 2}]})");
+    EXPECT_THAT(lesson("print 10").output, testing::HasSubstr(">3</b> Look closely"));
+    const std::string english = lesson("results .").output, chinese = lesson("results . --lang zh").output;
+    for (const char* part : {"\nQ3 Look closely", "\n   B. Two.\n   C. All ten.\n", "wrong: B"})
+        EXPECT_THAT(english, testing::HasSubstr(part));
+    const auto table = [](const std::string& text) {
+        const std::size_t begin = text.find("\nquestion");
+        return text.substr(begin, text.find("\n\n", begin) - begin);
+    };
+    EXPECT_THAT(table(english), testing::ContainsRegex("\nQ3 how-many .* C +.1x. B"));
+    EXPECT_THAT(table(english), testing::Not(testing::HasSubstr(std::string(81, '-'))));
+    EXPECT_EQ(table(english), table(chinese));
+}
+
+TEST_F(LessonCommand, AnswersGivenAsAWorkloadPointToResults) {
+    handIn("a.json", "A", 2, 3);
+    for (const std::string command : {"run", "info"})
+        EXPECT_THAT(clusterloom(command + " a.json", folder_.path()).errors, testing::HasSubstr("lesson results FOLDER"));
+}
+
+TEST_F(LessonCommand, EveryLanguageOptionTakesTheWindowsCode) {
+    folder_.write("a.json", readFile(LOOM_SOURCE_DIR "/tests/fuzz/corpus/lesson/answers.json"));
+    for (const std::string command : {"list", "print 1", "export 1 --no-real", "results ."})
+        EXPECT_THAT(lesson(command + " --lang zh_CN").output, testing::HasSubstr("第五台电脑")) << command;
+    EXPECT_THAT(lesson("new a --lang zh_CN").output, testing::HasSubstr("wrote a.zh.md"));
+}
+
+TEST_F(LessonCommand, APageUnderAnotherEndingIsSaidToBeHtml) {
+    folder_.write("a.md", kSmallLesson);
+    for (const std::string command : {"print", "export"}) {
+        const CommandResult result = lesson(command + " a.md --out sheet.pdf");
+        EXPECT_EQ(result.status, 0);
+        EXPECT_THAT(result.errors, testing::HasSubstr("sheet.pdf: the page is HTML"));
+        EXPECT_EQ(lesson(command + " a.md --out sheet.HTML").errors, "");
+    }
 }
 
 TEST_F(LessonCommand, APageReplacesNoSource) {
