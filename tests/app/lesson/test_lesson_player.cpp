@@ -340,6 +340,7 @@ private slots:
 
     void manyCrashesOfOneTaskAreCalledOutAboveItsBar() {
         QVERIFY(beginAt("12", {4, 1}));
+        setControl({"workload.save-every", "45min"});  // the ends of both runs then fill the line above the bar
         fulfilRequest();
         const TimeScene& scene = inSight<ScheduleCanvas>("scheduleCanvas")->scene();
         QCOMPARE(scene.callouts.size(), std::size_t{1});
