@@ -33,6 +33,18 @@ std::string withClockUnits(std::string text, const std::string& unit) {
 
 }  // namespace
 
+std::string withTimeSymbol(std::string_view unit) {
+    static constexpr std::pair<const char*, std::string_view> kWords[]{
+        {"s", " sek sekunde sekunden seconde secondes segundo segundos "},
+        {"min", " minuten minuto minutos "},
+        {"h", " std stunde stunden heure heures hora horas "},
+        {"d", " tag tage tagen jour jours día días "}};
+    const std::string word = " " + lowerCase(unit.substr(0, unit.find_last_not_of('.') + 1)) + " ";
+    for (const auto& [symbol, words] : kWords)
+        if (words.find(word) != std::string_view::npos) return symbol;
+    return std::string(unit);
+}
+
 bool isBareNumber(std::string_view cell) { return plainTyped(cell).find_first_not_of("0123456789.,' +-eE") == std::string::npos; }
 
 void SheetNumbers::learn(std::string_view cell) {
@@ -59,7 +71,11 @@ Result<std::string> SheetNumbers::withDecimalPoint(std::string text) const {
 }
 
 Result<double> SheetNumbers::read(std::string_view cell, const std::string& unit, Dimension dimension) const {
-    const Result<std::string> text = withDecimalPoint(plainTyped(cell));
+    std::string typed = plainTyped(cell);
+    if (const std::size_t word = typed.find_first_not_of("0123456789.,' +");
+        dimension == Dimension::time && word != std::string::npos)
+        typed = typed.substr(0, word) + withTimeSymbol(typed.substr(word));
+    const Result<std::string> text = withDecimalPoint(std::move(typed));
     if (!text) return text.error();
     if (isBareNumber(*text)) return parseQuantity(*text + " " + unit, dimension);
     return parseQuantity(dimension == Dimension::time ? withClockUnits(*text, unit) : *text, dimension);

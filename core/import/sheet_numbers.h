@@ -25,6 +25,8 @@ private:
     bool point_ = false, comma_ = false;  // seen as a decimal mark
 };
 
+// "h" for "Std.", "min" for "Minuten": units of time in the languages of the headings. Any other text stays.
+std::string withTimeSymbol(std::string_view unit);
 // A number without a unit.
 bool isBareNumber(std::string_view cell);
 

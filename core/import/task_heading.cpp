@@ -6,6 +6,7 @@
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
+#include "core/import/sheet_numbers.h"
 #include "core/text/recognise.h"
 
 namespace loom {
@@ -23,9 +24,10 @@ constexpr std::string_view kHeadingWords[TaskHeading::kFields]{
     " after runsafter waitsfor needs requires upstream 依赖 依赖于 依赖任务 依赖项 依赖关系 前置任务 前置 前驱 前驱任务 紧前工序"
     " vorgänger abhängigvon hängtabvon prédécesseurs predecesoras ",
     " duration runtime taskduration estimatedduration estduration executiontime exectime elapsed walltime estimatedtime time"
-    " seconds minutes hours days 耗时 时长 运行时间 运行时长 执行时间 持续时间 用时 工期 时间 dauer laufzeit durée duración ",
+    " seconds minutes hours days 耗时 时长 运行时间 运行时长 执行时间 持续时间 用时 工期 时间 dauer laufzeit durée duración"
+    " sekunden minuten stunden tage ",
     " cores cpucores corecount numcores numberofcores #cores core cpus ncpus vcpus vcpu cpu threads 核数 核心数 核心 cpu核数 "
-    "kerne ",
+    "kerne cpukerne ",
     " memory mem ram peakmemory maxmemory 内存 内存需求 speicher arbeitsspeicher mémoire memoria ",
     " outputsize outputdata output resultsize datasize 输出大小 输出数据量 输出数据 输出 ausgabegröße ausgabe "};
 
@@ -38,10 +40,12 @@ std::optional<TitleMeaning> meaningOfWords(std::string_view title, std::string_v
     std::string word = lowerCase(title);
     std::erase_if(word, [](char c) { return std::string_view(" \r\n_-.:*").find(c) != std::string_view::npos; });
     if (unit.starts_with("in ")) unit.remove_prefix(3);
-    if (word == "seconds" || word == "minutes" || word == "hours" || word == "days") unit = word;
+    if (std::string_view(" seconds minutes hours days sekunden minuten stunden tage ").find(" " + word + " ") !=
+        std::string_view::npos)
+        unit = word;
     for (std::size_t field = 0; field < TaskHeading::kFields; ++field)
         if (const std::size_t rank = kHeadingWords[field].find(" " + word + " "); rank != std::string_view::npos)
-            return TitleMeaning{field, rank, field == TaskHeading::cores ? std::string() : std::string(unit)};
+            return TitleMeaning{field, rank, field == TaskHeading::cores ? std::string() : withTimeSymbol(unit)};
     return std::nullopt;
 }
 
@@ -63,7 +67,7 @@ std::optional<TitleMeaning> meaningOfTitle(const std::string& written) {
         std::optional<TitleMeaning> meaning = meaningOfWords(title.substr(0, cut), plural ? "" : unit);
         if (!meaning || meaning->field < TaskHeading::duration) continue;
         const Dimension dimension = meaning->field == TaskHeading::duration ? Dimension::time : Dimension::memory;
-        if (unit.find(':') != std::string_view::npos || parseQuantity("1 " + std::string(unit), dimension)) return meaning;
+        if (unit.find(':') != std::string_view::npos || parseQuantity("1 " + withTimeSymbol(unit), dimension)) return meaning;
     }
     return std::nullopt;
 }
@@ -93,7 +97,7 @@ void takeRowOfUnits(TaskHeading& heading) {
         const std::size_t index = heading.columns[field].index;
         std::string unit = index < next.cells().size() ? next.cells()[index] : std::string();
         std::erase_if(unit, [](char c) { return std::string_view("()[]-").find(c) != std::string_view::npos; });
-        return unit;
+        return withTimeSymbol(unit);
     };
     const std::string time = unitOf(TaskHeading::duration);
     if (time.empty() || time.find_first_of("0123456789") != std::string::npos || !parseQuantity("1 " + time, Dimension::time))

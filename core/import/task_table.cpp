@@ -10,9 +10,12 @@
 #include "core/import/formats.h"
 #include "core/import/sheet_numbers.h"
 #include "core/import/task_heading.h"
+#include "core/import/total_rows.h"
+#include "core/import/workbook.h"
 #include "core/import/workload_draft.h"
 #include "core/text/lines.h"
 #include "core/text/text_encoding.h"
+#include "core/text/text_escape.h"
 
 namespace loom {
 namespace {
@@ -63,14 +66,10 @@ public:
     Status read() {
         if (!heading_.has(TaskHeading::duration) && !heading_.ignored.empty() && !draft_.assume().runtime)
             return wrong("no column holds the durations; call it 'duration'");
-        for (const auto pass : {&TaskTableReader::survey, &TaskTableReader::addTask, &TaskTableReader::addParents}) {
-            rows_ = heading_.rows;
-            for (task_ = 0; rows_.next() && !draft_.failed();) {
-                if (rows_.cells() == heading_.titles || rows_.line() == totalLine_ || isRule()) continue;
-                if (const Status done = (this->*pass)(); !done) return done;
-                ++task_;
-            }
-        }
+        if (const Status done = forEachRow(&TaskTableReader::survey); !done) return done;
+        if (const Status done = findTotals(); !done) return done;
+        for (const auto pass : {&TaskTableReader::addTask, &TaskTableReader::addParents})
+            if (const Status done = forEachRow(pass); !done) return done;
         if (draft_.taskCount() == 0) return failure("there is no task in the file");
         report();
         return Done{};
@@ -80,6 +79,7 @@ private:
     using Field = TaskHeading::Field;
     using Index = std::unordered_map<std::string, std::uint32_t>;
     static constexpr std::uint32_t kNothing = TextTable::kNone, kSeveral = kNothing - 1;
+    static constexpr std::size_t kMostNamedTotals = 5;
 
     [[nodiscard]] std::string_view cell(Field field) const {
         const std::size_t index = heading_.columns[field].index;
@@ -94,13 +94,44 @@ private:
                                    [](const std::string& each) { return each.find_first_not_of("-:") == std::string::npos; });
     }
 
+    Status forEachRow(Status (TaskTableReader::*pass)()) {
+        rows_ = heading_.rows;
+        for (task_ = 0; rows_.next() && !draft_.failed();) {
+            if (rows_.cells() == heading_.titles || std::ranges::binary_search(totalLines_, rows_.line()) || isRule()) continue;
+            if (const Status done = (this->*pass)(); !done) return done;
+            ++task_;
+        }
+        return Done{};
+    }
+
     Status survey() {
         if (rows_.endsInsideQuotes()) return wrong("a quotation mark is not closed");
         if (rows_.cells().size() > width_)
             return wrong("the row has more cells than the heading; put a cell with separators in quotation marks");
         for (const Field field : {Field::duration, Field::cores, Field::memory, Field::output}) numbers_.learn(cell(field));
-        const bool total = isAmongWords(taskName(), "|total|total:|totals|grand total|sum|summe|gesamt|合计|总计|");
-        totalLine_ = total && task_ > 0 && statesNothing(cell(Field::parents)) ? rows_.line() : 0;  // only the last row stays
+        return Done{};
+    }
+
+    Status findTotals() {
+        Status done = forEachRow(&TaskTableReader::showRowToTotals);
+        totals_.endRows();
+        if (done && totals_.hasCandidates()) done = forEachRow(&TaskTableReader::showParentsToTotals);
+        totalLines_ = totals_.lines();
+        return done;
+    }
+
+    // A duration that cannot be read is refused when the row becomes a task.
+    Status showRowToTotals() {
+        const Result<double> seconds =
+            numbers_.read(cell(Field::duration), heading_.columns[Field::duration].unit, Dimension::time);
+        totals_.addRow({rows_.line(), comparableName(taskName()), comparableName(cell(Field::id)),
+                        seconds ? std::optional(*seconds) : std::nullopt, !statesNothing(cell(Field::parents))});
+        return Done{};
+    }
+
+    Status showParentsToTotals() {
+        const std::string list = parentList();
+        for (const std::string_view names : piecesOfList(list, ";|\n,+&/")) totals_.addParents(comparableName(names));
         return Done{};
     }
 
@@ -167,12 +198,16 @@ private:
         return wrong("no task is called '" + std::string(name) + "'" + didYouMean(name, known));
     }
 
+    [[nodiscard]] std::string parentList() const {
+        std::string list = plainTyped(cell(Field::parents));
+        for (std::size_t at = 0; (at = list.find("、", at)) != std::string::npos;) list.replace(at, 3, " ; ");
+        return list.starts_with('[') && list.ends_with(']') ? list.substr(1, list.size() - 2) : list;
+    }
+
     // Names may hold blanks and commas, so a list is cut only where it is no name itself.
     Status addParents() {
         if (find(cell(Field::parents)) != kNothing) return addParent(cell(Field::parents));
-        std::string list = plainTyped(cell(Field::parents));
-        for (std::size_t at = 0; (at = list.find("、", at)) != std::string::npos;) list.replace(at, 3, " ; ");
-        if (list.starts_with('[') && list.ends_with(']')) list = list.substr(1, list.size() - 2);
+        const std::string list = parentList();
         std::vector<std::string_view> names{list};
         for (const std::string_view marks : {";|\n", ",", "+&/", " "}) {
             std::vector<std::string_view> finer;
@@ -200,7 +235,14 @@ private:
         }
         const std::string ignored = joinTexts(heading_.ignored, ", ");
         if (!ignored.empty()) draft_.tellDropped("columns that are not read: '" + ignored.substr(0, 400) + "'");
-        if (totalLine_ != 0) draft_.tellDropped("line " + std::to_string(totalLine_) + " is taken for a total, not a task");
+        if (totalLines_.size() > kMostNamedTotals)
+            draft_.tellDropped(std::to_string(totalLines_.size()) +
+                               " lines are taken for totals, not tasks (first: " + std::to_string(totalLines_.front()) + ")");
+        else
+            for (const std::size_t line : totalLines_)
+                draft_.tellDropped("line " + std::to_string(line) + " is taken for a total, not a task");
+        if (const std::optional<std::size_t> line = totals_.doubtfulLine())
+            draft_.tellAssumed("line " + std::to_string(*line) + " counts as a task; if it is a total, call it 'Total'");
         if (!heading_.has(Field::parents)) draft_.expectDependencies();
     }
 
@@ -210,7 +252,8 @@ private:
     SheetRows rows_;
     SheetNumbers numbers_;
     std::uint32_t task_ = 0;  // of the row
-    std::size_t totalLine_ = 0;
+    TotalRows totals_;
+    std::vector<std::size_t> totalLines_;
     Index byId_, byName_, byLikeness_;
     UniqueNames names_;
     std::vector<std::uint32_t> outputs_;  // by task: its file
@@ -235,6 +278,8 @@ public:
 
 private:
     Status fill(std::string_view content, WorkloadDraft& draft) const override {
+        if (const std::string_view warning = takeWorkbookWarning(content); !warning.empty())
+            draft.tellDropped(validUtf8(warning));
         const std::string encoding = guessEncoding(content);
         const Result<std::string> text = sheetAsUtf8(content, encoding);
         if (!text) return text.error();

@@ -5,8 +5,10 @@
 #include <charconv>
 #include <cmath>
 #include <map>
+#include <optional>
 #include <vector>
 
+#include "core/base/join.h"
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/import/importer.h"
@@ -20,12 +22,30 @@ namespace loom {
 namespace {
 
 constexpr std::size_t kMostSheetRows = 1'048'576;
+constexpr std::size_t kSheetStartBytes = 1 << 16;  // of CSV, in which a heading is looked for
+constexpr std::string_view kWorkbookWarning = "\n# workbook: ";
 
 // 0 for what is no number.
 std::size_t sheetIndex(const std::string& text) {
     std::size_t index = 0;
     std::from_chars(text.data(), text.data() + text.size(), index);
     return index;
+}
+
+// From 1; 0 for what the text leaves out.
+struct CellPlace {
+    std::size_t row = 0, column = 0;
+    friend auto operator<=>(const CellPlace&, const CellPlace&) = default;
+};
+
+// "C3".
+CellPlace cellPlace(const std::string& reference) {
+    CellPlace place;
+    std::size_t at = 0;
+    for (; at < 3 && at < reference.size() && reference[at] >= 'A' && reference[at] <= 'Z'; ++at)
+        place.column = place.column * 26 + static_cast<std::size_t>(reference[at] - 'A' + 1);
+    place.row = sheetIndex(reference.substr(at));
+    return place;
 }
 
 // Of a string item, whose runs may differ in their fonts.
@@ -59,27 +79,65 @@ public:
         walk("xl/workbook.xml", "sheets", &WorkbookReader::takeSheet);
         walk("xl/sharedStrings.xml", {}, &WorkbookReader::takeString);
         walk("xl/styles.xml", {}, &WorkbookReader::takeStyles);
-        for (const std::string& sheet : sheets_) {
+        for (auto sheet = sheets_.begin(); sheet != sheets_.end(); ++sheet) {
             const std::uint64_t allowed = left_;
-            readSheet(sheet);
+            readSheet(*sheet);
             const std::optional<TaskHeading> heading = status_ ? findTaskHeading(csv_) : std::nullopt;
             if (!heading) continue;
             // Notes beside the table are left out.
-            if (heading->rows.separator() == ',' && widest_ > heading->titles.size()) {
-                lastColumn_ = heading->titles.size();
+            const bool hasNotes = heading->rows.separator() == ',' && widest_ > heading->titles.size();
+            if (hasNotes) lastColumn_ = heading->titles.size();
+            // Merged titles and headings stay single cells.
+            const std::size_t headingRow = rowOfLine_[heading->rows.line()];
+            std::erase_if(merges_, [&](const auto& merge) { return merge.first.row <= headingRow; });
+            if (hasNotes || !merges_.empty()) {
                 left_ = allowed;
-                readSheet(sheet);
+                readSheet(*sheet, std::move(merges_));
             }
-            return std::move(csv_);
+            if (!status_) return status_.error();
+            std::string csv = std::move(csv_);
+            return std::move(csv.append(warningOfOtherTables(sheet)));
         }
         return status_ ? failure(kNoTaskHeading) : status_.error();
     }
 
 private:
-    void readSheet(const std::string& part) {
+    struct VisibleSheet {
+        std::string name, part;
+    };
+    // The last row of each range of several rows, by its top left cell.
+    using Merges = std::map<CellPlace, std::size_t>;
+    struct MergedText {
+        std::size_t lastRow;
+        std::string text;
+    };
+
+    // A sheet lists its merged ranges after its rows, so they are applied in a second reading.
+    void readSheet(const VisibleSheet& sheet, Merges applied = {}) {
         csv_.clear();
-        rows_ = widest_ = 0;
-        walk(part, "sheetData", &WorkbookReader::takeRow);
+        merges_.clear();
+        merged_.clear();
+        rowOfLine_.clear();
+        applied_ = std::move(applied);
+        rows_ = widest_ = lines_ = 0;
+        walk(sheet.part, "sheetData", &WorkbookReader::takeSheetPart);
+    }
+
+    // Reads the beginnings of the later sheets. One that is damaged or too large does not refuse the workbook.
+    std::string warningOfOtherTables(std::vector<VisibleSheet>::const_iterator read) {
+        std::vector<std::string> names;
+        lastColumn_ = kMostSheetColumns;
+        onlyStart_ = true;
+        for (auto sheet = read + 1; sheet != sheets_.end(); ++sheet) {
+            status_ = Done{};
+            readSheet(*sheet);
+            if (findTaskHeading(csv_)) names.push_back(sheet->name);
+        }
+        if (names.empty()) return {};
+        std::string warning = "only the sheet '" + read->name + "' is read; left out with their tasks: '" +
+                              joinTexts(names, ", ").substr(0, 400) + "'";
+        std::ranges::replace(warning, '\n', ' ');
+        return std::string(kWorkbookWarning) + warning;
     }
 
     bool spend(std::uint64_t bytes) {
@@ -98,7 +156,7 @@ private:
                  : Result<XmlSource>(text.error());
         const auto each = [&](const XmlElement& element) {
             (this->*take)(element);
-            return status_;
+            return onlyStart_ && csv_.size() > kSheetStartBytes ? Status(failure("the rest is not needed")) : status_;
         };
         status_ = source ? XmlWalk(*source, {}, list).each(each, each) : Status(source.error());
     }
@@ -110,7 +168,7 @@ private:
 
     void takeSheet(const XmlElement& sheet) {
         if (sheet.name() == "sheet" && sheet.text("state", "visible") == "visible")
-            sheets_.push_back(targets_[sheet.text("r:id")].substr(0, 256));
+            sheets_.push_back({sheet.text("name").substr(0, 128), targets_[sheet.text("r:id")].substr(0, 256)});
     }
 
     void takeString(const XmlElement& item) {
@@ -142,41 +200,76 @@ private:
         return formatNumber(*number, 15);
     }
 
+    void takeSheetPart(const XmlElement& part) {
+        if (part.name() == "row") takeRow(part);
+        if (part.name() != "mergeCells") return;
+        for (const XmlElement& range : part.children()) {
+            const std::string corners = range.text("ref");
+            const CellPlace first = cellPlace(corners), last = cellPlace(corners.substr(corners.find(':') + 1));
+            if (last.row > first.row) merges_[first] = last.row;
+        }
+    }
+
+    // The content of a merged range is stored in its top left cell (ECMA-376 Part 1, 18.3.1.55 mergeCells) and counts for each
+    // row that has text of its own. The size of a range costs nothing: only what is written is walked, and that is paid for.
+    void addMergedTexts(std::map<std::size_t, std::string>& texts) {
+        const auto isCovered = [&](const auto& text) {
+            const auto found = merged_.find(text.first);
+            return found != merged_.end() && found->second.lastRow >= rows_;
+        };
+        std::erase_if(texts, isCovered);
+        if (texts.empty()) return;
+        std::erase_if(merged_, [&](const auto& each) { return each.second.lastRow < rows_; });
+        for (const auto& [column, text] : texts)
+            if (const auto range = applied_.find({rows_, column}); range != applied_.end())
+                merged_[column] = {range->second, text};
+        for (const auto& [column, above] : merged_) texts.emplace(column, above.text);
+    }
+
     void takeRow(const XmlElement& row) {
-        if (row.name() != "row") return;
         const std::size_t number = std::max(rows_ + 1, std::min(sheetIndex(row.text("r")), kMostSheetRows));
         append(std::string(number - rows_ - 1, '\n'));
         rows_ = number;
+        if (csv_.size() <= kSheetStartBytes) rowOfLine_[lines_ + 1] = number;
+        std::map<std::size_t, std::string> texts;  // by column
         std::size_t column = 0, written = 1;
         for (const XmlElement& cell : row.children()) {
-            std::size_t named = 0;
-            for (const char c : cell.text("r").substr(0, 3))
-                if (c >= 'A' && c <= 'Z') named = named * 26 + static_cast<std::size_t>(c - 'A' + 1);
-            column = std::max(column + 1, named);
-            std::string text = status_ ? textOf(cell) : std::string();
-            if (text.empty() || column > lastColumn_) continue;
-            widest_ = std::max(widest_, column);
-            append(std::string(column - written, ',') + csvText(text));
-            written = column;
+            column = std::max(column + 1, cellPlace(cell.text("r")).column);
+            if (!status_ || column > lastColumn_) break;
+            // Paid for at once: many cells may name one long shared string.
+            if (std::string text = textOf(cell); !text.empty() && spend(text.size())) texts[column] = std::move(text);
+        }
+        addMergedTexts(texts);
+        for (const auto& [at, text] : texts) {
+            widest_ = std::max(widest_, at);
+            append(std::string(at - written, ',') + csvText(text));
+            written = at;
         }
         append("\n");
     }
 
     void append(const std::string& text) {
-        if (spend(text.size())) csv_ += text;
+        if (!spend(text.size())) return;
+        csv_ += text;
+        lines_ += static_cast<std::size_t>(std::ranges::count(text, '\n'));
     }
 
     std::map<std::string, ZipMember> members_;
     std::uint64_t left_;
     Status status_ = Done{};
     std::map<std::string, std::string> targets_;  // parts by relationship
-    std::vector<std::string> sheets_, strings_;
+    std::vector<VisibleSheet> sheets_;
+    std::vector<std::string> strings_;
     // By number; at first the built-in ones.
     std::map<std::size_t, bool> timeFormats_{{18, true}, {19, true}, {20, true}, {21, true}, {32, true},
                                              {33, true}, {45, true}, {46, true}, {47, true}};
     std::vector<bool> timeStyles_;
     std::string csv_;
-    std::size_t rows_ = 0, widest_ = 0, lastColumn_ = kMostSheetColumns;
+    std::size_t rows_ = 0, lines_ = 0, widest_ = 0, lastColumn_ = kMostSheetColumns;
+    std::map<std::size_t, std::size_t> rowOfLine_;  // at the start of the sheet; a cell may hold several lines
+    Merges merges_, applied_;                       // found in this reading; in the one before
+    std::map<std::size_t, MergedText> merged_;      // by column: the ranges that have begun
+    bool onlyStart_ = false;
 };
 
 }  // namespace
@@ -186,5 +279,13 @@ bool isWorkbook(std::string_view content) {
 }
 
 Result<std::string> workbookAsCsv(std::string_view content, std::uint64_t limit) { return WorkbookReader(content, limit).read(); }
+
+std::string_view takeWorkbookWarning(std::string_view& csv) {
+    const std::size_t last = csv.rfind('\n');
+    if (last == std::string_view::npos || !csv.substr(last).starts_with(kWorkbookWarning)) return {};
+    const std::string_view warning = csv.substr(last + kWorkbookWarning.size());
+    csv = csv.substr(0, last);
+    return warning;
+}
 
 }  // namespace loom

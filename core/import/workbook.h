@@ -12,5 +12,8 @@ namespace loom {
 bool isWorkbook(std::string_view content);
 // Lines are the sheet's rows; formulas give their saved values. `limit` bounds all bytes that are unpacked and written.
 Result<std::string> workbookAsCsv(std::string_view content, std::uint64_t limit);
+// A workbook travels as text, so what there is to say of its sheets is a comment in the last line. Cuts that line off and gives
+// the warning; empty without one.
+std::string_view takeWorkbookWarning(std::string_view& csv);
 
 }  // namespace loom

@@ -60,6 +60,44 @@ TEST(TaskTable, GuessesAreWarnings) {
         EXPECT_TRUE(says(said, start)) << start;
 }
 
+TEST(TaskTable, UnitsOfTimeMayBeGermanOrSpeltOut) {
+    for (const char* text : {"Schritt;Laufzeit (Std.)\na;1,5", "Schritt;Dauer in Minuten\na;90", "Task,Duration in minutes\na,90",
+                             "Schritt;Dauer (in Sek.)\na;5400", "Schritt;Dauer\na;1,5 Std.", "Schritt;Stunden\na;1:30",
+                             "Schritt;Dauer\n;Minuten\na;90"})
+        EXPECT_EQ(tableSummary(std::string(text) + "\n"), "a=5400 ") << text;
+    EXPECT_EQ(imported(taskTableImporter(), "Schritt;Dauer;CPU-Kerne\na;1;4\n")->graph->cores(TaskId(0)), 4u);
+}
+
+TEST(TaskTable, TotalsAreToldFromTasks) {
+    struct Case {
+        const char *rows, *tasks, *warning;
+    };
+    for (const auto& [rows, tasks, warning] :
+         {Case{"Total runtime,35", "a->b", "line 4 is taken for a total"},
+          Case{"Gesamtdauer,35", "a->b", "line 4 is taken for a total"},
+          Case{"Subtotal,35\nc,5,b\nSubtotal,5\nTotal time,40", "c=5 a->b b->c", "line 6 is taken for a total"},
+          Case{"Total sales,7\nc,1,b", "Total sales=7 c=1 a->b b->c", ""},
+          Case{"Total sales,35,b", "Total sales=35 a->b b->Total sales", ""},
+          Case{"Total sales,35\nc,1,total sales\nTotal,71", "Total sales=35 c=1 a->b Total sales->c",
+               "line 6 is taken for a total"},
+          Case{"Total sales,7", "Total sales=7 a->b", "line 4 counts as a task"},
+          Case{"Everything,35", "Everything=35 a->b", "line 4 counts as a task"}}) {
+        const std::string text = std::string("task,seconds,after\na,15\nb,20,a\n") + rows + "\n";
+        EXPECT_EQ(tableSummary(text), std::string("a=15 b=20 ") + tasks);
+        const std::vector<std::string> said = imported(taskTableImporter(), text)->warnings;
+        EXPECT_TRUE(*warning == 0 ? said.empty() : says(said, warning)) << rows;
+    }
+}
+
+// The sheet "Night" has a title of five lines merged over A1:C2, the heading "Depends on" over C3:C4 beside a row of units, the
+// dependency of b over C6:C7, all cells of d over two rows, and a range to the last cell of the sheet. "Notes" has no tasks.
+TEST(TaskTable, MergedCellsCountForEachRowAndOtherSheetsAreNamed) {
+    const std::string path = LOOM_SOURCE_DIR "/tests/core/import/merged.xlsx";
+    EXPECT_EQ(tableSummary(*readWholeFile(path, 1 << 20)), "a=3600 b=600 c=1800 d=60 e=120 a->b a->c c->d d->e");
+    EXPECT_EQ(importWorkload(path)->warnings,
+              std::vector<std::string>{"only the sheet 'Night' is read; left out with their tasks: 'Weekend'"});
+}
+
 // Written by XlsxWriter: the table is at B3 of the second sheet, with times as h:mm and a formula for cores.
 TEST(TaskTable, AWorkbookEqualsItsCsv) {
     const std::string path = LOOM_SOURCE_DIR "/tests/core/import/nightly.xlsx", bytes = *readWholeFile(path, 1 << 20);
