@@ -8,26 +8,11 @@
 #include "app/cli/deadline_report.h"
 #include "app/cli/output.h"
 #include "app/cli/sweep_report.h"
-#include "core/scenario/fold_cores.h"
-#include "core/scenario/workload_sources.h"
-#include "core/text/lines.h"
+#include "app/cli/sweep_warnings.h"
 
 namespace loom::cli {
 
 namespace {
-
-bool isCoresAxis(const Axis& axis) { return axis.path == "cluster.cores" || axis.path == "platform.cores"; }
-
-// For the fewest cores of the axis. What is wrong with a value is left to the sweep.
-void warnOfNarrowNodes(const ScenarioFile& base, const Axis& axis) {
-    if (!isCoresAxis(axis) || !hasWorkloadSource<FileReference>(base)) return;
-    const auto cores = [](const std::string& value) { return finiteNumber(std::string_view(value)).value_or(0); };
-    const Setting fewest{axis.path, *std::ranges::min_element(axis.values, {}, cores)};
-    const Result<ScenarioFile> file = ScenarioVariation(base).with({&fewest, 1});
-    if (const Result<ScenarioPtr> scenario = file ? resolveScenario(*file) : file.error())
-        for (const std::string& warning : (*scenario)->warnings)
-            if (tellsOfNarrowNodes(warning)) reportWarning(settingsText({&fewest, 1}) + ": " + warning);
-}
 
 int runAndPrint(const SweepPlan& plan, const SweepOptions& options) {
     const Result<std::optional<DeadlineTerms>> terms = readDeadlineTerms(options.deadline, options.price);
@@ -53,7 +38,9 @@ int runAndPrint(const SweepPlan& plan, const SweepOptions& options) {
         if (*terms) printDeadlineRows(plan, *result, **terms);
         else printRows(plan, *result);
     }
-    return sweepStatus(*result, options.input);
+    const int status = sweepStatus(*result, options.input);
+    warnOfNodesThatStayDown(plan, *result);
+    return status;
 }
 
 }  // namespace
@@ -85,6 +72,7 @@ int sweep(SweepOptions options) {
         if (!networks) return reportError(networks.error());
         plan.networks = std::move(*networks);
     }
+    warnOfSavedQuestion(plan, !options.overrides.scheduler.empty());
     return runAndPrint(plan, options);
 }
 

@@ -1,11 +1,13 @@
 #include "app/cli/deadline_report.h"
 
+#include <algorithm>
 #include <cmath>
 #include <vector>
 
 #include <nlohmann/json.hpp>
 
 #include "app/cli/output.h"
+#include "core/text/lines.h"
 #include "sim/sweep/deadline_figures.h"
 
 namespace loom::cli {
@@ -22,6 +24,9 @@ Result<std::optional<DeadlineTerms>> readDeadlineTerms(const std::string& deadli
     if (deadline.empty()) return std::optional<DeadlineTerms>();
     const Result<double> time = parseQuantity(deadline, Dimension::time);
     if (!time) return time.error().in("--deadline");
+    if (finiteNumber(std::string_view(deadline)))
+        reportWarning("--deadline " + deadline + " has no unit and counts as seconds; write " + deadline + "s, " + deadline +
+                      "min or " + deadline + "h");
     if (price.empty()) return std::optional(DeadlineTerms{*time});
     const Result<double> money = parseQuantity(price, Dimension::number);
     if (!money) return money.error().in("--price");
@@ -45,6 +50,10 @@ void printDeadlineRows(const SweepPlan& plan, const SweepResult& result, const D
     if (plan.networks.size() > 1) heading.emplace_back("network");
     heading.insert(heading.end(), {"median", "19 of 20 by", "within " + seconds(terms.deadline), "late"});
     if (terms.price) heading.emplace_back("cost of a run");
+    double longest = 0;  // gives all times their unit
+    for (const SweepRow& row : result.rows)
+        for (const double time : deadlineFiguresOf(row, terms).done)
+            if (std::isfinite(time)) longest = std::max(longest, time);
     Table table(heading);
     for (const SweepRow& row : result.rows) {
         std::vector<std::string> cells;
@@ -53,7 +62,7 @@ void printDeadlineRows(const SweepPlan& plan, const SweepResult& result, const D
         if (plan.networks.size() > 1) cells.push_back(row.network.text());
         const DeadlineFigures figures = deadlineFiguresOf(row, terms);
         for (const double time : {figures.median(), figures.done.back()})
-            cells.push_back(std::isfinite(time) ? seconds(time) : "never");
+            cells.push_back(std::isfinite(time) ? secondsBeside(time, longest, 4) : "never");
         cells.push_back(formatNumber(std::floor(figures.share() * 1000 + 1e-9) / 10) + " %");  // never rounded up
         cells.push_back(std::to_string(figures.nights - figures.inTime) + " of " + std::to_string(figures.nights));
         if (terms.price) cells.push_back(std::isfinite(figures.cost) ? formatNumber(figures.cost, 4) : "-");

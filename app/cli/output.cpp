@@ -134,11 +134,11 @@ std::string seconds(double value) {
     return value < Time::never().seconds() ? formatQuantity(value, Dimension::time) : kNoFigure;
 }
 
-std::string secondsBeside(double value, double mean) {
+std::string secondsBeside(double value, double mean, int digits) {
     const std::string beside = seconds(mean);
     const std::string unit = beside.substr(std::min(beside.find(' '), beside.size()));
     const Result<double> scale = parseQuantity("1" + unit, Dimension::time);
-    return scale && std::isfinite(value) ? formatNumber(value / *scale, 3) + unit : kNoFigure;
+    return scale && std::isfinite(value) ? formatNumber(value / *scale, digits) + unit : kNoFigure;
 }
 
 std::string percentDifference(double value, double base) {

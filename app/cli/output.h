@@ -60,7 +60,7 @@ std::string figure(double value, int digits);
 // Seconds with a fitting unit for people ("12.35 s").
 std::string seconds(double value);
 // Seconds in the unit that seconds(mean) has, for what stands beside it: 0.4 s beside 12.3 s.
-std::string secondsBeside(double value, double mean);
+std::string secondsBeside(double value, double mean, int digits = 3);
 // "+12.3 %" of `value` against `base`; kNoFigure when base is 0.
 std::string percentDifference(double value, double base);
 

@@ -192,6 +192,9 @@ void printRows(const SweepPlan& plan, const SweepResult& result) {
     double best = std::numeric_limits<double>::infinity();
     for (const SweepRow& row : result.rows)
         if (row.failure.empty()) best = std::min(best, mean(row.makespans));
+    double longest = 0;  // gives the makespans their unit
+    for (const SweepRow& row : result.rows)
+        if (!row.makespans.empty()) longest = std::max(longest, mean(row.makespans));
     std::vector<std::string> heading;
     for (const Axis& axis : plan.axes) heading.push_back(axis.path);
     if (!plan.schedulers.empty()) heading.push_back("scheduler");
@@ -218,7 +221,7 @@ void printRows(const SweepPlan& plan, const SweepResult& result) {
             continue;
         }
         const double makespan = mean(row.makespans);
-        for (const std::string& cell : {seconds(makespan), row.makespans.size() > 1 ? secondsBeside(halfWidth95(row.makespans), makespan) : "-",
+        for (const std::string& cell : {secondsBeside(makespan, longest, 4), row.makespans.size() > 1 ? secondsBeside(halfWidth95(row.makespans), longest) : "-",
                                         row.failure.empty() ? percentDifference(makespan, best) : "failed", figure(row.metrics.speedup, 4),
                                         figure(row.metrics.efficiency, 4), figure(row.metrics.slr, 4),
                                         figure(row.metrics.utilisation * 100, 3) + " %", formatQuantity(row.metrics.bytesMoved, Dimension::bytes)})

@@ -38,6 +38,32 @@ TEST(SweepCli, SaysWhichSizesMeetADeadline) {
     EXPECT_NEAR(rows[2]["cost"].get<double>(), 3 * 3 * 2, 0.01);
 }
 
+TEST(SweepCli, SaysWhatItsOptionsLeaveOpen) {
+    const std::string nightly = "sweep '" LOOM_SOURCE_DIR "/tests/core/import/nightly.xlsx' --vary cluster.cores=16 ";
+    const CommandResult down = clusterloom(nightly + "--vary cluster.mttf=1min --deadline 4");
+    EXPECT_EQ(down.status, 1);
+    for (const char* said : {"--deadline 4 has no unit and counts as seconds", "--vary cluster.mttr=30min"})
+        EXPECT_NE(down.errors.find(said), std::string::npos) << down.errors;
+    EXPECT_EQ(clusterloom(nightly + "--vary cluster.mttf=9d --vary cluster.mttr=1h --deadline 4h").errors, "");
+}
+
+// 3 h on cores of 1 Gflop/s, and 1 h on those of 3.
+TEST(SweepCli, AColumnOfTimesHasOneUnit) {
+    for (const char* options : {"", " --deadline 4h"}) {
+        const std::string table = clusterloom("sweep '" LOOM_SOURCE_DIR "/tests/core/import/nightly.xlsx' --platform 'star[cores=64]' --vary platform.speed=1Gf,3Gf" + std::string(options)).output;
+        EXPECT_TRUE(table.find(" 3 h ") != std::string::npos && table.find(" 1 h ") != std::string::npos) << table;
+    }
+}
+
+TEST(SweepCli, ASavedQuestionIsNamedUntilItsOptionsAreGiven) {
+    const std::string command = "sweep '" LOOM_SOURCE_DIR "/tests/cli/saved-question.json' --vary cluster.nodes=1..2 --deadline 4h";
+    const std::string options = "--vary cluster.cores=16 --vary cluster.mttf=172800 --vary cluster.mttr=1800";
+    const CommandResult bare = clusterloom(command);
+    EXPECT_EQ(bare.status, 0);
+    EXPECT_NE(bare.errors.find("'plan' is not applied; it has " + options + ";"), std::string::npos) << bare.errors;
+    EXPECT_EQ(clusterloom(command + " " + options).errors, "");
+}
+
 TEST(SweepCli, QuantitiesAreInBaseUnits) {
     const json rows = rowsOf(clusterloom("sweep --json " + cholesky() + " --platform 'star[nodes=4]' --vary platform.bandwidth=1Gbps..4Gbps*2 --vary platform.latency=20us"));
     ASSERT_EQ(rows.size(), 3u);
