@@ -12,6 +12,7 @@
 #include "app/frame/top_row.h"
 #include "app/rooms/watch/watch_page.h"
 #include "app/session/lesson/lesson_player.h"
+#include "app/session/study/input_watch.h"
 #include "app/style/icons.h"
 #include "app/style/input_guard.h"
 #include "app/style/system_motion.h"
@@ -203,6 +204,8 @@ void MainWindow::showTitle() {
 void MainWindow::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) rebuild();
     if (event->type() == QEvent::WindowStateChange) followLesson();
+    // Also when the window is left: files that were named since the last look become known before they can be edited.
+    if (event->type() == QEvent::ActivationChange) studio_.part<InputWatch>().look();
     QMainWindow::changeEvent(event);
 }
 

@@ -14,6 +14,8 @@
 
 #include "app/session/engine/pasted_workflow.h"
 #include "app/session/studio/recent_files.h"
+#include "app/session/study/input_watch.h"
+#include "app/session/study/planner.h"
 #include "app/session/study/study_job.h"
 #include "app/views/import/import_dialog.h"
 #include "app/views/import/open_failure.h"
@@ -53,6 +55,7 @@ QStringList localFiles(const QMimeData* data) {
 
 void MainWindow::connectOpening() {
     if (remember_ == Remember::yes) studio_.recent().persist();
+    studio_.part<InputWatch>().look();  // from now on it hears of what is opened
     studio_.setMayReplace([this] { return mayDiscard(); });
     connect(&studio_.document(), &Document::modelChanged, this, [this] {
         if (rooms_->current().room == Room::start) showView("watch");
@@ -104,8 +107,10 @@ void MainWindow::pasteWorkflow() {
             return showMessage(labelled(lead, registryText(error.cause)));
         }
         if (!studio_.document().empty() && !mayDiscard()) return;
+        auto file = std::make_shared<ScenarioFile>(*pasted->file);
+        file->plan = studio_.part<Planner>().question();
         studio_.adopt(Document::blank(), {});  // the tasks are in no file, so they come as an unsaved edit
-        studio_.document().edit({pasted->file, {}}, tr("paste tasks"));
+        studio_.document().edit({std::move(file), {}}, tr("paste tasks"));
         emit studio_.opened({});
         showMessage(importWarningsText(pasted->warnings));
     };

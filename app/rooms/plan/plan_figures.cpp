@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 
 #include "app/rooms/plan/plan_text.h"
 #include "app/words/marks.h"
@@ -11,7 +12,45 @@ namespace loom {
 
 namespace {
 
-TwinCell timeCell(double seconds) { return numberCell(secondsText(seconds), seconds); }
+// Times that stand in one table, in the unit that suits the longest.
+class TimesOfTable {
+public:
+    template <class Rows, class OutcomeOf = std::identity>
+    explicit TimesOfTable(const Rows& rows, OutcomeOf outcomeOf = {}) {
+        for (const auto& row : rows)
+            if (const double time = std::invoke(outcomeOf, row).median(); std::isfinite(time))
+                longest_ = std::max(longest_, time);
+    }
+
+    [[nodiscard]] TwinCell cell(double seconds) const {
+        static constexpr std::pair<double, const char*> kUnits[]{
+            {3600, " h"}, {60, " min"}, {1, " s"}, {1e-3, " ms"}, {1e-6, " µs"}};
+        if (std::isfinite(seconds))
+            for (const auto& [length, unit] : kUnits)
+                if (longest_ >= (length == 60 ? 10 : 2) * length)
+                    return numberCell(toQString(formatNumber(seconds / length, 3)) + unit, seconds);
+        return numberCell(secondsText(seconds), seconds);
+    }
+
+private:
+    double longest_ = 0;  // s, of the medians
+};
+
+// Where most nights are alike, the middle half of them is hidden by the line of the medians.
+bool showsDarkBand(const PlanAnswer& answer) {
+    constexpr double kLeastShare = 0.02;  // of the chart's height
+    double low = answer.inputs.deadline, high = low, widest = 0;
+    for (const PlanOutcome& column : answer.columns) {
+        for (const double time : column.done) {
+            if (!std::isfinite(time)) continue;
+            low = std::min(low, time);
+            high = std::max(high, time);
+        }
+        if (std::isfinite(column.median())) widest = std::max(widest, column.done[3] - column.done[1]);
+    }
+    return widest > kLeastShare * (high - low);
+}
+
 TwinCell shareCell(const PlanOutcome& outcome) { return {PlanText::share(outcome.share()), outcome.share()}; }
 TwinCell costCell(const PlanOutcome& outcome, const PlanInputs& inputs) {
     return numberCell(PlanText::money(outcome.cost, inputs), outcome.cost);
@@ -30,11 +69,11 @@ int rowWithValue(const std::vector<PlanAlternative>& rows, double value) {
 }  // namespace
 
 CellTable PlanFigures::columns(const PlanAnswerPtr& answer, std::size_t selected) {
-    const auto row = [answer](int index) -> QList<TwinCell> {
+    const auto row = [answer, times = TimesOfTable(answer->columns)](int index) -> QList<TwinCell> {
         const PlanOutcome& outcome = answer->columns[index];
         return {{PlanText::tick(answer->inputs.axis, answer->values[index])},
-                timeCell(outcome.median()),
-                timeCell(outcome.done.back()),
+                times.cell(outcome.median()),
+                times.cell(outcome.done.back()),
                 shareCell(outcome),
                 costCell(outcome, answer->inputs)};
     };
@@ -50,14 +89,15 @@ CellTable PlanFigures::columns(const PlanAnswerPtr& answer, std::size_t selected
 
 BandFigure PlanFigures::chart(const PlanAnswerPtr& answer, std::size_t selected) {
     const PlanInputs& inputs = answer->inputs;
-    BandFigure figure{
-        {tr("When the job is done"),
-         answer->steady ? tr("every night alike") : tr("band: 9 of 10 nights; dark band: every second night; dots: the median")},
-        {tr("What a night costs"), tr("at %1 for a node and hour").arg(PlanText::money(inputs.price, inputs))},
-        PlanText::axisName(inputs.axis.path, *answer->basis->file),
-        tr("must be done within %1").arg(PlanText::time(inputs.deadline)),
-        inputs.deadline,
-        inputs.axis.path != kPlanScheduler};
+    BandFigure figure{{tr("When the job is done"),
+                       answer->steady           ? tr("every night alike")
+                       : showsDarkBand(*answer) ? tr("band: 9 of 10 nights; dark band: every second night; dots: the median")
+                                                : tr("band: 9 of 10 nights; dots: the median")},
+                      {tr("What a night costs"), tr("at %1 for a node and hour").arg(PlanText::money(inputs.price, inputs))},
+                      PlanText::axisName(inputs.axis.path, *answer->basis->file),
+                      tr("must be done within %1").arg(PlanText::time(inputs.deadline)),
+                      inputs.deadline,
+                      inputs.axis.path != kPlanScheduler};
     for (std::size_t i = 0; i < answer->columns.size(); ++i) {
         const PlanOutcome& outcome = answer->columns[i];
         const QString name = PlanText::column(*answer, i);
@@ -87,10 +127,10 @@ HeatFigure PlanFigures::heatMap(const PlanAnswerPtr& answer) {
         {tr("Usually done"), "s"}};
     for (const std::string& value : answer->secondValues) figure.rows << PlanText::tick(inputs.second, value);
     for (const std::string& value : answer->values) figure.columns << PlanText::tick(inputs.axis, value);
-    figure.cell = [answer](int row, int column) {
+    figure.cell = [answer, times = TimesOfTable(answer->cells)](int row, int column) {
         const std::size_t cell = row * answer->values.size() + column;
         const PlanOutcome& outcome = answer->cells[cell];
-        return HeatCell{timeCell(outcome.median()), answer->steady ? QString() : PlanText::share(outcome.share()),
+        return HeatCell{times.cell(outcome.median()), answer->steady ? QString() : PlanText::share(outcome.share()),
                         outcomeTip(*answer, cellName(*answer, cell), outcome),
                         0.15 + std::log2(outcome.median() / answer->inputs.deadline) / 2, outcome.enough};
     };
@@ -113,9 +153,9 @@ CellTable PlanFigures::rates(const PlanAnswerPtr& answer) {
 }
 
 CellTable PlanFigures::links(const PlanAnswerPtr& answer) {
-    const auto row = [answer](int index) -> QList<TwinCell> {
+    const auto row = [answer, times = TimesOfTable(answer->links, &PlanAlternative::outcome)](int index) -> QList<TwinCell> {
         const auto& [bandwidth, outcome] = answer->links[index];
-        return {{fieldText(bandwidth, kPlanBandwidth), bandwidth}, timeCell(outcome.median()), shareCell(outcome)};
+        return {{fieldText(bandwidth, kPlanBandwidth), bandwidth}, times.cell(outcome.median()), shareCell(outcome)};
     };
     const QString subject = answer->inputs.axis.path == kClusterBandwidth ? PlanText::nodes(answer->inputs.nodes)
                                                                           : PlanText::column(*answer, answer->chosen);

@@ -4,6 +4,7 @@
 #include <QComboBox>
 #include <QFormLayout>
 #include <QLabel>
+#include <QPointer>
 
 #include "app/frame/controls.h"
 #include "app/rooms/plan/plan_text.h"
@@ -62,6 +63,21 @@ PlanForm::PlanForm(Planner* planner) : planner_(planner), form_(new QFormLayout(
     showRowWhile(mttf, [](const PlanInputs& inputs) { return inputs.axis.path != kClusterMttf; });
     addSchedulers();
     addNumber("planNights", tr("Nights, at most"), kPlanNights, &PlanInputs::mostNights);
+    for (FieldEdit* field : findChildren<FieldEdit*>()) explainMistakesOf(field);
+}
+
+// In a row beneath the field, for as long as the text is wrong.
+void PlanForm::explainMistakesOf(FieldEdit* field) {
+    connect(field, &FieldEdit::wrongChanged, this, [this, field, reason = QPointer<QLabel>()](const QString& sentence) mutable {
+        if (reason) form_->removeRow(reason.data());
+        if (sentence.isEmpty()) return;
+        int row = -1;
+        QFormLayout::ItemRole role{};
+        form_->getWidgetPosition(field->parentWidget() == this ? field : field->parentWidget(), &row, &role);
+        reason = warningLabel(sentence);
+        reason->setObjectName("planMistake");
+        form_->insertRow(row + 1, reason.data());
+    });
 }
 
 void PlanForm::refresh() {

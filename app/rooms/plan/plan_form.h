@@ -14,6 +14,7 @@ class QLabel;
 
 namespace loom {
 
+class FieldEdit;
 class Planner;
 class QuantityEdit;
 
@@ -36,6 +37,7 @@ private:
     void addSchedulers();
     void addAxis(const QString& name, const QString& label, PlanAxis PlanInputs::*axis);
     void addRule();
+    void explainMistakesOf(FieldEdit* field);
     void listNumbers(QComboBox* combo, bool optional) const;
 
     Planner* planner_;

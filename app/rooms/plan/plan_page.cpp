@@ -237,10 +237,14 @@ void PlanPage::refresh() {
 
 void PlanPage::showKeptAnswer() {
     const PlanAnswerPtr answer = planner_->answer();
-    keep_->setEnabled(answer && answer->settled && answer->inputs == planner_->inputs());
+    const bool present = answer && answer->settled && answer->inputs == planner_->inputs();
+    keep_->setEnabled(present);
     const QString sentence = planner_->stored("answer").left(300);
     kept_->setVisible(answer && !sentence.isEmpty());
-    kept_->setText(tr("Kept in the scenario: %1 (seeds %2, Clusterloom %3)")
+    const bool outdated = present && !sentence.isEmpty() && !PlanText::stillHolds(sentence, *answer);
+    kept_->setForegroundRole(outdated ? QPalette::BrightText : QPalette::PlaceholderText);
+    kept_->setText((outdated ? tr("⚠ The kept answer differs from the present one: %1 (seeds %2, Clusterloom %3)")
+                             : tr("Kept in the scenario: %1 (seeds %2, Clusterloom %3)"))
                        .arg(sentence, planner_->stored("seeds").left(50), planner_->stored("version").left(50)));
 }
 

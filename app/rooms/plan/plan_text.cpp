@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include <QFileInfo>
 #include <QLocale>
+#include <QRegularExpression>
 
 #include "app/session/document/document.h"
 #include "app/session/document/scenario_numbers.h"
@@ -15,8 +17,30 @@
 #include "core/scenario/input_kind.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload_sources.h"
+#include "core/schedule/scheduler.h"
 
 namespace loom {
+
+namespace {
+
+// The one that a workflow is put on when nobody has named a cluster.
+bool hasAssumedCluster(const ScenarioFile& file) {
+    const auto* builder = std::get_if<Spec>(&file.platform);
+    if (builder == nullptr) return false;
+    Spec anyCores = *builder;
+    std::erase_if(anyCores.arguments, [](const auto& argument) { return argument.first == "cores"; });
+    return anyCores == std::get<Spec>(ScenarioFile{}.platform);
+}
+
+// Sorted, because languages order them differently.
+QStringList figuresOfSentence(const QString& sentence) {
+    static const QRegularExpression between("[^0-9]+");
+    QStringList figures = sentence.split(between, Qt::SkipEmptyParts);
+    figures.sort();
+    return figures;
+}
+
+}  // namespace
 
 QString PlanText::axisName(const std::string& path, const ScenarioFile& file) {
     if (path == kClusterNodes) return tr("Nodes");
@@ -57,7 +81,19 @@ QString PlanText::money(double amount, const PlanInputs& inputs) {
     return (QLocale().toString(amount, 'f', decimals) + ' ' + inputs.currency).trimmed();
 }
 
+QString PlanText::workflow(const PlanBasis& basis) {
+    QStringList files;
+    forEachWorkloadSource(*basis.file, [&](const WorkloadSource& source, const std::string&) {
+        if (const auto* reference = std::get_if<FileReference>(&source))
+            files << QFileInfo(toQString(reference->path)).fileName();
+    });
+    files.removeDuplicates();
+    const QString tasks = tr("%n task(s)", nullptr, static_cast<int>(basis.tasks));
+    return files.isEmpty() ? tasks : tr("%1 from %2").arg(tasks, listed(files));
+}
+
 QString PlanText::job(const PlanBasis& basis) {
+    if (hasAssumedCluster(*basis.file)) return workflow(basis);
     return tr("%1, today on %2, %3 in all")
         .arg(tr("%n task(s)", nullptr, static_cast<int>(basis.tasks)), nodes(basis.cluster.nodes),
              tr("%n core(s)", nullptr, static_cast<int>(basis.cores)));
@@ -95,6 +131,14 @@ Headline PlanText::nothingEnough(const PlanAnswer& answer) {
     const PlanOutcome& best = answer.columns[answer.chosen];
     const QString name = column(answer, answer.chosen);
     Headline said = outcome(answer, name, best);
+    if (answer.columns.size() > 1 &&
+        std::ranges::all_of(answer.columns, [](const PlanOutcome& each) { return each.nodes == 0; })) {
+        const bool tooLittleMemory = answer.inputs.memory > 0 && answer.inputs.memory < answer.basis->taskMemory;
+        said.text = answer.inputs.axis.path == kClusterNodes && tooLittleMemory
+                        ? tr("No number of nodes can run the job: a task needs %1 of memory.")
+                              .arg(quantityText(answer.basis->taskMemory, Dimension::memory))
+                        : tr("The job cannot run with anything that was tried.");
+    }
     if (best.unfinished == best.nights) return said;
     if (chainIsTooLong(answer))
         return {tr("No number of nodes finishes within %1.").arg(time(answer.inputs.deadline)),
@@ -157,6 +201,12 @@ Headline PlanText::headline(const PlanAnswer& answer, std::size_t selected) {
     return said;
 }
 
+bool PlanText::stillHolds(const QString& sentence, const PlanAnswer& answer) {
+    for (std::size_t column = 0; column < answer.columns.size(); ++column)
+        if (figuresOfSentence(headline(answer, column).text) == figuresOfSentence(sentence)) return true;
+    return false;
+}
+
 Headline PlanText::evidence(const PlanAnswer& answer) {
     const PlanOutcome& chosen = answer.columns[answer.chosen];
     const QString each = countText(answer.nights());
@@ -164,6 +214,18 @@ Headline PlanText::evidence(const PlanAnswer& answer) {
             answer.steady ? tr("%1 for each column, all alike: nothing fails at random.").arg(each)
                           : tr("%1 for each column. With %2 the share in time lies between %3 and %4 (95 % interval).")
                                 .arg(each, column(answer, answer.chosen), share(chosen.shareLow), share(chosen.shareHigh))};
+}
+
+QString PlanText::planningOnce(const PlanAnswer& answer) {
+    const PlanInputs& inputs = answer.inputs;
+    if (inputs.varies(kPlanScheduler) || (inputs.mttf == 0 && !inputs.varies(kClusterMttf))) return {};
+    std::vector<Spec> used = schedulersInUse(*answer.basis->file);
+    if (const Result<Spec> chosen = parseSpec(inputs.scheduler); !inputs.scheduler.empty() && chosen) used = {*chosen};
+    for (const Spec& spec : used)
+        if (const Result<std::unique_ptr<Scheduler>> scheduler = makeScheduler(spec); scheduler && (*scheduler)->isStatic())
+            return tr("%1 plans once, before any node fails; an online scheduler such as fifo may need fewer nodes.")
+                .arg(toQString(spec.name));
+    return {};
 }
 
 QStringList PlanText::caveats(const PlanAnswer& answer) {
@@ -176,6 +238,7 @@ QStringList PlanText::caveats(const PlanAnswer& answer) {
     if (basis.taskMemory > 0 && answer.inputs.memory == 0 && !answer.inputs.variesNode("memory"))
         lines << tr("Memory is taken to be unlimited; a task needs up to %1.")
                      .arg(quantityText(basis.taskMemory, Dimension::memory));
+    if (const QString line = planningOnce(answer); !line.isEmpty()) lines << line;
     if (basis.cluster.routesChange) lines << tr("Transfers take the shortest routes, not this cluster's own.");
     for (std::size_t i = 0; i < std::min(kMostWarnings, basis.importWarnings.size()); ++i)
         lines << importLine(basis.importWarnings[i]);
@@ -197,15 +260,25 @@ QString PlanText::nodeSize(const PlanAnswer& answer) {
                              : tr("A node has %1.").arg(cores);
 }
 
+QStringList PlanText::addedNodes(const ScenarioFile& file) {
+    QStringList lines;
+    if (std::ranges::any_of(file.failures.random, [](const RandomFailures& rule) { return rule.nodes != "*"; }))
+        lines << tr("Added nodes repeat today's, with their failure rates.");
+    else if (!hasAssumedCluster(file))
+        lines << tr("Added nodes repeat today's.");
+    if (!file.failures.crashes.empty()) lines << tr("A crash at a stated time is not repeated on added nodes.");
+    return lines;
+}
+
 QStringList PlanText::assumptions(const PlanAnswer& answer) {
     const PlanInputs& inputs = answer.inputs;
     const ScenarioFile& file = *answer.basis->file;
-    QStringList lines{labelled(tr("Job"), tr("%n task(s)", nullptr, static_cast<int>(answer.basis->tasks))), nodeSize(answer),
+    QStringList lines{labelled(tr("Job"), workflow(*answer.basis)), nodeSize(answer),
                       tr("It must be done within %1 in at least %2 of nights.")
                           .arg(time(inputs.deadline), fieldText(inputs.share, kChanceRange)),
                       tr("A node costs %1 an hour and is paid until the job is done.").arg(money(inputs.price, inputs))};
     if (inputs.axis.path == kClusterNodes)
-        lines << tr("Added nodes repeat today's, with their failure rates. A crash at a stated time is not repeated.");
+        lines << addedNodes(file);
     else if (!inputs.variesPlatform())
         lines << labelled(tr("Nodes"), fieldText(inputs.nodes, kPlanNodes));
     if (inputs.axis.path != kClusterBandwidth && !inputs.variesPlatform())

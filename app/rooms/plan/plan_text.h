@@ -29,6 +29,8 @@ public:
     static QString job(const PlanBasis& basis);
 
     static Headline headline(const PlanAnswer& answer, std::size_t selected);
+    // The answer has a headline with the figures of `sentence`, which may be in another language.
+    static bool stillHolds(const QString& sentence, const PlanAnswer& answer);
     // Of any point that is called `name`.
     static Headline outcome(const PlanAnswer& answer, const QString& name, const PlanOutcome& outcome);
     // The faster links with which the chosen column would be enough; null if it is, or would not be.
@@ -47,6 +49,9 @@ private:
     static QString sentences(QStringList parts);
     static Headline nothingEnough(const PlanAnswer& answer);
     static QString nodeSize(const PlanAnswer& answer);
+    static QString workflow(const PlanBasis& basis);
+    static QStringList addedNodes(const ScenarioFile& file);
+    static QString planningOnce(const PlanAnswer& answer);
     static QString neighbours(const PlanAnswer& answer);
 };
 

@@ -63,6 +63,7 @@ Result<double> readField(const QString& typed, const NumberRange& range, const Q
         text.replace(clock, shown.endsWith(" s") ? R"(\1min\2s)" : R"(\1h\2min)");
     if (bare.match(text).hasMatch()) text += withUnit.match(shown).captured(1);
     const Result<double> size = parseQuantity(text.toStdString(), range.dimension);
+    if (!size && range.percent) return refuse(FieldWords::tr("Write a percentage, such as 95 %."));
     if (!size) return refuse(expectedInField(range.dimension));
     const double value = negative && *size > 0 ? -*size : *size;
     if (range.whole && value != std::floor(value)) return refuse(FieldWords::tr("Write a whole number."));

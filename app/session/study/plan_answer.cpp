@@ -241,8 +241,8 @@ std::vector<std::string> sweepOptions(const PlanAnswer& answer) {
         words.emplace_back(scheduler ? "--schedulers" : "--vary");
         words.push_back(scheduler ? setting.value : setting.path + "=" + setting.value);
     }
-    words.insert(words.end(), {"--repeat", std::to_string(answer.nights()), "--deadline", settingText(answer.inputs.deadline),
-                               "--price", settingText(answer.inputs.price)});
+    words.insert(words.end(), {"--repeat", std::to_string(answer.nights()), "--deadline",
+                               settingText(answer.inputs.deadline) + "s", "--price", settingText(answer.inputs.price)});
     return words;
 }
 

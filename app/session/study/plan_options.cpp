@@ -28,7 +28,9 @@ constexpr PlanNumberOption kNumberOptions[]{
 constexpr std::pair<const char*, PlanAxis PlanInputs::*> kAxisOptions[]{{"axis", &PlanInputs::axis},
                                                                         {"second", &PlanInputs::second}};
 
-QMap<QString, QString> everyOption(const PlanInputs& inputs) {
+}  // namespace
+
+QMap<QString, QString> everyPlanOption(const PlanInputs& inputs) {
     QStringList schedulers;
     for (const std::string& each : inputs.schedulers) schedulers << toQString(each);
     QMap<QString, QString> options{
@@ -41,14 +43,20 @@ QMap<QString, QString> everyOption(const PlanInputs& inputs) {
     return options;
 }
 
-}  // namespace
-
 QMap<QString, QString> planOptions(const PlanInputs& inputs, const PlanBasis& basis) {
-    const QMap<QString, QString> defaults = everyOption(basis.defaults);
-    QMap<QString, QString> options = everyOption(inputs);
+    const QMap<QString, QString> defaults = everyPlanOption(basis.defaults);
+    QMap<QString, QString> options = everyPlanOption(inputs);
+    QStringList moving{"deadline", "nights"};
+    if (basis.cluster.mttf == 0) moving << "mttr";
+    if (basis.leastCores > basis.cluster.cores) moving << "cores";
     for (auto each = defaults.begin(); each != defaults.end(); ++each)
-        if (options[each.key()] == each.value() && each.key() != "deadline") options.remove(each.key());
+        if (options[each.key()] == each.value() && !moving.contains(each.key())) options.remove(each.key());
     return options;
+}
+
+void keepPlanNumbers(PlanInputs& inputs, const PlanInputs& before, const std::map<std::string, std::string>& options) {
+    for (const PlanNumberOption& option : kNumberOptions)
+        if (options.contains(option.name)) inputs.*option.number = before.*option.number;
 }
 
 PlanInputs planInputsOf(const QMap<QString, QString>& options, const PlanBasis& basis) {

@@ -1,6 +1,9 @@
 // The planner's inputs as names and texts, for the scenario's key "plan" and for command lines that repeat a figure.
 #pragma once
 
+#include <map>
+#include <string>
+
 #include <QMap>
 #include <QString>
 
@@ -8,8 +11,11 @@
 
 namespace loom {
 
-// The deadline, whose default moves with the scenario, and those that differ from the defaults.
+QMap<QString, QString> everyPlanOption(const PlanInputs& inputs);
+// Those that differ from the defaults, and those whose default is made of the workflow and would move with it.
 QMap<QString, QString> planOptions(const PlanInputs& inputs, const PlanBasis& basis);
+// Gives `inputs` the numbers of `before` that these options name.
+void keepPlanNumbers(PlanInputs& inputs, const PlanInputs& before, const std::map<std::string, std::string>& options);
 // The defaults with these options; what cannot be read is ignored.
 PlanInputs planInputsOf(const QMap<QString, QString>& options, const PlanBasis& basis);
 

@@ -15,6 +15,10 @@
 
 namespace loom {
 
+namespace {
+constexpr const char* kKeptAnswerKeys[]{"answer", "seeds", "version"};
+}  // namespace
+
 Planner::Planner(Studio* studio) : studio_(studio) {
     connect(&job_, &StudyJob::busyChanged, this, &Planner::changed);
     connect(&studio->document(), &Document::modelChanged, this, [this] {
@@ -55,7 +59,7 @@ void Planner::edit(const std::function<void(PlanInputs&)>& change) {
     ask(std::move(inputs));
     if (inputs_ == before) return;
     StoredPlan kept;
-    for (const char* key : {"answer", "seeds", "version"})
+    for (const char* key : kKeptAnswerKeys)
         if (stored_.contains(key)) kept[key] = stored_[key];
     store(std::move(kept), tr("the plan's question"));
 }
@@ -75,6 +79,16 @@ void Planner::keepAnswer(const QString& sentence) {
 }
 
 QString Planner::stored(const char* key) const { return stored_.contains(key) ? toQString(stored_.at(key)) : QString(); }
+
+Planner::StoredPlan Planner::question() const {
+    const FilePtr file = studio_->original();
+    if (!file || file->plan.empty()) return {};
+    StoredPlan plan = file->plan;
+    for (const char* key : kKeptAnswerKeys) plan.erase(key);
+    if (!basis_) return plan;
+    for (const auto& [key, value] : everyPlanOption(inputs_).toStdMap()) plan[key.toStdString()] = value.toStdString();
+    return plan;
+}
 
 // The inputs are added to `plan`.
 void Planner::store(StoredPlan plan, const QString& what) {
@@ -173,7 +187,7 @@ void Planner::findBasis() {
             basis_ = *basis;
             cache_ = std::make_shared<NightCache>();
             PlanInputs inputs = withNewDefaults(inputs_, std::exchange(defaults_, basis_->defaults), *basis_);
-            if (stored_.contains("deadline")) inputs.deadline = inputs_.deadline;
+            keepPlanNumbers(inputs, inputs_, stored_);
             ask(std::move(inputs));
         });
     });

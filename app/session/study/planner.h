@@ -37,6 +37,8 @@ public:
     void keepAnswer(const QString& sentence);
     // A member of the document's key "plan"; empty if absent.
     [[nodiscard]] QString stored(const char* key) const;
+    // For other tasks: the key "plan" with every input as it is shown, without a kept answer. Empty where nothing was asked.
+    [[nodiscard]] std::map<std::string, std::string> question() const;
     // The inputs as text; those that are set wait for a basis and do not edit the document.
     [[nodiscard]] QMap<QString, QString> options() const;
     void setOptions(const QMap<QString, QString>& options);

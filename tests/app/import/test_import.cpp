@@ -2,9 +2,14 @@
 #include <QClipboard>
 #include <QComboBox>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QTextBrowser>
 
+#include "app/rooms/plan/plan_figures.h"
 #include "app/session/engine/pasted_workflow.h"
+#include "app/session/study/input_watch.h"
+#include "app/session/study/planner.h"
+#include "app/views/canvas/canvas.h"
 #include "app/words/text.h"
 #include "tests/app/support/opening_test.h"
 
@@ -22,6 +27,31 @@ class TestImport : public OpeningTest {
         QTest::keyClicks(field, QLatin1String(text));
     }
     const Assumptions& assumed() { return std::get<FileReference>(document().model().file->workload).assume; }
+    Planner& planner() { return studio().part<Planner>(); }
+    bool waitForPlan() {
+        window_->showView("plan-chart");
+        return QTest::qWaitFor([&] { return planner().answer() && !planner().busy(); }, 60'000);
+    }
+    bool openPlan(const QByteArray& table) {
+        QSignalSpy opened(&studio(), &Studio::opened);
+        window_->resize(1280, 720);
+        window_->openPaths({write("night.csv", table)});
+        return opened.wait() && waitForPlan();
+    }
+    bool ask(const char* field, const QByteArray& text) {
+        type(field, text + '\r');
+        return waitForPlan();
+    }
+    // Writes the file while another window is active.
+    bool editElsewhere(const QByteArray& table) {
+        QWidget other;
+        other.show();
+        other.activateWindow();
+        if (!QTest::qWaitForWindowActive(&other) || !QTest::qWaitFor([&] { return !studio().part<InputWatch>().looking(); })) return false;
+        write("night.csv", table);
+        return activate();
+    }
+    Canvas* planView(const char* key) { return qobject_cast<Canvas*>(window_->page().view(key)); }
 
 private slots:
     void initTestCase() { QVERIFY(installLanguage(QStringLiteral("en"))); }
@@ -138,6 +168,54 @@ private slots:
         QTRY_VERIFY(document().modified());
         QVERIFY(waitForRun());
         QCOMPARE(studio().simulated()->run->totals.lastCommit.seconds(), 9000.0);
+    }
+
+    void aChangedWorkflowIsReadAgainUnderTheSameQuestion() {
+        QVERIFY(openPlan("task,hours\na,1\nb,1\n") && ask("planDeadline", "3 h"));
+        const PlanInputs asked = planner().inputs();
+        window_->page().findChild<QAction*>("keepPlan")->trigger();
+        QVERIFY(waitForPlan() && child<QLabel>("planKept")->text().startsWith("Kept in the scenario: 2 nodes"));
+        QVERIFY(editElsewhere("task,hours\na,5\nb,1\n"));
+        QTRY_VERIFY(child<QLabel>("messageText")->text().startsWith("night.csv has changed and was read again."));
+        QVERIFY(waitForPlan() && waitForRun());
+        QCOMPARE(window_->page().sentence().text, "No number of nodes finishes within 3 h.");
+        QCOMPARE(studio().simulated()->run->totals.lastCommit.seconds(), 5 * 3600.0);
+        QVERIFY(planner().inputs() == asked);
+        QVERIFY(child<QLabel>("planKept")->text().contains("differs from the present one"));
+        QVERIFY(editElsewhere("task,hours\na,five\n"));
+        QTRY_VERIFY(child<QLabel>("messageText")->text().startsWith("night.csv has changed and cannot be used"));
+    }
+
+    void pastedTasksKeepTheQuestion() {
+        QVERIFY(openPlan("task,hours,cores\na,1,8\n") && ask("planNights", "5") && ask("planMttf", "2 days"));
+        const PlanInputs asked = planner().inputs();
+        QApplication::clipboard()->setText("Task\tHours\na\t3\nb\t3\n");
+        QTimer discard;
+        discard.callOnTimeout([&] {
+            if (auto* box = window_->findChild<QMessageBox*>()) QTest::mouseClick(box->button(QMessageBox::Discard), Qt::LeftButton);
+        });
+        discard.start(20);
+        window_->pasteWorkflow();
+        QTRY_VERIFY(planner().basis() && planner().basis()->tasks == 2);
+        QVERIFY(waitForPlan() && planner().inputs() == asked);
+    }
+
+    void thePlanSaysOnlyWhatApplies() {
+        QVERIFY(openPlan("task,minutes,memory (GB),after\na,70,24\nb,70,1\nc,70,1\nd,1,1,a\n") && ask("planMemory", "8"));
+        QCOMPARE(window_->page().sentence().text, "No number of nodes can run the job: a task needs 24 GB of memory.");
+        QVERIFY(ask("planShare", "5h"));
+        QTRY_VERIFY(child<QLabel>("planMistake")->isVisible());
+        QCOMPARE(child<QLabel>("planMistake")->text(), "Write a percentage, such as 95 %.");
+        QVERIFY(ask("planShare", "90") && child<QLabel>("planMistake") == nullptr);
+        QVERIFY(!planView("plan-report")->summary().contains("plans once"));
+        QVERIFY(ask("planMemory", "64") && ask("planNights", "20") && ask("planMttf", "30 days"));
+        QVERIFY(window_->page().notice().startsWith("heft plans once"));
+        const QString report = planView("plan-report")->summary();
+        QVERIFY2(report.contains("4 tasks from night.csv") && report.contains("heft plans once"), qPrintable(report));
+        QVERIFY2(!report.contains("today") && !report.contains("crash"), qPrintable(report));
+        QCOMPARE(planView("plan-report")->twinCell(0, 1).text, "2.33 h");
+        QCOMPARE(planView("plan-report")->twinCell(1, 1).text, "1.18 h");
+        QVERIFY(!PlanFigures::chart(planner().answer(), 0).heading.note.contains("dark band"));
     }
 
     void commonMistakesAreSaidInChinese() {

@@ -183,8 +183,9 @@ private slots:
         QCOMPARE(answer->rates.at(2).outcome.nodes, answer->columns[answer->chosen].nodes);
         page_->reveal("plan-command");
         SweepPlan plan{*resolveScenario(*twelveHours()), {}, {}, {}, 40};
-        QVERIFY(
-            page_->findChild<QPlainTextEdit*>("planCommand")->toPlainText().contains("--repeat 40 --deadline 14400 --price 0.5"));
+        QVERIFY(page_->findChild<QPlainTextEdit*>("planCommand")
+                    ->toPlainText()
+                    .contains("--repeat 40 --deadline 14400s --price 0.5"));
         for (const QString& word : page_->findChild<QPlainTextEdit*>("planCommand")->toPlainText().split(' '))
             if (word.contains('=')) plan.axes.push_back(*parseAxis(word.toStdString()));
         Progress progress;

@@ -1,0 +1,93 @@
+#include "app/session/study/input_watch.h"
+
+#include <QDateTime>
+#include <QFileInfo>
+
+#include "app/session/document/file_place.h"
+#include "app/session/studio/studio.h"
+#include "app/session/study/variant.h"
+#include "app/words/import_text.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
+#include "core/scenario/named_files.h"
+
+namespace loom {
+
+namespace {
+
+// Folders and very large files have no mark of their content.
+QByteArray inputMark(const QString& path) {
+    const QByteArray mark = contentMark(path);
+    const QFileInfo file(path);
+    if (!mark.isEmpty() || !file.exists()) return mark;
+    return QByteArray::number(file.size()) + ' ' + QByteArray::number(file.lastModified().toMSecsSinceEpoch());
+}
+
+}  // namespace
+
+InputWatch::InputWatch(Studio* studio) : studio_(studio) {
+    connect(studio, &Studio::opened, this, [this] {
+        marks_.clear();
+        request_ = 0;
+        look();
+    });
+    connect(&studio->engine(), &Engine::checked, this, [this](quint64 request) {
+        if (request == request_) adoptChange();
+    });
+    connect(&studio->engine(), &Engine::failed, this, [this](quint64 request, const Error& error) {
+        if (request != request_) return;
+        request_ = 0;
+        emit studio_->notice(tr("%1 has changed and cannot be used, so the results are out of date: %2")
+                                 .arg(changed_, registryText(error.text())));
+    });
+}
+
+// A run of a study that is being watched gives way to the scenario it was made of.
+Model InputWatch::ownModel() const {
+    return showsVariant(*studio_) ? Model{studio_->original(), {}} : studio_->document().model();
+}
+
+void InputWatch::look() {
+    if (studio_->document().empty() || studio_->document().locked()) return;
+    job_.start([this, file = ownModel().file](Progress&, const StudyJob::Post& post) {
+        Marks marks;
+        for (const NamedFile& named : namedFiles(*file)) {
+            if (named.role == FileRole::images || named.role == FileRole::kernel) continue;  // no simulation reads them
+            const QString path = QFileInfo(toQString(named.path)).absoluteFilePath();
+            marks[path] = inputMark(path);
+        }
+        post([this, file, marks] { !studio_->document().empty() && file == ownModel().file ? compare(marks) : look(); });
+    });
+}
+
+void InputWatch::compare(Marks marks) {
+    // The editor runs what it has saved itself.
+    if (const ScriptFile& script = studio_->script(); script.state().mark == marks.value(script.path()))
+        marks_.remove(script.path());
+    QStringList names;
+    for (auto each = marks.cbegin(); each != marks.cend(); ++each)
+        if (marks_.value(each.key(), each.value()) != each.value()) names << QFileInfo(each.key()).fileName();
+    if (names.isEmpty()) {
+        marks_ = std::move(marks);
+        return;
+    }
+    if (studio_->engine().loading()) return;  // a check would end what is being opened
+    found_ = std::move(marks);
+    changed_ = listed(names);
+    before_ = ownModel();
+    // Runs and answers belong to the object they were made of, so an equal copy makes them anew.
+    after_ = {std::make_shared<const ScenarioFile>(*before_.file), before_.whatIf};
+    request_ = studio_->engine().check(after_.file);
+}
+
+void InputWatch::adoptChange() {
+    request_ = 0;
+    if (ownModel() != before_) return look();
+    marks_ = found_;
+    const QString warnings = importWarningsText(studio_->engine().resolved(after_.file)->warnings);
+    studio_->document().edit(after_, tr("changes in %1").arg(changed_));
+    const QString said = tr("%1 has changed and was read again.").arg(changed_);
+    emit studio_->notice(warnings.isEmpty() ? said : said + QStringLiteral(" · ") + warnings);
+}
+
+}  // namespace loom

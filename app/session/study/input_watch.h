@@ -1,0 +1,42 @@
+// Notices that another program has written a file that the document names, and has the document read it again.
+#pragma once
+
+#include <QByteArray>
+#include <QMap>
+#include <QObject>
+#include <QStringList>
+
+#include "app/session/document/document.h"
+#include "app/session/study/study_job.h"
+
+namespace loom {
+
+class Studio;
+
+// GUI thread only.
+class InputWatch : public QObject {
+    Q_OBJECT
+
+public:
+    explicit InputWatch(Studio* studio);
+
+    // Compares the files with what they held at the look before, in the background. A change becomes one edit and a notice.
+    void look();
+    [[nodiscard]] bool looking() const { return job_.busy(); }
+
+private:
+    using Marks = QMap<QString, QByteArray>;  // by path
+
+    void compare(Marks marks);
+    void adoptChange();
+    [[nodiscard]] Model ownModel() const;
+
+    Studio* studio_;
+    Marks marks_, found_;  // as the results know the files; as the check under way does
+    QString changed_;      // names of files
+    Model before_, after_;
+    quint64 request_ = 0;
+    StudyJob job_;
+};
+
+}  // namespace loom
