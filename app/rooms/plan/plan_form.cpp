@@ -4,7 +4,8 @@
 #include <QComboBox>
 #include <QFormLayout>
 #include <QLabel>
-#include <QPointer>
+#include <QTimer>
+#include <QToolTip>
 
 #include "app/frame/controls.h"
 #include "app/rooms/plan/plan_text.h"
@@ -39,12 +40,16 @@ QComboBox* narrowCombo(const QString& name, const QString& label) {
 
 }  // namespace
 
-PlanForm::PlanForm(Planner* planner) : planner_(planner), form_(new QFormLayout(this)), job_(mutedLabel()) {
+PlanForm::PlanForm(Planner* planner)
+    : planner_(planner), form_(new QFormLayout(this)), job_(mutedLabel()), mistakes_(warningLabel()) {
     form_->setContentsMargins(14, 10, 12, 4);
     form_->setVerticalSpacing(3);
     form_->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     form_->addRow(headingLabel(tr("What you know"), 1.2));
-    form_->addRow(job_);
+    mistakes_->setObjectName("planMistakes");
+    auto* lead = new QVBoxLayout;
+    for (QLabel* label : {job_, mistakes_}) lead->addWidget(label);
+    form_->addRow(lead);
     addNumber("planDeadline", tr("Done within"), kPositiveTime, &PlanInputs::deadline);
     addNumber("planShare", tr("Nights in time"), kPlanShare, &PlanInputs::share);
     addNodeSize();
@@ -63,21 +68,18 @@ PlanForm::PlanForm(Planner* planner) : planner_(planner), form_(new QFormLayout(
     showRowWhile(mttf, [](const PlanInputs& inputs) { return inputs.axis.path != kClusterMttf; });
     addSchedulers();
     addNumber("planNights", tr("Nights, at most"), kPlanNights, &PlanInputs::mostNights);
-    for (FieldEdit* field : findChildren<FieldEdit*>()) explainMistakesOf(field);
+    for (FieldEdit* field : findChildren<FieldEdit*>()) connect(field, &FieldEdit::wrongChanged, this, &PlanForm::showMistakes);
+    showMistakes();
 }
 
-// In a row beneath the field, for as long as the text is wrong.
-void PlanForm::explainMistakesOf(FieldEdit* field) {
-    connect(field, &FieldEdit::wrongChanged, this, [this, field, reason = QPointer<QLabel>()](const QString& sentence) mutable {
-        if (reason) form_->removeRow(reason.data());
-        if (sentence.isEmpty()) return;
-        int row = -1;
-        QFormLayout::ItemRole role{};
-        form_->getWidgetPosition(field->parentWidget() == this ? field : field->parentWidget(), &row, &role);
-        reason = warningLabel(sentence);
-        reason->setObjectName("planMistake");
-        form_->insertRow(row + 1, reason.data());
-    });
+// Beneath the heading: a row that appears further down makes QFormLayout give another row the height of a hidden one.
+void PlanForm::showMistakes() {
+    QStringList lines;
+    for (const FieldEdit* field : findChildren<FieldEdit*>())
+        if (!field->wrong().isEmpty()) lines << labelled(field->accessibleName(), field->wrong());
+    mistakes_->setText(lines.join('\n'));
+    mistakes_->setVisible(!lines.isEmpty());
+    if (!lines.isEmpty()) QTimer::singleShot(0, this, &QToolTip::hideText);  // the tip would cover its field, which has moved
 }
 
 void PlanForm::refresh() {

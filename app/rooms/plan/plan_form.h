@@ -14,7 +14,6 @@ class QLabel;
 
 namespace loom {
 
-class FieldEdit;
 class Planner;
 class QuantityEdit;
 
@@ -37,12 +36,12 @@ private:
     void addSchedulers();
     void addAxis(const QString& name, const QString& label, PlanAxis PlanInputs::*axis);
     void addRule();
-    void explainMistakesOf(FieldEdit* field);
+    void showMistakes();
     void listNumbers(QComboBox* combo, bool optional) const;
 
     Planner* planner_;
     QFormLayout* form_;
-    QLabel* job_;
+    QLabel *job_, *mistakes_;
     std::vector<Refresher> refreshers_;
     PlanBasisPtr shownBasis_;
 };

@@ -28,6 +28,13 @@ constexpr PlanNumberOption kNumberOptions[]{
 constexpr std::pair<const char*, PlanAxis PlanInputs::*> kAxisOptions[]{{"axis", &PlanInputs::axis},
                                                                         {"second", &PlanInputs::second}};
 
+QStringList optionsOfTheWorkflow(const PlanBasis& basis) {
+    QStringList names{"deadline", "nights"};
+    if (basis.cluster.mttf == 0) names << "mttr";
+    if (basis.leastCores > basis.cluster.cores) names << "cores";
+    return names;
+}
+
 }  // namespace
 
 QMap<QString, QString> everyPlanOption(const PlanInputs& inputs) {
@@ -46,17 +53,17 @@ QMap<QString, QString> everyPlanOption(const PlanInputs& inputs) {
 QMap<QString, QString> planOptions(const PlanInputs& inputs, const PlanBasis& basis) {
     const QMap<QString, QString> defaults = everyPlanOption(basis.defaults);
     QMap<QString, QString> options = everyPlanOption(inputs);
-    QStringList moving{"deadline", "nights"};
-    if (basis.cluster.mttf == 0) moving << "mttr";
-    if (basis.leastCores > basis.cluster.cores) moving << "cores";
+    const QStringList moving = optionsOfTheWorkflow(basis);
     for (auto each = defaults.begin(); each != defaults.end(); ++each)
         if (options[each.key()] == each.value() && !moving.contains(each.key())) options.remove(each.key());
     return options;
 }
 
-void keepPlanNumbers(PlanInputs& inputs, const PlanInputs& before, const std::map<std::string, std::string>& options) {
+void keepPlanNumbers(PlanInputs& inputs, const PlanInputs& before, const PlanBasis& basis,
+                     const std::map<std::string, std::string>& stored) {
+    const QStringList moving = optionsOfTheWorkflow(basis);
     for (const PlanNumberOption& option : kNumberOptions)
-        if (options.contains(option.name)) inputs.*option.number = before.*option.number;
+        if (stored.contains(option.name) || moving.contains(option.name)) inputs.*option.number = before.*option.number;
 }
 
 PlanInputs planInputsOf(const QMap<QString, QString>& options, const PlanBasis& basis) {

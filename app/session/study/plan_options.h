@@ -14,8 +14,9 @@ namespace loom {
 QMap<QString, QString> everyPlanOption(const PlanInputs& inputs);
 // Those that differ from the defaults, and those whose default is made of the workflow and would move with it.
 QMap<QString, QString> planOptions(const PlanInputs& inputs, const PlanBasis& basis);
-// Gives `inputs` the numbers of `before` that these options name.
-void keepPlanNumbers(PlanInputs& inputs, const PlanInputs& before, const std::map<std::string, std::string>& options);
+// Gives `inputs` the numbers of `before` whose default is made of the workflow, and those that are `stored`.
+void keepPlanNumbers(PlanInputs& inputs, const PlanInputs& before, const PlanBasis& basis,
+                     const std::map<std::string, std::string>& stored);
 // The defaults with these options; what cannot be read is ignored.
 PlanInputs planInputsOf(const QMap<QString, QString>& options, const PlanBasis& basis);
 

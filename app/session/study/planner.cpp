@@ -187,7 +187,7 @@ void Planner::findBasis() {
             basis_ = *basis;
             cache_ = std::make_shared<NightCache>();
             PlanInputs inputs = withNewDefaults(inputs_, std::exchange(defaults_, basis_->defaults), *basis_);
-            keepPlanNumbers(inputs, inputs_, stored_);
+            if (!stored_.empty()) keepPlanNumbers(inputs, inputs_, *basis_, stored_);
             ask(std::move(inputs));
         });
     });

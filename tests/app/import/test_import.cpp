@@ -173,6 +173,7 @@ private slots:
     void aChangedWorkflowIsReadAgainUnderTheSameQuestion() {
         QVERIFY(openPlan("task,hours\na,1\nb,1\n") && ask("planDeadline", "3 h"));
         const PlanInputs asked = planner().inputs();
+        QCOMPARE(planner().stored("mttr").toDouble(), asked.mttr);
         window_->page().findChild<QAction*>("keepPlan")->trigger();
         QVERIFY(waitForPlan() && child<QLabel>("planKept")->text().startsWith("Kept in the scenario: 2 nodes"));
         QVERIFY(editElsewhere("task,hours\na,5\nb,1\n"));
@@ -204,9 +205,12 @@ private slots:
         QVERIFY(openPlan("task,minutes,memory (GB),after\na,70,24\nb,70,1\nc,70,1\nd,1,1,a\n") && ask("planMemory", "8"));
         QCOMPARE(window_->page().sentence().text, "No number of nodes can run the job: a task needs 24 GB of memory.");
         QVERIFY(ask("planShare", "5h"));
-        QTRY_VERIFY(child<QLabel>("planMistake")->isVisible());
-        QCOMPARE(child<QLabel>("planMistake")->text(), "Write a percentage, such as 95 %.");
-        QVERIFY(ask("planShare", "90") && child<QLabel>("planMistake") == nullptr);
+        QTRY_VERIFY(child<QLabel>("planMistakes")->isVisible());
+        QCOMPARE(child<QLabel>("planMistakes")->text(), "Nights in time: Write a percentage, such as 95 %.");
+        QCoreApplication::processEvents();
+        for (const QWidget* field : child<QLabel>("planMistakes")->parentWidget()->findChildren<QComboBox*>())
+            QVERIFY2(field->parentWidget()->height() >= field->sizeHint().height(), qPrintable(field->objectName()));
+        QVERIFY(ask("planShare", "90") && !child<QLabel>("planMistakes")->isVisible());
         QVERIFY(!planView("plan-report")->summary().contains("plans once"));
         QVERIFY(ask("planMemory", "64") && ask("planNights", "20") && ask("planMttf", "30 days"));
         QVERIFY(window_->page().notice().startsWith("heft plans once"));
