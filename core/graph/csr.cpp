@@ -6,10 +6,26 @@
 
 namespace loom {
 
+namespace {
+
+constexpr std::uint32_t kEdgesInBlock = 16;
+
+}  // namespace
+
 struct Csr::Graph {
     boost::compressed_sparse_row_graph<boost::bidirectionalS, boost::no_property, boost::no_property, boost::no_property,
                                        std::uint32_t, std::uint32_t>
         rows;
+    std::vector<std::uint32_t> blockRows;  // the row of every block's first edge, then the number of rows
+
+    void indexBlocks() {
+        const std::vector<std::uint32_t>& starts = rows.m_forward.m_rowstart;
+        const auto count = static_cast<std::uint32_t>(starts.size() - 1);
+        blockRows.reserve(starts.back() / kEdgesInBlock + 2);
+        for (std::uint32_t row = 0; row < count; ++row)
+            while (blockRows.size() * kEdgesInBlock < starts[row + 1]) blockRows.push_back(row);
+        blockRows.push_back(count);
+    }
 
     // What the graph's own constructors do last: a counting sort of the edges by target.
     void linkBackward() {
@@ -39,6 +55,7 @@ Csr::Csr(std::vector<std::uint32_t> rowStarts, std::vector<std::uint32_t> target
     rows.m_forward.m_rowstart.swap(rowStarts);
     rows.m_forward.m_column.swap(targets);
     graph_->linkBackward();
+    graph_->indexBlocks();
     outStart_ = rows.m_forward.m_rowstart;
     targets_ = rows.m_forward.m_column;
     inStart_ = rows.m_backward.m_rowstart;
@@ -47,7 +64,8 @@ Csr::Csr(std::vector<std::uint32_t> rowStarts, std::vector<std::uint32_t> target
 }
 
 std::uint32_t Csr::sourceOf(std::uint32_t edge) const {
-    const auto row = std::upper_bound(outStart_.begin(), outStart_.end(), edge);
+    const std::uint32_t* const block = &graph_->blockRows[edge / kEdgesInBlock];
+    const auto row = std::upper_bound(outStart_.begin() + block[0] + 1, outStart_.begin() + block[1] + 1, edge);
     return static_cast<std::uint32_t>(row - outStart_.begin() - 1);
 }
 

@@ -23,7 +23,7 @@ public:
     [[nodiscard]] std::span<const std::uint32_t> sources() const { return sources_; }    // by in-slot, ascending in a row
     [[nodiscard]] std::span<const std::uint32_t> inEdges() const { return inEdges_; }    // by in-slot: the edge's number
 
-    // The row an edge belongs to, in O(log n).
+    // The row an edge belongs to; searches only the rows of the 16 edges around it.
     [[nodiscard]] std::uint32_t sourceOf(std::uint32_t edge) const;
     // The edge from -> to, or edgeCount() if there is none, in O(log degree).
     [[nodiscard]] std::size_t edgeBetween(std::uint32_t from, std::uint32_t to) const;

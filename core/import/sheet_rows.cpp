@@ -54,7 +54,7 @@ bool looksLikeTable(std::string_view text) {
 }
 
 std::string guessEncoding(std::string_view text) {
-    if (validUtf8(text) == text) return "UTF-8";
+    if (isValidUtf8(text)) return "UTF-8";
     const auto isLetter = [&](std::size_t at) { return at < text.size() && text[at] >= 'a' && text[at] <= 'z'; };
     // Accented letters stand alone or inside Latin words; a Chinese character takes two bytes.
     std::size_t latin = 0, chinese = 0;

@@ -48,14 +48,14 @@ private:
 
 // The dependencies of task `t`, `count` of them.
 Status readParents(Numbers& numbers, WorkloadDraft& draft, std::uint32_t t, std::uint64_t count) {
-    const std::string task = "task " + std::to_string(t);
+    const auto task = [t] { return "task " + std::to_string(t); };
     for (std::uint64_t k = 0; k < count; ++k) {
         std::uint64_t parent = 0;
         double bytes = 0;
-        if (!numbers.take(parent)) return numbers.wrong(task + ": expected the number of a parent");
-        if (parent >= t) return numbers.wrong(task + ": parent " + std::to_string(parent) + " must be a task before it");
-        if (!numbers.take(bytes)) return numbers.wrong(task + ": expected the bytes from parent " + std::to_string(parent));
-        if (!std::isfinite(bytes) || bytes < 0) return numbers.wrong(task + ": bytes are " + formatNumber(bytes));
+        if (!numbers.take(parent)) return numbers.wrong(task() + ": expected the number of a parent");
+        if (parent >= t) return numbers.wrong(task() + ": parent " + std::to_string(parent) + " must be a task before it");
+        if (!numbers.take(bytes)) return numbers.wrong(task() + ": expected the bytes from parent " + std::to_string(parent));
+        if (!std::isfinite(bytes) || bytes < 0) return numbers.wrong(task() + ": bytes are " + formatNumber(bytes));
         draft.addEdge(static_cast<std::uint32_t>(parent), t, bytes);
     }
     return Done{};
@@ -84,21 +84,21 @@ private:
             return numbers.wrong(std::to_string(tasks) + " tasks; at most " + std::to_string(limits.tasks) + " are read");
         if (!numbers.lineEnds()) return numbers.wrong("unexpected text behind the number of tasks");
         for (std::uint32_t t = 0; t < tasks; ++t) {
-            const std::string task = "task " + std::to_string(t);
+            const auto task = [t] { return "task " + std::to_string(t); };
             double work = 0;
             std::uint64_t parents = 0;
             if (numbers.atEnd())
                 return numbers.wrong("the file declares " + std::to_string(tasks) + " tasks but ends after " + std::to_string(t));
-            if (!numbers.take(work)) return numbers.wrong(task + ": expected its flops");
-            if (!std::isfinite(work) || work < 0) return numbers.wrong(task + ": flops are " + formatNumber(work));
-            if (!numbers.take(parents)) return numbers.wrong(task + ": expected the number of its parents");
+            if (!numbers.take(work)) return numbers.wrong(task() + ": expected its flops");
+            if (!std::isfinite(work) || work < 0) return numbers.wrong(task() + ": flops are " + formatNumber(work));
+            if (!numbers.take(parents)) return numbers.wrong(task() + ": expected the number of its parents");
             draft.addTask({{}, {}, {}, work, {}, 0});
             edges += parents;
             if (parents > limits.edges || edges > limits.edges)
                 return numbers.wrong("more than " + std::to_string(limits.edges) + " dependencies");
             if (const Status status = readParents(numbers, draft, t, parents); !status) return status.error();
             if (!numbers.lineEnds())
-                return numbers.wrong(task + ": unexpected text behind its " + std::to_string(parents) + " parents");
+                return numbers.wrong(task() + ": unexpected text behind its " + std::to_string(parents) + " parents");
         }
         if (!numbers.atEnd()) return numbers.wrong("unexpected text behind the last of " + std::to_string(tasks) + " tasks");
         return Done{};

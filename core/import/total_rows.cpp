@@ -10,9 +10,9 @@ namespace {
 constexpr double kSumTolerance = 0.005;  // of the sum: a CSV holds the rounded figures that the cells show
 
 bool isJustTotal(const std::string& name) {
-    constexpr std::string_view kNames =
+    constexpr std::string_view kTotalNames =
         "|total|total:|totals|grand total|subtotal|sub-total|sum|summe|gesamt|zwischensumme|合计|总计|小计|";
-    return kNames.find("|" + name + "|") != std::string_view::npos;
+    return kTotalNames.find("|" + name + "|") != std::string_view::npos;
 }
 
 bool mentionsTotal(std::string name) {

@@ -47,8 +47,7 @@ std::uint32_t WorkloadDraft::addTask(const DraftTask& task) {
         return id;
     }
     names_.add(task.name);
-    const bool ascii = std::all_of(task.name.begin(), task.name.end(), [](unsigned char c) { return c < 0x80; });
-    if (!ascii && validUtf8(task.name) != task.name) garbled_.add(std::to_string(id + 1));
+    if (!isValidUtf8(task.name)) garbled_.add(std::to_string(id + 1));
     const auto refuse = [&](const char* what, double value) {
         fail(nameOf(id), "task '" + nameOf(id) + "': " + what + " is " + exactNumber(value));
     };

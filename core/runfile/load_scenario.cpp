@@ -12,6 +12,7 @@
 #include "core/import/importer.h"
 #include "core/runfile/run_file.h"
 #include "core/scenario/json_document.h"
+#include "core/text/recognise.h"
 
 namespace loom {
 
@@ -47,12 +48,17 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path) {
     if (!text) return text.error();
     text = plainText(std::move(*text));
     if (!text) return text.error().in(path);
-    if (!hasTopLevelKey(*text, "clusterloom")) {
-        if (hasTopLevelKey(*text, "clusterloomTournament"))
-            return Error{path, {}, "is a tournament; 'clusterloom tournament' reads it, alone"};
+    bool scenario = false, tournament = false, namesWorkloads = false;
+    eachTopLevelKey(*text, [&](std::string_view key) {
+        scenario = key == "clusterloom";
+        tournament = tournament || key == "clusterloomTournament";
+        namesWorkloads = namesWorkloads || key == "workload" || key == "workloads";
+        return !scenario;
+    });
+    if (!scenario) {
+        if (tournament) return Error{path, {}, "is a tournament; 'clusterloom tournament' reads it, alone"};
         // No format of workloads has such a key.
-        if (hasTopLevelKey(*text, "workload") || hasTopLevelKey(*text, "workloads"))
-            return Error{path, "clusterloom", "the key is missing: a scenario begins with \"clusterloom\": 1"};
+        if (namesWorkloads) return Error{path, "clusterloom", "the key is missing: a scenario begins with \"clusterloom\": 1"};
         return aroundWorkload(path);
     }
     Result<ScenarioFile> file = parseScenario(*text, path);

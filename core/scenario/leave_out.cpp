@@ -25,12 +25,13 @@ std::string tell(const Platform& platform, const std::vector<NodeId>& nodes) {
 
 Moves movesOf(const TaskGraph& graph, const Platform& platform) {
     Moves moves;
-    for (std::size_t d = 0; d < graph.dataCount() && !(moves.between && moves.fromStorage); ++d) {
+    const bool stores = platform.storage().valid();
+    for (std::size_t d = 0; d < graph.dataCount() && !(moves.between && moves.fromStorage == stores); ++d) {
         if (graph.consumers(DataId(d)).empty()) continue;
         if (graph.producer(DataId(d)).valid())
             moves.between = true;
         else
-            moves.fromStorage = moves.fromStorage || platform.storage().valid();
+            moves.fromStorage = stores;
     }
     return moves;
 }

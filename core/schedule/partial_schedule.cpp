@@ -151,8 +151,13 @@ void PartialSchedule::dataReady(TaskId task, std::vector<Time>& row) const {
         const Time finish = finish_[parent];
         if (finish.isNever()) return row.assign(nodes.size(), Time::never());
         const NodeId from = node_[parent];
-        for (std::size_t i = 0; i < nodes.size(); ++i)
-            row[i] = std::max(row[i], finish + estimate_->transferTime(edges[p], from, nodes[i]));
+        const auto arrival = [&](NodeId to) { return finish + estimate_->transferTime(edges[p], from, to); };
+        if (estimate_->waysAlike()) {
+            const Time elsewhere = arrival(nodes.front() == from ? nodes.back() : nodes.front());
+            for (std::size_t i = 0; i < nodes.size(); ++i) row[i] = std::max(row[i], nodes[i] == from ? finish : elsewhere);
+        } else {
+            for (std::size_t i = 0; i < nodes.size(); ++i) row[i] = std::max(row[i], arrival(nodes[i]));
+        }
     }
     for (std::size_t i = 0; i < nodes.size() && near_; ++i)
         if (!isNearItsData(task, nodes[i])) row[i] = Time::never();

@@ -83,6 +83,14 @@ std::string validUtf8(std::string_view text) {
     return out;
 }
 
+bool isValidUtf8(std::string_view text) {
+    for (std::size_t length = 0; !text.empty(); text.remove_prefix(length)) {
+        length = static_cast<std::uint8_t>(text[0]) < 0x80 ? 1 : sequenceLength(text);
+        if (length == 0) return false;
+    }
+    return true;
+}
+
 std::string xmlText(std::string_view text) {
     std::string out;
     eachCharacter(text, [&](std::string_view character) { out += escapedXml(character); });

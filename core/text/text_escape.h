@@ -8,6 +8,7 @@ namespace loom {
 
 // The text with U+FFFD for every byte that is not part of valid UTF-8 (Unicode 15, table 3-7).
 std::string validUtf8(std::string_view text);
+bool isValidUtf8(std::string_view text);
 
 // For XML and HTML, between tags and in attributes; characters XML 1.0 does not have become U+FFFD.
 std::string xmlText(std::string_view text);

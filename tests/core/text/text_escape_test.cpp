@@ -36,6 +36,11 @@ TEST(TextEscape, EachFormatQuotesAsItDoes) {
     EXPECT_EQ(finiteNumber(std::numeric_limits<double>::infinity()), "0");
 }
 
+RC_GTEST_PROP(TextEscape, ValidIsWhatNeedsNoReplacement, (const std::string& text)) {
+    RC_ASSERT(isValidUtf8(text) == (validUtf8(text) == text));
+    RC_ASSERT(isValidUtf8(validUtf8(text)));
+}
+
 RC_GTEST_PROP(TextEscape, JsonReadsBackWhatIsUtf8, (const std::string& text)) {
     RC_ASSERT(nlohmann::json::parse(jsonText(text)).get<std::string>() == validUtf8(text));
 }
