@@ -19,6 +19,7 @@ public:
 
     void paintVector(QPainter& painter, const QRect& target) override;
     [[nodiscard]] int figureHeight(int room) const override;
+    [[nodiscard]] bool showsSentence() const override { return true; }
     [[nodiscard]] QString summary() const override;
     [[nodiscard]] QList<TwinColumn> twinColumns() const override { return figure_.table.columns; }
     [[nodiscard]] int twinRowCount() const override { return figure_.table.rows; }

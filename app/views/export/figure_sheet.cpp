@@ -94,7 +94,8 @@ Result<Sheet> recordFigure(Page& page, const FigureOrder& order) {
     const Recording words = recordPainting(*size, [&](QPainter& painter) {
         QFont font = QApplication::font();
         int& bottom = sheet.size.rheight();
-        bottom += paintParagraph(painter, caption, font, colors.text, bottom, size->width());
+        if (!figure->showsSentence() || caption != page.sentence().text)
+            bottom += paintParagraph(painter, caption, font, colors.text, bottom, size->width());
         font.setPointSizeF(font.pointSizeF() * 0.9);
         font.setStyleStrategy(QFont::PreferNoShaping);  // a ligature in "--figure" could not be pasted into a shell
         if (style.showsCommand)

@@ -120,6 +120,8 @@ private slots:
         canvas("plan-report")->setFigureOptions(options);
         settle();
         QCOMPARE(figureOf(canvas("plan-report")), report);
+        const Result<Sheet> bare = recordFigure(*page_, {.key = "plan-report", .style = {.caption = QString()}});
+        QCOMPARE(recordFigure(*page_, {.key = "plan-report"})->size, bare->size);  // the headline is not repeated as a caption
     }
 
     void theQuestionIsSavedUndoneAndRecovered() {
