@@ -43,7 +43,9 @@ Result<ImportedWorkload> importWorkload(const std::string& path, const Assumptio
     }
     if (meansJson(*content))
         if (const std::optional<Error> fault = grammarFault(*content)) return fault->in(path);
-    const std::string known = joinTexts(importers(), ", ", &WorkloadImporter::name);
+    std::vector<const WorkloadImporter*> readers = importers();
+    for (const WorkloadImporter* other : recognisedOnly()) std::erase(readers, other);
+    const std::string known = joinTexts(readers, ", ", &WorkloadImporter::name);
     const std::string kind = foreignKind(*content);
     if (kind.empty() && looksLikeTable(*content)) return Error{path, {}, std::string("unknown format; ") + kNoTaskHeading};
     return Error{path, {}, (kind.empty() ? "unknown format" : "no workload: this is " + kind) + "; known: " + known};
