@@ -1,696 +1,703 @@
 <?xml version="1.0" encoding="utf-8"?>
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
-    <context>
-        <name>AnswersText</name>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln task</numerusform>
-                <numerusform>%Ln tasks</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln worker(s)</source>
-            <translation>
-                <numerusform>%Ln worker</numerusform>
-                <numerusform>%Ln workers</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln image(s)</source>
-            <translation>
-                <numerusform>%Ln image</numerusform>
-                <numerusform>%Ln images</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>on %Ln thread(s)</source>
-            <translation>
-                <numerusform>on %Ln thread</numerusform>
-                <numerusform>on %Ln threads</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>First, %Ln image(s) ran alone: %1 of processor time each.</source>
-            <translation>
-                <numerusform>First, %Ln image ran alone: %1 of processor time each.</numerusform>
-                <numerusform>First, %Ln images ran alone: %1 of processor time each.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>First, %Ln matrix product(s) ran alone: %1 of processor time each.</source>
-            <translation>
-                <numerusform>First, %Ln matrix product ran alone: %1 of processor time each.</numerusform>
-                <numerusform>First, %Ln matrix products ran alone: %1 of processor time each.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>measured at %1 on %Ln core(s)</source>
-            <translation>
-                <numerusform>measured at %1 on %Ln core</numerusform>
-                <numerusform>measured at %1 on %Ln cores</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ExampleWords</name>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln task</numerusform>
-                <numerusform>%Ln tasks</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln node(s)</source>
-            <translation>
-                <numerusform>%Ln node</numerusform>
-                <numerusform>%Ln nodes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>FieldWords</name>
-        <message numerus="yes">
-            <source>%n day(s)</source>
-            <translation>
-                <numerusform>%n day</numerusform>
-                <numerusform>%n days</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ImportText</name>
-        <message numerus="yes">
-            <source>%n task(s)</source>
-            <translation>
-                <numerusform>%n task</numerusform>
-                <numerusform>%n tasks</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n dependency(ies)</source>
-            <translation>
-                <numerusform>%n dependency</numerusform>
-                <numerusform>%n dependencies</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n data object(s)</source>
-            <translation>
-                <numerusform>%n data object</numerusform>
-                <numerusform>%n data objects</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n recorded machine(s)</source>
-            <translation>
-                <numerusform>%n recorded machine</numerusform>
-                <numerusform>%n recorded machines</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>MomentSentence</name>
-        <message numerus="yes">
-            <source>%1 down.</source>
-            <translation>
-                <numerusform>%1 is down.</numerusform>
-                <numerusform>%1 are down.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>NodeRows</name>
-        <message numerus="yes">
-            <source>%Ln node(s)</source>
-            <translation>
-                <numerusform>%Ln node</numerusform>
-                <numerusform>%Ln nodes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>NumberNames</name>
-        <message numerus="yes">
-            <source>efficiency on %n core(s)</source>
-            <translation>
-                <numerusform>efficiency on %n core</numerusform>
-                <numerusform>efficiency on %n cores</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>PlanText</name>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n node</numerusform>
-                <numerusform>%n nodes</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n task(s)</source>
-            <translation>
-                <numerusform>%n task</numerusform>
-                <numerusform>%n tasks</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n core(s)</source>
-            <translation>
-                <numerusform>%n core</numerusform>
-                <numerusform>%n cores</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n node(s) finish within %1 in %2 of nights, %3 a night.</source>
-            <translation>
-                <numerusform>%n node finishes within %1 in %2 of nights, %3 a night.</numerusform>
-                <numerusform>%n nodes finish within %1 in %2 of nights, %3 a night.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ProcessRows</name>
-        <message numerus="yes">
-            <source>%n more</source>
-            <translation>
-                <numerusform>%n more</numerusform>
-                <numerusform>%n more</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln message(s) sent</source>
-            <translation>
-                <numerusform>%Ln message sent</numerusform>
-                <numerusform>%Ln messages sent</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln message(s) lost</source>
-            <translation>
-                <numerusform>%Ln message lost</numerusform>
-                <numerusform>%Ln messages lost</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln change(s) of state</source>
-            <translation>
-                <numerusform>%Ln change of state</numerusform>
-                <numerusform>%Ln changes of state</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>RecordText</name>
-        <message numerus="yes">
-            <source>%n core(s)</source>
-            <translation>
-                <numerusform>%n core</numerusform>
-                <numerusform>%n cores</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n task(s)</source>
-            <translation>
-                <numerusform>%n task</numerusform>
-                <numerusform>%n tasks</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>RunHeadline</name>
-        <message numerus="yes">
-            <source>%Ln node(s)</source>
-            <translation>
-                <numerusform>%Ln node</numerusform>
-                <numerusform>%Ln nodes</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln process(es) ran for %1 on a cluster of %2.</source>
-            <translation>
-                <numerusform>%Ln process ran for %1 on a cluster of %2.</numerusform>
-                <numerusform>%Ln processes ran for %1 on a cluster of %2.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln task</numerusform>
-                <numerusform>%Ln tasks</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n run(s) did not end.</source>
-            <translation>
-                <numerusform>%n run did not end.</numerusform>
-                <numerusform>%n runs did not end.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>RunWords</name>
-        <message numerus="yes">
-            <source>%n node(s) instead of %1</source>
-            <translation>
-                <numerusform>%n node instead of %1</numerusform>
-                <numerusform>%n nodes instead of %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n task(s) instead of %1</source>
-            <translation>
-                <numerusform>%n task instead of %1</numerusform>
-                <numerusform>%n tasks instead of %1</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ScheduleSource</name>
-        <message numerus="yes">
-            <source>%n part(s) on %1</source>
-            <translation>
-                <numerusform>%n part on %1</numerusform>
-                <numerusform>%n parts on %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln result(s)</source>
-            <translation>
-                <numerusform>%Ln result</numerusform>
-                <numerusform>%Ln results</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln running task(s)</source>
-            <translation>
-                <numerusform>%Ln running task</numerusform>
-                <numerusform>%Ln running tasks</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s) done</source>
-            <translation>
-                <numerusform>%Ln task done</numerusform>
-                <numerusform>%Ln tasks done</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>StepText</name>
-        <message numerus="yes">
-            <source>%1 in all, over %Ln worker(s).</source>
-            <translation>
-                <numerusform>%1 in all, over %Ln worker.</numerusform>
-                <numerusform>%1 in all, over %Ln workers.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>TaskGroups</name>
-        <message numerus="yes">
-            <source>%n other workload(s)</source>
-            <translation>
-                <numerusform>%n other workload</numerusform>
-                <numerusform>%n other workloads</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n other kind(s)</source>
-            <translation>
-                <numerusform>%n other kind</numerusform>
-                <numerusform>%n other kinds</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>TournamentText</name>
-        <message numerus="yes">
-            <source>%n case(s)</source>
-            <translation>
-                <numerusform>%n case</numerusform>
-                <numerusform>%n cases</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n seed(s)</source>
-            <translation>
-                <numerusform>%n seed</numerusform>
-                <numerusform>%n seeds</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::BuildPage</name>
-        <message numerus="yes">
-            <source>%n change(s) ago it took %1.</source>
-            <translation>
-                <numerusform>%n change ago it took %1.</numerusform>
-                <numerusform>%n changes ago it took %1.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::CardButton</name>
-        <message numerus="yes">
-            <source>%n hand(s)</source>
-            <translation>
-                <numerusform>%n hand</numerusform>
-                <numerusform>%n hands</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ChangeList</name>
-        <message numerus="yes">
-            <source>%n change(s)</source>
-            <translation>
-                <numerusform>%n change</numerusform>
-                <numerusform>%n changes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ClusterDraft</name>
-        <message numerus="yes">
-            <source>%n core(s)</source>
-            <translation>
-                <numerusform>%n core</numerusform>
-                <numerusform>%n cores</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln node(s)</source>
-            <translation>
-                <numerusform>%Ln node</numerusform>
-                <numerusform>%Ln nodes</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n port(s) used</source>
-            <translation>
-                <numerusform>%n port used</numerusform>
-                <numerusform>%n ports used</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>every node reaches every other; the longest way has %n link(s), %1</source>
-            <translation>
-                <numerusform>every node reaches every other; the longest way has %n link, %1</numerusform>
-                <numerusform>every node reaches every other; the longest way has %n links, %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 in %n rack(s)</source>
-            <translation>
-                <numerusform>%1 in %n rack</numerusform>
-                <numerusform>%1 in %n racks</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::DagView</name>
-        <message numerus="yes">
-            <source>%Ln edge(s) from %1 to %2</source>
-            <translation>
-                <numerusform>%Ln edge from %1 to %2</numerusform>
-                <numerusform>%Ln edges from %1 to %2</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln task</numerusform>
-                <numerusform>%Ln tasks</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s) shown as groups</source>
-            <translation>
-                <numerusform>%Ln task shown as groups</numerusform>
-                <numerusform>%Ln tasks shown as groups</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln line(s) between groups left out</source>
-            <translation>
-                <numerusform>%Ln line between groups left out</numerusform>
-                <numerusform>%Ln lines between groups left out</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::EditQueue</name>
-        <message numerus="yes">
-            <source>Also deleted: %n planned failure(s) of nodes or links that are gone.</source>
-            <translation>
-                <numerusform>Also deleted: %n planned failure of nodes or links that are gone.</numerusform>
-                <numerusform>Also deleted: %n planned failures of nodes or links that are gone.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::FailuresPage</name>
-        <message numerus="yes">
-            <source>%n failure(s)</source>
-            <translation>
-                <numerusform>%n failure</numerusform>
-                <numerusform>%n failures</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::FlowTableModel</name>
-        <message numerus="yes">
-            <source>%1, %n flow(s)</source>
-            <translation>
-                <numerusform>%1, %n flow</numerusform>
-                <numerusform>%1, %n flows</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::GroupText</name>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln task</numerusform>
-                <numerusform>%Ln tasks</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::InspectorPanel</name>
-        <message numerus="yes">
-            <source>%n task(s)</source>
-            <translation>
-                <numerusform>%n task</numerusform>
-                <numerusform>%n tasks</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::MainWindow</name>
-        <message numerus="yes">
-            <source>%n run(s) could not be read.</source>
-            <translation>
-                <numerusform>%n run could not be read.</numerusform>
-                <numerusform>%n runs could not be read.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n run(s) are there too.</source>
-            <translation>
-                <numerusform>%n run is there too.</numerusform>
-                <numerusform>%n runs are there too.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n more are waiting.</source>
-            <translation>
-                <numerusform>%n more is waiting.</numerusform>
-                <numerusform>%n more are waiting.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::NetworkSection</name>
-        <message numerus="yes">
-            <source>and the way back of %n</source>
-            <translation>
-                <numerusform>and the way back of %n</numerusform>
-                <numerusform>and the way back of %n</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n flow(s)</source>
-            <translation>
-                <numerusform>%n flow</numerusform>
-                <numerusform>%n flows</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n transfer(s) here now</source>
-            <translation>
-                <numerusform>%n transfer here now</numerusform>
-                <numerusform>%n transfers here now</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::PaneOverlay</name>
-        <message numerus="yes">
-            <source>%n hand(s)</source>
-            <translation>
-                <numerusform>%n hand</numerusform>
-                <numerusform>%n hands</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::PartingPanel</name>
-        <message numerus="yes">
-            <source>%n task(s) of %1 are on different nodes.</source>
-            <translation>
-                <numerusform>%n task of %1 is on different nodes.</numerusform>
-                <numerusform>%n tasks of %1 are on different nodes.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RatioPanel</name>
-        <message numerus="yes">
-            <source>%n seed(s), each under every scheduler.</source>
-            <translation>
-                <numerusform>%n seed, under every scheduler.</numerusform>
-                <numerusform>%n seeds, each under every scheduler.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RecentList</name>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln task</numerusform>
-                <numerusform>%Ln tasks</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln node(s)</source>
-            <translation>
-                <numerusform>%Ln node</numerusform>
-                <numerusform>%Ln nodes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RunCanvas</name>
-        <message numerus="yes">
-            <source>%n predecessor(s)</source>
-            <translation>
-                <numerusform>%n predecessor</numerusform>
-                <numerusform>%n predecessors</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n successor(s)</source>
-            <translation>
-                <numerusform>%n successor</numerusform>
-                <numerusform>%n successors</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n more node(s) down</source>
-            <translation>
-                <numerusform>%n more node down</numerusform>
-                <numerusform>%n more nodes down</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ScenarioPanel</name>
-        <message numerus="yes">
-            <source>%n task(s)</source>
-            <translation>
-                <numerusform>%n task</numerusform>
-                <numerusform>%n tasks</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>at most %n core(s)</source>
-            <translation>
-                <numerusform>at most %n core</numerusform>
-                <numerusform>at most %n cores</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n edge(s)</source>
-            <translation>
-                <numerusform>%n edge</numerusform>
-                <numerusform>%n edges</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n node</numerusform>
-                <numerusform>%n nodes</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n core(s)</source>
-            <translation>
-                <numerusform>%n core</numerusform>
-                <numerusform>%n cores</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TablesPanel</name>
-        <message numerus="yes">
-            <source>%n row(s)</source>
-            <translation>
-                <numerusform>%n row</numerusform>
-                <numerusform>%n rows</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TopologyView</name>
-        <message numerus="yes">
-            <source>%n flow(s)</source>
-            <translation>
-                <numerusform>%n flow</numerusform>
-                <numerusform>%n flows</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::WorkflowDraft</name>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln task</numerusform>
-                <numerusform>%Ln tasks</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln edge(s)</source>
-            <translation>
-                <numerusform>%Ln edge</numerusform>
-                <numerusform>%Ln edges</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>no cycle; the longest chain has %n task(s)</source>
-            <translation>
-                <numerusform>no cycle; the longest chain has %n task</numerusform>
-                <numerusform>no cycle; the longest chain has %n tasks</numerusform>
-            </translation>
-        </message>
-    </context>
+<context>
+    <name>AnswersText</name>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln task</numerusform>
+            <numerusform>%Ln tasks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln worker(s)</source>
+        <translation>
+            <numerusform>%Ln worker</numerusform>
+            <numerusform>%Ln workers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln image(s)</source>
+        <translation>
+            <numerusform>%Ln image</numerusform>
+            <numerusform>%Ln images</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>on %Ln thread(s)</source>
+        <translation>
+            <numerusform>on %Ln thread</numerusform>
+            <numerusform>on %Ln threads</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>First, %Ln image(s) ran alone: %1 of processor time each.</source>
+        <translation>
+            <numerusform>First, %Ln image ran alone: %1 of processor time each.</numerusform>
+            <numerusform>First, %Ln images ran alone: %1 of processor time each.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>First, %Ln matrix product(s) ran alone: %1 of processor time each.</source>
+        <translation>
+            <numerusform>First, %Ln matrix product ran alone: %1 of processor time each.</numerusform>
+            <numerusform>First, %Ln matrix products ran alone: %1 of processor time each.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>measured at %1 on %Ln core(s)</source>
+        <translation>
+            <numerusform>measured at %1 on %Ln core</numerusform>
+            <numerusform>measured at %1 on %Ln cores</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ExampleWords</name>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln task</numerusform>
+            <numerusform>%Ln tasks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln node(s)</source>
+        <translation>
+            <numerusform>%Ln node</numerusform>
+            <numerusform>%Ln nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>FieldWords</name>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n day</numerusform>
+            <numerusform>%n days</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ImportText</name>
+    <message numerus="yes">
+        <source>%n task(s)</source>
+        <translation>
+            <numerusform>%n task</numerusform>
+            <numerusform>%n tasks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n dependency(ies)</source>
+        <translation>
+            <numerusform>%n dependency</numerusform>
+            <numerusform>%n dependencies</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n data object(s)</source>
+        <translation>
+            <numerusform>%n data object</numerusform>
+            <numerusform>%n data objects</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n recorded machine(s)</source>
+        <translation>
+            <numerusform>%n recorded machine</numerusform>
+            <numerusform>%n recorded machines</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>MomentSentence</name>
+    <message numerus="yes">
+        <source>%1 down.</source>
+        <translation>
+            <numerusform>%1 is down.</numerusform>
+            <numerusform>%1 are down.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>NodeRows</name>
+    <message numerus="yes">
+        <source>%Ln node(s)</source>
+        <translation>
+            <numerusform>%Ln node</numerusform>
+            <numerusform>%Ln nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>NumberNames</name>
+    <message numerus="yes">
+        <source>efficiency on %n core(s)</source>
+        <translation>
+            <numerusform>efficiency on %n core</numerusform>
+            <numerusform>efficiency on %n cores</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>PlanText</name>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n task(s)</source>
+        <translation>
+            <numerusform>%n task</numerusform>
+            <numerusform>%n tasks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n core(s)</source>
+        <translation>
+            <numerusform>%n core</numerusform>
+            <numerusform>%n cores</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) finish within %1 in %2 of nights, %3 a night.</source>
+        <translation>
+            <numerusform>%n node finishes within %1 in %2 of nights, %3 a night.</numerusform>
+            <numerusform>%n nodes finish within %1 in %2 of nights, %3 a night.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ProcessRows</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) sent</source>
+        <translation>
+            <numerusform>%Ln message sent</numerusform>
+            <numerusform>%Ln messages sent</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) lost</source>
+        <translation>
+            <numerusform>%Ln message lost</numerusform>
+            <numerusform>%Ln messages lost</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) of state</source>
+        <translation>
+            <numerusform>%Ln change of state</numerusform>
+            <numerusform>%Ln changes of state</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RecordText</name>
+    <message numerus="yes">
+        <source>%n core(s)</source>
+        <translation>
+            <numerusform>%n core</numerusform>
+            <numerusform>%n cores</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n task(s)</source>
+        <translation>
+            <numerusform>%n task</numerusform>
+            <numerusform>%n tasks</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RunHeadline</name>
+    <message numerus="yes">
+        <source>%Ln node(s)</source>
+        <translation>
+            <numerusform>%Ln node</numerusform>
+            <numerusform>%Ln nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln process(es) ran for %1 on a cluster of %2.</source>
+        <translation>
+            <numerusform>%Ln process ran for %1 on a cluster of %2.</numerusform>
+            <numerusform>%Ln processes ran for %1 on a cluster of %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln task</numerusform>
+            <numerusform>%Ln tasks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run(s) did not end.</source>
+        <translation>
+            <numerusform>%n run did not end.</numerusform>
+            <numerusform>%n runs did not end.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RunWords</name>
+    <message numerus="yes">
+        <source>%n node(s) instead of %1</source>
+        <translation>
+            <numerusform>%n node instead of %1</numerusform>
+            <numerusform>%n nodes instead of %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n task(s) instead of %1</source>
+        <translation>
+            <numerusform>%n task instead of %1</numerusform>
+            <numerusform>%n tasks instead of %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ScheduleSource</name>
+    <message numerus="yes">
+        <source>%n part(s) on %1</source>
+        <translation>
+            <numerusform>%n part on %1</numerusform>
+            <numerusform>%n parts on %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln result(s)</source>
+        <translation>
+            <numerusform>%Ln result</numerusform>
+            <numerusform>%Ln results</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln attempt(s)</source>
+        <translation>
+            <numerusform>%Ln attempt</numerusform>
+            <numerusform>%Ln attempts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running task(s)</source>
+        <translation>
+            <numerusform>%Ln running task</numerusform>
+            <numerusform>%Ln running tasks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln task(s) done</source>
+        <translation>
+            <numerusform>%Ln task done</numerusform>
+            <numerusform>%Ln tasks done</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>StepText</name>
+    <message numerus="yes">
+        <source>%1 in all, over %Ln worker(s).</source>
+        <translation>
+            <numerusform>%1 in all, over %Ln worker.</numerusform>
+            <numerusform>%1 in all, over %Ln workers.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>TaskGroups</name>
+    <message numerus="yes">
+        <source>%n other workload(s)</source>
+        <translation>
+            <numerusform>%n other workload</numerusform>
+            <numerusform>%n other workloads</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other kind(s)</source>
+        <translation>
+            <numerusform>%n other kind</numerusform>
+            <numerusform>%n other kinds</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>TournamentText</name>
+    <message numerus="yes">
+        <source>%n case(s)</source>
+        <translation>
+            <numerusform>%n case</numerusform>
+            <numerusform>%n cases</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n seed(s)</source>
+        <translation>
+            <numerusform>%n seed</numerusform>
+            <numerusform>%n seeds</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::BuildPage</name>
+    <message numerus="yes">
+        <source>%n change(s) ago it took %1.</source>
+        <translation>
+            <numerusform>%n change ago it took %1.</numerusform>
+            <numerusform>%n changes ago it took %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::CardButton</name>
+    <message numerus="yes">
+        <source>%n hand(s)</source>
+        <translation>
+            <numerusform>%n hand</numerusform>
+            <numerusform>%n hands</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::ChangeList</name>
+    <message numerus="yes">
+        <source>%n change(s)</source>
+        <translation>
+            <numerusform>%n change</numerusform>
+            <numerusform>%n changes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::ClusterDraft</name>
+    <message numerus="yes">
+        <source>%n core(s)</source>
+        <translation>
+            <numerusform>%n core</numerusform>
+            <numerusform>%n cores</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln node(s)</source>
+        <translation>
+            <numerusform>%Ln node</numerusform>
+            <numerusform>%Ln nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n port(s) used</source>
+        <translation>
+            <numerusform>%n port used</numerusform>
+            <numerusform>%n ports used</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>every node reaches every other; the longest way has %n link(s), %1</source>
+        <translation>
+            <numerusform>every node reaches every other; the longest way has %n link, %1</numerusform>
+            <numerusform>every node reaches every other; the longest way has %n links, %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 in %n rack(s)</source>
+        <translation>
+            <numerusform>%1 in %n rack</numerusform>
+            <numerusform>%1 in %n racks</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::DagView</name>
+    <message numerus="yes">
+        <source>%Ln edge(s) from %1 to %2</source>
+        <translation>
+            <numerusform>%Ln edge from %1 to %2</numerusform>
+            <numerusform>%Ln edges from %1 to %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln task</numerusform>
+            <numerusform>%Ln tasks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln task(s) shown as groups</source>
+        <translation>
+            <numerusform>%Ln task shown as groups</numerusform>
+            <numerusform>%Ln tasks shown as groups</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln line(s) between groups left out</source>
+        <translation>
+            <numerusform>%Ln line between groups left out</numerusform>
+            <numerusform>%Ln lines between groups left out</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::EditQueue</name>
+    <message numerus="yes">
+        <source>Also deleted: %n planned failure(s) of nodes or links that are gone.</source>
+        <translation>
+            <numerusform>Also deleted: %n planned failure of nodes or links that are gone.</numerusform>
+            <numerusform>Also deleted: %n planned failures of nodes or links that are gone.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::FailuresPage</name>
+    <message numerus="yes">
+        <source>%n failure(s)</source>
+        <translation>
+            <numerusform>%n failure</numerusform>
+            <numerusform>%n failures</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::FlowTableModel</name>
+    <message numerus="yes">
+        <source>%1, %n flow(s)</source>
+        <translation>
+            <numerusform>%1, %n flow</numerusform>
+            <numerusform>%1, %n flows</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::GroupText</name>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln task</numerusform>
+            <numerusform>%Ln tasks</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::InspectorPanel</name>
+    <message numerus="yes">
+        <source>%n task(s)</source>
+        <translation>
+            <numerusform>%n task</numerusform>
+            <numerusform>%n tasks</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::MainWindow</name>
+    <message numerus="yes">
+        <source>%n run(s) could not be read.</source>
+        <translation>
+            <numerusform>%n run could not be read.</numerusform>
+            <numerusform>%n runs could not be read.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run(s) are there too.</source>
+        <translation>
+            <numerusform>%n run is there too.</numerusform>
+            <numerusform>%n runs are there too.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more are waiting.</source>
+        <translation>
+            <numerusform>%n more is waiting.</numerusform>
+            <numerusform>%n more are waiting.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::NetworkSection</name>
+    <message numerus="yes">
+        <source>and the way back of %n</source>
+        <translation>
+            <numerusform>and the way back of %n</numerusform>
+            <numerusform>and the way back of %n</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n flow(s)</source>
+        <translation>
+            <numerusform>%n flow</numerusform>
+            <numerusform>%n flows</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n transfer(s) here now</source>
+        <translation>
+            <numerusform>%n transfer here now</numerusform>
+            <numerusform>%n transfers here now</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::PaneOverlay</name>
+    <message numerus="yes">
+        <source>%n hand(s)</source>
+        <translation>
+            <numerusform>%n hand</numerusform>
+            <numerusform>%n hands</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::PartingPanel</name>
+    <message numerus="yes">
+        <source>%n task(s) of %1 are on different nodes.</source>
+        <translation>
+            <numerusform>%n task of %1 is on different nodes.</numerusform>
+            <numerusform>%n tasks of %1 are on different nodes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::RatioPanel</name>
+    <message numerus="yes">
+        <source>%n seed(s), each under every scheduler.</source>
+        <translation>
+            <numerusform>%n seed, under every scheduler.</numerusform>
+            <numerusform>%n seeds, each under every scheduler.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::RecentList</name>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln task</numerusform>
+            <numerusform>%Ln tasks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln node(s)</source>
+        <translation>
+            <numerusform>%Ln node</numerusform>
+            <numerusform>%Ln nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::RunCanvas</name>
+    <message numerus="yes">
+        <source>%n predecessor(s)</source>
+        <translation>
+            <numerusform>%n predecessor</numerusform>
+            <numerusform>%n predecessors</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n successor(s)</source>
+        <translation>
+            <numerusform>%n successor</numerusform>
+            <numerusform>%n successors</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more node(s) down</source>
+        <translation>
+            <numerusform>%n more node down</numerusform>
+            <numerusform>%n more nodes down</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::ScenarioPanel</name>
+    <message numerus="yes">
+        <source>%n task(s)</source>
+        <translation>
+            <numerusform>%n task</numerusform>
+            <numerusform>%n tasks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>at most %n core(s)</source>
+        <translation>
+            <numerusform>at most %n core</numerusform>
+            <numerusform>at most %n cores</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n edge(s)</source>
+        <translation>
+            <numerusform>%n edge</numerusform>
+            <numerusform>%n edges</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n core(s)</source>
+        <translation>
+            <numerusform>%n core</numerusform>
+            <numerusform>%n cores</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::TablesPanel</name>
+    <message numerus="yes">
+        <source>%n row(s)</source>
+        <translation>
+            <numerusform>%n row</numerusform>
+            <numerusform>%n rows</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::TopologyView</name>
+    <message numerus="yes">
+        <source>%n flow(s)</source>
+        <translation>
+            <numerusform>%n flow</numerusform>
+            <numerusform>%n flows</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::WorkflowDraft</name>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln task</numerusform>
+            <numerusform>%Ln tasks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln edge(s)</source>
+        <translation>
+            <numerusform>%Ln edge</numerusform>
+            <numerusform>%Ln edges</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>no cycle; the longest chain has %n task(s)</source>
+        <translation>
+            <numerusform>no cycle; the longest chain has %n task</numerusform>
+            <numerusform>no cycle; the longest chain has %n tasks</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>

@@ -1,10548 +1,10689 @@
 <?xml version="1.0" encoding="utf-8"?>
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
-    <context>
-        <name>AnswersText</name>
-        <message>
-            <source>every task shortened to %1 %</source>
-            <translation>每个任务缩短到 %1%</translation>
-        </message>
-        <message>
-            <source>1 image in %1</source>
-            <translation>每 %1 张图像取 1 张</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln 个任务</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln worker(s)</source>
-            <translation>
-                <numerusform>%Ln 个工作线程</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Both speak of the scenario's cluster: %1.</source>
-            <translation>两者都针对场景中的集群：%1。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln image(s)</source>
-            <translation>
-                <numerusform>%Ln 张图像</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>%1 an image</source>
-            <translation>每张 %1</translation>
-        </message>
-        <message>
-            <source>All three answer the same job: %1.</source>
-            <translation>三种答案针对同一个作业：%1。</translation>
-        </message>
-        <message>
-            <source>This job takes about %1 on this computer. Run it?</source>
-            <translation>这个作业在这台电脑上约需 %1。要运行吗？</translation>
-        </message>
-        <message>
-            <source>This scenario has programs but no tasks.</source>
-            <translation>这个场景只有程序，没有任务。</translation>
-        </message>
-        <message>
-            <source>The three answers compare how long a job of tasks takes.</source>
-            <translation>三种答案比较的是做完一组任务要多久。</translation>
-        </message>
-        <message>
-            <source>The formula has no finite value for this job.</source>
-            <translation>对这个作业，公式算不出有限的值。</translation>
-        </message>
-        <message>
-            <source>The simulation does not finish, so there is nothing to compare.</source>
-            <translation>仿真没有跑完，无法比较。</translation>
-        </message>
-        <message>
-            <source>The formula says %1, the simulation %2.</source>
-            <translation>公式算出 %1，仿真得到 %2。</translation>
-        </message>
-        <message>
-            <source>The simulation says %1, this computer needed %2.</source>
-            <translation>仿真得到 %1，这台电脑用了 %2。</translation>
-        </message>
-        <message>
-            <source>The simulation says %1, the saved run needed %2.</source>
-            <translation>仿真得到 %1，运行记录中用了 %2。</translation>
-        </message>
-        <message>
-            <source>Timing a sample of the work alone…</source>
-            <translation>正在单独运行少量样本并计时…</translation>
-        </message>
-        <message>
-            <source>Running on this computer…</source>
-            <translation>正在这台电脑上运行…</translation>
-        </message>
-        <message>
-            <source>It has ended, but there is no simulation to compare it with.</source>
-            <translation>运行已结束，但没有可供比较的仿真。</translation>
-        </message>
-        <message>
-            <source>It did not finish</source>
-            <translation>没有跑完</translation>
-        </message>
-        <message>
-            <source>No kernel fits this job</source>
-            <translation>没有适合这个作业的计算程序</translation>
-        </message>
-        <message>
-            <source>Not measured yet</source>
-            <translation>尚未测量</translation>
-        </message>
-        <message>
-            <source>It could not start</source>
-            <translation>无法启动</translation>
-        </message>
-        <message>
-            <source>The kernel Spin fits this job and needs no files.</source>
-            <translation>计算程序“空转”适合这个作业，且不需要任何文件。</translation>
-        </message>
-        <message numerus="yes">
-            <source>on %Ln thread(s)</source>
-            <translation>
-                <numerusform>用 %Ln 个线程</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>delayed most: %1, by %2</source>
-            <translation>延误最多的是 %1，多用了 %2</translation>
-        </message>
-        <message>
-            <source>Formula</source>
-            <translation>公式</translation>
-        </message>
-        <message>
-            <source>one task after the other</source>
-            <translation>逐个执行任务</translation>
-        </message>
-        <message>
-            <source>Simulation</source>
-            <translation>仿真</translation>
-        </message>
-        <message>
-            <source>with the times of tasks alone</source>
-            <translation>按任务单独运行的耗时</translation>
-        </message>
-        <message>
-            <source>on the scenario's cluster</source>
-            <translation>在场景中的集群上</translation>
-        </message>
-        <message>
-            <source>Real run</source>
-            <translation>实际运行</translation>
-        </message>
-        <message>
-            <source>measured</source>
-            <translation>实测</translation>
-        </message>
-        <message>
-            <source>saved</source>
-            <translation>来自记录</translation>
-        </message>
-        <message>
-            <source>this computer</source>
-            <translation>这台电脑</translation>
-        </message>
-        <message>
-            <source>A measurement first times a sample of the work alone. Formula and simulation then count with those times and with this computer's workers, in place of the scenario's cluster.</source>
-            <translation>测量时先单独运行少量样本并计时。之后公式和仿真改用这些耗时和这台电脑的工作线程，不再用场景中的集群。</translation>
-        </message>
-        <message>
-            <source>Formula and simulation count with the durations of the tasks in the saved run.</source>
-            <translation>公式和仿真采用运行记录中各任务的耗时。</translation>
-        </message>
-        <message>
-            <source>The saved run states what one worker alone needed. Formula and simulation divide that time among the tasks by their durations.</source>
-            <translation>运行记录写明了一个工作线程单独运行的用时。公式和仿真按各任务耗时的比例分摊这段时间。</translation>
-        </message>
-        <message>
-            <source>Each task spins for a stated processor time.</source>
-            <translation>每个任务空转给定的处理器时间。</translation>
-        </message>
-        <message numerus="yes">
-            <source>First, %Ln image(s) ran alone: %1 of processor time each.</source>
-            <translation>
-                <numerusform>先单独识别了 %Ln 张图像：每张的处理器时间为 %1。</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>First, %Ln matrix product(s) ran alone: %1 of processor time each.</source>
-            <translation>
-                <numerusform>先单独做了 %Ln 次矩阵乘法：每次的处理器时间为 %1。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Formula and simulation count with that time.</source>
-            <translation>公式和仿真都按这个时间计算。</translation>
-        </message>
-        <message>
-            <source>No task is shortened for any of the answers.</source>
-            <translation>三种答案都没有缩短任何任务。</translation>
-        </message>
-        <message>
-            <source>For all three alike: %1. Data, release times and node failures are scaled with it.</source>
-            <translation>三种答案同样处理：%1。数据量、释放时间和节点故障时间按同一比例缩小。</translation>
-        </message>
-        <message>
-            <source>For all three alike, by the limit of the scenario's kernel: %1. Releases and failures keep their times.</source>
-            <translation>按场景中计算程序的 limit，三种答案同样处理：%1。释放时间和故障时间不变。</translation>
-        </message>
-        <message>
-            <source>A worker is one core. The formula takes each task on the node that is fastest for it.</source>
-            <translation>一个工作线程对应一个核心。公式按每个任务在最快节点上的耗时计算。</translation>
-        </message>
-        <message>
-            <source>The workload's file records %1 on its own machines.</source>
-            <translation>工作负载文件记录的原机器上的用时为 %1。</translation>
-        </message>
-        <message>
-            <source>A saved run keeps neither processor times nor images.</source>
-            <translation>运行记录不保存处理器时间和图像。</translation>
-        </message>
-        <message>
-            <source>On the scenario's cluster, the stated work takes %1.</source>
-            <translation>在场景中的集群上，给定的计算量需要 %1。</translation>
-        </message>
-        <message numerus="yes">
-            <source>measured at %1 on %Ln core(s)</source>
-            <translation>
-                <numerusform>%1 在 %Ln 个核心上测得</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>this computer was busy: load average %1</source>
-            <translation>当时电脑较忙：平均负载 %1</translation>
-        </message>
-    </context>
-    <context>
-        <name>Draft</name>
-        <message>
-            <source>%1 to %2</source>
-            <translation>%1 至 %2</translation>
-        </message>
-        <message>
-            <source>%1 nodes</source>
-            <translation>%1 个节点</translation>
-        </message>
-        <message>
-            <source>%1 switches</source>
-            <translation>%1 台交换机</translation>
-        </message>
-        <message>
-            <source>%1 racks</source>
-            <translation>%1 个机架</translation>
-        </message>
-        <message>
-            <source>%1 links</source>
-            <translation>%1 条链路</translation>
-        </message>
-        <message>
-            <source>%1 tasks</source>
-            <translation>%1 个任务</translation>
-        </message>
-        <message>
-            <source>%1 edges</source>
-            <translation>%1 条边</translation>
-        </message>
-        <message>
-            <source>%1 items</source>
-            <translation>%1 项</translation>
-        </message>
-    </context>
-    <context>
-        <name>Edits</name>
-        <message>
-            <source>A cluster needs at least one node that computes.</source>
-            <translation>集群至少要有一个计算节点。</translation>
-        </message>
-        <message>
-            <source>A cluster has one storage node, and %1 is it.</source>
-            <translation>集群只能有一个存储节点，现在是 %1。</translation>
-        </message>
-        <message>
-            <source>%1 and %2 are connected already.</source>
-            <translation>%1 与 %2 已经相连。</translation>
-        </message>
-        <message>
-            <source>No rack is called %1.</source>
-            <translation>没有名为 %1 的机架。</translation>
-        </message>
-        <message>
-            <source>Only computing nodes, switches and racks can be copied.</source>
-            <translation>只能复制计算节点、交换机和机架。</translation>
-        </message>
-        <message>
-            <source>A name is one line of text, neither empty nor *.</source>
-            <translation>名称只能有一行，不能为空，也不能是 *。</translation>
-        </message>
-        <message>
-            <source>The name %1 is taken.</source>
-            <translation>名称 %1 已经有了。</translation>
-        </message>
-        <message>
-            <source>The program %1 would have no node left.</source>
-            <translation>这样程序 %1 就没有节点可用了。</translation>
-        </message>
-        <message>
-            <source>That would make a cycle: %1.</source>
-            <translation>这样会形成环：%1。</translation>
-        </message>
-        <message>
-            <source>%1 joins the run later than %2, so %2 cannot wait for it.</source>
-            <translation>%1 比 %2 更晚加入运行，不能作为 %2 的前驱。</translation>
-        </message>
-        <message>
-            <source>A workflow needs at least one task.</source>
-            <translation>工作流至少要有一个任务。</translation>
-        </message>
-    </context>
-    <context>
-        <name>ExampleWords</name>
-        <message>
-            <source>Ten tasks, three processors</source>
-            <translation>十个任务，三个处理器</translation>
-        </message>
-        <message>
-            <source>Every scheduling course draws this graph.</source>
-            <translation>每门调度课都会画这张图。</translation>
-        </message>
-        <message>
-            <source>A node dies</source>
-            <translation>一个节点宕机</translation>
-        </message>
-        <message>
-            <source>Finished work is lost. Which, and who repeats it?</source>
-            <translation>已完成的结果丢了。丢了哪些？谁来重做？</translation>
-        </message>
-        <message>
-            <source>Who is the leader?</source>
-            <translation>谁是领导者？</translation>
-        </message>
-        <message>
-            <source>Raft servers agree on a log while the network splits.</source>
-            <translation>网络分区时，Raft 服务器如何就日志达成一致。</translation>
-        </message>
-        <message>
-            <source>The full uplink</source>
-            <translation>占满的上行链路</translation>
-        </message>
-        <message>
-            <source>A shuffle has to pass the narrow links between racks.</source>
-            <translation>混洗的数据都要经过机架之间的低带宽链路。</translation>
-        </message>
-        <message>
-            <source>Cholesky, four schedulers</source>
-            <translation>Cholesky 与四种调度器</translation>
-        </message>
-        <message>
-            <source>The same work on unlike nodes. How much does the scheduler matter?</source>
-            <translation>同样的任务，速度不同的节点。调度器有多重要？</translation>
-        </message>
-        <message>
-            <source>One slow node</source>
-            <translation>一个慢节点</translation>
-        </message>
-        <message>
-            <source>Everybody waits for it. What would help?</source>
-            <translation>大家都在等它。怎么办？</translation>
-        </message>
-        <message>
-            <source>How news spreads</source>
-            <translation>消息如何传开</translation>
-        </message>
-        <message>
-            <source>Each round, every node that knows tells another.</source>
-            <translation>每一轮，知道消息的节点各告诉另一个节点。</translation>
-        </message>
-        <message>
-            <source>Image recognition</source>
-            <translation>图像识别</translation>
-        </message>
-        <message>
-            <source>A job that this computer can also run for real.</source>
-            <translation>这个作业也能在这台电脑上实际运行。</translation>
-        </message>
-        <message>
-            <source>A mosaic of the sky</source>
-            <translation>拼接天空图</translation>
-        </message>
-        <message>
-            <source>A wide workflow has to pass a narrow waist.</source>
-            <translation>很宽的工作流，中间却只能串行执行。</translation>
-        </message>
-        <message>
-            <source>Does one more node help?</source>
-            <translation>多一个节点有用吗？</translation>
-        </message>
-        <message>
-            <source>Add a node to Graham's example and see.</source>
-            <translation>给 Graham 的例子加一个节点试试。</translation>
-        </message>
-        <message>
-            <source>A cut link</source>
-            <translation>中断的链路</translation>
-        </message>
-        <message>
-            <source>Transfers stand still until it is repaired.</source>
-            <translation>链路恢复之前，传输只能等待。</translation>
-        </message>
-        <message>
-            <source>Shared cores</source>
-            <translation>共用核心</translation>
-        </message>
-        <message>
-            <source>Long and short tasks share the cores of one node.</source>
-            <translation>长任务和短任务共用一个节点的核心。</translation>
-        </message>
-        <message>
-            <source>A scheduler of your own</source>
-            <translation>自己编写调度器</translation>
-        </message>
-        <message>
-            <source>HEFT as a page of Lua, ready to be changed.</source>
-            <translation>用一页 Lua 写成的 HEFT，可以随意修改。</translation>
-        </message>
-        <message>
-            <source>Jobs over several nodes</source>
-            <translation>跨节点作业</translation>
-        </message>
-        <message>
-            <source>A batch job loses a node and goes on from its save point.</source>
-            <translation>批处理作业失去一个节点后，从检查点继续。</translation>
-        </message>
-        <message>
-            <source>A backup for the straggler</source>
-            <translation>为掉队任务启动备份</translation>
-        </message>
-        <message>
-            <source>A slow task is begun again elsewhere. The first to finish wins.</source>
-            <translation>掉队任务在别处再启动一次，以先完成的为准。</translation>
-        </message>
-        <message>
-            <source>A graph that grows</source>
-            <translation>不断增长的任务图</translation>
-        </message>
-        <message>
-            <source>Tasks arrive that the scheduler did not know of.</source>
-            <translation>调度器事先不知道的任务陆续到来。</translation>
-        </message>
-        <message>
-            <source>One cluster for all</source>
-            <translation>共用一个集群</translation>
-        </message>
-        <message>
-            <source>Workloads share the cores, and an urgent one passes them.</source>
-            <translation>多个工作负载共用核心，紧急的优先运行。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln 个任务</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln node(s)</source>
-            <translation>
-                <numerusform>%Ln 个节点</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Export</name>
-        <message>
-            <source>'%1' is not a length from 20 mm to 2000 mm, such as 85 mm, 3.3 in or 1920 px</source>
-            <translation>“%1”不是 20 mm 至 2000 mm 之间的长度；可以写成 85 mm、3.3 in 或 1920 px</translation>
-        </message>
-        <message>
-            <source>%1 × %2 pixels are too many; choose a lower resolution</source>
-            <translation>%1 × %2 像素太多，请降低分辨率</translation>
-        </message>
-    </context>
-    <context>
-        <name>ExportItems</name>
-        <message>
-            <source>The document is still being read, or cannot be.</source>
-            <translation>文档还在读取，或者无法读取。</translation>
-        </message>
-        <message>
-            <source>There is no run yet.</source>
-            <translation>还没有运行结果。</translation>
-        </message>
-        <message>
-            <source>The run is still going on.</source>
-            <translation>运行还在进行。</translation>
-        </message>
-        <message>
-            <source>Pane %1 of the comparison</source>
-            <translation>对比中的窗格 %1</translation>
-        </message>
-        <message>
-            <source>Nothing is in this table now.</source>
-            <translation>这张表现在没有内容。</translation>
-        </message>
-        <message>
-            <source>This view has been closed.</source>
-            <translation>这个视图已关闭。</translation>
-        </message>
-        <message>
-            <source>Window</source>
-            <translation>窗口</translation>
-        </message>
-        <message>
-            <source>Figures</source>
-            <translation>插图</translation>
-        </message>
-        <message>
-            <source>Screenshots</source>
-            <translation>截图</translation>
-        </message>
-        <message>
-            <source>Tables</source>
-            <translation>表格</translation>
-        </message>
-        <message>
-            <source>The run</source>
-            <translation>运行结果</translation>
-        </message>
-        <message>
-            <source>The workload</source>
-            <translation>工作负载</translation>
-        </message>
-        <message>
-            <source>The platform</source>
-            <translation>平台</translation>
-        </message>
-    </context>
-    <context>
-        <name>FailureReader</name>
-        <message>
-            <source>“%1” is neither a name in this scenario nor a number with a unit.</source>
-            <translation>“%1”既不是这个场景里的名字，也不是带单位的数。</translation>
-        </message>
-        <message>
-            <source>It is not clear what “%1” means here.</source>
-            <translation>不清楚这里的“%1”指什么。</translation>
-        </message>
-        <message>
-            <source>Say what happens: a node fails or slows down, a link is cut, the network splits, or messages are lost.</source>
-            <translation>请说明发生了什么：节点故障或变慢、链路中断、网络分区，或者消息丢失。</translation>
-        </message>
-        <message>
-            <source>“%1” is out of range.</source>
-            <translation>“%1”超出了范围。</translation>
-        </message>
-        <message>
-            <source>It must end after it begins.</source>
-            <translation>结束时刻必须晚于起始时刻。</translation>
-        </message>
-        <message>
-            <source>Say which node, by its name.</source>
-            <translation>请写出节点的名字。</translation>
-        </message>
-        <message>
-            <source>Say which link, by its name.</source>
-            <translation>请写出链路的名字。</translation>
-        </message>
-        <message>
-            <source>Say when, such as “at 10 s” or “every 3 days”.</source>
-            <translation>请说明时间，例如“在 10 秒时”或“每 3 天”。</translation>
-        </message>
-        <message>
-            <source>Say how much, such as “4 times slower”.</source>
-            <translation>请说明慢多少，例如“速度降为 1/4”。</translation>
-        </message>
-        <message>
-            <source>Name two groups or more, such as n0, n1 | n2, n3.</source>
-            <translation>请至少写出两组节点，例如 n0, n1 | n2, n3。</translation>
-        </message>
-        <message>
-            <source>This scenario has no programs that send messages.</source>
-            <translation>这个场景里没有发送消息的程序。</translation>
-        </message>
-        <message>
-            <source>Say how many or how late: “5% of messages are lost”, “messages are 20 ms late”.</source>
-            <translation>请说明比例或延迟，例如“5% 的消息丢失”“消息延迟 20 毫秒”。</translation>
-        </message>
-        <message>
-            <source>Say how often, such as “retry 3 times”.</source>
-            <translation>请说明次数，例如“重试 3 次”。</translation>
-        </message>
-        <message>
-            <source>Only transfers time out: “a transfer times out after 30 s”.</source>
-            <translation>只有传输会超时，例如“传输 30 秒后超时”。</translation>
-        </message>
-    </context>
-    <context>
-        <name>FailureWords</name>
-        <message>
-            <source>%1 fails every %2 on average, back after %3</source>
-            <translation>%1 平均每 %2 故障一次，%3 后恢复</translation>
-        </message>
-        <message>
-            <source>%1 fails every %2 on average and is %3 back</source>
-            <translation>%1 平均每 %2 故障一次，%3 恢复</translation>
-        </message>
-        <message>
-            <source>Node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Each node</source>
-            <translation>每个节点</translation>
-        </message>
-        <message>
-            <source>never</source>
-            <translation>不再</translation>
-        </message>
-        <message>
-            <source>%1 crashes at %2 and is %3 back</source>
-            <translation>%1 在 %2 时崩溃，%3 恢复</translation>
-        </message>
-        <message>
-            <source>%1 crashes at %2, back after %3</source>
-            <translation>%1 在 %2 时崩溃，%3 后恢复</translation>
-        </message>
-        <message>
-            <source>%1 is %2 times slower from %3 for %4</source>
-            <translation>%1 自 %3 起速度降为 1/%2，持续 %4</translation>
-        </message>
-        <message>
-            <source>ever</source>
-            <translation>到最后</translation>
-        </message>
-        <message>
-            <source>%1 is cut every %2 on average, back after %3</source>
-            <translation>%1 平均每 %2 中断一次，%3 后恢复</translation>
-        </message>
-        <message>
-            <source>%1 is cut every %2 on average and is %3 back</source>
-            <translation>%1 平均每 %2 中断一次，%3 恢复</translation>
-        </message>
-        <message>
-            <source>Link</source>
-            <translation>链路</translation>
-        </message>
-        <message>
-            <source>Each link</source>
-            <translation>每条链路</translation>
-        </message>
-        <message>
-            <source>Link %1 is cut at %2 and is %3 back</source>
-            <translation>链路 %1 在 %2 时中断，%3 恢复</translation>
-        </message>
-        <message>
-            <source>Link %1 is cut at %2, back after %3</source>
-            <translation>链路 %1 在 %2 时中断，%3 后恢复</translation>
-        </message>
-        <message>
-            <source>Groups</source>
-            <translation>分组</translation>
-        </message>
-        <message>
-            <source>Name two groups or more, such as n0, n1 | n2, n3.</source>
-            <translation>请至少写出两组节点，例如 n0, n1 | n2, n3。</translation>
-        </message>
-        <message>
-            <source>both ways</source>
-            <translation>双向不通</translation>
-        </message>
-        <message>
-            <source>one way, from the first group</source>
-            <translation>单向不通：第一组发不出去</translation>
-        </message>
-        <message>
-            <source>Direction</source>
-            <translation>方向</translation>
-        </message>
-        <message>
-            <source>The network splits into %1 at %2 for %3, %4</source>
-            <translation>网络在 %2 时分成 %1，持续 %3，%4</translation>
-        </message>
-        <message>
-            <source>Of the messages from %1 to %2, %3 are lost and %4 arrive twice; all are delayed by %5 plus up to %6. This holds from %7 for %8 and for %9 messages</source>
-            <translation>%1 发给 %2 的消息中，%3 丢失，%4 重复；全部延迟 %5，另加至多 %6。自 %7 起持续 %8，影响 %9 条消息</translation>
-        </message>
-        <message>
-            <source>Sender</source>
-            <translation>发送方</translation>
-        </message>
-        <message>
-            <source>anyone</source>
-            <translation>任何进程</translation>
-        </message>
-        <message>
-            <source>Receiver</source>
-            <translation>接收方</translation>
-        </message>
-        <message>
-            <source>all</source>
-            <translation>每一</translation>
-        </message>
-        <message>
-            <source>Nodes fail now and then</source>
-            <translation>节点随机故障</translation>
-        </message>
-        <message>
-            <source>A node crashes</source>
-            <translation>节点崩溃</translation>
-        </message>
-        <message>
-            <source>A node slows down</source>
-            <translation>节点变慢</translation>
-        </message>
-        <message>
-            <source>Links fail now and then</source>
-            <translation>链路随机中断</translation>
-        </message>
-        <message>
-            <source>A link is cut</source>
-            <translation>链路中断</translation>
-        </message>
-        <message>
-            <source>The network splits</source>
-            <translation>网络分区</translation>
-        </message>
-        <message>
-            <source>Messages are lost or late</source>
-            <translation>消息丢失或延迟</translation>
-        </message>
-        <message>
-            <source>A task that fails gets %1 attempts; the first retry waits %2, each further one %3 times as long</source>
-            <translation>失败的任务最多尝试 %1 次；首次重试前等待 %2，之后的等待是前一回的 %3 倍</translation>
-        </message>
-        <message>
-            <source>A stalled transfer is given up after %1</source>
-            <translation>传输停滞 %1 后放弃</translation>
-        </message>
-    </context>
-    <context>
-        <name>FaultMarks</name>
-        <message>
-            <source>%1 crashes at %2</source>
-            <translation>%1 在 %2 时崩溃</translation>
-        </message>
-        <message>
-            <source>%1 pauses at %2</source>
-            <translation>%1 在 %2 时暂停</translation>
-        </message>
-        <message>
-            <source>%1 slows down at %2</source>
-            <translation>%1 在 %2 时变慢</translation>
-        </message>
-        <message>
-            <source>link %1 is cut at %2</source>
-            <translation>链路 %1 在 %2 时中断</translation>
-        </message>
-    </context>
-    <context>
-        <name>FieldWords</name>
-        <message>
-            <source>Write a time, such as 20 ms, 30 min or 3 days.</source>
-            <translation>请输入时间，例如 20 ms、30 分钟或 3 天。</translation>
-        </message>
-        <message>
-            <source>Write a size, such as 64 MB or 2 GiB.</source>
-            <translation>请输入数据量，例如 64 MB 或 2 GiB。</translation>
-        </message>
-        <message>
-            <source>Write a bandwidth, such as 10 Gbit/s or 125 MB/s.</source>
-            <translation>请输入带宽，例如 10 Gbit/s 或 125 MB/s。</translation>
-        </message>
-        <message>
-            <source>Write a speed, such as 2 Gflop/s.</source>
-            <translation>请输入速度，例如 2 Gflop/s。</translation>
-        </message>
-        <message>
-            <source>Write an amount of work, such as 5 Gflop.</source>
-            <translation>请输入计算量，例如 5 Gflop。</translation>
-        </message>
-        <message>
-            <source>Write a number, such as 4 or 1.5.</source>
-            <translation>请输入一个数，例如 4 或 1.5。</translation>
-        </message>
-        <message>
-            <source>%1 %</source>
-            <translation>%1%</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n day(s)</source>
-            <translation>
-                <numerusform>%n 天</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Write a whole number.</source>
-            <translation>请输入整数。</translation>
-        </message>
-        <message>
-            <source>It must be more than 0.</source>
-            <translation>必须大于 0。</translation>
-        </message>
-        <message>
-            <source>It must be at least %1.</source>
-            <translation>不能小于 %1。</translation>
-        </message>
-        <message>
-            <source>It must be at most %1.</source>
-            <translation>不能大于 %1。</translation>
-        </message>
-    </context>
-    <context>
-        <name>FigureSheet</name>
-        <message>
-            <source>The text is too large for a figure of this width.</source>
-            <translation>对这个宽度的插图来说，字号太大。</translation>
-        </message>
-        <message>
-            <source>The text is too small for a figure of this size.</source>
-            <translation>对这个尺寸的插图来说，字号太小。</translation>
-        </message>
-        <message>
-            <source>This figure has nothing to show now.</source>
-            <translation>这幅插图目前没有内容。</translation>
-        </message>
-    </context>
-    <context>
-        <name>FileFilters</name>
-        <message>
-            <source>All files</source>
-            <translation>所有文件</translation>
-        </message>
-        <message>
-            <source>SimGrid platforms</source>
-            <translation>SimGrid 平台</translation>
-        </message>
-        <message>
-            <source>Clusterloom platforms</source>
-            <translation>Clusterloom 平台</translation>
-        </message>
-        <message>
-            <source>Logs in the Standard Workload Format</source>
-            <translation>标准工作负载格式（SWF）的作业日志</translation>
-        </message>
-        <message>
-            <source>Alibaba batch tasks</source>
-            <translation>阿里巴巴批处理任务</translation>
-        </message>
-        <message>
-            <source>Spark event logs</source>
-            <translation>Spark 事件日志</translation>
-        </message>
-        <message>
-            <source>Dask task streams and Chrome traces</source>
-            <translation>Dask 任务流和 Chrome 跟踪文件</translation>
-        </message>
-        <message>
-            <source>Everything that can be opened</source>
-            <translation>所有可以打开的文件</translation>
-        </message>
-        <message>
-            <source>Scenarios</source>
-            <translation>场景</translation>
-        </message>
-        <message>
-            <source>Saved runs</source>
-            <translation>运行记录</translation>
-        </message>
-        <message>
-            <source>Lessons</source>
-            <translation>课程</translation>
-        </message>
-        <message>
-            <source>Spreadsheets of tasks</source>
-            <translation>任务电子表格</translation>
-        </message>
-        <message>
-            <source>WfFormat workflows</source>
-            <translation>WfFormat 工作流</translation>
-        </message>
-        <message>
-            <source>Pegasus workflows</source>
-            <translation>Pegasus 工作流</translation>
-        </message>
-        <message>
-            <source>Task graphs in DOT</source>
-            <translation>DOT 任务图</translation>
-        </message>
-        <message>
-            <source>Task graphs in GraphML</source>
-            <translation>GraphML 任务图</translation>
-        </message>
-        <message>
-            <source>Standard Task Graphs</source>
-            <translation>标准任务图（STG）</translation>
-        </message>
-        <message>
-            <source>Workflows of the Cloud Workflow Simulator</source>
-            <translation>Cloud Workflow Simulator 工作流</translation>
-        </message>
-        <message>
-            <source>Task lists</source>
-            <translation>任务列表</translation>
-        </message>
-        <message>
-            <source>Schedulers' scripts</source>
-            <translation>调度器脚本</translation>
-        </message>
-        <message>
-            <source>Job logs</source>
-            <translation>作业日志</translation>
-        </message>
-        <message>
-            <source>Platforms</source>
-            <translation>平台</translation>
-        </message>
-    </context>
-    <context>
-        <name>ImportText</name>
-        <message>
-            <source>nothing</source>
-            <translation>无</translation>
-        </message>
-        <message>
-            <source>Read</source>
-            <translation>读取</translation>
-        </message>
-        <message>
-            <source>Assumed</source>
-            <translation>假设</translation>
-        </message>
-        <message>
-            <source>Dropped</source>
-            <translation>舍弃</translation>
-        </message>
-        <message>
-            <source>format: %1</source>
-            <translation>格式：%1</translation>
-        </message>
-        <message>
-            <source>%1 (first: %2)</source>
-            <translation>%1（第一个：%2）</translation>
-        </message>
-        <message>
-            <source>and %1 more</source>
-            <translation>另有 %1 条</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n task(s)</source>
-            <translation>
-                <numerusform>%n 个任务</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n dependency(ies)</source>
-            <translation>
-                <numerusform>%n 个依赖</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n data object(s)</source>
-            <translation>
-                <numerusform>%n 个数据对象</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>recorded makespan %1</source>
-            <translation>记录的完工时间为 %1</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n recorded machine(s)</source>
-            <translation>
-                <numerusform>记录了 %n 台机器</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>LessonCard</name>
-        <message>
-            <source>%1 min</source>
-            <translation>%1 分钟</translation>
-        </message>
-        <message>
-            <source>✓ done</source>
-            <translation>✓ 已学完</translation>
-        </message>
-        <message>
-            <source>step %1 of %2</source>
-            <translation>第 %1 步，共 %2 步</translation>
-        </message>
-        <message>
-            <source>▶ Go on</source>
-            <translation>▶ 继续</translation>
-        </message>
-    </context>
-    <context>
-        <name>MessageFate</name>
-        <message>
-            <source>this message had been lost</source>
-            <translation>这条消息丢失了</translation>
-        </message>
-        <message>
-            <source>a message to %1 is lost</source>
-            <translation>发给 %1 的一条消息丢失</translation>
-        </message>
-        <message>
-            <source>this message had arrived</source>
-            <translation>这条消息到达了</translation>
-        </message>
-        <message>
-            <source>a message to %1 arrives</source>
-            <translation>发给 %1 的一条消息到达</translation>
-        </message>
-        <message>
-            <source>the network had not been cut</source>
-            <translation>网络没有分区</translation>
-        </message>
-        <message>
-            <source>the network is not cut</source>
-            <translation>网络不分区</translation>
-        </message>
-        <message>
-            <source>%1 had not crashed</source>
-            <translation>%1 没有崩溃</translation>
-        </message>
-        <message>
-            <source>%1 does not crash</source>
-            <translation>%1 不崩溃</translation>
-        </message>
-    </context>
-    <context>
-        <name>MomentSentence</name>
-        <message numerus="yes">
-            <source>%1 down.</source>
-            <translation>
-                <numerusform>%1 宕机。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>%1 of them</source>
-            <translation>%1 个</translation>
-        </message>
-        <message>
-            <source>Nobody leads.</source>
-            <translation>没有领导者。</translation>
-        </message>
-        <message>
-            <source>Nobody leads; %1 would like to.</source>
-            <translation>没有领导者；%1 正在竞选。</translation>
-        </message>
-        <message>
-            <source>%1 leads, in term %2.</source>
-            <translation>%1 是第 %2 任期的领导者。</translation>
-        </message>
-        <message>
-            <source>%1 still believes that it leads, in term %2.</source>
-            <translation>%1 仍以为自己是领导者（第 %2 任期）。</translation>
-        </message>
-        <message>
-            <source>%1 of %2 %3</source>
-            <translation>%3 %1/%2</translation>
-        </message>
-        <message>
-            <source>%1.</source>
-            <translation>%1。</translation>
-        </message>
-    </context>
-    <context>
-        <name>NodeRows</name>
-        <message numerus="yes">
-            <source>%Ln node(s)</source>
-            <translation>
-                <numerusform>%Ln 个节点</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>other run only</source>
-            <translation>仅另一次运行</translation>
-        </message>
-        <message>
-            <source>no rack</source>
-            <translation>无机架</translation>
-        </message>
-        <message>
-            <source>%1 grouped by rack; height: share of busy cores</source>
-            <translation>%1，按机架分组；高度表示忙碌核心的比例</translation>
-        </message>
-        <message>
-            <source>%1 in groups; height: share of busy cores</source>
-            <translation>%1，分组显示；高度表示忙碌核心的比例</translation>
-        </message>
-    </context>
-    <context>
-        <name>NumberNames</name>
-        <message>
-            <source>nodes</source>
-            <translation>节点数</translation>
-        </message>
-        <message>
-            <source>racks</source>
-            <translation>机架数</translation>
-        </message>
-        <message>
-            <source>cores</source>
-            <translation>核数</translation>
-        </message>
-        <message>
-            <source>speed</source>
-            <translation>速度</translation>
-        </message>
-        <message>
-            <source>memory</source>
-            <translation>内存</translation>
-        </message>
-        <message>
-            <source>bandwidth</source>
-            <translation>带宽</translation>
-        </message>
-        <message>
-            <source>latency</source>
-            <translation>延迟</translation>
-        </message>
-        <message>
-            <source>tasks</source>
-            <translation>任务数</translation>
-        </message>
-        <message>
-            <source>images</source>
-            <translation>图像数</translation>
-        </message>
-        <message>
-            <source>partitions</source>
-            <translation>分区数</translation>
-        </message>
-        <message>
-            <source>bytes</source>
-            <translation>数据量</translation>
-        </message>
-        <message>
-            <source>width</source>
-            <translation>宽度</translation>
-        </message>
-        <message>
-            <source>stages</source>
-            <translation>阶段数</translation>
-        </message>
-        <message>
-            <source>load</source>
-            <translation>负载</translation>
-        </message>
-        <message>
-            <source>pieces</source>
-            <translation>分块数</translation>
-        </message>
-        <message>
-            <source>work</source>
-            <translation>计算量</translation>
-        </message>
-        <message>
-            <source>time of point %1</source>
-            <translation>第 %1 个点的时刻</translation>
-        </message>
-        <message>
-            <source>value of point %1</source>
-            <translation>第 %1 个点的值</translation>
-        </message>
-        <message>
-            <source>repeats after</source>
-            <translation>重复间隔</translation>
-        </message>
-        <message>
-            <source>devices</source>
-            <translation>设备数</translation>
-        </message>
-        <message>
-            <source>setup time</source>
-            <translation>准备时间</translation>
-        </message>
-        <message>
-            <source>disk %1</source>
-            <translation>磁盘 %1</translation>
-        </message>
-        <message>
-            <source>read bandwidth</source>
-            <translation>读带宽</translation>
-        </message>
-        <message>
-            <source>write bandwidth</source>
-            <translation>写带宽</translation>
-        </message>
-        <message>
-            <source>penalty for concurrent access</source>
-            <translation>并发访问的损耗</translation>
-        </message>
-        <message>
-            <source>state</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>All links</source>
-            <translation>所有链路</translation>
-        </message>
-        <message>
-            <source>Link %1</source>
-            <translation>链路 %1</translation>
-        </message>
-        <message>
-            <source>bandwidth back</source>
-            <translation>反向带宽</translation>
-        </message>
-        <message>
-            <source>Node %1</source>
-            <translation>节点 %1</translation>
-        </message>
-        <message>
-            <source>runtime on %1</source>
-            <translation>在 %1 上的运行时间</translation>
-        </message>
-        <message>
-            <source>release time</source>
-            <translation>释放时间</translation>
-        </message>
-        <message>
-            <source>priority</source>
-            <translation>优先级</translation>
-        </message>
-        <message>
-            <source>parts</source>
-            <translation>份数</translation>
-        </message>
-        <message>
-            <source>serial fraction</source>
-            <translation>串行比例</translation>
-        </message>
-        <message numerus="yes">
-            <source>efficiency on %n core(s)</source>
-            <translation>
-                <numerusform>用 %n 个核心时的效率</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>time between checkpoints</source>
-            <translation>检查点间隔</translation>
-        </message>
-        <message>
-            <source>time for a checkpoint</source>
-            <translation>检查点耗时</translation>
-        </message>
-        <message>
-            <source>size of a checkpoint</source>
-            <translation>检查点大小</translation>
-        </message>
-        <message>
-            <source>Workflow</source>
-            <translation>工作流</translation>
-        </message>
-        <message>
-            <source>factor of all sizes</source>
-            <translation>所有数据量的倍数</translation>
-        </message>
-        <message>
-            <source>size where none is stated</source>
-            <translation>未写明时的数据量</translation>
-        </message>
-        <message>
-            <source>cores where none are stated</source>
-            <translation>未写明时的核数</translation>
-        </message>
-        <message>
-            <source>runtime where none is stated</source>
-            <translation>未写明时的运行时间</translation>
-        </message>
-        <message>
-            <source>Task %1</source>
-            <translation>任务 %1</translation>
-        </message>
-        <message>
-            <source>Edge %1 → %2</source>
-            <translation>边 %1 → %2</translation>
-        </message>
-        <message>
-            <source>size</source>
-            <translation>数据量</translation>
-        </message>
-        <message>
-            <source>File %1</source>
-            <translation>文件 %1</translation>
-        </message>
-        <message>
-            <source>submission time</source>
-            <translation>提交时间</translation>
-        </message>
-        <message>
-            <source>Backup copy after this many expected runtimes</source>
-            <translation>用时达到预期的几倍后启动备份任务</translation>
-        </message>
-        <message>
-            <source>Scheduler</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>delay of reports</source>
-            <translation>汇报的延迟</translation>
-        </message>
-        <message>
-            <source>delay of orders</source>
-            <translation>指令的延迟</translation>
-        </message>
-        <message>
-            <source>time for a decision</source>
-            <translation>每次决策的耗时</translation>
-        </message>
-        <message>
-            <source>time to start a task</source>
-            <translation>启动任务的耗时</translation>
-        </message>
-        <message>
-            <source>time to start a transfer</source>
-            <translation>启动传输的耗时</translation>
-        </message>
-        <message>
-            <source>time until a successor takes over</source>
-            <translation>后继调度器接管所需时间</translation>
-        </message>
-        <message>
-            <source>start time</source>
-            <translation>起始时刻</translation>
-        </message>
-        <message>
-            <source>time to repair</source>
-            <translation>修复时间</translation>
-        </message>
-        <message>
-            <source>mean time to failure</source>
-            <translation>平均无故障时间</translation>
-        </message>
-        <message>
-            <source>mean time to repair</source>
-            <translation>平均修复时间</translation>
-        </message>
-        <message>
-            <source>duration</source>
-            <translation>持续时间</translation>
-        </message>
-        <message>
-            <source>All nodes</source>
-            <translation>所有节点</translation>
-        </message>
-        <message>
-            <source>Crash of %1</source>
-            <translation>%1 崩溃</translation>
-        </message>
-        <message>
-            <source>Slowdown of %1</source>
-            <translation>%1 变慢</translation>
-        </message>
-        <message>
-            <source>factor</source>
-            <translation>倍数</translation>
-        </message>
-        <message>
-            <source>Cut of %1</source>
-            <translation>%1 中断</translation>
-        </message>
-        <message>
-            <source>Partition %1</source>
-            <translation>网络分区 %1</translation>
-        </message>
-        <message>
-            <source>Message fault %1</source>
-            <translation>消息故障 %1</translation>
-        </message>
-        <message>
-            <source>share lost</source>
-            <translation>丢失比例</translation>
-        </message>
-        <message>
-            <source>share duplicated</source>
-            <translation>重复比例</translation>
-        </message>
-        <message>
-            <source>delay</source>
-            <translation>延迟</translation>
-        </message>
-        <message>
-            <source>jitter</source>
-            <translation>抖动</translation>
-        </message>
-        <message>
-            <source>most messages</source>
-            <translation>消息数上限</translation>
-        </message>
-        <message>
-            <source>Timeout of a stalled transfer</source>
-            <translation>传输停滞的超时时间</translation>
-        </message>
-        <message>
-            <source>time of input %1</source>
-            <translation>第 %1 个输入的时刻</translation>
-        </message>
-        <message>
-            <source>Cluster</source>
-            <translation>集群</translation>
-        </message>
-        <message>
-            <source>most cores</source>
-            <translation>核数上限</translation>
-        </message>
-        <message>
-            <source>Program %1</source>
-            <translation>程序 %1</translation>
-        </message>
-        <message>
-            <source>Retries</source>
-            <translation>重试</translation>
-        </message>
-        <message>
-            <source>attempts</source>
-            <translation>尝试次数</translation>
-        </message>
-        <message>
-            <source>first wait</source>
-            <translation>首次等待时间</translation>
-        </message>
-        <message>
-            <source>growth of the wait</source>
-            <translation>等待时间的增长倍数</translation>
-        </message>
-        <message>
-            <source>Age of what the scheduler sees</source>
-            <translation>调度器所见状态的滞后</translation>
-        </message>
-        <message>
-            <source>Estimates</source>
-            <translation>耗时估计</translation>
-        </message>
-        <message>
-            <source>Network</source>
-            <translation>网络</translation>
-        </message>
-        <message>
-            <source>Sharing of cores</source>
-            <translation>核心共享</translation>
-        </message>
-        <message>
-            <source>End of the run</source>
-            <translation>运行的结束时刻</translation>
-        </message>
-        <message>
-            <source>Seed</source>
-            <translation>种子</translation>
-        </message>
-        <message>
-            <source>Real run</source>
-            <translation>实际运行</translation>
-        </message>
-        <message>
-            <source>worker threads</source>
-            <translation>工作线程数</translation>
-        </message>
-    </context>
-    <context>
-        <name>PlanFigures</name>
-        <message>
-            <source>Usually done</source>
-            <translation>通常用时</translation>
-        </message>
-        <message>
-            <source>19 of 20 by</source>
-            <translation>95% 分位数</translation>
-        </message>
-        <message>
-            <source>In time</source>
-            <translation>按时完成</translation>
-        </message>
-        <message>
-            <source>A night</source>
-            <translation>每晚费用</translation>
-        </message>
-        <message>
-            <source>When the job is done</source>
-            <translation>作业何时完成</translation>
-        </message>
-        <message>
-            <source>every night alike</source>
-            <translation>每晚都一样</translation>
-        </message>
-        <message>
-            <source>band: 9 of 10 nights; dark band: every second night; dots: the median</source>
-            <translation>浅色带：九成夜晚；深色带：一半夜晚；圆点：中位数</translation>
-        </message>
-        <message>
-            <source>What a night costs</source>
-            <translation>每晚的费用</translation>
-        </message>
-        <message>
-            <source>at %1 for a node and hour</source>
-            <translation>每个节点每小时 %1</translation>
-        </message>
-        <message>
-            <source>must be done within %1</source>
-            <translation>须在 %1 内完成</translation>
-        </message>
-        <message>
-            <source>%1; ×: most nights do not finish</source>
-            <translation>%1；×：多数夜晚跑不完</translation>
-        </message>
-        <message>
-            <source>When the job is usually done</source>
-            <translation>作业通常何时完成</translation>
-        </message>
-        <message>
-            <source>bold on blue: within %1 in at least %2 of nights</source>
-            <translation>蓝底粗体：至少 %2 的夜晚在 %1 内完成</translation>
-        </message>
-        <message>
-            <source>no size tried</source>
-            <translation>试过的都不够</translation>
-        </message>
-        <message>
-            <source>%1 of %2</source>
-            <translation>%1/%2 晚</translation>
-        </message>
-        <message>
-            <source>A node fails</source>
-            <translation>节点故障频率</translation>
-        </message>
-        <message>
-            <source>Enough</source>
-            <translation>所需规模</translation>
-        </message>
-        <message>
-            <source>%1 with</source>
-            <translation>%1，链路带宽</translation>
-        </message>
-    </context>
-    <context>
-        <name>PlanText</name>
-        <message>
-            <source>Nodes</source>
-            <translation>节点数</translation>
-        </message>
-        <message>
-            <source>Links</source>
-            <translation>链路</translation>
-        </message>
-        <message>
-            <source>A node fails every</source>
-            <translation>平均无故障时间</translation>
-        </message>
-        <message>
-            <source>Scheduler</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>links of %1</source>
-            <translation>%1 的链路</translation>
-        </message>
-        <message>
-            <source>each node failing every %1</source>
-            <translation>每个节点每 %1 故障一次</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n 个节点</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>every %1</source>
-            <translation>每 %1 一次</translation>
-        </message>
-        <message>
-            <source>never</source>
-            <translation>永不</translation>
-        </message>
-        <message>
-            <source>%1, today on %2, %3 in all</source>
-            <translation>%1，现有 %2，共 %3</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n task(s)</source>
-            <translation>
-                <numerusform>%n 个任务</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n core(s)</source>
-            <translation>
-                <numerusform>%n 个核心</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>With %1 the job cannot run.</source>
-            <translation>%1：作业无法运行。</translation>
-        </message>
-        <message>
-            <source>With %1 no night finishes.</source>
-            <translation>%1：没有一晚能跑完。</translation>
-        </message>
-        <message>
-            <source>With %1 the job is done within %2 in %3 of nights, for %4 a night.</source>
-            <translation>%1：%3 的夜晚能在 %2 内完成，每晚 %4。</translation>
-        </message>
-        <message>
-            <source>%1 of %2 nights do not finish: %3</source>
-            <translation>%2 晚中有 %1 晚跑不完：%3</translation>
-        </message>
-        <message>
-            <source>It takes %1.</source>
-            <translation>用时 %1。</translation>
-        </message>
-        <message>
-            <source>It usually takes %1; 19 of 20 nights take at most %2.</source>
-            <translation>通常用时 %1；每 20 晚有 19 晚不超过 %2。</translation>
-        </message>
-        <message>
-            <source>No number of nodes finishes within %1.</source>
-            <translation>节点再多也无法在 %1 内完成。</translation>
-        </message>
-        <message>
-            <source>The longest chain of tasks that wait for each other takes %1. Only shorter tasks or faster cores help.</source>
-            <translation>最长的一条任务依赖链就要 %1。只能缩短任务或换更快的核心。</translation>
-        </message>
-        <message>
-            <source>No size up to %1 is enough.</source>
-            <translation>试到 %1 仍然不够。</translation>
-        </message>
-        <message>
-            <source>Nothing that was tried is enough.</source>
-            <translation>试过的方案都不够。</translation>
-        </message>
-        <message>
-            <source>Even with %1, %2 of %3 nights are late.</source>
-            <translation>即使是 %1，%3 晚中也有 %2 晚超时。</translation>
-        </message>
-        <message>
-            <source>With links of %1, %2 of nights are in time.</source>
-            <translation>改用 %1 的链路，%2 的夜晚能按时完成。</translation>
-        </message>
-        <message>
-            <source>With %1 it takes %2.</source>
-            <translation>若为 %1，用时 %2。</translation>
-        </message>
-        <message>
-            <source>With %1, %2 of %3 nights are late.</source>
-            <translation>若为 %1，%3 晚中有 %2 晚超时。</translation>
-        </message>
-        <message>
-            <source>Fewer nodes were not tried.</source>
-            <translation>没有试过更少的节点。</translation>
-        </message>
-        <message>
-            <source>%1 are done sooner and cost less: %2 a night.</source>
-            <translation>%1 完成得更早，费用也更低：每晚 %2。</translation>
-        </message>
-        <message>
-            <source>Beyond %1, no size tried gains over 5 %.</source>
-            <translation>超过 %1 后，试过的规模最多再快 5%。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n node(s) finish within %1 in %2 of nights, %3 a night.</source>
-            <translation>
-                <numerusform>用 %n 个节点，%2 的夜晚能在 %1 内完成，每晚 %3。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>So far: %1</source>
-            <translation>目前来看：%1</translation>
-        </message>
-        <message>
-            <source>%1 nights simulated</source>
-            <translation>已仿真 %1 晚</translation>
-        </message>
-        <message>
-            <source>%1 for each column, all alike: nothing fails at random.</source>
-            <translation>每列 %1 晚，结果都一样：没有随机故障。</translation>
-        </message>
-        <message>
-            <source>%1 for each column. With %2 the share in time lies between %3 and %4 (95 % interval).</source>
-            <translation>每列 %1 晚。%2：按时完成的比例在 %3 到 %4 之间（95% 置信区间）。</translation>
-        </message>
-        <message>
-            <source>Durations in a file count for cores of 1 Gflop/s; these have %1.</source>
-            <translation>文件中的耗时按 1 Gflop/s 的核心计；这些核心的速度是 %1。</translation>
-        </message>
-        <message>
-            <source>Memory is taken to be unlimited; a task needs up to %1.</source>
-            <translation>内存按不限计算；单个任务最多需要 %1。</translation>
-        </message>
-        <message>
-            <source>Transfers take the shortest routes, not this cluster's own.</source>
-            <translation>传输走最短路径，而不是这个集群自己的路由。</translation>
-        </message>
-        <message>
-            <source>A node has %1 and %2.</source>
-            <translation>每个节点有 %1，内存 %2。</translation>
-        </message>
-        <message>
-            <source>A node has %1.</source>
-            <translation>每个节点有 %1。</translation>
-        </message>
-        <message>
-            <source>Job</source>
-            <translation>作业</translation>
-        </message>
-        <message>
-            <source>It must be done within %1 in at least %2 of nights.</source>
-            <translation>至少 %2 的夜晚须在 %1 内完成。</translation>
-        </message>
-        <message>
-            <source>A node costs %1 an hour and is paid until the job is done.</source>
-            <translation>每个节点每小时 %1，计费到作业完成为止。</translation>
-        </message>
-        <message>
-            <source>Added nodes repeat today's, with their failure rates. A crash at a stated time is not repeated.</source>
-            <translation>新增节点与现有节点相同，故障率也相同；指定时刻的崩溃不重复。</translation>
-        </message>
-        <message>
-            <source>Random failures of every node</source>
-            <translation>每个节点的随机故障</translation>
-        </message>
-        <message>
-            <source>Mean time to repair</source>
-            <translation>平均修复时间</translation>
-        </message>
-        <message>
-            <source>Simulated by Clusterloom %1 with the network model %2, seeds %3 to %4.</source>
-            <translation>由 Clusterloom %1 仿真，网络模型 %2，随机种子 %3 至 %4。</translation>
-        </message>
-        <message>
-            <source>save the scenario under this name first</source>
-            <translation>请先用这个名字保存场景</translation>
-        </message>
-    </context>
-    <context>
-        <name>ProcessRows</name>
-        <message>
-            <source>lost</source>
-            <translation>丢失</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n more</source>
-            <translation>
-                <numerusform>另外 %n 个</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>the network is cut</source>
-            <translation>网络已分区</translation>
-        </message>
-        <message>
-            <source>still believes that it leads</source>
-            <translation>仍以为自己是领导者</translation>
-        </message>
-        <message>
-            <source>sent at %1, lost at %2: %3</source>
-            <translation>%1 发出，%2 丢失：%3</translation>
-        </message>
-        <message>
-            <source>sent at %1, still on its way when the run ended</source>
-            <translation>%1 发出，运行结束时仍在途中</translation>
-        </message>
-        <message>
-            <source>sent at %1, took %2</source>
-            <translation>%1 发出，历时 %2</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln message(s) sent</source>
-            <translation>
-                <numerusform>发送 %Ln 条消息</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln message(s) lost</source>
-            <translation>
-                <numerusform>丢失 %Ln 条消息</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln change(s) of state</source>
-            <translation>
-                <numerusform>状态变化 %Ln 次</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>RealFields</name>
-        <message>
-            <source>kernel %1</source>
-            <translation>计算程序 %1</translation>
-        </message>
-        <message>
-            <source>automatic</source>
-            <translation>自动</translation>
-        </message>
-        <message>
-            <source>Threads of the real run. Automatic: as many as the cluster has cores, at most as many as this computer.</source>
-            <translation>实际运行的线程数。自动：等于集群的核数，但不超过这台电脑的核数。</translation>
-        </message>
-        <message>
-            <source>workers %1</source>
-            <translation>工作线程 %1</translation>
-        </message>
-        <message>
-            <source>Spin</source>
-            <translation>空转</translation>
-        </message>
-        <message>
-            <source>Matrix products</source>
-            <translation>矩阵乘法</translation>
-        </message>
-        <message>
-            <source>Digits</source>
-            <translation>手写数字</translation>
-        </message>
-        <message>
-            <source>As in the scenario</source>
-            <translation>按场景设置</translation>
-        </message>
-    </context>
-    <context>
-        <name>RecordText</name>
-        <message>
-            <source>ready</source>
-            <translation>就绪</translation>
-        </message>
-        <message>
-            <source>placed</source>
-            <translation>已分配</translation>
-        </message>
-        <message>
-            <source>transfer begins</source>
-            <translation>传输开始</translation>
-        </message>
-        <message>
-            <source>transfer arrives</source>
-            <translation>传输到达</translation>
-        </message>
-        <message>
-            <source>transfer lost</source>
-            <translation>传输中断</translation>
-        </message>
-        <message>
-            <source>start</source>
-            <translation>开始</translation>
-        </message>
-        <message>
-            <source>finish</source>
-            <translation>完成</translation>
-        </message>
-        <message>
-            <source>attempt fails</source>
-            <translation>尝试失败</translation>
-        </message>
-        <message>
-            <source>again</source>
-            <translation>重新执行</translation>
-        </message>
-        <message>
-            <source>data lost</source>
-            <translation>数据丢失</translation>
-        </message>
-        <message>
-            <source>node down</source>
-            <translation>节点宕机</translation>
-        </message>
-        <message>
-            <source>node up</source>
-            <translation>节点恢复</translation>
-        </message>
-        <message>
-            <source>node speed</source>
-            <translation>节点速度</translation>
-        </message>
-        <message>
-            <source>refused</source>
-            <translation>被拒绝</translation>
-        </message>
-        <message>
-            <source>by hand</source>
-            <translation>手动操作</translation>
-        </message>
-        <message>
-            <source>end of run</source>
-            <translation>运行结束</translation>
-        </message>
-        <message>
-            <source>input there</source>
-            <translation>输入就位</translation>
-        </message>
-        <message>
-            <source>link down</source>
-            <translation>链路中断</translation>
-        </message>
-        <message>
-            <source>link up</source>
-            <translation>链路恢复</translation>
-        </message>
-        <message>
-            <source>link bandwidth</source>
-            <translation>链路带宽</translation>
-        </message>
-        <message>
-            <source>link latency</source>
-            <translation>链路延迟</translation>
-        </message>
-        <message>
-            <source>process up</source>
-            <translation>进程启动</translation>
-        </message>
-        <message>
-            <source>process down</source>
-            <translation>进程停止</translation>
-        </message>
-        <message>
-            <source>state</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>value</source>
-            <translation>取值</translation>
-        </message>
-        <message>
-            <source>entry</source>
-            <translation>条目</translation>
-        </message>
-        <message>
-            <source>message sent</source>
-            <translation>发出消息</translation>
-        </message>
-        <message>
-            <source>message arrives</source>
-            <translation>消息到达</translation>
-        </message>
-        <message>
-            <source>message lost</source>
-            <translation>消息丢失</translation>
-        </message>
-        <message>
-            <source>network parts</source>
-            <translation>网络分区</translation>
-        </message>
-        <message>
-            <source>network heals</source>
-            <translation>网络恢复</translation>
-        </message>
-        <message>
-            <source>takes cores</source>
-            <translation>占用核心</translation>
-        </message>
-        <message>
-            <source>stopped</source>
-            <translation>被停止</translation>
-        </message>
-        <message>
-            <source>tasks added</source>
-            <translation>加入任务</translation>
-        </message>
-        <message>
-            <source>state saved</source>
-            <translation>状态已保存</translation>
-        </message>
-        <message>
-            <source>computes</source>
-            <translation>开始计算</translation>
-        </message>
-        <message>
-            <source>has computed</source>
-            <translation>计算结束</translation>
-        </message>
-        <message>
-            <source>scheduler up</source>
-            <translation>调度器启动</translation>
-        </message>
-        <message>
-            <source>scheduler down</source>
-            <translation>调度器宕机</translation>
-        </message>
-        <message>
-            <source>order lost</source>
-            <translation>指令丢失</translation>
-        </message>
-        <message>
-            <source>report lost</source>
-            <translation>汇报丢失</translation>
-        </message>
-        <message>
-            <source>state restored</source>
-            <translation>状态已恢复</translation>
-        </message>
-        <message>
-            <source>state unreachable</source>
-            <translation>状态不可达</translation>
-        </message>
-        <message>
-            <source>unknown</source>
-            <translation>未知</translation>
-        </message>
-        <message>
-            <source>the node crashed</source>
-            <translation>节点崩溃</translation>
-        </message>
-        <message>
-            <source>the node was killed by hand</source>
-            <translation>手动终止了节点</translation>
-        </message>
-        <message>
-            <source>the task failed</source>
-            <translation>任务失败</translation>
-        </message>
-        <message>
-            <source>its output was lost</source>
-            <translation>任务的输出已丢失</translation>
-        </message>
-        <message>
-            <source>no such node</source>
-            <translation>没有该节点</translation>
-        </message>
-        <message>
-            <source>the node is busy</source>
-            <translation>节点繁忙</translation>
-        </message>
-        <message>
-            <source>the node is down</source>
-            <translation>节点已宕机</translation>
-        </message>
-        <message>
-            <source>the task is not ready</source>
-            <translation>任务尚未就绪</translation>
-        </message>
-        <message>
-            <source>the node cannot run it</source>
-            <translation>该节点无法运行这个任务</translation>
-        </message>
-        <message>
-            <source>no attempts left</source>
-            <translation>尝试次数已用尽</translation>
-        </message>
-        <message>
-            <source>the link failed</source>
-            <translation>链路发生故障</translation>
-        </message>
-        <message>
-            <source>a link on the way was down for too long</source>
-            <translation>途经的链路中断过久</translation>
-        </message>
-        <message>
-            <source>the node was switched off</source>
-            <translation>节点已关闭</translation>
-        </message>
-        <message>
-            <source>it was dropped</source>
-            <translation>消息被丢弃</translation>
-        </message>
-        <message>
-            <source>the network is cut between them</source>
-            <translation>两者之间网络已分区</translation>
-        </message>
-        <message>
-            <source>nobody is there to receive it</source>
-            <translation>没有进程接收</translation>
-        </message>
-        <message>
-            <source>a task is there that it must not run beside</source>
-            <translation>该节点上有不能与它同处的任务</translation>
-        </message>
-        <message>
-            <source>the others of its group cannot begin yet</source>
-            <translation>同组的其他任务还不能开始</translation>
-        </message>
-        <message>
-            <source>the node of its scheduler went down</source>
-            <translation>其调度器所在的节点宕机</translation>
-        </message>
-        <message>
-            <source>another attempt was first</source>
-            <translation>另一次尝试先完成</translation>
-        </message>
-        <message>
-            <source>its workload has all the cores it may have now</source>
-            <translation>它的工作负载已用满目前允许的核心数</translation>
-        </message>
-        <message>
-            <source>the node is not near its data</source>
-            <translation>节点不在数据附近</translation>
-        </message>
-        <message>
-            <source>finished</source>
-            <translation>已完成</translation>
-        </message>
-        <message>
-            <source>failed</source>
-            <translation>失败</translation>
-        </message>
-        <message>
-            <source>stuck</source>
-            <translation>停滞</translation>
-        </message>
-        <message>
-            <source>cancelled</source>
-            <translation>已取消</translation>
-        </message>
-        <message>
-            <source>time is up</source>
-            <translation>时间已到</translation>
-        </message>
-        <message>
-            <source>Waiting for predecessors</source>
-            <translation>等待前驱</translation>
-        </message>
-        <message>
-            <source>Ready</source>
-            <translation>就绪</translation>
-        </message>
-        <message>
-            <source>Waiting for data</source>
-            <translation>接收输入</translation>
-        </message>
-        <message>
-            <source>Running</source>
-            <translation>运行中</translation>
-        </message>
-        <message>
-            <source>Done</source>
-            <translation>已完成</translation>
-        </message>
-        <message>
-            <source>Failed</source>
-            <translation>失败</translation>
-        </message>
-        <message>
-            <source>To run again</source>
-            <translation>待重试</translation>
-        </message>
-        <message>
-            <source>Not added yet</source>
-            <translation>尚未加入</translation>
-        </message>
-        <message>
-            <source>output of %1</source>
-            <translation>%1 的输出</translation>
-        </message>
-        <message>
-            <source>input %1</source>
-            <translation>输入 %1</translation>
-        </message>
-        <message>
-            <source>%1 of %2</source>
-            <comment>the scheduler of a workload</comment>
-            <translation>%2 的 %1</translation>
-        </message>
-        <message>
-            <source>on %1</source>
-            <translation>在 %1 上</translation>
-        </message>
-        <message>
-            <source>attempt %1</source>
-            <translation>第 %1 次尝试</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n core(s)</source>
-            <translation>
-                <numerusform>%n 个核心</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>%1 % done</source>
-            <translation>已完成 %1%</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n task(s)</source>
-            <translation>
-                <numerusform>%n 个任务</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>goes on from %1</source>
-            <translation>从 %1 处继续</translation>
-        </message>
-        <message>
-            <source>to %1</source>
-            <translation>发往 %1</translation>
-        </message>
-        <message>
-            <source>from %1</source>
-            <translation>来自 %1</translation>
-        </message>
-        <message>
-            <source>its group cannot go on</source>
-            <translation>同组的任务无法继续</translation>
-        </message>
-        <message>
-            <source>%1 % of nominal</source>
-            <translation>额定速度的 %1%</translation>
-        </message>
-        <message>
-            <source>killed</source>
-            <translation>已终止</translation>
-        </message>
-        <message>
-            <source>repaired</source>
-            <translation>已修复</translation>
-        </message>
-    </context>
-    <context>
-        <name>Rooms</name>
-        <message>
-            <source>Start</source>
-            <translation>开始</translation>
-        </message>
-        <message>
-            <source>Build</source>
-            <translation>搭建</translation>
-        </message>
-        <message>
-            <source>Watch</source>
-            <translation>观看</translation>
-        </message>
-        <message>
-            <source>Answers</source>
-            <translation>答案</translation>
-        </message>
-        <message>
-            <source>Plan</source>
-            <translation>规划</translation>
-        </message>
-    </context>
-    <context>
-        <name>RunHeadline</name>
-        <message>
-            <source>The time limit of %1 came before the end.</source>
-            <translation>运行尚未结束，就到了 %1 的时限。</translation>
-        </message>
-        <message>
-            <source>The run was cancelled at %1.</source>
-            <translation>运行在 %1 时取消。</translation>
-        </message>
-        <message>
-            <source>The run cannot end: it stops at %1.</source>
-            <translation>这次运行无法完成，停在 %1。</translation>
-        </message>
-        <message>
-            <source>%1 of %2 tasks are done</source>
-            <translation>%2 个任务中已完成 %1 个</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln node(s)</source>
-            <translation>
-                <numerusform>%Ln 个节点</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>The scenario has no tasks yet.</source>
-            <translation>场景里还没有任务。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln process(es) ran for %1 on a cluster of %2.</source>
-            <translation>
-                <numerusform>%Ln 个进程在有 %2 的集群上运行了 %1。</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln 个任务</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Its workers had a task %1 of the time.</source>
-            <translation>工作线程有 %1 的时间在处理任务。</translation>
-        </message>
-        <message>
-            <source>The cores are %1 busy.</source>
-            <translation>核心利用率为 %1。</translation>
-        </message>
-        <message>
-            <source>The real run of %1 took %2.</source>
-            <translation>实际运行 %1 用了 %2。</translation>
-        </message>
-        <message>
-            <source>%1 workloads share %2 and end at %3.</source>
-            <translation>%1 个工作负载共用 %2，在 %3 结束。</translation>
-        </message>
-        <message>
-            <source>%1 finishes %2 on %3 in %4.</source>
-            <translation>%1 在 %3 上用 %4 完成 %2。</translation>
-        </message>
-        <message>
-            <source>The real run took %1; the scenario's cluster needs %2.</source>
-            <translation>实际运行用了 %1，场景中的集群需要 %2。</translation>
-        </message>
-        <message>
-            <source>The scenario's cluster needs %1; the real run took %2.</source>
-            <translation>场景中的集群需要 %1，实际运行用了 %2。</translation>
-        </message>
-        <message>
-            <source>Compared with %1.</source>
-            <translation>对比对象：%1。</translation>
-        </message>
-        <message>
-            <source>The run</source>
-            <translation>运行</translation>
-        </message>
-        <message>
-            <source>The last workload</source>
-            <translation>最后一个工作负载</translation>
-        </message>
-        <message>
-            <source>The job</source>
-            <translation>作业</translation>
-        </message>
-        <message>
-            <source>%1 ends at %2; the other run did not end.</source>
-            <translation>%1 在 %2 结束；另一次运行未能完成。</translation>
-        </message>
-        <message>
-            <source>%1 still ends at %2.</source>
-            <translation>%1 仍在 %2 结束。</translation>
-        </message>
-        <message>
-            <source>%1 ends at %2 instead of %3.</source>
-            <translation>%1 在 %2 结束，原来是 %3。</translation>
-        </message>
-        <message>
-            <source>With %1.</source>
-            <translation>%1。</translation>
-        </message>
-        <message>
-            <source>Only in the other run: %1</source>
-            <translation>只在另一次运行中：%1</translation>
-        </message>
-        <message>
-            <source>The scheduler planned %1.</source>
-            <translation>调度器原本预计 %1。</translation>
-        </message>
-        <message>
-            <source>%1.</source>
-            <translation>%1。</translation>
-        </message>
-        <message>
-            <source>%1 ends first, at %2; %3 last, at %4.</source>
-            <translation>%1 最先结束（%2），%3 最后结束（%4）。</translation>
-        </message>
-        <message>
-            <source>Opening…</source>
-            <translation>正在打开…</translation>
-        </message>
-        <message>
-            <source>Open a scenario or an example to watch it run.</source>
-            <translation>打开一个场景或示例，看它如何运行。</translation>
-        </message>
-        <message>
-            <source>This is the last run that was possible, not the scenario as it stands.</source>
-            <translation>这是上一次能运行时的结果，不对应当前的场景。</translation>
-        </message>
-        <message>
-            <source>This scenario cannot run yet. It can still be saved.</source>
-            <translation>这个场景还不能运行，但可以保存。</translation>
-        </message>
-        <message>
-            <source>The real run is under way on this computer…</source>
-            <translation>正在这台电脑上实际运行…</translation>
-        </message>
-        <message>
-            <source>Simulating %1…</source>
-            <translation>正在仿真“%1”…</translation>
-        </message>
-        <message>
-            <source>There is no finished run of this scenario.</source>
-            <translation>这个场景还没有已结束的运行。</translation>
-        </message>
-        <message>
-            <source>an earlier run</source>
-            <translation>先前的一次运行</translation>
-        </message>
-        <message>
-            <source>Open a scenario to compare runs of it.</source>
-            <translation>打开一个场景，即可对比它的多次运行。</translation>
-        </message>
-        <message>
-            <source>Simulating: %1 of %2 runs are there…</source>
-            <translation>正在仿真：%2 次运行中已完成 %1 次…</translation>
-        </message>
-        <message>
-            <source>None of these runs ends.</source>
-            <translation>这些运行都未能完成。</translation>
-        </message>
-        <message>
-            <source>Only %1 ends, at %2.</source>
-            <translation>只有 %1 能完成，用时 %2。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n run(s) did not end.</source>
-            <translation>
-                <numerusform>%n 次运行未能完成。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>%1 runs end at the same time, %2.</source>
-            <translation>%1 次运行都在 %2 结束。</translation>
-        </message>
-        <message>
-            <source>%1 ends first, at %2.</source>
-            <translation>%1 最快，用时 %2。</translation>
-        </message>
-        <message>
-            <source>%1 runs tie for first, at %2.</source>
-            <translation>%1 次运行并列最快，用时 %2。</translation>
-        </message>
-        <message>
-            <source>%1 takes %2 (%3).</source>
-            <translation>%1 用时 %2（%3）。</translation>
-        </message>
-        <message>
-            <source>The slowest, %1, takes %2 (%3).</source>
-            <translation>最慢的 %1 用时 %2（%3）。</translation>
-        </message>
-    </context>
-    <context>
-        <name>RunMenus</name>
-        <message>
-            <source>Select any other node to find it here</source>
-            <translation>其他节点选中后会列在这里</translation>
-        </message>
-        <message>
-            <source>Cut off %1</source>
-            <translation>隔离 %1</translation>
-        </message>
-        <message>
-            <source>alone</source>
-            <translation>仅此节点</translation>
-        </message>
-        <message>
-            <source>together with %1</source>
-            <translation>连同 %1</translation>
-        </message>
-        <message>
-            <source>Other groups…</source>
-            <translation>其他分组…</translation>
-        </message>
-        <message>
-            <source>No other run</source>
-            <translation>不对比</translation>
-        </message>
-        <message>
-            <source>Another scheduler</source>
-            <translation>换一个调度器</translation>
-        </message>
-        <message>
-            <source>A saved run…</source>
-            <translation>运行记录…</translation>
-        </message>
-        <message>
-            <source>Compare with a saved run</source>
-            <translation>与运行记录对比</translation>
-        </message>
-        <message>
-            <source>Saved runs (*.loom)</source>
-            <translation>运行记录 (*.loom)</translation>
-        </message>
-        <message>
-            <source>Several runs side by side</source>
-            <translation>并排对比多次运行</translation>
-        </message>
-    </context>
-    <context>
-        <name>RunWords</name>
-        <message>
-            <source>%1 crashed at %2</source>
-            <translation>%1 在 %2 时崩溃</translation>
-        </message>
-        <message>
-            <source>%1 paused computing at %2 for %3</source>
-            <translation>%1 从 %2 起暂停计算 %3</translation>
-        </message>
-        <message>
-            <source>%1 became %3 times slower at %2</source>
-            <translation>%1 从 %2 起速度降为 1/%3</translation>
-        </message>
-        <message>
-            <source>Link %1 was cut at %2</source>
-            <translation>链路 %1 在 %2 时中断</translation>
-        </message>
-        <message>
-            <source>Mean time to failure of a node: %1</source>
-            <translation>节点的平均无故障时间为 %1</translation>
-        </message>
-        <message>
-            <source>Mean time to failure of a link: %1</source>
-            <translation>链路的平均无故障时间为 %1</translation>
-        </message>
-        <message>
-            <source>Message faults began at %1</source>
-            <translation>消息故障从 %1 开始</translation>
-        </message>
-        <message>
-            <source>The network was partitioned at %1</source>
-            <translation>%1 时发生网络分区</translation>
-        </message>
-        <message>
-            <source>the scheduler went down with node %1</source>
-            <translation>调度器随节点 %1 一起宕机</translation>
-        </message>
-        <message>
-            <source>task %1 would not end within the 292 years that simulated time can count</source>
-            <translation>任务 %1 无法在仿真时间的上限 292 年内结束</translation>
-        </message>
-        <message>
-            <source>%1 would not end within the 292 years that simulated time can count</source>
-            <translation>%1 无法在仿真时间的上限 292 年内结束</translation>
-        </message>
-        <message>
-            <source>%1 and the tasks it begins with need more than the live nodes have</source>
-            <translation>存活节点的资源不够 %1 及其同组任务使用</translation>
-        </message>
-        <message>
-            <source>%1 needs more than the live nodes have</source>
-            <translation>存活节点的资源不够 %1 使用</translation>
-        </message>
-        <message>
-            <source>%1 waits for the tasks it begins with</source>
-            <translation>%1 在等待要与它同时开始的任务</translation>
-        </message>
-        <message>
-            <source>%1 waits on node %2 for inputs that never come</source>
-            <translation>%1 在节点 %2 上等待输入，但永远等不到</translation>
-        </message>
-        <message>
-            <source>%1 waits on node %2 for an order that never comes</source>
-            <translation>%1 在节点 %2 上等待指令，但永远等不到</translation>
-        </message>
-        <message>
-            <source>%1 was never placed by the scheduler</source>
-            <translation>调度器始终没有分配 %1</translation>
-        </message>
-        <message>
-            <source>%1 has no live node to run on</source>
-            <translation>没有可运行 %1 的存活节点</translation>
-        </message>
-        <message>
-            <source>the scheduler was woken %1 times in a row and placed nothing</source>
-            <translation>调度器连续唤醒 %1 次，却没有分配任何任务</translation>
-        </message>
-        <message>
-            <source>no route leads to node %1 for data it needs</source>
-            <translation>没有路由能把所需数据送到节点 %1</translation>
-        </message>
-        <message>
-            <source>failing nodes cut off task %1 or took what it made %2 times</source>
-            <translation>节点故障已 %2 次中断任务 %1 或使它的结果丢失</translation>
-        </message>
-        <message>
-            <source>task %1 failed %2 times: all attempts are used up</source>
-            <translation>任务 %1 失败了 %2 次，尝试次数已用完</translation>
-        </message>
-        <message>
-            <source>task %1 can run on no node of this platform</source>
-            <translation>这个平台上没有节点能运行任务 %1</translation>
-        </message>
-        <message>
-            <source>the process '%1' waits for something that never comes</source>
-            <translation>进程“%1”等待的事件永远不会发生</translation>
-        </message>
-        <message>
-            <source>the process '%1' and those it speaks with have sent %2 messages without any time passing</source>
-            <translation>进程“%1”及其通信对象发送了 %2 条消息，时间却没有推进</translation>
-        </message>
-        <message>
-            <source>the scheduler on %1 and node %2 cannot reach each other</source>
-            <translation>%1 上的调度器与节点 %2 无法互通</translation>
-        </message>
-        <message>
-            <source>processes such as '%1' have sent %2 messages while nothing that must be done got on; a time limit ("until") ends such a run</source>
-            <translation>“%1”等进程已发送 %2 条消息，该做的工作却毫无进展；可以用时限（until）结束这样的运行</translation>
-        </message>
-        <message>
-            <source>the trace is full</source>
-            <translation>跟踪记录已满</translation>
-        </message>
-        <message>
-            <source>the time limit came before the end</source>
-            <translation>运行尚未结束就到了时限</translation>
-        </message>
-        <message>
-            <source>nothing can happen any more, but work remains</source>
-            <translation>不会再有事件发生，但仍有工作未完成</translation>
-        </message>
-        <message>
-            <source>There are further failures</source>
-            <translation>此外还有其他故障</translation>
-        </message>
-        <message>
-            <source>%1 instead of %2</source>
-            <translation>调度器由 %2 改为 %1</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n node(s) instead of %1</source>
-            <translation>
-                <numerusform>节点由 %1 个改为 %n 个</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>a changed cluster</source>
-            <translation>集群有改动</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n task(s) instead of %1</source>
-            <translation>
-                <numerusform>任务由 %1 个改为 %n 个</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>a changed workload</source>
-            <translation>工作负载有改动</translation>
-        </message>
-        <message>
-            <source>network %1 instead of %2</source>
-            <translation>网络由 %2 改为 %1</translation>
-        </message>
-        <message>
-            <source>compute model %1 instead of %2</source>
-            <translation>计算模型由 %2 改为 %1</translation>
-        </message>
-        <message>
-            <source>information %1 instead of %2</source>
-            <translation>耗时估计由 %2 改为 %1</translation>
-        </message>
-        <message>
-            <source>seed %1 instead of %2</source>
-            <translation>随机种子由 %2 改为 %1</translation>
-        </message>
-        <message>
-            <source>changed programs</source>
-            <translation>程序有改动</translation>
-        </message>
-        <message>
-            <source>changed settings</source>
-            <translation>设置有改动</translation>
-        </message>
-        <message>
-            <source>workload '%1': %2</source>
-            <translation>工作负载“%1”：%2</translation>
-        </message>
-        <message>
-            <source>%1 of %2 tasks remain; %3</source>
-            <translation>%2 个任务中还剩 %1 个；%3</translation>
-        </message>
-    </context>
-    <context>
-        <name>SaveDialog</name>
-        <message>
-            <source>%1 is there already. Replace it?</source>
-            <translation>%1 已经存在。要替换它吗？</translation>
-        </message>
-        <message>
-            <source>%1 Choose another name.</source>
-            <translation>%1 请换一个名称。</translation>
-        </message>
-        <message>
-            <source>Changed by another program</source>
-            <translation>已被其他程序修改</translation>
-        </message>
-        <message>
-            <source>%1 has been changed by another program since it was opened or saved here.</source>
-            <translation>在此处打开或保存 %1 之后，其他程序修改了它。</translation>
-        </message>
-        <message>
-            <source>Saving it now would lose those changes.</source>
-            <translation>现在保存会丢失那些修改。</translation>
-        </message>
-        <message>
-            <source>Save &amp;anyway</source>
-            <translation>仍然保存(&amp;A)</translation>
-        </message>
-        <message>
-            <source>Save &amp;as…</source>
-            <translation>另存为(&amp;S)…</translation>
-        </message>
-        <message>
-            <source>Cancel</source>
-            <translation>取消</translation>
-        </message>
-    </context>
-    <context>
-        <name>ScheduleSource</name>
-        <message>
-            <source>scheduler</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>added</source>
-            <translation>加入</translation>
-        </message>
-        <message>
-            <source>down</source>
-            <translation>宕机</translation>
-        </message>
-        <message>
-            <source>%1 on %2</source>
-            <translation>%1 在 %2 上</translation>
-        </message>
-        <message>
-            <source>The scheduler went down with %1.</source>
-            <translation>调度器随 %1 一起宕机。</translation>
-        </message>
-        <message>
-            <source>%1 to %2</source>
-            <translation>%1 至 %2</translation>
-        </message>
-        <message>
-            <source>the other run</source>
-            <translation>另一次运行</translation>
-        </message>
-        <message>
-            <source>without the crash</source>
-            <translation>没有崩溃时</translation>
-        </message>
-        <message>
-            <source>without the crashes</source>
-            <translation>没有这些崩溃时</translation>
-        </message>
-        <message>
-            <source>this run</source>
-            <translation>本次运行</translation>
-        </message>
-        <message>
-            <source>with it</source>
-            <translation>有崩溃时</translation>
-        </message>
-        <message>
-            <source>with them</source>
-            <translation>有这些崩溃时</translation>
-        </message>
-        <message>
-            <source>Reading the run … %1 %</source>
-            <translation>正在读取运行… %1%</translation>
-        </message>
-        <message>
-            <source>stops at %1</source>
-            <translation>在 %1 时停止</translation>
-        </message>
-        <message>
-            <source>before: %1</source>
-            <translation>之前：%1</translation>
-        </message>
-        <message>
-            <source>other run: %1</source>
-            <translation>另一次运行：%1</translation>
-        </message>
-        <message>
-            <source>now: %1</source>
-            <translation>现在：%1</translation>
-        </message>
-        <message>
-            <source>this run: %1</source>
-            <translation>本次运行：%1</translation>
-        </message>
-        <message>
-            <source>still to come</source>
-            <translation>尚未开始</translation>
-        </message>
-        <message>
-            <source>receives data</source>
-            <translation>接收数据</translation>
-        </message>
-        <message>
-            <source>saves its state</source>
-            <translation>保存状态</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n part(s) on %1</source>
-            <translation>
-                <numerusform>共 %n 份，在 %1 上</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>on %1</source>
-            <translation>在 %1 上</translation>
-        </message>
-        <message>
-            <source>holds a slot of %1 until its inputs are there</source>
-            <translation>占用 %1 的一个槽位，正在接收输入</translation>
-        </message>
-        <message>
-            <source>computes on %1, without a task</source>
-            <translation>在 %1 上计算，不属于任何任务</translation>
-        </message>
-        <message>
-            <source>stopped: another task of its group failed</source>
-            <translation>已停止：同组的另一个任务失败</translation>
-        </message>
-        <message>
-            <source>stopped: its scheduler was lost</source>
-            <translation>已停止：调度器宕机</translation>
-        </message>
-        <message>
-            <source>stopped: another attempt was first</source>
-            <translation>已停止：另一次尝试先完成</translation>
-        </message>
-        <message>
-            <source>lost with all its parts</source>
-            <translation>各份一起丢失</translation>
-        </message>
-        <message>
-            <source>lost on %1</source>
-            <translation>在 %1 上丢失</translation>
-        </message>
-        <message>
-            <source>its result was lost when %1 went down at %2</source>
-            <translation>%1 在 %2 宕机，它的结果随之丢失</translation>
-        </message>
-        <message>
-            <source>its result was lost</source>
-            <translation>结果已丢失</translation>
-        </message>
-        <message>
-            <source>%1 and %2</source>
-            <translation>%1 和 %2</translation>
-        </message>
-        <message>
-            <source>computes</source>
-            <translation>计算</translation>
-        </message>
-        <message>
-            <source>done again</source>
-            <translation>重做</translation>
-        </message>
-        <message>
-            <source>lost</source>
-            <translation>丢失</translation>
-        </message>
-        <message>
-            <source>waiting for data</source>
-            <translation>接收输入</translation>
-        </message>
-        <message>
-            <source>stopped</source>
-            <translation>被停止</translation>
-        </message>
-        <message>
-            <source>a program computes</source>
-            <translation>程序在计算</translation>
-        </message>
-        <message>
-            <source>backup copy</source>
-            <translation>备份任务</translation>
-        </message>
-        <message>
-            <source>goes on from %1</source>
-            <translation>从 %1 处继续</translation>
-        </message>
-        <message>
-            <source>stopped at %1</source>
-            <translation>在 %1 时停止</translation>
-        </message>
-        <message>
-            <source>its group failed</source>
-            <translation>同组任务失败</translation>
-        </message>
-        <message>
-            <source>scheduler lost</source>
-            <translation>调度器宕机</translation>
-        </message>
-        <message>
-            <source>%1 saved</source>
-            <translation>已保存 %1</translation>
-        </message>
-        <message>
-            <source>did not run</source>
-            <translation>没有运行</translation>
-        </message>
-        <message>
-            <source>attempt %L1, begun while another one ran</source>
-            <translation>第 %L1 次尝试，开始时另一次尝试还在执行</translation>
-        </message>
-        <message>
-            <source>attempt %L1</source>
-            <translation>第 %L1 次尝试</translation>
-        </message>
-        <message>
-            <source>saved its state at %1, %2 done</source>
-            <translation>在 %1 保存状态，已完成 %2</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln result(s)</source>
-            <translation>
-                <numerusform>%Ln 个结果</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>the result of %1</source>
-            <translation>%1 的结果</translation>
-        </message>
-        <message>
-            <source>the results of %1</source>
-            <translation>%1 的结果</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln running task(s)</source>
-            <translation>
-                <numerusform>%Ln 个运行中的任务</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>the unfinished %1</source>
-            <translation>未完成的 %1</translation>
-        </message>
-        <message>
-            <source>Lost: %1.</source>
-            <translation>丢失：%1。</translation>
-        </message>
-        <message>
-            <source>Lost in %1 crashes: %2.</source>
-            <translation>%1 次崩溃共丢失：%2。</translation>
-        </message>
-        <message>
-            <source>%1 of work is done again.</source>
-            <translation>%1 的计算需要重做。</translation>
-        </message>
-        <message>
-            <source>%1 of work is lost.</source>
-            <translation>%1 的计算作废。</translation>
-        </message>
-        <message>
-            <source>Summed over the cores, %1</source>
-            <translation>各核心合计 %1</translation>
-        </message>
-        <message>
-            <source>lost: %1, %2 of work</source>
-            <translation>丢失：%1，共 %2 的计算</translation>
-        </message>
-        <message>
-            <source>lost in %1 crashes: %2 of work</source>
-            <translation>%1 次崩溃共丢失 %2 的计算</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s) done</source>
-            <translation>
-                <numerusform>完成 %Ln 个任务</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>slots %1 busy</source>
-            <translation>槽位利用率 %1</translation>
-        </message>
-        <message>
-            <source>cores %1 busy</source>
-            <translation>核心利用率 %1</translation>
-        </message>
-        <message>
-            <source>%1 of data arrived</source>
-            <translation>送达 %1 数据</translation>
-        </message>
-        <message>
-            <source>%1 of this work is lost</source>
-            <translation>其中 %1 的计算作废</translation>
-        </message>
-    </context>
-    <context>
-        <name>SchedulerWords</name>
-        <message>
-            <source>Seed</source>
-            <translation>种子</translation>
-        </message>
-        <message>
-            <source>Write a whole number.</source>
-            <translation>请输入整数。</translation>
-        </message>
-        <message>
-            <source>Random choices start from seed %1</source>
-            <translation>随机种子为 %1</translation>
-        </message>
-        <message>
-            <source>Estimates</source>
-            <translation>耗时估计</translation>
-        </message>
-        <message>
-            <source>Its estimates of task times are %1</source>
-            <translation>任务耗时的估计方式为 %1</translation>
-        </message>
-        <message>
-            <source>It sees the cluster as it was %1 ago</source>
-            <translation>它看到的是 %1 之前的集群</translation>
-        </message>
-        <message>
-            <source>Inputs are fetched %1</source>
-            <translation>输入数据 %1 获取</translation>
-        </message>
-        <message>
-            <source>Fetching</source>
-            <translation>获取输入</translation>
-        </message>
-        <message>
-            <source>on assignment</source>
-            <translation>在分配时</translation>
-        </message>
-        <message>
-            <source>ahead</source>
-            <translation>提前</translation>
-        </message>
-        <message>
-            <source>Equal workloads get cores %1</source>
-            <translation>同级的工作负载 %1 核心</translation>
-        </message>
-        <message>
-            <source>Sharing of cores</source>
-            <translation>核心共享</translation>
-        </message>
-        <message>
-            <source>in fair shares</source>
-            <translation>公平共享</translation>
-        </message>
-        <message>
-            <source>in list order</source>
-            <translation>按列表次序获得</translation>
-        </message>
-        <message>
-            <source>The workload is submitted at %1</source>
-            <translation>工作负载在 %1 时提交</translation>
-        </message>
-        <message>
-            <source>Its priority is %1</source>
-            <translation>优先级为 %1</translation>
-        </message>
-        <message>
-            <source>It may use %1 cores at a time</source>
-            <translation>可同时使用 %1 个核心</translation>
-        </message>
-        <message>
-            <source>all</source>
-            <translation>任意多</translation>
-        </message>
-        <message>
-            <source>no node</source>
-            <translation>集群之外</translation>
-        </message>
-        <message>
-            <source>Node of the scheduler</source>
-            <translation>调度器所在的节点</translation>
-        </message>
-        <message>
-            <source>The scheduler runs on %1</source>
-            <translation>调度器位于 %1</translation>
-        </message>
-        <message>
-            <source>A successor takes over after %1</source>
-            <translation>后继调度器在 %1 后接管</translation>
-        </message>
-        <message>
-            <source>A successor %1 takes over</source>
-            <translation>后继调度器 %1 接管</translation>
-        </message>
-        <message>
-            <source>never</source>
-            <translation>永不</translation>
-        </message>
-        <message>
-            <source>A decision takes %1</source>
-            <translation>每次决策耗时 %1</translation>
-        </message>
-        <message>
-            <source>An order to a node takes %1</source>
-            <translation>向节点下达指令耗时 %1</translation>
-        </message>
-        <message>
-            <source>A report from a node takes %1</source>
-            <translation>节点汇报耗时 %1</translation>
-        </message>
-        <message>
-            <source>Starting a task takes %1</source>
-            <translation>启动任务耗时 %1</translation>
-        </message>
-        <message>
-            <source>Starting a transfer takes %1</source>
-            <translation>启动传输耗时 %1</translation>
-        </message>
-        <message>
-            <source>A task gets a backup copy after %1 times its expected runtime</source>
-            <translation>用时达到预期的 %1 倍后启动备份任务</translation>
-        </message>
-        <message>
-            <source>Backup copies of slow tasks: %1</source>
-            <translation>为掉队任务启动备份：%1</translation>
-        </message>
-        <message>
-            <source>as for all</source>
-            <translation>同整体设置</translation>
-        </message>
-    </context>
-    <context>
-        <name>SliderWords</name>
-        <message>
-            <source>The cluster comes from a file; this cannot be changed here.</source>
-            <translation>集群来自文件，不能在这里更改。</translation>
-        </message>
-        <message>
-            <source>This kind of cluster has no single number of nodes.</source>
-            <translation>这种集群的节点数不是单一的数值。</translation>
-        </message>
-        <message>
-            <source>This kind of cluster has no bandwidth to change.</source>
-            <translation>这种集群没有可更改的带宽。</translation>
-        </message>
-        <message>
-            <source>Bandwidth ×</source>
-            <translation>带宽 ×</translation>
-        </message>
-        <message>
-            <source>Of every link, against the scenario</source>
-            <translation>每条链路的带宽，相对于场景</translation>
-        </message>
-        <message>
-            <source>Task cost ×</source>
-            <translation>任务耗时 ×</translation>
-        </message>
-        <message>
-            <source>How long every task takes, against the scenario</source>
-            <translation>每个任务的耗时，相对于场景</translation>
-        </message>
-        <message>
-            <source>Nodes in a rack</source>
-            <translation>每个机架的节点数</translation>
-        </message>
-        <message>
-            <source>Nodes</source>
-            <translation>节点数</translation>
-        </message>
-        <message>
-            <source>How many nodes compute</source>
-            <translation>参与计算的节点数</translation>
-        </message>
-        <message>
-            <source>A node fails every</source>
-            <translation>平均无故障时间</translation>
-        </message>
-        <message>
-            <source>Mean time to failure of every node; it is back after a tenth of that</source>
-            <translation>每个节点的平均无故障时间；每次故障后停机时间是它的十分之一</translation>
-        </message>
-        <message>
-            <source>never</source>
-            <translation>无故障</translation>
-        </message>
-        <message>
-            <source>The scenario no longer has this number.</source>
-            <translation>场景里已经没有这个数了。</translation>
-        </message>
-        <message>
-            <source>not set</source>
-            <translation>未设置</translation>
-        </message>
-    </context>
-    <context>
-        <name>StepText</name>
-        <message>
-            <source>Transfers do not simply add up.</source>
-            <translation>传输时间不是简单相加。</translation>
-        </message>
-        <message>
-            <source>%1 workers share the work.</source>
-            <translation>%1 个工作线程分担任务。</translation>
-        </message>
-        <message>
-            <source>Tasks take longer than at full speed.</source>
-            <translation>任务比全速运行时耗时更长。</translation>
-        </message>
-        <message>
-            <source>Tasks take less than the formula counts.</source>
-            <translation>任务耗时比公式算的短。</translation>
-        </message>
-        <message>
-            <source>Programs take cores, too.</source>
-            <translation>程序也占用核心。</translation>
-        </message>
-        <message>
-            <source>Some work is done in vain.</source>
-            <translation>有些计算白做了。</translation>
-        </message>
-        <message>
-            <source>Workers are down.</source>
-            <translation>有节点宕机。</translation>
-        </message>
-        <message>
-            <source>Workers wait for the inputs of tasks.</source>
-            <translation>工作线程在等任务的输入。</translation>
-        </message>
-        <message>
-            <source>Workers wait for their next task.</source>
-            <translation>工作线程在等下一个任务。</translation>
-        </message>
-        <message>
-            <source>Some workers have nothing left to do.</source>
-            <translation>有些工作线程已无事可做。</translation>
-        </message>
-        <message>
-            <source>Smaller differences.</source>
-            <translation>其他较小的差额。</translation>
-        </message>
-        <message>
-            <source>Tasks spent time without a core.</source>
-            <translation>任务有一段时间没有用上核心。</translation>
-        </message>
-        <message>
-            <source>Tasks took longer than alone.</source>
-            <translation>任务比单独运行时耗时更长。</translation>
-        </message>
-        <message>
-            <source>Tasks were faster than alone.</source>
-            <translation>任务比单独运行时更快。</translation>
-        </message>
-        <message>
-            <source>More work was done in vain.</source>
-            <translation>白做的计算更多。</translation>
-        </message>
-        <message>
-            <source>Less work was done in vain.</source>
-            <translation>白做的计算更少。</translation>
-        </message>
-        <message>
-            <source>Workers were down for longer.</source>
-            <translation>宕机时间更长。</translation>
-        </message>
-        <message>
-            <source>Workers were down for less time.</source>
-            <translation>宕机时间更短。</translation>
-        </message>
-        <message>
-            <source>Workers waited longer for inputs.</source>
-            <translation>等待输入的时间更长。</translation>
-        </message>
-        <message>
-            <source>Workers waited less for inputs.</source>
-            <translation>等待输入的时间更短。</translation>
-        </message>
-        <message>
-            <source>Workers waited longer between tasks.</source>
-            <translation>任务之间的等待更长。</translation>
-        </message>
-        <message>
-            <source>Workers waited less between tasks.</source>
-            <translation>任务之间的等待更短。</translation>
-        </message>
-        <message>
-            <source>Workers were idle for longer at the end.</source>
-            <translation>工作线程在最后空闲得更久。</translation>
-        </message>
-        <message>
-            <source>Workers finished closer together.</source>
-            <translation>各工作线程的结束时间更接近。</translation>
-        </message>
-        <message>
-            <source>They count only where a worker waits for one.</source>
-            <translation>只有让工作线程等待的传输才算时间。</translation>
-        </message>
-        <message>
-            <source>The formula runs one task at a time.</source>
-            <translation>公式按一次只运行一个任务计算。</translation>
-        </message>
-        <message>
-            <source>%1 of work in all; the formula counts %2.</source>
-            <translation>计算共用时 %1，公式按 %2 计。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 in all, over %Ln worker(s).</source>
-            <translation>
-                <numerusform>共 %1，分摊到 %Ln 个工作线程。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Together they lasted %1 longer than their processor time.</source>
-            <translation>它们的总耗时比处理器时间多 %1。</translation>
-        </message>
-        <message>
-            <source>%1 in all, against %2 in the simulation.</source>
-            <translation>共 %1，仿真中为 %2。</translation>
-        </message>
-    </context>
-    <context>
-        <name>TaskGroups</name>
-        <message numerus="yes">
-            <source>%n other workload(s)</source>
-            <translation>
-                <numerusform>另外 %n 个工作负载</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>no kind</source>
-            <translation>无类别</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n other kind(s)</source>
-            <translation>
-                <numerusform>另有 %n 类</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>TaskState</name>
-        <message>
-            <source>waiting</source>
-            <translation>等待前驱</translation>
-        </message>
-        <message>
-            <source>ready</source>
-            <translation>就绪</translation>
-        </message>
-        <message>
-            <source>waiting for data</source>
-            <translation>接收输入</translation>
-        </message>
-        <message>
-            <source>running</source>
-            <translation>运行中</translation>
-        </message>
-        <message>
-            <source>done</source>
-            <translation>已完成</translation>
-        </message>
-        <message>
-            <source>failed</source>
-            <translation>失败</translation>
-        </message>
-        <message>
-            <source>to be retried</source>
-            <translation>待重试</translation>
-        </message>
-        <message>
-            <source>not added yet</source>
-            <translation>尚未加入</translation>
-        </message>
-    </context>
-    <context>
-        <name>TaskStory</name>
-        <message>
-            <source>%1 runs again, on %2</source>
-            <translation>%1 正在 %2 上重新运行</translation>
-        </message>
-        <message>
-            <source>%1 runs on %2</source>
-            <translation>%1 正在 %2 上运行</translation>
-        </message>
-        <message>
-            <source>%1 ran again, on %2</source>
-            <translation>%1 已在 %2 上重新完成</translation>
-        </message>
-        <message>
-            <source>%1 ran on %2</source>
-            <translation>%1 已在 %2 上完成</translation>
-        </message>
-        <message>
-            <source>%1 is to run again, on %2</source>
-            <translation>%1 将在 %2 上重新运行</translation>
-        </message>
-        <message>
-            <source>%1 is to run on %2</source>
-            <translation>%1 将在 %2 上运行</translation>
-        </message>
-        <message>
-            <source>%1 tasks</source>
-            <translation>%1 个任务</translation>
-        </message>
-        <message>
-            <source>%1 %2 tasks</source>
-            <translation>%1 个 %2 任务</translation>
-        </message>
-        <message>
-            <source>Its result was stored only on %1, which went down at %2, and %3 still needed it.</source>
-            <translation>它的结果只存放在 %1 上，该节点在 %2 时宕机，而仍需要这个结果的有 %3。</translation>
-        </message>
-        <message>
-            <source>The last copy of its result was lost with %1, and at %2 %3 needed it again.</source>
-            <translation>结果的最后一个副本已随 %1 丢失，%2 时再次需要它的有 %3。</translation>
-        </message>
-        <message>
-            <source>Why again?</source>
-            <translation>为什么重做？</translation>
-        </message>
-        <message>
-            <source>The first attempt had run past the scenario's limit for slow tasks, so a second began beside it at %1.</source>
-            <translation>第一次尝试超过了场景为掉队任务设定的时限，因此在 %1 时启动了备份任务。</translation>
-        </message>
-        <message>
-            <source>What happened?</source>
-            <translation>发生了什么？</translation>
-        </message>
-        <message>
-            <source>Why %1?</source>
-            <translation>为什么是 %1？</translation>
-        </message>
-        <message>
-            <source>Only a simulated run can be asked.</source>
-            <translation>只有仿真才能说明调度理由。</translation>
-        </message>
-        <message>
-            <source>No decision is recorded for this placement.</source>
-            <translation>这次分配没有决策记录。</translation>
-        </message>
-        <message>
-            <source>At %1 the plan was repaired by this rule: %2.</source>
-            <translation>%1 时按这条规则修补了调度方案：%2。</translation>
-        </message>
-        <message>
-            <source>At %1 %2 chose it and named no rule.</source>
-            <translation>%1 时 %2 选了它，但没有说明规则。</translation>
-        </message>
-        <message>
-            <source>At %1 %2 chose it by this rule: %3.</source>
-            <translation>%1 时 %2 按这条规则选了它：%3。</translation>
-        </message>
-        <message>
-            <source>This cluster has no %1.</source>
-            <translation>这个集群没有 %1。</translation>
-        </message>
-        <message>
-            <source>Here %1 was down at %2.</source>
-            <translation>这一次，%1 在 %2 时处于宕机状态。</translation>
-        </message>
-        <message>
-            <source>Here %1 was not among the possible nodes at %2.</source>
-            <translation>这一次，%1 在 %2 时不在可选节点之列。</translation>
-        </message>
-        <message>
-            <source>This rule does not compare nodes.</source>
-            <translation>这条规则不比较节点。</translation>
-        </message>
-        <message>
-            <source>Here the rule compared %1: %2 on %3 against %4 on %5.</source>
-            <translation>这一次，规则比较了“%1”：%3 为 %2，%5 为 %4。</translation>
-        </message>
-        <message>
-            <source>In the other run it began on %1, at %2.</source>
-            <translation>在另一次运行中，它于 %2 在 %1 上开始。</translation>
-        </message>
-        <message>
-            <source>Why not %1?</source>
-            <translation>为什么不是 %1？</translation>
-        </message>
-        <message>
-            <source>goes to %1, loads %2</source>
-            <translation>分配到 %1，接收 %2</translation>
-        </message>
-        <message>
-            <source>goes to %1</source>
-            <translation>分配到 %1</translation>
-        </message>
-        <message>
-            <source>also runs on %1</source>
-            <translation>同时在 %1 上运行</translation>
-        </message>
-        <message>
-            <source>runs again on %1</source>
-            <translation>在 %1 上重新运行</translation>
-        </message>
-        <message>
-            <source>runs on %1</source>
-            <translation>在 %1 上运行</translation>
-        </message>
-        <message>
-            <source>done on %1</source>
-            <translation>在 %1 上完成</translation>
-        </message>
-        <message>
-            <source>done; the result is on %1</source>
-            <translation>完成，结果存放在 %1</translation>
-        </message>
-        <message>
-            <source>%1 goes down, the attempt is lost</source>
-            <translation>%1 宕机，这次尝试作废</translation>
-        </message>
-        <message>
-            <source>the attempt on %1 ends without a result</source>
-            <translation>%1 上的尝试没有得出结果</translation>
-        </message>
-        <message>
-            <source>stopped on %1: another attempt was first</source>
-            <translation>在 %1 上停止：另一次尝试先完成</translation>
-        </message>
-        <message>
-            <source>%1 goes down, the result is lost</source>
-            <translation>%1 宕机，结果丢失</translation>
-        </message>
-        <message>
-            <source>its lost result is needed again</source>
-            <translation>再次需要已丢失的结果</translation>
-        </message>
-        <message>
-            <source>%1 goes down, the task starts over</source>
-            <translation>%1 宕机，任务从头开始</translation>
-        </message>
-        <message>
-            <source>starts over</source>
-            <translation>从头开始</translation>
-        </message>
-    </context>
-    <context>
-        <name>Text</name>
-        <message>
-            <source>%1 %</source>
-            <translation>%1%</translation>
-        </message>
-        <message>
-            <source>%1: %2</source>
-            <translation>%1：%2</translation>
-        </message>
-        <message>
-            <source>, </source>
-            <translation>，</translation>
-        </message>
-    </context>
-    <context>
-        <name>TimeUnit</name>
-        <message>
-            <source>%1 to %2 (%3)</source>
-            <translation>%1 至 %2（%3）</translation>
-        </message>
-    </context>
-    <context>
-        <name>TournamentText</name>
-        <message>
-            <source>%1 × the nodes</source>
-            <translation>节点数 × %1</translation>
-        </message>
-        <message>
-            <source>%1 × the bandwidth</source>
-            <translation>带宽 × %1</translation>
-        </message>
-        <message>
-            <source>its own cluster</source>
-            <translation>原有集群</translation>
-        </message>
-        <message>
-            <source>%1 (%2 to %3)</source>
-            <translation>%1（%2 至 %3）</translation>
-        </message>
-        <message>
-            <source>not run yet</source>
-            <translation>尚未运行</translation>
-        </message>
-        <message>
-            <source>failed in %1 of %2 runs</source>
-            <translation>%2 次运行中失败 %1 次</translation>
-        </message>
-        <message>
-            <source>No scheduler finished a run.</source>
-            <translation>没有哪个调度器能跑完。</translation>
-        </message>
-        <message>
-            <source>No seed is complete yet.</source>
-            <translation>还没有哪个种子全部跑完。</translation>
-        </message>
-        <message>
-            <source>No winner: every scheduler failed in some run.</source>
-            <translation>没有胜者：每个调度器都有失败的运行。</translation>
-        </message>
-        <message>
-            <source>Only %1 finished every run that counts.</source>
-            <translation>只有 %1 跑完了所有计入的运行。</translation>
-        </message>
-        <message>
-            <source>%1 is best on average: the next, %2, takes %3 longer.</source>
-            <translation>平均来看 %1 最好：其次是 %2，用时多 %3。</translation>
-        </message>
-        <message>
-            <source>%1 is best here: the next, %2, takes %3 longer.</source>
-            <translation>这里 %1 最好：其次是 %2，用时多 %3。</translation>
-        </message>
-        <message>
-            <source>No winner: that takes at least %1 seeds.</source>
-            <translation>没有胜者：至少要 %1 个种子才能判断。</translation>
-        </message>
-        <message>
-            <source>%1 schedulers</source>
-            <translation>%1 个调度器</translation>
-        </message>
-        <message>
-            <source>%1 and %2</source>
-            <translation>%1 和 %2</translation>
-        </message>
-        <message>
-            <source>No single winner: %1 are equally fast.</source>
-            <translation>没有唯一的胜者：%1 一样快。</translation>
-        </message>
-        <message>
-            <source>No clear winner: %1 seeds do not tell %2 apart.</source>
-            <translation>胜负未分：%1 个种子还不足以区分 %2。</translation>
-        </message>
-        <message>
-            <source>So far: %1</source>
-            <translation>目前来看：%1</translation>
-        </message>
-        <message>
-            <source>%1 of %2 runs are done.</source>
-            <translation>共 %2 次运行，已完成 %1 次。</translation>
-        </message>
-        <message>
-            <source>The order turns round with %1: there %2 takes %3 longer than %4.</source>
-            <translation>在“%1”中名次反转：%2 的用时比 %4 多 %3。</translation>
-        </message>
-        <message>
-            <source>No case shows another scheduler to be faster than %1.</source>
-            <translation>没有哪个算例表明别的调度器比 %1 更快。</translation>
-        </message>
-        <message>
-            <source>Schedulers without a rank after failed runs: %1.</source>
-            <translation>有 %1 个调度器运行失败，不计名次。</translation>
-        </message>
-        <message>
-            <source>First failure: %1.</source>
-            <translation>首次失败：%1。</translation>
-        </message>
-        <message>
-            <source>Pairs of case and seed that nobody finished, left out: %1.</source>
-            <translation>有 %1 组算例和种子谁都没跑完，未计入。</translation>
-        </message>
-        <message>
-            <source>%1 with %2</source>
-            <translation>%1（%2）</translation>
-        </message>
-        <message>
-            <source>%1 on average</source>
-            <translation>平均 %1</translation>
-        </message>
-        <message>
-            <source>rank %1</source>
-            <translation>第 %1 名</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n case(s)</source>
-            <translation>
-                <numerusform>%n 个算例</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n seed(s)</source>
-            <translation>
-                <numerusform>%n 个种子</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>95 % intervals (ranks with Holm's correction, percentages without)</source>
-            <translation>95% 置信区间（名次经 Holm 校正，百分比未校正）</translation>
-        </message>
-        <message>
-            <source>the same result under every seed</source>
-            <translation>各种子的结果相同</translation>
-        </message>
-        <message>
-            <source>the seeds change nothing for %1 of %2 schedulers</source>
-            <translation>%2 个调度器中有 %1 个的结果不随种子变化</translation>
-        </message>
-        <message>
-            <source>Ranks</source>
-            <translation>名次</translation>
-        </message>
-        <message>
-            <source>Possible ranks</source>
-            <translation>可能的名次</translation>
-        </message>
-        <message>
-            <source>Longer than the first, geometric mean</source>
-            <translation>比第一名多用的时间（几何平均）</translation>
-        </message>
-        <message>
-            <source>Scheduler</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>Longer than the first</source>
-            <translation>比第一名多用</translation>
-        </message>
-        <message>
-            <source>At least</source>
-            <translation>至少</translation>
-        </message>
-        <message>
-            <source>At most</source>
-            <translation>至多</translation>
-        </message>
-        <message>
-            <source>Times fastest</source>
-            <translation>最快次数</translation>
-        </message>
-        <message>
-            <source>Failed runs</source>
-            <translation>失败次数</translation>
-        </message>
-        <message>
-            <source>Best rank</source>
-            <translation>最好名次</translation>
-        </message>
-        <message>
-            <source>Worst rank</source>
-            <translation>最差名次</translation>
-        </message>
-        <message>
-            <source>Who wins where</source>
-            <translation>谁在哪里胜出</translation>
-        </message>
-        <message>
-            <source>makespan, geometric mean; framed: the fastest; *: not shown to be slower</source>
-            <translation>完工时间的几何平均；带框：最快；*：差距不显著</translation>
-        </message>
-        <message>
-            <source>Case</source>
-            <translation>算例</translation>
-        </message>
-        <message>
-            <source>Makespan</source>
-            <translation>完工时间</translation>
-        </message>
-        <message>
-            <source>percent longer than the fastest (framed), geometric mean; *: not shown to be slower</source>
-            <translation>比最快者（带框）多用时的百分比，几何平均；*：差距不显著</translation>
-        </message>
-        <message>
-            <source>fastest</source>
-            <translation>最快</translation>
-        </message>
-        <message>
-            <source>failed</source>
-            <translation>失败</translation>
-        </message>
-        <message>
-            <source>Seed</source>
-            <translation>种子</translation>
-        </message>
-        <message>
-            <source>Fingerprint</source>
-            <translation>指纹</translation>
-        </message>
-        <message>
-            <source>Failure</source>
-            <translation>失败原因</translation>
-        </message>
-        <message>
-            <source>Every two schedulers are compared by a paired t-test over the seeds, on the mean logarithm of their makespans, with Holm's correction at 5 %. The ranks hold for the chosen cases, each with equal weight.</source>
-            <translation>调度器两两比较：对完工时间的对数均值按种子做配对 t 检验，并在 5% 水平上做 Holm 校正。名次只适用于所选算例，各算例权重相同。</translation>
-        </message>
-    </context>
-    <context>
-        <name>Units</name>
-        <message>
-            <source>%1 days</source>
-            <translation>%1 天</translation>
-        </message>
-    </context>
-    <context>
-        <name>Views</name>
-        <message>
-            <source>Start</source>
-            <translation>开始</translation>
-        </message>
-        <message>
-            <source>All lessons</source>
-            <translation>全部课程</translation>
-        </message>
-        <message>
-            <source>Cluster</source>
-            <translation>集群</translation>
-        </message>
-        <message>
-            <source>Drawing of the cluster</source>
-            <translation>集群结构图</translation>
-        </message>
-        <message>
-            <source>Table of nodes</source>
-            <translation>节点表</translation>
-        </message>
-        <message>
-            <source>Changes</source>
-            <translation>修改记录</translation>
-        </message>
-        <message>
-            <source>Shape and parameters</source>
-            <translation>拓扑与参数</translation>
-        </message>
-        <message>
-            <source>Network and compute model</source>
-            <translation>网络模型与计算模型</translation>
-        </message>
-        <message>
-            <source>Workflow</source>
-            <translation>工作流</translation>
-        </message>
-        <message>
-            <source>Drawing of the workflow</source>
-            <translation>工作流结构图</translation>
-        </message>
-        <message>
-            <source>Table of tasks</source>
-            <translation>任务表</translation>
-        </message>
-        <message>
-            <source>Template and parameters</source>
-            <translation>模板与参数</translation>
-        </message>
-        <message>
-            <source>Failures</source>
-            <translation>故障</translation>
-        </message>
-        <message>
-            <source>What the failures did</source>
-            <translation>故障的影响</translation>
-        </message>
-        <message>
-            <source>Scheduler</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>Scheduler script</source>
-            <translation>调度器脚本</translation>
-        </message>
-        <message>
-            <source>Text</source>
-            <translation>文本</translation>
-        </message>
-        <message>
-            <source>Watch</source>
-            <translation>观看</translation>
-        </message>
-        <message>
-            <source>Timeline</source>
-            <translation>时间线</translation>
-        </message>
-        <message>
-            <source>Task graph</source>
-            <translation>任务图</translation>
-        </message>
-        <message>
-            <source>Network</source>
-            <translation>网络</translation>
-        </message>
-        <message>
-            <source>Comparison</source>
-            <translation>对比</translation>
-        </message>
-        <message>
-            <source>Programs</source>
-            <translation>程序</translation>
-        </message>
-        <message>
-            <source>Charts</source>
-            <translation>图表</translation>
-        </message>
-        <message>
-            <source>Inspector</source>
-            <translation>检查器</translation>
-        </message>
-        <message>
-            <source>Numbers</source>
-            <translation>数据表</translation>
-        </message>
-        <message>
-            <source>Event log</source>
-            <translation>事件日志</translation>
-        </message>
-        <message>
-            <source>What if</source>
-            <translation>假如…</translation>
-        </message>
-        <message>
-            <source>Runs</source>
-            <translation>运行</translation>
-        </message>
-        <message>
-            <source>Scenario</source>
-            <translation>场景</translation>
-        </message>
-        <message>
-            <source>Look for and try</source>
-            <translation>看什么，试什么</translation>
-        </message>
-        <message>
-            <source>Lesson</source>
-            <translation>课程</translation>
-        </message>
-        <message>
-            <source>Text of the lesson</source>
-            <translation>课文</translation>
-        </message>
-        <message>
-            <source>Runs of the lesson</source>
-            <translation>本课的运行</translation>
-        </message>
-        <message>
-            <source>Three answers</source>
-            <translation>三种答案</translation>
-        </message>
-        <message>
-            <source>Formula, simulation and real run</source>
-            <translation>公式、仿真与实际运行</translation>
-        </message>
-        <message>
-            <source>Schedule of the real run</source>
-            <translation>实际运行的时间线</translation>
-        </message>
-        <message>
-            <source>Recognised images</source>
-            <translation>已识别的图像</translation>
-        </message>
-        <message>
-            <source>Why the job is the same</source>
-            <translation>为什么是同一个作业</translation>
-        </message>
-        <message>
-            <source>Not in this picture</source>
-            <translation>图中没有的内容</translation>
-        </message>
-        <message>
-            <source>Answers in numbers</source>
-            <translation>答案的详细数据</translation>
-        </message>
-        <message>
-            <source>Other formulas</source>
-            <translation>其他公式</translation>
-        </message>
-        <message>
-            <source>Best scheduler</source>
-            <translation>最佳调度器</translation>
-        </message>
-        <message>
-            <source>Ranks of schedulers</source>
-            <translation>调度器名次</translation>
-        </message>
-        <message>
-            <source>Who wins where</source>
-            <translation>谁在哪里胜出</translation>
-        </message>
-        <message>
-            <source>Table of ranks</source>
-            <translation>名次表</translation>
-        </message>
-        <message>
-            <source>All runs</source>
-            <translation>全部运行</translation>
-        </message>
-        <message>
-            <source>Citation and method</source>
-            <translation>引用与方法</translation>
-        </message>
-        <message>
-            <source>How large a cluster?</source>
-            <translation>集群要多大？</translation>
-        </message>
-        <message>
-            <source>When the job is done</source>
-            <translation>作业何时完成</translation>
-        </message>
-        <message>
-            <source>Heat map</source>
-            <translation>热力图</translation>
-        </message>
-        <message>
-            <source>One page for the boss</source>
-            <translation>一页汇报</translation>
-        </message>
-        <message>
-            <source>Table</source>
-            <translation>表格</translation>
-        </message>
-        <message>
-            <source>Other failure rates</source>
-            <translation>其他故障率</translation>
-        </message>
-        <message>
-            <source>Other links</source>
-            <translation>其他链路带宽</translation>
-        </message>
-        <message>
-            <source>Command line</source>
-            <translation>命令行</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::AdversaryDialog</name>
-        <message>
-            <source>&amp;Start</source>
-            <translation>开始(&amp;S)</translation>
-        </message>
-        <message>
-            <source>Stop</source>
-            <translation>停止</translation>
-        </message>
-        <message>
-            <source>&amp;Open instance</source>
-            <translation>打开算例(&amp;O)</translation>
-        </message>
-        <message>
-            <source>Sa&amp;ve…</source>
-            <translation>保存(&amp;V)…</translation>
-        </message>
-        <message>
-            <source>The worst instance for a scheduler</source>
-            <translation>让调度器表现最差的算例</translation>
-        </message>
-        <message>
-            <source>Instances tried</source>
-            <translation>已尝试的算例</translation>
-        </message>
-        <message>
-            <source>Makespan of A / makespan of B</source>
-            <translation>A 的完工时间 / B 的完工时间</translation>
-        </message>
-        <message>
-            <source>Stop, and keep the worst instance so far</source>
-            <translation>停止，保留目前差距最大的算例</translation>
-        </message>
-        <message>
-            <source>Make it the scenario of the window; undo brings the one before back</source>
-            <translation>把它作为窗口中的场景；撤销可恢复之前的场景</translation>
-        </message>
-        <message>
-            <source>Close</source>
-            <translation>关闭</translation>
-        </message>
-        <message>
-            <source>Scheduler A, which is to lose</source>
-            <translation>调度器 A，让它输</translation>
-        </message>
-        <message>
-            <source>Scheduler B, which is to win</source>
-            <translation>调度器 B，让它赢</translation>
-        </message>
-        <message>
-            <source>Instances to try</source>
-            <translation>要尝试的算例数</translation>
-        </message>
-        <message>
-            <source>Seed</source>
-            <translation>种子</translation>
-        </message>
-        <message>
-            <source>&amp;A loses</source>
-            <translation>A 输(&amp;A)</translation>
-        </message>
-        <message>
-            <source>&amp;B wins</source>
-            <translation>B 赢(&amp;B)</translation>
-        </message>
-        <message>
-            <source>&amp;Instances</source>
-            <translation>算例数(&amp;I)</translation>
-        </message>
-        <message>
-            <source>S&amp;eed</source>
-            <translation>种子(&amp;E)</translation>
-        </message>
-        <message>
-            <source>Timeline of A</source>
-            <translation>A 的时间线</translation>
-        </message>
-        <message>
-            <source>Timeline of B</source>
-            <translation>B 的时间线</translation>
-        </message>
-        <message>
-            <source>A</source>
-            <translation>A</translation>
-        </message>
-        <message>
-            <source>B</source>
-            <translation>B</translation>
-        </message>
-        <message>
-            <source>Searching …</source>
-            <translation>正在搜索…</translation>
-        </message>
-        <message>
-            <source>Small graphs on a few nodes are changed step by step, so that A takes as many times as long as B as can be found. The same seed finds the same instance.</source>
-            <translation>逐步改动几个节点上的小任务图，使 A 的用时与 B 之比尽可能大。种子相同，找到的算例也相同。</translation>
-        </message>
-        <message>
-            <source>A takes %1 times as long as B, found at instance %2.</source>
-            <translation>A 的用时是 B 的 %1 倍，在第 %2 个算例找到。</translation>
-        </message>
-        <message>
-            <source>instance where %1 loses to %2</source>
-            <translation>%1 输给 %2 的算例</translation>
-        </message>
-        <message>
-            <source>Save the instance</source>
-            <translation>保存算例</translation>
-        </message>
-        <message>
-            <source>Scenario (*.json)</source>
-            <translation>场景 (*.json)</translation>
-        </message>
-        <message>
-            <source>Saved %1.</source>
-            <translation>已保存 %1。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::AnswerBars</name>
-        <message>
-            <source>t: the time of a task, c: of its transfers, r: of the last, gathering task.
+<context>
+    <name>AnswersText</name>
+    <message>
+        <source>every task shortened to %1 %</source>
+        <translation>每个任务缩短到 %1%</translation>
+    </message>
+    <message>
+        <source>1 image in %1</source>
+        <translation>每 %1 张图像取 1 张</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln 个任务</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln worker(s)</source>
+        <translation>
+            <numerusform>%Ln 个工作线程</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Both speak of the scenario&apos;s cluster: %1.</source>
+        <translation>两者都针对场景中的集群：%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln image(s)</source>
+        <translation>
+            <numerusform>%Ln 张图像</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 an image</source>
+        <translation>每张 %1</translation>
+    </message>
+    <message>
+        <source>All three answer the same job: %1.</source>
+        <translation>三种答案针对同一个作业：%1。</translation>
+    </message>
+    <message>
+        <source>This job takes about %1 on this computer. Run it?</source>
+        <translation>这个作业在这台电脑上约需 %1。要运行吗？</translation>
+    </message>
+    <message>
+        <source>This scenario has programs but no tasks.</source>
+        <translation>这个场景只有程序，没有任务。</translation>
+    </message>
+    <message>
+        <source>The three answers compare how long a job of tasks takes.</source>
+        <translation>三种答案比较的是做完一组任务要多久。</translation>
+    </message>
+    <message>
+        <source>The formula has no finite value for this job.</source>
+        <translation>对这个作业，公式算不出有限的值。</translation>
+    </message>
+    <message>
+        <source>The simulation does not finish, so there is nothing to compare.</source>
+        <translation>仿真没有跑完，无法比较。</translation>
+    </message>
+    <message>
+        <source>The formula says %1, the simulation %2.</source>
+        <translation>公式算出 %1，仿真得到 %2。</translation>
+    </message>
+    <message>
+        <source>The simulation says %1, this computer needed %2.</source>
+        <translation>仿真得到 %1，这台电脑用了 %2。</translation>
+    </message>
+    <message>
+        <source>The simulation says %1, the saved run needed %2.</source>
+        <translation>仿真得到 %1，运行记录中用了 %2。</translation>
+    </message>
+    <message>
+        <source>Timing a sample of the work alone…</source>
+        <translation>正在单独运行少量样本并计时…</translation>
+    </message>
+    <message>
+        <source>Running on this computer…</source>
+        <translation>正在这台电脑上运行…</translation>
+    </message>
+    <message>
+        <source>It has ended, but there is no simulation to compare it with.</source>
+        <translation>运行已结束，但没有可供比较的仿真。</translation>
+    </message>
+    <message>
+        <source>It did not finish</source>
+        <translation>没有跑完</translation>
+    </message>
+    <message>
+        <source>No kernel fits this job</source>
+        <translation>没有适合这个作业的计算程序</translation>
+    </message>
+    <message>
+        <source>Not measured yet</source>
+        <translation>尚未测量</translation>
+    </message>
+    <message>
+        <source>It could not start</source>
+        <translation>无法启动</translation>
+    </message>
+    <message>
+        <source>The kernel Spin fits this job and needs no files.</source>
+        <translation>计算程序“空转”适合这个作业，且不需要任何文件。</translation>
+    </message>
+    <message numerus="yes">
+        <source>on %Ln thread(s)</source>
+        <translation>
+            <numerusform>用 %Ln 个线程</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>delayed most: %1, by %2</source>
+        <translation>延误最多的是 %1，多用了 %2</translation>
+    </message>
+    <message>
+        <source>Formula</source>
+        <translation>公式</translation>
+    </message>
+    <message>
+        <source>one task after the other</source>
+        <translation>逐个执行任务</translation>
+    </message>
+    <message>
+        <source>Simulation</source>
+        <translation>仿真</translation>
+    </message>
+    <message>
+        <source>with the times of tasks alone</source>
+        <translation>按任务单独运行的耗时</translation>
+    </message>
+    <message>
+        <source>on the scenario&apos;s cluster</source>
+        <translation>在场景中的集群上</translation>
+    </message>
+    <message>
+        <source>Real run</source>
+        <translation>实际运行</translation>
+    </message>
+    <message>
+        <source>measured</source>
+        <translation>实测</translation>
+    </message>
+    <message>
+        <source>saved</source>
+        <translation>来自记录</translation>
+    </message>
+    <message>
+        <source>this computer</source>
+        <translation>这台电脑</translation>
+    </message>
+    <message>
+        <source>A measurement first times a sample of the work alone. Formula and simulation then count with those times and with this computer&apos;s workers, in place of the scenario&apos;s cluster.</source>
+        <translation>测量时先单独运行少量样本并计时。之后公式和仿真改用这些耗时和这台电脑的工作线程，不再用场景中的集群。</translation>
+    </message>
+    <message>
+        <source>Formula and simulation count with the durations of the tasks in the saved run.</source>
+        <translation>公式和仿真采用运行记录中各任务的耗时。</translation>
+    </message>
+    <message>
+        <source>The saved run states what one worker alone needed. Formula and simulation divide that time among the tasks by their durations.</source>
+        <translation>运行记录写明了一个工作线程单独运行的用时。公式和仿真按各任务耗时的比例分摊这段时间。</translation>
+    </message>
+    <message>
+        <source>Each task spins for a stated processor time.</source>
+        <translation>每个任务空转给定的处理器时间。</translation>
+    </message>
+    <message numerus="yes">
+        <source>First, %Ln image(s) ran alone: %1 of processor time each.</source>
+        <translation>
+            <numerusform>先单独识别了 %Ln 张图像：每张的处理器时间为 %1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>First, %Ln matrix product(s) ran alone: %1 of processor time each.</source>
+        <translation>
+            <numerusform>先单独做了 %Ln 次矩阵乘法：每次的处理器时间为 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Formula and simulation count with that time.</source>
+        <translation>公式和仿真都按这个时间计算。</translation>
+    </message>
+    <message>
+        <source>No task is shortened for any of the answers.</source>
+        <translation>三种答案都没有缩短任何任务。</translation>
+    </message>
+    <message>
+        <source>For all three alike: %1. Data, release times and node failures are scaled with it.</source>
+        <translation>三种答案同样处理：%1。数据量、释放时间和节点故障时间按同一比例缩小。</translation>
+    </message>
+    <message>
+        <source>For all three alike, by the limit of the scenario&apos;s kernel: %1. Releases and failures keep their times.</source>
+        <translation>按场景中计算程序的 limit，三种答案同样处理：%1。释放时间和故障时间不变。</translation>
+    </message>
+    <message>
+        <source>A worker is one core. The formula takes each task on the node that is fastest for it.</source>
+        <translation>一个工作线程对应一个核心。公式按每个任务在最快节点上的耗时计算。</translation>
+    </message>
+    <message>
+        <source>The workload&apos;s file records %1 on its own machines.</source>
+        <translation>工作负载文件记录的原机器上的用时为 %1。</translation>
+    </message>
+    <message>
+        <source>A saved run keeps neither processor times nor images.</source>
+        <translation>运行记录不保存处理器时间和图像。</translation>
+    </message>
+    <message>
+        <source>On the scenario&apos;s cluster, the stated work takes %1.</source>
+        <translation>在场景中的集群上，给定的计算量需要 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>measured at %1 on %Ln core(s)</source>
+        <translation>
+            <numerusform>%1 在 %Ln 个核心上测得</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>this computer was busy: load average %1</source>
+        <translation>当时电脑较忙：平均负载 %1</translation>
+    </message>
+</context>
+<context>
+    <name>Draft</name>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>%1 nodes</source>
+        <translation>%1 个节点</translation>
+    </message>
+    <message>
+        <source>%1 switches</source>
+        <translation>%1 台交换机</translation>
+    </message>
+    <message>
+        <source>%1 racks</source>
+        <translation>%1 个机架</translation>
+    </message>
+    <message>
+        <source>%1 links</source>
+        <translation>%1 条链路</translation>
+    </message>
+    <message>
+        <source>%1 tasks</source>
+        <translation>%1 个任务</translation>
+    </message>
+    <message>
+        <source>%1 edges</source>
+        <translation>%1 条边</translation>
+    </message>
+    <message>
+        <source>%1 items</source>
+        <translation>%1 项</translation>
+    </message>
+</context>
+<context>
+    <name>Edits</name>
+    <message>
+        <source>A cluster needs at least one node that computes.</source>
+        <translation>集群至少要有一个计算节点。</translation>
+    </message>
+    <message>
+        <source>A cluster has one storage node, and %1 is it.</source>
+        <translation>集群只能有一个存储节点，现在是 %1。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 are connected already.</source>
+        <translation>%1 与 %2 已经相连。</translation>
+    </message>
+    <message>
+        <source>No rack is called %1.</source>
+        <translation>没有名为 %1 的机架。</translation>
+    </message>
+    <message>
+        <source>Only computing nodes, switches and racks can be copied.</source>
+        <translation>只能复制计算节点、交换机和机架。</translation>
+    </message>
+    <message>
+        <source>A name is one line of text, neither empty nor *.</source>
+        <translation>名称只能有一行，不能为空，也不能是 *。</translation>
+    </message>
+    <message>
+        <source>The name %1 is taken.</source>
+        <translation>名称 %1 已经有了。</translation>
+    </message>
+    <message>
+        <source>The program %1 would have no node left.</source>
+        <translation>这样程序 %1 就没有节点可用了。</translation>
+    </message>
+    <message>
+        <source>That would make a cycle: %1.</source>
+        <translation>这样会形成环：%1。</translation>
+    </message>
+    <message>
+        <source>%1 joins the run later than %2, so %2 cannot wait for it.</source>
+        <translation>%1 比 %2 更晚加入运行，不能作为 %2 的前驱。</translation>
+    </message>
+    <message>
+        <source>A workflow needs at least one task.</source>
+        <translation>工作流至少要有一个任务。</translation>
+    </message>
+</context>
+<context>
+    <name>ExampleWords</name>
+    <message>
+        <source>Ten tasks, three processors</source>
+        <translation>十个任务，三个处理器</translation>
+    </message>
+    <message>
+        <source>Every scheduling course draws this graph.</source>
+        <translation>每门调度课都会画这张图。</translation>
+    </message>
+    <message>
+        <source>A node dies</source>
+        <translation>一个节点宕机</translation>
+    </message>
+    <message>
+        <source>Finished work is lost. Which, and who repeats it?</source>
+        <translation>已完成的结果丢了。丢了哪些？谁来重做？</translation>
+    </message>
+    <message>
+        <source>Who is the leader?</source>
+        <translation>谁是领导者？</translation>
+    </message>
+    <message>
+        <source>Raft servers agree on a log while the network splits.</source>
+        <translation>网络分区时，Raft 服务器如何就日志达成一致。</translation>
+    </message>
+    <message>
+        <source>The full uplink</source>
+        <translation>占满的上行链路</translation>
+    </message>
+    <message>
+        <source>A shuffle has to pass the narrow links between racks.</source>
+        <translation>混洗的数据都要经过机架之间的低带宽链路。</translation>
+    </message>
+    <message>
+        <source>Cholesky, four schedulers</source>
+        <translation>Cholesky 与四种调度器</translation>
+    </message>
+    <message>
+        <source>The same work on unlike nodes. How much does the scheduler matter?</source>
+        <translation>同样的任务，速度不同的节点。调度器有多重要？</translation>
+    </message>
+    <message>
+        <source>One slow node</source>
+        <translation>一个慢节点</translation>
+    </message>
+    <message>
+        <source>Everybody waits for it. What would help?</source>
+        <translation>大家都在等它。怎么办？</translation>
+    </message>
+    <message>
+        <source>How news spreads</source>
+        <translation>消息如何传开</translation>
+    </message>
+    <message>
+        <source>Each round, every node that knows tells another.</source>
+        <translation>每一轮，知道消息的节点各告诉另一个节点。</translation>
+    </message>
+    <message>
+        <source>Image recognition</source>
+        <translation>图像识别</translation>
+    </message>
+    <message>
+        <source>A job that this computer can also run for real.</source>
+        <translation>这个作业也能在这台电脑上实际运行。</translation>
+    </message>
+    <message>
+        <source>A mosaic of the sky</source>
+        <translation>拼接天空图</translation>
+    </message>
+    <message>
+        <source>A wide workflow has to pass a narrow waist.</source>
+        <translation>很宽的工作流，中间却只能串行执行。</translation>
+    </message>
+    <message>
+        <source>Does one more node help?</source>
+        <translation>多一个节点有用吗？</translation>
+    </message>
+    <message>
+        <source>Add a node to Graham&apos;s example and see.</source>
+        <translation>给 Graham 的例子加一个节点试试。</translation>
+    </message>
+    <message>
+        <source>A cut link</source>
+        <translation>中断的链路</translation>
+    </message>
+    <message>
+        <source>Transfers stand still until it is repaired.</source>
+        <translation>链路恢复之前，传输只能等待。</translation>
+    </message>
+    <message>
+        <source>Shared cores</source>
+        <translation>共用核心</translation>
+    </message>
+    <message>
+        <source>Long and short tasks share the cores of one node.</source>
+        <translation>长任务和短任务共用一个节点的核心。</translation>
+    </message>
+    <message>
+        <source>A scheduler of your own</source>
+        <translation>自己编写调度器</translation>
+    </message>
+    <message>
+        <source>HEFT as a page of Lua, ready to be changed.</source>
+        <translation>用一页 Lua 写成的 HEFT，可以随意修改。</translation>
+    </message>
+    <message>
+        <source>Jobs over several nodes</source>
+        <translation>跨节点作业</translation>
+    </message>
+    <message>
+        <source>A batch job loses a node and goes on from its save point.</source>
+        <translation>批处理作业失去一个节点后，从检查点继续。</translation>
+    </message>
+    <message>
+        <source>A backup for the straggler</source>
+        <translation>为掉队任务启动备份</translation>
+    </message>
+    <message>
+        <source>A slow task is begun again elsewhere. The first to finish wins.</source>
+        <translation>掉队任务在别处再启动一次，以先完成的为准。</translation>
+    </message>
+    <message>
+        <source>A graph that grows</source>
+        <translation>不断增长的任务图</translation>
+    </message>
+    <message>
+        <source>Tasks arrive that the scheduler did not know of.</source>
+        <translation>调度器事先不知道的任务陆续到来。</translation>
+    </message>
+    <message>
+        <source>One cluster for all</source>
+        <translation>共用一个集群</translation>
+    </message>
+    <message>
+        <source>Workloads share the cores, and an urgent one passes them.</source>
+        <translation>多个工作负载共用核心，紧急的优先运行。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln 个任务</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln node(s)</source>
+        <translation>
+            <numerusform>%Ln 个节点</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Export</name>
+    <message>
+        <source>&apos;%1&apos; is not a length from 20 mm to 2000 mm, such as 85 mm, 3.3 in or 1920 px</source>
+        <translation>“%1”不是 20 mm 至 2000 mm 之间的长度；可以写成 85 mm、3.3 in 或 1920 px</translation>
+    </message>
+    <message>
+        <source>%1 × %2 pixels are too many; choose a lower resolution</source>
+        <translation>%1 × %2 像素太多，请降低分辨率</translation>
+    </message>
+</context>
+<context>
+    <name>ExportItems</name>
+    <message>
+        <source>The document is still being read, or cannot be.</source>
+        <translation>文档还在读取，或者无法读取。</translation>
+    </message>
+    <message>
+        <source>There is no run yet.</source>
+        <translation>还没有运行结果。</translation>
+    </message>
+    <message>
+        <source>The run is still going on.</source>
+        <translation>运行还在进行。</translation>
+    </message>
+    <message>
+        <source>Pane %1 of the comparison</source>
+        <translation>对比中的窗格 %1</translation>
+    </message>
+    <message>
+        <source>Nothing is in this table now.</source>
+        <translation>这张表现在没有内容。</translation>
+    </message>
+    <message>
+        <source>This view has been closed.</source>
+        <translation>这个视图已关闭。</translation>
+    </message>
+    <message>
+        <source>Window</source>
+        <translation>窗口</translation>
+    </message>
+    <message>
+        <source>Figures</source>
+        <translation>插图</translation>
+    </message>
+    <message>
+        <source>Screenshots</source>
+        <translation>截图</translation>
+    </message>
+    <message>
+        <source>Tables</source>
+        <translation>表格</translation>
+    </message>
+    <message>
+        <source>The run</source>
+        <translation>运行结果</translation>
+    </message>
+    <message>
+        <source>The workload</source>
+        <translation>工作负载</translation>
+    </message>
+    <message>
+        <source>The platform</source>
+        <translation>平台</translation>
+    </message>
+</context>
+<context>
+    <name>FailureReader</name>
+    <message>
+        <source>“%1” is neither a name in this scenario nor a number with a unit.</source>
+        <translation>“%1”既不是这个场景里的名字，也不是带单位的数。</translation>
+    </message>
+    <message>
+        <source>It is not clear what “%1” means here.</source>
+        <translation>不清楚这里的“%1”指什么。</translation>
+    </message>
+    <message>
+        <source>Say what happens: a node fails or slows down, a link is cut, the network splits, or messages are lost.</source>
+        <translation>请说明发生了什么：节点故障或变慢、链路中断、网络分区，或者消息丢失。</translation>
+    </message>
+    <message>
+        <source>“%1” is out of range.</source>
+        <translation>“%1”超出了范围。</translation>
+    </message>
+    <message>
+        <source>It must end after it begins.</source>
+        <translation>结束时刻必须晚于起始时刻。</translation>
+    </message>
+    <message>
+        <source>Say which node, by its name.</source>
+        <translation>请写出节点的名字。</translation>
+    </message>
+    <message>
+        <source>Say which link, by its name.</source>
+        <translation>请写出链路的名字。</translation>
+    </message>
+    <message>
+        <source>Say when, such as “at 10 s” or “every 3 days”.</source>
+        <translation>请说明时间，例如“在 10 秒时”或“每 3 天”。</translation>
+    </message>
+    <message>
+        <source>Say how much, such as “4 times slower”.</source>
+        <translation>请说明慢多少，例如“速度降为 1/4”。</translation>
+    </message>
+    <message>
+        <source>Name two groups or more, such as n0, n1 | n2, n3.</source>
+        <translation>请至少写出两组节点，例如 n0, n1 | n2, n3。</translation>
+    </message>
+    <message>
+        <source>This scenario has no programs that send messages.</source>
+        <translation>这个场景里没有发送消息的程序。</translation>
+    </message>
+    <message>
+        <source>Say how many or how late: “5% of messages are lost”, “messages are 20 ms late”.</source>
+        <translation>请说明比例或延迟，例如“5% 的消息丢失”“消息延迟 20 毫秒”。</translation>
+    </message>
+    <message>
+        <source>Say how often, such as “retry 3 times”.</source>
+        <translation>请说明次数，例如“重试 3 次”。</translation>
+    </message>
+    <message>
+        <source>Only transfers time out: “a transfer times out after 30 s”.</source>
+        <translation>只有传输会超时，例如“传输 30 秒后超时”。</translation>
+    </message>
+</context>
+<context>
+    <name>FailureWords</name>
+    <message>
+        <source>%1 fails every %2 on average, back after %3</source>
+        <translation>%1 平均每 %2 故障一次，%3 后恢复</translation>
+    </message>
+    <message>
+        <source>%1 fails every %2 on average and is %3 back</source>
+        <translation>%1 平均每 %2 故障一次，%3 恢复</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Each node</source>
+        <translation>每个节点</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>不再</translation>
+    </message>
+    <message>
+        <source>%1 crashes at %2 and is %3 back</source>
+        <translation>%1 在 %2 时崩溃，%3 恢复</translation>
+    </message>
+    <message>
+        <source>%1 crashes at %2, back after %3</source>
+        <translation>%1 在 %2 时崩溃，%3 后恢复</translation>
+    </message>
+    <message>
+        <source>%1 is %2 times slower from %3 for %4</source>
+        <translation>%1 自 %3 起速度降为 1/%2，持续 %4</translation>
+    </message>
+    <message>
+        <source>ever</source>
+        <translation>到最后</translation>
+    </message>
+    <message>
+        <source>%1 is cut every %2 on average, back after %3</source>
+        <translation>%1 平均每 %2 中断一次，%3 后恢复</translation>
+    </message>
+    <message>
+        <source>%1 is cut every %2 on average and is %3 back</source>
+        <translation>%1 平均每 %2 中断一次，%3 恢复</translation>
+    </message>
+    <message>
+        <source>Link</source>
+        <translation>链路</translation>
+    </message>
+    <message>
+        <source>Each link</source>
+        <translation>每条链路</translation>
+    </message>
+    <message>
+        <source>Link %1 is cut at %2 and is %3 back</source>
+        <translation>链路 %1 在 %2 时中断，%3 恢复</translation>
+    </message>
+    <message>
+        <source>Link %1 is cut at %2, back after %3</source>
+        <translation>链路 %1 在 %2 时中断，%3 后恢复</translation>
+    </message>
+    <message>
+        <source>Groups</source>
+        <translation>分组</translation>
+    </message>
+    <message>
+        <source>Name two groups or more, such as n0, n1 | n2, n3.</source>
+        <translation>请至少写出两组节点，例如 n0, n1 | n2, n3。</translation>
+    </message>
+    <message>
+        <source>both ways</source>
+        <translation>双向不通</translation>
+    </message>
+    <message>
+        <source>one way, from the first group</source>
+        <translation>单向不通：第一组发不出去</translation>
+    </message>
+    <message>
+        <source>Direction</source>
+        <translation>方向</translation>
+    </message>
+    <message>
+        <source>The network splits into %1 at %2 for %3, %4</source>
+        <translation>网络在 %2 时分成 %1，持续 %3，%4</translation>
+    </message>
+    <message>
+        <source>Of the messages from %1 to %2, %3 are lost and %4 arrive twice; all are delayed by %5 plus up to %6. This holds from %7 for %8 and for %9 messages</source>
+        <translation>%1 发给 %2 的消息中，%3 丢失，%4 重复；全部延迟 %5，另加至多 %6。自 %7 起持续 %8，影响 %9 条消息</translation>
+    </message>
+    <message>
+        <source>Sender</source>
+        <translation>发送方</translation>
+    </message>
+    <message>
+        <source>anyone</source>
+        <translation>任何进程</translation>
+    </message>
+    <message>
+        <source>Receiver</source>
+        <translation>接收方</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>每一</translation>
+    </message>
+    <message>
+        <source>Nodes fail now and then</source>
+        <translation>节点随机故障</translation>
+    </message>
+    <message>
+        <source>A node crashes</source>
+        <translation>节点崩溃</translation>
+    </message>
+    <message>
+        <source>A node slows down</source>
+        <translation>节点变慢</translation>
+    </message>
+    <message>
+        <source>Links fail now and then</source>
+        <translation>链路随机中断</translation>
+    </message>
+    <message>
+        <source>A link is cut</source>
+        <translation>链路中断</translation>
+    </message>
+    <message>
+        <source>The network splits</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>Messages are lost or late</source>
+        <translation>消息丢失或延迟</translation>
+    </message>
+    <message>
+        <source>A task that fails gets %1 attempts; the first retry waits %2, each further one %3 times as long</source>
+        <translation>失败的任务最多尝试 %1 次；首次重试前等待 %2，之后的等待是前一回的 %3 倍</translation>
+    </message>
+    <message>
+        <source>A stalled transfer is given up after %1</source>
+        <translation>传输停滞 %1 后放弃</translation>
+    </message>
+</context>
+<context>
+    <name>FaultMarks</name>
+    <message>
+        <source>%1 crashes at %2</source>
+        <translation>%1 在 %2 时崩溃</translation>
+    </message>
+    <message>
+        <source>%1 pauses at %2</source>
+        <translation>%1 在 %2 时暂停</translation>
+    </message>
+    <message>
+        <source>%1 slows down at %2</source>
+        <translation>%1 在 %2 时变慢</translation>
+    </message>
+    <message>
+        <source>link %1 is cut at %2</source>
+        <translation>链路 %1 在 %2 时中断</translation>
+    </message>
+</context>
+<context>
+    <name>FieldWords</name>
+    <message>
+        <source>Write a time, such as 20 ms, 30 min or 3 days.</source>
+        <translation>请输入时间，例如 20 ms、30 分钟或 3 天。</translation>
+    </message>
+    <message>
+        <source>Write a size, such as 64 MB or 2 GiB.</source>
+        <translation>请输入数据量，例如 64 MB 或 2 GiB。</translation>
+    </message>
+    <message>
+        <source>Write a bandwidth, such as 10 Gbit/s or 125 MB/s.</source>
+        <translation>请输入带宽，例如 10 Gbit/s 或 125 MB/s。</translation>
+    </message>
+    <message>
+        <source>Write a speed, such as 2 Gflop/s.</source>
+        <translation>请输入速度，例如 2 Gflop/s。</translation>
+    </message>
+    <message>
+        <source>Write an amount of work, such as 5 Gflop.</source>
+        <translation>请输入计算量，例如 5 Gflop。</translation>
+    </message>
+    <message>
+        <source>Write a number, such as 4 or 1.5.</source>
+        <translation>请输入一个数，例如 4 或 1.5。</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1%</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n 天</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Write a percentage, such as 95 %.</source>
+        <translation>请输入百分比，例如 95 %。</translation>
+    </message>
+    <message>
+        <source>Write a whole number.</source>
+        <translation>请输入整数。</translation>
+    </message>
+    <message>
+        <source>It must be more than 0.</source>
+        <translation>必须大于 0。</translation>
+    </message>
+    <message>
+        <source>It must be at least %1.</source>
+        <translation>不能小于 %1。</translation>
+    </message>
+    <message>
+        <source>It must be at most %1.</source>
+        <translation>不能大于 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>FigureSheet</name>
+    <message>
+        <source>The text is too large for a figure of this width.</source>
+        <translation>对这个宽度的插图来说，字号太大。</translation>
+    </message>
+    <message>
+        <source>The text is too small for a figure of this size.</source>
+        <translation>对这个尺寸的插图来说，字号太小。</translation>
+    </message>
+    <message>
+        <source>This figure has nothing to show now.</source>
+        <translation>这幅插图目前没有内容。</translation>
+    </message>
+</context>
+<context>
+    <name>FileFilters</name>
+    <message>
+        <source>All files</source>
+        <translation>所有文件</translation>
+    </message>
+    <message>
+        <source>SimGrid platforms</source>
+        <translation>SimGrid 平台</translation>
+    </message>
+    <message>
+        <source>Clusterloom platforms</source>
+        <translation>Clusterloom 平台</translation>
+    </message>
+    <message>
+        <source>Logs in the Standard Workload Format</source>
+        <translation>标准工作负载格式（SWF）的作业日志</translation>
+    </message>
+    <message>
+        <source>Alibaba batch tasks</source>
+        <translation>阿里巴巴批处理任务</translation>
+    </message>
+    <message>
+        <source>Spark event logs</source>
+        <translation>Spark 事件日志</translation>
+    </message>
+    <message>
+        <source>Dask task streams and Chrome traces</source>
+        <translation>Dask 任务流和 Chrome 跟踪文件</translation>
+    </message>
+    <message>
+        <source>Everything that can be opened</source>
+        <translation>所有可以打开的文件</translation>
+    </message>
+    <message>
+        <source>Scenarios</source>
+        <translation>场景</translation>
+    </message>
+    <message>
+        <source>Saved runs</source>
+        <translation>运行记录</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Spreadsheets of tasks</source>
+        <translation>任务电子表格</translation>
+    </message>
+    <message>
+        <source>WfFormat workflows</source>
+        <translation>WfFormat 工作流</translation>
+    </message>
+    <message>
+        <source>Pegasus workflows</source>
+        <translation>Pegasus 工作流</translation>
+    </message>
+    <message>
+        <source>Task graphs in DOT</source>
+        <translation>DOT 任务图</translation>
+    </message>
+    <message>
+        <source>Task graphs in GraphML</source>
+        <translation>GraphML 任务图</translation>
+    </message>
+    <message>
+        <source>Standard Task Graphs</source>
+        <translation>标准任务图（STG）</translation>
+    </message>
+    <message>
+        <source>Workflows of the Cloud Workflow Simulator</source>
+        <translation>Cloud Workflow Simulator 工作流</translation>
+    </message>
+    <message>
+        <source>Task lists</source>
+        <translation>任务列表</translation>
+    </message>
+    <message>
+        <source>Schedulers&apos; scripts</source>
+        <translation>调度器脚本</translation>
+    </message>
+    <message>
+        <source>Job logs</source>
+        <translation>作业日志</translation>
+    </message>
+    <message>
+        <source>Platforms</source>
+        <translation>平台</translation>
+    </message>
+</context>
+<context>
+    <name>ImportText</name>
+    <message>
+        <source>nothing</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>Assumed</source>
+        <translation>假设</translation>
+    </message>
+    <message>
+        <source>Dropped</source>
+        <translation>舍弃</translation>
+    </message>
+    <message>
+        <source>format: %1</source>
+        <translation>格式：%1</translation>
+    </message>
+    <message>
+        <source>%1 (first: %2)</source>
+        <translation>%1（第一个：%2）</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>另有 %1 条</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n task(s)</source>
+        <translation>
+            <numerusform>%n 个任务</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n dependency(ies)</source>
+        <translation>
+            <numerusform>%n 个依赖</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n data object(s)</source>
+        <translation>
+            <numerusform>%n 个数据对象</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>recorded makespan %1</source>
+        <translation>记录的完工时间为 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n recorded machine(s)</source>
+        <translation>
+            <numerusform>记录了 %n 台机器</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>LessonCard</name>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>✓ done</source>
+        <translation>✓ 已学完</translation>
+    </message>
+    <message>
+        <source>step %1 of %2</source>
+        <translation>第 %1 步，共 %2 步</translation>
+    </message>
+    <message>
+        <source>▶ Go on</source>
+        <translation>▶ 继续</translation>
+    </message>
+</context>
+<context>
+    <name>MessageFate</name>
+    <message>
+        <source>this message had been lost</source>
+        <translation>这条消息丢失了</translation>
+    </message>
+    <message>
+        <source>a message to %1 is lost</source>
+        <translation>发给 %1 的一条消息丢失</translation>
+    </message>
+    <message>
+        <source>this message had arrived</source>
+        <translation>这条消息到达了</translation>
+    </message>
+    <message>
+        <source>a message to %1 arrives</source>
+        <translation>发给 %1 的一条消息到达</translation>
+    </message>
+    <message>
+        <source>the network had not been cut</source>
+        <translation>网络没有分区</translation>
+    </message>
+    <message>
+        <source>the network is not cut</source>
+        <translation>网络不分区</translation>
+    </message>
+    <message>
+        <source>%1 had not crashed</source>
+        <translation>%1 没有崩溃</translation>
+    </message>
+    <message>
+        <source>%1 does not crash</source>
+        <translation>%1 不崩溃</translation>
+    </message>
+</context>
+<context>
+    <name>MomentSentence</name>
+    <message numerus="yes">
+        <source>%1 down.</source>
+        <translation>
+            <numerusform>%1 宕机。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of them</source>
+        <translation>%1 个</translation>
+    </message>
+    <message>
+        <source>Nobody leads.</source>
+        <translation>没有领导者。</translation>
+    </message>
+    <message>
+        <source>Nobody leads; %1 would like to.</source>
+        <translation>没有领导者；%1 正在竞选。</translation>
+    </message>
+    <message>
+        <source>%1 leads, in term %2.</source>
+        <translation>%1 是第 %2 任期的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 still believes that it leads, in term %2.</source>
+        <translation>%1 仍以为自己是领导者（第 %2 任期）。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 %3</source>
+        <translation>%3 %1/%2</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+</context>
+<context>
+    <name>NodeRows</name>
+    <message numerus="yes">
+        <source>%Ln node(s)</source>
+        <translation>
+            <numerusform>%Ln 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>other run only</source>
+        <translation>仅另一次运行</translation>
+    </message>
+    <message>
+        <source>no rack</source>
+        <translation>无机架</translation>
+    </message>
+    <message>
+        <source>%1 grouped by rack; height: share of busy cores</source>
+        <translation>%1，按机架分组；高度表示忙碌核心的比例</translation>
+    </message>
+    <message>
+        <source>%1 in groups; height: share of busy cores</source>
+        <translation>%1，分组显示；高度表示忙碌核心的比例</translation>
+    </message>
+</context>
+<context>
+    <name>NumberNames</name>
+    <message>
+        <source>nodes</source>
+        <translation>节点数</translation>
+    </message>
+    <message>
+        <source>racks</source>
+        <translation>机架数</translation>
+    </message>
+    <message>
+        <source>cores</source>
+        <translation>核数</translation>
+    </message>
+    <message>
+        <source>speed</source>
+        <translation>速度</translation>
+    </message>
+    <message>
+        <source>memory</source>
+        <translation>内存</translation>
+    </message>
+    <message>
+        <source>bandwidth</source>
+        <translation>带宽</translation>
+    </message>
+    <message>
+        <source>latency</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>tasks</source>
+        <translation>任务数</translation>
+    </message>
+    <message>
+        <source>images</source>
+        <translation>图像数</translation>
+    </message>
+    <message>
+        <source>partitions</source>
+        <translation>分区数</translation>
+    </message>
+    <message>
+        <source>bytes</source>
+        <translation>数据量</translation>
+    </message>
+    <message>
+        <source>width</source>
+        <translation>宽度</translation>
+    </message>
+    <message>
+        <source>stages</source>
+        <translation>阶段数</translation>
+    </message>
+    <message>
+        <source>load</source>
+        <translation>负载</translation>
+    </message>
+    <message>
+        <source>pieces</source>
+        <translation>分块数</translation>
+    </message>
+    <message>
+        <source>work</source>
+        <translation>计算量</translation>
+    </message>
+    <message>
+        <source>time of point %1</source>
+        <translation>第 %1 个点的时刻</translation>
+    </message>
+    <message>
+        <source>value of point %1</source>
+        <translation>第 %1 个点的值</translation>
+    </message>
+    <message>
+        <source>repeats after</source>
+        <translation>重复间隔</translation>
+    </message>
+    <message>
+        <source>devices</source>
+        <translation>设备数</translation>
+    </message>
+    <message>
+        <source>setup time</source>
+        <translation>准备时间</translation>
+    </message>
+    <message>
+        <source>disk %1</source>
+        <translation>磁盘 %1</translation>
+    </message>
+    <message>
+        <source>read bandwidth</source>
+        <translation>读带宽</translation>
+    </message>
+    <message>
+        <source>write bandwidth</source>
+        <translation>写带宽</translation>
+    </message>
+    <message>
+        <source>penalty for concurrent access</source>
+        <translation>并发访问的损耗</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>All links</source>
+        <translation>所有链路</translation>
+    </message>
+    <message>
+        <source>Link %1</source>
+        <translation>链路 %1</translation>
+    </message>
+    <message>
+        <source>bandwidth back</source>
+        <translation>反向带宽</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>runtime on %1</source>
+        <translation>在 %1 上的运行时间</translation>
+    </message>
+    <message>
+        <source>release time</source>
+        <translation>释放时间</translation>
+    </message>
+    <message>
+        <source>priority</source>
+        <translation>优先级</translation>
+    </message>
+    <message>
+        <source>parts</source>
+        <translation>份数</translation>
+    </message>
+    <message>
+        <source>serial fraction</source>
+        <translation>串行比例</translation>
+    </message>
+    <message numerus="yes">
+        <source>efficiency on %n core(s)</source>
+        <translation>
+            <numerusform>用 %n 个核心时的效率</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>time between checkpoints</source>
+        <translation>检查点间隔</translation>
+    </message>
+    <message>
+        <source>time for a checkpoint</source>
+        <translation>检查点耗时</translation>
+    </message>
+    <message>
+        <source>size of a checkpoint</source>
+        <translation>检查点大小</translation>
+    </message>
+    <message>
+        <source>Workflow</source>
+        <translation>工作流</translation>
+    </message>
+    <message>
+        <source>factor of all sizes</source>
+        <translation>所有数据量的倍数</translation>
+    </message>
+    <message>
+        <source>size where none is stated</source>
+        <translation>未写明时的数据量</translation>
+    </message>
+    <message>
+        <source>cores where none are stated</source>
+        <translation>未写明时的核数</translation>
+    </message>
+    <message>
+        <source>runtime where none is stated</source>
+        <translation>未写明时的运行时间</translation>
+    </message>
+    <message>
+        <source>Task %1</source>
+        <translation>任务 %1</translation>
+    </message>
+    <message>
+        <source>Edge %1 → %2</source>
+        <translation>边 %1 → %2</translation>
+    </message>
+    <message>
+        <source>size</source>
+        <translation>数据量</translation>
+    </message>
+    <message>
+        <source>File %1</source>
+        <translation>文件 %1</translation>
+    </message>
+    <message>
+        <source>submission time</source>
+        <translation>提交时间</translation>
+    </message>
+    <message>
+        <source>Backup copy after this many expected runtimes</source>
+        <translation>用时达到预期的几倍后启动备份任务</translation>
+    </message>
+    <message>
+        <source>Scheduler</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>delay of reports</source>
+        <translation>汇报的延迟</translation>
+    </message>
+    <message>
+        <source>delay of orders</source>
+        <translation>指令的延迟</translation>
+    </message>
+    <message>
+        <source>time for a decision</source>
+        <translation>每次决策的耗时</translation>
+    </message>
+    <message>
+        <source>time to start a task</source>
+        <translation>启动任务的耗时</translation>
+    </message>
+    <message>
+        <source>time to start a transfer</source>
+        <translation>启动传输的耗时</translation>
+    </message>
+    <message>
+        <source>time until a successor takes over</source>
+        <translation>后继调度器接管所需时间</translation>
+    </message>
+    <message>
+        <source>start time</source>
+        <translation>起始时刻</translation>
+    </message>
+    <message>
+        <source>time to repair</source>
+        <translation>修复时间</translation>
+    </message>
+    <message>
+        <source>mean time to failure</source>
+        <translation>平均无故障时间</translation>
+    </message>
+    <message>
+        <source>mean time to repair</source>
+        <translation>平均修复时间</translation>
+    </message>
+    <message>
+        <source>duration</source>
+        <translation>持续时间</translation>
+    </message>
+    <message>
+        <source>All nodes</source>
+        <translation>所有节点</translation>
+    </message>
+    <message>
+        <source>Crash of %1</source>
+        <translation>%1 崩溃</translation>
+    </message>
+    <message>
+        <source>Slowdown of %1</source>
+        <translation>%1 变慢</translation>
+    </message>
+    <message>
+        <source>factor</source>
+        <translation>倍数</translation>
+    </message>
+    <message>
+        <source>Cut of %1</source>
+        <translation>%1 中断</translation>
+    </message>
+    <message>
+        <source>Partition %1</source>
+        <translation>网络分区 %1</translation>
+    </message>
+    <message>
+        <source>Message fault %1</source>
+        <translation>消息故障 %1</translation>
+    </message>
+    <message>
+        <source>share lost</source>
+        <translation>丢失比例</translation>
+    </message>
+    <message>
+        <source>share duplicated</source>
+        <translation>重复比例</translation>
+    </message>
+    <message>
+        <source>delay</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>jitter</source>
+        <translation>抖动</translation>
+    </message>
+    <message>
+        <source>most messages</source>
+        <translation>消息数上限</translation>
+    </message>
+    <message>
+        <source>Timeout of a stalled transfer</source>
+        <translation>传输停滞的超时时间</translation>
+    </message>
+    <message>
+        <source>time of input %1</source>
+        <translation>第 %1 个输入的时刻</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>most cores</source>
+        <translation>核数上限</translation>
+    </message>
+    <message>
+        <source>Program %1</source>
+        <translation>程序 %1</translation>
+    </message>
+    <message>
+        <source>Retries</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>attempts</source>
+        <translation>尝试次数</translation>
+    </message>
+    <message>
+        <source>first wait</source>
+        <translation>首次等待时间</translation>
+    </message>
+    <message>
+        <source>growth of the wait</source>
+        <translation>等待时间的增长倍数</translation>
+    </message>
+    <message>
+        <source>Age of what the scheduler sees</source>
+        <translation>调度器所见状态的滞后</translation>
+    </message>
+    <message>
+        <source>Estimates</source>
+        <translation>耗时估计</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>网络</translation>
+    </message>
+    <message>
+        <source>Sharing of cores</source>
+        <translation>核心共享</translation>
+    </message>
+    <message>
+        <source>End of the run</source>
+        <translation>运行的结束时刻</translation>
+    </message>
+    <message>
+        <source>Seed</source>
+        <translation>种子</translation>
+    </message>
+    <message>
+        <source>Real run</source>
+        <translation>实际运行</translation>
+    </message>
+    <message>
+        <source>worker threads</source>
+        <translation>工作线程数</translation>
+    </message>
+</context>
+<context>
+    <name>PlanFigures</name>
+    <message>
+        <source>Usually done</source>
+        <translation>通常用时</translation>
+    </message>
+    <message>
+        <source>19 of 20 by</source>
+        <translation>95% 分位数</translation>
+    </message>
+    <message>
+        <source>In time</source>
+        <translation>按时完成</translation>
+    </message>
+    <message>
+        <source>A night</source>
+        <translation>每晚费用</translation>
+    </message>
+    <message>
+        <source>When the job is done</source>
+        <translation>作业何时完成</translation>
+    </message>
+    <message>
+        <source>every night alike</source>
+        <translation>每晚都一样</translation>
+    </message>
+    <message>
+        <source>band: 9 of 10 nights; dark band: every second night; dots: the median</source>
+        <translation>浅色带：九成夜晚；深色带：一半夜晚；圆点：中位数</translation>
+    </message>
+    <message>
+        <source>band: 9 of 10 nights; dots: the median</source>
+        <translation>色带：九成夜晚；圆点：中位数</translation>
+    </message>
+    <message>
+        <source>What a night costs</source>
+        <translation>每晚的费用</translation>
+    </message>
+    <message>
+        <source>at %1 for a node and hour</source>
+        <translation>每个节点每小时 %1</translation>
+    </message>
+    <message>
+        <source>must be done within %1</source>
+        <translation>须在 %1 内完成</translation>
+    </message>
+    <message>
+        <source>%1; ×: most nights do not finish</source>
+        <translation>%1；×：多数夜晚跑不完</translation>
+    </message>
+    <message>
+        <source>When the job is usually done</source>
+        <translation>作业通常何时完成</translation>
+    </message>
+    <message>
+        <source>bold on blue: within %1 in at least %2 of nights</source>
+        <translation>蓝底粗体：至少 %2 的夜晚在 %1 内完成</translation>
+    </message>
+    <message>
+        <source>no size tried</source>
+        <translation>试过的都不够</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1/%2 晚</translation>
+    </message>
+    <message>
+        <source>A node fails</source>
+        <translation>节点故障频率</translation>
+    </message>
+    <message>
+        <source>Enough</source>
+        <translation>所需规模</translation>
+    </message>
+    <message>
+        <source>%1 with</source>
+        <translation>%1，链路带宽</translation>
+    </message>
+</context>
+<context>
+    <name>PlanText</name>
+    <message>
+        <source>Nodes</source>
+        <translation>节点数</translation>
+    </message>
+    <message>
+        <source>Links</source>
+        <translation>链路</translation>
+    </message>
+    <message>
+        <source>A node fails every</source>
+        <translation>平均无故障时间</translation>
+    </message>
+    <message>
+        <source>Scheduler</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>links of %1</source>
+        <translation>%1 的链路</translation>
+    </message>
+    <message>
+        <source>each node failing every %1</source>
+        <translation>每个节点每 %1 故障一次</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>every %1</source>
+        <translation>每 %1 一次</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>永不</translation>
+    </message>
+    <message>
+        <source>%1, today on %2, %3 in all</source>
+        <translation>%1，现有 %2，共 %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n task(s)</source>
+        <translation>
+            <numerusform>%n 个任务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>来自 %2 的 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n core(s)</source>
+        <translation>
+            <numerusform>%n 个核心</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>With %1 the job cannot run.</source>
+        <translation>%1：作业无法运行。</translation>
+    </message>
+    <message>
+        <source>With %1 no night finishes.</source>
+        <translation>%1：没有一晚能跑完。</translation>
+    </message>
+    <message>
+        <source>With %1 the job is done within %2 in %3 of nights, for %4 a night.</source>
+        <translation>%1：%3 的夜晚能在 %2 内完成，每晚 %4。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 nights do not finish: %3</source>
+        <translation>%2 晚中有 %1 晚跑不完：%3</translation>
+    </message>
+    <message>
+        <source>It takes %1.</source>
+        <translation>用时 %1。</translation>
+    </message>
+    <message>
+        <source>It usually takes %1; 19 of 20 nights take at most %2.</source>
+        <translation>通常用时 %1；每 20 晚有 19 晚不超过 %2。</translation>
+    </message>
+    <message>
+        <source>No number of nodes can run the job: a task needs %1 of memory.</source>
+        <translation>无论多少节点都无法运行该作业：有任务需要 %1 内存。</translation>
+    </message>
+    <message>
+        <source>The job cannot run with anything that was tried.</source>
+        <translation>在尝试过的所有设置下，该作业都无法运行。</translation>
+    </message>
+    <message>
+        <source>No number of nodes finishes within %1.</source>
+        <translation>节点再多也无法在 %1 内完成。</translation>
+    </message>
+    <message>
+        <source>The longest chain of tasks that wait for each other takes %1. Only shorter tasks or faster cores help.</source>
+        <translation>最长的一条任务依赖链就要 %1。只能缩短任务或换更快的核心。</translation>
+    </message>
+    <message>
+        <source>No size up to %1 is enough.</source>
+        <translation>试到 %1 仍然不够。</translation>
+    </message>
+    <message>
+        <source>Nothing that was tried is enough.</source>
+        <translation>试过的方案都不够。</translation>
+    </message>
+    <message>
+        <source>Even with %1, %2 of %3 nights are late.</source>
+        <translation>即使是 %1，%3 晚中也有 %2 晚超时。</translation>
+    </message>
+    <message>
+        <source>With links of %1, %2 of nights are in time.</source>
+        <translation>改用 %1 的链路，%2 的夜晚能按时完成。</translation>
+    </message>
+    <message>
+        <source>With %1 it takes %2.</source>
+        <translation>若为 %1，用时 %2。</translation>
+    </message>
+    <message>
+        <source>With %1, %2 of %3 nights are late.</source>
+        <translation>若为 %1，%3 晚中有 %2 晚超时。</translation>
+    </message>
+    <message>
+        <source>Fewer nodes were not tried.</source>
+        <translation>没有试过更少的节点。</translation>
+    </message>
+    <message>
+        <source>%1 are done sooner and cost less: %2 a night.</source>
+        <translation>%1 完成得更早，费用也更低：每晚 %2。</translation>
+    </message>
+    <message>
+        <source>Beyond %1, no size tried gains over 5 %.</source>
+        <translation>超过 %1 后，试过的规模最多再快 5%。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) finish within %1 in %2 of nights, %3 a night.</source>
+        <translation>
+            <numerusform>用 %n 个节点，%2 的夜晚能在 %1 内完成，每晚 %3。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>So far: %1</source>
+        <translation>目前来看：%1</translation>
+    </message>
+    <message>
+        <source>%1 nights simulated</source>
+        <translation>已仿真 %1 晚</translation>
+    </message>
+    <message>
+        <source>%1 for each column, all alike: nothing fails at random.</source>
+        <translation>每列 %1 晚，结果都一样：没有随机故障。</translation>
+    </message>
+    <message>
+        <source>%1 for each column. With %2 the share in time lies between %3 and %4 (95 % interval).</source>
+        <translation>每列 %1 晚。%2：按时完成的比例在 %3 到 %4 之间（95% 置信区间）。</translation>
+    </message>
+    <message>
+        <source>%1 plans once, before any node fails; an online scheduler such as fifo may need fewer nodes.</source>
+        <translation>%1 只在节点故障之前规划一次；fifo 等在线调度器可能需要更少的节点。</translation>
+    </message>
+    <message>
+        <source>Durations in a file count for cores of 1 Gflop/s; these have %1.</source>
+        <translation>文件中的耗时按 1 Gflop/s 的核心计；这些核心的速度是 %1。</translation>
+    </message>
+    <message>
+        <source>Memory is taken to be unlimited; a task needs up to %1.</source>
+        <translation>内存按不限计算；单个任务最多需要 %1。</translation>
+    </message>
+    <message>
+        <source>Transfers take the shortest routes, not this cluster&apos;s own.</source>
+        <translation>传输走最短路径，而不是这个集群自己的路由。</translation>
+    </message>
+    <message>
+        <source>A node has %1 and %2.</source>
+        <translation>每个节点有 %1，内存 %2。</translation>
+    </message>
+    <message>
+        <source>A node has %1.</source>
+        <translation>每个节点有 %1。</translation>
+    </message>
+    <message>
+        <source>Added nodes repeat today&apos;s, with their failure rates.</source>
+        <translation>新增节点与现有节点相同，故障率也相同。</translation>
+    </message>
+    <message>
+        <source>Added nodes repeat today&apos;s.</source>
+        <translation>新增节点与现有节点相同。</translation>
+    </message>
+    <message>
+        <source>A crash at a stated time is not repeated on added nodes.</source>
+        <translation>指定时刻的崩溃不会在新增节点上重复。</translation>
+    </message>
+    <message>
+        <source>Job</source>
+        <translation>作业</translation>
+    </message>
+    <message>
+        <source>It must be done within %1 in at least %2 of nights.</source>
+        <translation>至少 %2 的夜晚须在 %1 内完成。</translation>
+    </message>
+    <message>
+        <source>A node costs %1 an hour and is paid until the job is done.</source>
+        <translation>每个节点每小时 %1，计费到作业完成为止。</translation>
+    </message>
+    <message>
+        <source>Random failures of every node</source>
+        <translation>每个节点的随机故障</translation>
+    </message>
+    <message>
+        <source>Mean time to repair</source>
+        <translation>平均修复时间</translation>
+    </message>
+    <message>
+        <source>Simulated by Clusterloom %1 with the network model %2, seeds %3 to %4.</source>
+        <translation>由 Clusterloom %1 仿真，网络模型 %2，随机种子 %3 至 %4。</translation>
+    </message>
+    <message>
+        <source>save the scenario under this name first</source>
+        <translation>请先用这个名字保存场景</translation>
+    </message>
+</context>
+<context>
+    <name>ProcessRows</name>
+    <message>
+        <source>lost</source>
+        <translation>丢失</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>另外 %n 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the network is cut</source>
+        <translation>网络已分区</translation>
+    </message>
+    <message>
+        <source>still believes that it leads</source>
+        <translation>仍以为自己是领导者</translation>
+    </message>
+    <message>
+        <source>sent at %1, lost at %2: %3</source>
+        <translation>%1 发出，%2 丢失：%3</translation>
+    </message>
+    <message>
+        <source>sent at %1, still on its way when the run ended</source>
+        <translation>%1 发出，运行结束时仍在途中</translation>
+    </message>
+    <message>
+        <source>sent at %1, took %2</source>
+        <translation>%1 发出，历时 %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) sent</source>
+        <translation>
+            <numerusform>发送 %Ln 条消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) lost</source>
+        <translation>
+            <numerusform>丢失 %Ln 条消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) of state</source>
+        <translation>
+            <numerusform>状态变化 %Ln 次</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RealFields</name>
+    <message>
+        <source>kernel %1</source>
+        <translation>计算程序 %1</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>Threads of the real run. Automatic: as many as the cluster has cores, at most as many as this computer.</source>
+        <translation>实际运行的线程数。自动：等于集群的核数，但不超过这台电脑的核数。</translation>
+    </message>
+    <message>
+        <source>workers %1</source>
+        <translation>工作线程 %1</translation>
+    </message>
+    <message>
+        <source>Spin</source>
+        <translation>空转</translation>
+    </message>
+    <message>
+        <source>Matrix products</source>
+        <translation>矩阵乘法</translation>
+    </message>
+    <message>
+        <source>Digits</source>
+        <translation>手写数字</translation>
+    </message>
+    <message>
+        <source>As in the scenario</source>
+        <translation>按场景设置</translation>
+    </message>
+</context>
+<context>
+    <name>RecordText</name>
+    <message>
+        <source>ready</source>
+        <translation>就绪</translation>
+    </message>
+    <message>
+        <source>placed</source>
+        <translation>已分配</translation>
+    </message>
+    <message>
+        <source>transfer begins</source>
+        <translation>传输开始</translation>
+    </message>
+    <message>
+        <source>transfer arrives</source>
+        <translation>传输到达</translation>
+    </message>
+    <message>
+        <source>transfer lost</source>
+        <translation>传输中断</translation>
+    </message>
+    <message>
+        <source>start</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>finish</source>
+        <translation>完成</translation>
+    </message>
+    <message>
+        <source>attempt fails</source>
+        <translation>尝试失败</translation>
+    </message>
+    <message>
+        <source>again</source>
+        <translation>重新执行</translation>
+    </message>
+    <message>
+        <source>data lost</source>
+        <translation>数据丢失</translation>
+    </message>
+    <message>
+        <source>node down</source>
+        <translation>节点宕机</translation>
+    </message>
+    <message>
+        <source>node up</source>
+        <translation>节点恢复</translation>
+    </message>
+    <message>
+        <source>node speed</source>
+        <translation>节点速度</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>by hand</source>
+        <translation>手动操作</translation>
+    </message>
+    <message>
+        <source>end of run</source>
+        <translation>运行结束</translation>
+    </message>
+    <message>
+        <source>input there</source>
+        <translation>输入就位</translation>
+    </message>
+    <message>
+        <source>link down</source>
+        <translation>链路中断</translation>
+    </message>
+    <message>
+        <source>link up</source>
+        <translation>链路恢复</translation>
+    </message>
+    <message>
+        <source>link bandwidth</source>
+        <translation>链路带宽</translation>
+    </message>
+    <message>
+        <source>link latency</source>
+        <translation>链路延迟</translation>
+    </message>
+    <message>
+        <source>process up</source>
+        <translation>进程启动</translation>
+    </message>
+    <message>
+        <source>process down</source>
+        <translation>进程停止</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>value</source>
+        <translation>取值</translation>
+    </message>
+    <message>
+        <source>entry</source>
+        <translation>条目</translation>
+    </message>
+    <message>
+        <source>message sent</source>
+        <translation>发出消息</translation>
+    </message>
+    <message>
+        <source>message arrives</source>
+        <translation>消息到达</translation>
+    </message>
+    <message>
+        <source>message lost</source>
+        <translation>消息丢失</translation>
+    </message>
+    <message>
+        <source>network parts</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>network heals</source>
+        <translation>网络恢复</translation>
+    </message>
+    <message>
+        <source>takes cores</source>
+        <translation>占用核心</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>被停止</translation>
+    </message>
+    <message>
+        <source>tasks added</source>
+        <translation>加入任务</translation>
+    </message>
+    <message>
+        <source>state saved</source>
+        <translation>状态已保存</translation>
+    </message>
+    <message>
+        <source>computes</source>
+        <translation>开始计算</translation>
+    </message>
+    <message>
+        <source>has computed</source>
+        <translation>计算结束</translation>
+    </message>
+    <message>
+        <source>scheduler up</source>
+        <translation>调度器启动</translation>
+    </message>
+    <message>
+        <source>scheduler down</source>
+        <translation>调度器宕机</translation>
+    </message>
+    <message>
+        <source>order lost</source>
+        <translation>指令丢失</translation>
+    </message>
+    <message>
+        <source>report lost</source>
+        <translation>汇报丢失</translation>
+    </message>
+    <message>
+        <source>state restored</source>
+        <translation>状态已恢复</translation>
+    </message>
+    <message>
+        <source>state unreachable</source>
+        <translation>状态不可达</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>the node crashed</source>
+        <translation>节点崩溃</translation>
+    </message>
+    <message>
+        <source>the node was killed by hand</source>
+        <translation>手动终止了节点</translation>
+    </message>
+    <message>
+        <source>the task failed</source>
+        <translation>任务失败</translation>
+    </message>
+    <message>
+        <source>its output was lost</source>
+        <translation>任务的输出已丢失</translation>
+    </message>
+    <message>
+        <source>no such node</source>
+        <translation>没有该节点</translation>
+    </message>
+    <message>
+        <source>the node is busy</source>
+        <translation>节点繁忙</translation>
+    </message>
+    <message>
+        <source>the node is down</source>
+        <translation>节点已宕机</translation>
+    </message>
+    <message>
+        <source>the task is not ready</source>
+        <translation>任务尚未就绪</translation>
+    </message>
+    <message>
+        <source>the node cannot run it</source>
+        <translation>该节点无法运行这个任务</translation>
+    </message>
+    <message>
+        <source>no attempts left</source>
+        <translation>尝试次数已用尽</translation>
+    </message>
+    <message>
+        <source>the link failed</source>
+        <translation>链路发生故障</translation>
+    </message>
+    <message>
+        <source>a link on the way was down for too long</source>
+        <translation>途经的链路中断过久</translation>
+    </message>
+    <message>
+        <source>the node was switched off</source>
+        <translation>节点已关闭</translation>
+    </message>
+    <message>
+        <source>it was dropped</source>
+        <translation>消息被丢弃</translation>
+    </message>
+    <message>
+        <source>the network is cut between them</source>
+        <translation>两者之间网络已分区</translation>
+    </message>
+    <message>
+        <source>nobody is there to receive it</source>
+        <translation>没有进程接收</translation>
+    </message>
+    <message>
+        <source>a task is there that it must not run beside</source>
+        <translation>该节点上有不能与它同处的任务</translation>
+    </message>
+    <message>
+        <source>the others of its group cannot begin yet</source>
+        <translation>同组的其他任务还不能开始</translation>
+    </message>
+    <message>
+        <source>the node of its scheduler went down</source>
+        <translation>其调度器所在的节点宕机</translation>
+    </message>
+    <message>
+        <source>another attempt was first</source>
+        <translation>另一次尝试先完成</translation>
+    </message>
+    <message>
+        <source>its workload has all the cores it may have now</source>
+        <translation>它的工作负载已用满目前允许的核心数</translation>
+    </message>
+    <message>
+        <source>the node is not near its data</source>
+        <translation>节点不在数据附近</translation>
+    </message>
+    <message>
+        <source>finished</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>stuck</source>
+        <translation>停滞</translation>
+    </message>
+    <message>
+        <source>cancelled</source>
+        <translation>已取消</translation>
+    </message>
+    <message>
+        <source>time is up</source>
+        <translation>时间已到</translation>
+    </message>
+    <message>
+        <source>Waiting for predecessors</source>
+        <translation>等待前驱</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>就绪</translation>
+    </message>
+    <message>
+        <source>Waiting for data</source>
+        <translation>接收输入</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>To run again</source>
+        <translation>待重试</translation>
+    </message>
+    <message>
+        <source>Not added yet</source>
+        <translation>尚未加入</translation>
+    </message>
+    <message>
+        <source>output of %1</source>
+        <translation>%1 的输出</translation>
+    </message>
+    <message>
+        <source>input %1</source>
+        <translation>输入 %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>the scheduler of a workload</comment>
+        <translation>%2 的 %1</translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>在 %1 上</translation>
+    </message>
+    <message>
+        <source>attempt %1</source>
+        <translation>第 %1 次尝试</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n core(s)</source>
+        <translation>
+            <numerusform>%n 个核心</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 % done</source>
+        <translation>已完成 %1%</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n task(s)</source>
+        <translation>
+            <numerusform>%n 个任务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>goes on from %1</source>
+        <translation>从 %1 处继续</translation>
+    </message>
+    <message>
+        <source>to %1</source>
+        <translation>发往 %1</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>来自 %1</translation>
+    </message>
+    <message>
+        <source>its group cannot go on</source>
+        <translation>同组的任务无法继续</translation>
+    </message>
+    <message>
+        <source>%1 % of nominal</source>
+        <translation>额定速度的 %1%</translation>
+    </message>
+    <message>
+        <source>killed</source>
+        <translation>已终止</translation>
+    </message>
+    <message>
+        <source>repaired</source>
+        <translation>已修复</translation>
+    </message>
+</context>
+<context>
+    <name>Rooms</name>
+    <message>
+        <source>Start</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>Build</source>
+        <translation>搭建</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>观看</translation>
+    </message>
+    <message>
+        <source>Answers</source>
+        <translation>答案</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>规划</translation>
+    </message>
+</context>
+<context>
+    <name>RunHeadline</name>
+    <message>
+        <source>The time limit of %1 came before the end.</source>
+        <translation>运行尚未结束，就到了 %1 的时限。</translation>
+    </message>
+    <message>
+        <source>The run was cancelled at %1.</source>
+        <translation>运行在 %1 时取消。</translation>
+    </message>
+    <message>
+        <source>The run cannot end: it stops at %1.</source>
+        <translation>这次运行无法完成，停在 %1。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 tasks are done</source>
+        <translation>%2 个任务中已完成 %1 个</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln node(s)</source>
+        <translation>
+            <numerusform>%Ln 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The scenario has no tasks yet.</source>
+        <translation>场景里还没有任务。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln process(es) ran for %1 on a cluster of %2.</source>
+        <translation>
+            <numerusform>%Ln 个进程在有 %2 的集群上运行了 %1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln 个任务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its workers had a task %1 of the time.</source>
+        <translation>工作线程有 %1 的时间在处理任务。</translation>
+    </message>
+    <message>
+        <source>The cores are %1 busy.</source>
+        <translation>核心利用率为 %1。</translation>
+    </message>
+    <message>
+        <source>The real run of %1 took %2.</source>
+        <translation>实际运行 %1 用了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 workloads share %2 and end at %3.</source>
+        <translation>%1 个工作负载共用 %2，在 %3 结束。</translation>
+    </message>
+    <message>
+        <source>%1 finishes %2 on %3 in %4.</source>
+        <translation>%1 在 %3 上用 %4 完成 %2。</translation>
+    </message>
+    <message>
+        <source>The real run took %1; the scenario&apos;s cluster needs %2.</source>
+        <translation>实际运行用了 %1，场景中的集群需要 %2。</translation>
+    </message>
+    <message>
+        <source>The scenario&apos;s cluster needs %1; the real run took %2.</source>
+        <translation>场景中的集群需要 %1，实际运行用了 %2。</translation>
+    </message>
+    <message>
+        <source>Compared with %1.</source>
+        <translation>对比对象：%1。</translation>
+    </message>
+    <message>
+        <source>The run</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>The last workload</source>
+        <translation>最后一个工作负载</translation>
+    </message>
+    <message>
+        <source>The job</source>
+        <translation>作业</translation>
+    </message>
+    <message>
+        <source>%1 ends at %2; the other run did not end.</source>
+        <translation>%1 在 %2 结束；另一次运行未能完成。</translation>
+    </message>
+    <message>
+        <source>%1 still ends at %2.</source>
+        <translation>%1 仍在 %2 结束。</translation>
+    </message>
+    <message>
+        <source>%1 ends at %2 instead of %3.</source>
+        <translation>%1 在 %2 结束，原来是 %3。</translation>
+    </message>
+    <message>
+        <source>With %1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>Only in the other run: %1</source>
+        <translation>只在另一次运行中：%1</translation>
+    </message>
+    <message>
+        <source>The scheduler planned %1.</source>
+        <translation>调度器原本预计 %1。</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>%1 ends first, at %2; %3 last, at %4.</source>
+        <translation>%1 最先结束（%2），%3 最后结束（%4）。</translation>
+    </message>
+    <message>
+        <source>Opening…</source>
+        <translation>正在打开…</translation>
+    </message>
+    <message>
+        <source>Open a scenario or an example to watch it run.</source>
+        <translation>打开一个场景或示例，看它如何运行。</translation>
+    </message>
+    <message>
+        <source>This is the last run that was possible, not the scenario as it stands.</source>
+        <translation>这是上一次能运行时的结果，不对应当前的场景。</translation>
+    </message>
+    <message>
+        <source>This scenario cannot run yet. It can still be saved.</source>
+        <translation>这个场景还不能运行，但可以保存。</translation>
+    </message>
+    <message>
+        <source>The real run is under way on this computer…</source>
+        <translation>正在这台电脑上实际运行…</translation>
+    </message>
+    <message>
+        <source>Simulating %1…</source>
+        <translation>正在仿真“%1”…</translation>
+    </message>
+    <message>
+        <source>There is no finished run of this scenario.</source>
+        <translation>这个场景还没有已结束的运行。</translation>
+    </message>
+    <message>
+        <source>an earlier run</source>
+        <translation>先前的一次运行</translation>
+    </message>
+    <message>
+        <source>Open a scenario to compare runs of it.</source>
+        <translation>打开一个场景，即可对比它的多次运行。</translation>
+    </message>
+    <message>
+        <source>Simulating: %1 of %2 runs are there…</source>
+        <translation>正在仿真：%2 次运行中已完成 %1 次…</translation>
+    </message>
+    <message>
+        <source>None of these runs ends.</source>
+        <translation>这些运行都未能完成。</translation>
+    </message>
+    <message>
+        <source>Only %1 ends, at %2.</source>
+        <translation>只有 %1 能完成，用时 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run(s) did not end.</source>
+        <translation>
+            <numerusform>%n 次运行未能完成。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 runs end at the same time, %2.</source>
+        <translation>%1 次运行都在 %2 结束。</translation>
+    </message>
+    <message>
+        <source>%1 ends first, at %2.</source>
+        <translation>%1 最快，用时 %2。</translation>
+    </message>
+    <message>
+        <source>%1 runs tie for first, at %2.</source>
+        <translation>%1 次运行并列最快，用时 %2。</translation>
+    </message>
+    <message>
+        <source>%1 takes %2 (%3).</source>
+        <translation>%1 用时 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>The slowest, %1, takes %2 (%3).</source>
+        <translation>最慢的 %1 用时 %2（%3）。</translation>
+    </message>
+</context>
+<context>
+    <name>RunMenus</name>
+    <message>
+        <source>Select any other node to find it here</source>
+        <translation>其他节点选中后会列在这里</translation>
+    </message>
+    <message>
+        <source>Cut off %1</source>
+        <translation>隔离 %1</translation>
+    </message>
+    <message>
+        <source>alone</source>
+        <translation>仅此节点</translation>
+    </message>
+    <message>
+        <source>together with %1</source>
+        <translation>连同 %1</translation>
+    </message>
+    <message>
+        <source>Other groups…</source>
+        <translation>其他分组…</translation>
+    </message>
+    <message>
+        <source>No other run</source>
+        <translation>不对比</translation>
+    </message>
+    <message>
+        <source>Another scheduler</source>
+        <translation>换一个调度器</translation>
+    </message>
+    <message>
+        <source>A saved run…</source>
+        <translation>运行记录…</translation>
+    </message>
+    <message>
+        <source>Compare with a saved run</source>
+        <translation>与运行记录对比</translation>
+    </message>
+    <message>
+        <source>Saved runs (*.loom)</source>
+        <translation>运行记录 (*.loom)</translation>
+    </message>
+    <message>
+        <source>Several runs side by side</source>
+        <translation>并排对比多次运行</translation>
+    </message>
+</context>
+<context>
+    <name>RunWords</name>
+    <message>
+        <source>%1 crashed at %2</source>
+        <translation>%1 在 %2 时崩溃</translation>
+    </message>
+    <message>
+        <source>%1 paused computing at %2 for %3</source>
+        <translation>%1 从 %2 起暂停计算 %3</translation>
+    </message>
+    <message>
+        <source>%1 became %3 times slower at %2</source>
+        <translation>%1 从 %2 起速度降为 1/%3</translation>
+    </message>
+    <message>
+        <source>Link %1 was cut at %2</source>
+        <translation>链路 %1 在 %2 时中断</translation>
+    </message>
+    <message>
+        <source>Mean time to failure of a node: %1</source>
+        <translation>节点的平均无故障时间为 %1</translation>
+    </message>
+    <message>
+        <source>Mean time to failure of a link: %1</source>
+        <translation>链路的平均无故障时间为 %1</translation>
+    </message>
+    <message>
+        <source>Message faults began at %1</source>
+        <translation>消息故障从 %1 开始</translation>
+    </message>
+    <message>
+        <source>The network was partitioned at %1</source>
+        <translation>%1 时发生网络分区</translation>
+    </message>
+    <message>
+        <source>the scheduler went down with node %1</source>
+        <translation>调度器随节点 %1 一起宕机</translation>
+    </message>
+    <message>
+        <source>task %1 would not end within the 292 years that simulated time can count</source>
+        <translation>任务 %1 无法在仿真时间的上限 292 年内结束</translation>
+    </message>
+    <message>
+        <source>%1 would not end within the 292 years that simulated time can count</source>
+        <translation>%1 无法在仿真时间的上限 292 年内结束</translation>
+    </message>
+    <message>
+        <source>%1 and the tasks it begins with need more than the live nodes have</source>
+        <translation>存活节点的资源不够 %1 及其同组任务使用</translation>
+    </message>
+    <message>
+        <source>%1 needs more than the live nodes have</source>
+        <translation>存活节点的资源不够 %1 使用</translation>
+    </message>
+    <message>
+        <source>%1 waits for the tasks it begins with</source>
+        <translation>%1 在等待要与它同时开始的任务</translation>
+    </message>
+    <message>
+        <source>%1 waits on node %2 for inputs that never come</source>
+        <translation>%1 在节点 %2 上等待输入，但永远等不到</translation>
+    </message>
+    <message>
+        <source>%1 waits on node %2 for an order that never comes</source>
+        <translation>%1 在节点 %2 上等待指令，但永远等不到</translation>
+    </message>
+    <message>
+        <source>%1 was never placed by the scheduler</source>
+        <translation>调度器始终没有分配 %1</translation>
+    </message>
+    <message>
+        <source>%1 has no live node to run on</source>
+        <translation>没有可运行 %1 的存活节点</translation>
+    </message>
+    <message>
+        <source>the scheduler was woken %1 times in a row and placed nothing</source>
+        <translation>调度器连续唤醒 %1 次，却没有分配任何任务</translation>
+    </message>
+    <message>
+        <source>no route leads to node %1 for data it needs</source>
+        <translation>没有路由能把所需数据送到节点 %1</translation>
+    </message>
+    <message>
+        <source>failing nodes cut off task %1 or took what it made %2 times</source>
+        <translation>节点故障已 %2 次中断任务 %1 或使它的结果丢失</translation>
+    </message>
+    <message>
+        <source>task %1 failed %2 times: all attempts are used up</source>
+        <translation>任务 %1 失败了 %2 次，尝试次数已用完</translation>
+    </message>
+    <message>
+        <source>task %1 can run on no node of this platform</source>
+        <translation>这个平台上没有节点能运行任务 %1</translation>
+    </message>
+    <message>
+        <source>the process &apos;%1&apos; waits for something that never comes</source>
+        <translation>进程“%1”等待的事件永远不会发生</translation>
+    </message>
+    <message>
+        <source>the process &apos;%1&apos; and those it speaks with have sent %2 messages without any time passing</source>
+        <translation>进程“%1”及其通信对象发送了 %2 条消息，时间却没有推进</translation>
+    </message>
+    <message>
+        <source>the scheduler on %1 and node %2 cannot reach each other</source>
+        <translation>%1 上的调度器与节点 %2 无法互通</translation>
+    </message>
+    <message>
+        <source>processes such as &apos;%1&apos; have sent %2 messages while nothing that must be done got on; a time limit (&quot;until&quot;) ends such a run</source>
+        <translation>“%1”等进程已发送 %2 条消息，该做的工作却毫无进展；可以用时限（until）结束这样的运行</translation>
+    </message>
+    <message>
+        <source>the trace is full</source>
+        <translation>跟踪记录已满</translation>
+    </message>
+    <message>
+        <source>the time limit came before the end</source>
+        <translation>运行尚未结束就到了时限</translation>
+    </message>
+    <message>
+        <source>nothing can happen any more, but work remains</source>
+        <translation>不会再有事件发生，但仍有工作未完成</translation>
+    </message>
+    <message>
+        <source>There are further failures</source>
+        <translation>此外还有其他故障</translation>
+    </message>
+    <message>
+        <source>%1 instead of %2</source>
+        <translation>调度器由 %2 改为 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) instead of %1</source>
+        <translation>
+            <numerusform>节点由 %1 个改为 %n 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>a changed cluster</source>
+        <translation>集群有改动</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n task(s) instead of %1</source>
+        <translation>
+            <numerusform>任务由 %1 个改为 %n 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>a changed workload</source>
+        <translation>工作负载有改动</translation>
+    </message>
+    <message>
+        <source>network %1 instead of %2</source>
+        <translation>网络由 %2 改为 %1</translation>
+    </message>
+    <message>
+        <source>compute model %1 instead of %2</source>
+        <translation>计算模型由 %2 改为 %1</translation>
+    </message>
+    <message>
+        <source>information %1 instead of %2</source>
+        <translation>耗时估计由 %2 改为 %1</translation>
+    </message>
+    <message>
+        <source>seed %1 instead of %2</source>
+        <translation>随机种子由 %2 改为 %1</translation>
+    </message>
+    <message>
+        <source>changed programs</source>
+        <translation>程序有改动</translation>
+    </message>
+    <message>
+        <source>changed settings</source>
+        <translation>设置有改动</translation>
+    </message>
+    <message>
+        <source>workload &apos;%1&apos;: %2</source>
+        <translation>工作负载“%1”：%2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 tasks remain; %3</source>
+        <translation>%2 个任务中还剩 %1 个；%3</translation>
+    </message>
+</context>
+<context>
+    <name>SaveDialog</name>
+    <message>
+        <source>%1 is there already. Replace it?</source>
+        <translation>%1 已经存在。要替换它吗？</translation>
+    </message>
+    <message>
+        <source>%1 Choose another name.</source>
+        <translation>%1 请换一个名称。</translation>
+    </message>
+    <message>
+        <source>Changed by another program</source>
+        <translation>已被其他程序修改</translation>
+    </message>
+    <message>
+        <source>%1 has been changed by another program since it was opened or saved here.</source>
+        <translation>在此处打开或保存 %1 之后，其他程序修改了它。</translation>
+    </message>
+    <message>
+        <source>Saving it now would lose those changes.</source>
+        <translation>现在保存会丢失那些修改。</translation>
+    </message>
+    <message>
+        <source>Save &amp;anyway</source>
+        <translation>仍然保存(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Save &amp;as…</source>
+        <translation>另存为(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+</context>
+<context>
+    <name>ScheduleSource</name>
+    <message>
+        <source>scheduler</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>added</source>
+        <translation>加入</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 在 %2 上</translation>
+    </message>
+    <message>
+        <source>The scheduler went down with %1.</source>
+        <translation>调度器随 %1 一起宕机。</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>the other run</source>
+        <translation>另一次运行</translation>
+    </message>
+    <message>
+        <source>without the crash</source>
+        <translation>没有崩溃时</translation>
+    </message>
+    <message>
+        <source>without the crashes</source>
+        <translation>没有这些崩溃时</translation>
+    </message>
+    <message>
+        <source>this run</source>
+        <translation>本次运行</translation>
+    </message>
+    <message>
+        <source>with it</source>
+        <translation>有崩溃时</translation>
+    </message>
+    <message>
+        <source>with them</source>
+        <translation>有这些崩溃时</translation>
+    </message>
+    <message>
+        <source>Reading the run … %1 %</source>
+        <translation>正在读取运行… %1%</translation>
+    </message>
+    <message>
+        <source>stops at %1</source>
+        <translation>在 %1 时停止</translation>
+    </message>
+    <message>
+        <source>before: %1</source>
+        <translation>之前：%1</translation>
+    </message>
+    <message>
+        <source>other run: %1</source>
+        <translation>另一次运行：%1</translation>
+    </message>
+    <message>
+        <source>now: %1</source>
+        <translation>现在：%1</translation>
+    </message>
+    <message>
+        <source>this run: %1</source>
+        <translation>本次运行：%1</translation>
+    </message>
+    <message>
+        <source>still to come</source>
+        <translation>尚未开始</translation>
+    </message>
+    <message>
+        <source>receives data</source>
+        <translation>接收数据</translation>
+    </message>
+    <message>
+        <source>saves its state</source>
+        <translation>保存状态</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n part(s) on %1</source>
+        <translation>
+            <numerusform>共 %n 份，在 %1 上</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>在 %1 上</translation>
+    </message>
+    <message>
+        <source>holds a slot of %1 until its inputs are there</source>
+        <translation>占用 %1 的一个槽位，正在接收输入</translation>
+    </message>
+    <message>
+        <source>computes on %1, without a task</source>
+        <translation>在 %1 上计算，不属于任何任务</translation>
+    </message>
+    <message>
+        <source>stopped: another task of its group failed</source>
+        <translation>已停止：同组的另一个任务失败</translation>
+    </message>
+    <message>
+        <source>stopped: its scheduler was lost</source>
+        <translation>已停止：调度器宕机</translation>
+    </message>
+    <message>
+        <source>stopped: another attempt was first</source>
+        <translation>已停止：另一次尝试先完成</translation>
+    </message>
+    <message>
+        <source>lost with all its parts</source>
+        <translation>各份一起丢失</translation>
+    </message>
+    <message>
+        <source>lost on %1</source>
+        <translation>在 %1 上丢失</translation>
+    </message>
+    <message>
+        <source>its result was lost when %1 went down at %2</source>
+        <translation>%1 在 %2 宕机，它的结果随之丢失</translation>
+    </message>
+    <message>
+        <source>its result was lost</source>
+        <translation>结果已丢失</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>computes</source>
+        <translation>计算</translation>
+    </message>
+    <message>
+        <source>done again</source>
+        <translation>重做</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>丢失</translation>
+    </message>
+    <message>
+        <source>waiting for data</source>
+        <translation>接收输入</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>被停止</translation>
+    </message>
+    <message>
+        <source>a program computes</source>
+        <translation>程序在计算</translation>
+    </message>
+    <message>
+        <source>backup copy</source>
+        <translation>备份任务</translation>
+    </message>
+    <message>
+        <source>goes on from %1</source>
+        <translation>从 %1 处继续</translation>
+    </message>
+    <message>
+        <source>stopped at %1</source>
+        <translation>在 %1 时停止</translation>
+    </message>
+    <message>
+        <source>its group failed</source>
+        <translation>同组任务失败</translation>
+    </message>
+    <message>
+        <source>scheduler lost</source>
+        <translation>调度器宕机</translation>
+    </message>
+    <message>
+        <source>%1 saved</source>
+        <translation>已保存 %1</translation>
+    </message>
+    <message>
+        <source>did not run</source>
+        <translation>没有运行</translation>
+    </message>
+    <message>
+        <source>attempt %L1, begun while another one ran</source>
+        <translation>第 %L1 次尝试，开始时另一次尝试还在执行</translation>
+    </message>
+    <message>
+        <source>attempt %L1</source>
+        <translation>第 %L1 次尝试</translation>
+    </message>
+    <message>
+        <source>saved its state at %1, %2 done</source>
+        <translation>在 %1 保存状态，已完成 %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln result(s)</source>
+        <translation>
+            <numerusform>%Ln 个结果</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the result of %1</source>
+        <translation>%1 的结果</translation>
+    </message>
+    <message>
+        <source>the results of %1</source>
+        <translation>%1 的结果</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln attempt(s)</source>
+        <translation>
+            <numerusform>%Ln 次尝试</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln running task(s)</source>
+        <translation>
+            <numerusform>%Ln 个运行中的任务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the unfinished %1</source>
+        <translation>未完成的 %1</translation>
+    </message>
+    <message>
+        <source>Lost: %1.</source>
+        <translation>丢失：%1。</translation>
+    </message>
+    <message>
+        <source>Lost in %1 crashes: %2.</source>
+        <translation>%1 次崩溃共丢失：%2。</translation>
+    </message>
+    <message>
+        <source>%1 of work is done again.</source>
+        <translation>%1 的计算需要重做。</translation>
+    </message>
+    <message>
+        <source>%1 of work is lost.</source>
+        <translation>%1 的计算作废。</translation>
+    </message>
+    <message>
+        <source>Summed over the cores, %1</source>
+        <translation>各核心合计 %1</translation>
+    </message>
+    <message>
+        <source>lost: %1, %2 of work</source>
+        <translation>丢失：%1，共 %2 的计算</translation>
+    </message>
+    <message>
+        <source>lost in %1 crashes: %2 of work</source>
+        <translation>%1 次崩溃共丢失 %2 的计算</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln task(s) done</source>
+        <translation>
+            <numerusform>完成 %Ln 个任务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>slots %1 busy</source>
+        <translation>槽位利用率 %1</translation>
+    </message>
+    <message>
+        <source>cores %1 busy</source>
+        <translation>核心利用率 %1</translation>
+    </message>
+    <message>
+        <source>%1 of data arrived</source>
+        <translation>送达 %1 数据</translation>
+    </message>
+    <message>
+        <source>%1 of this work is lost</source>
+        <translation>其中 %1 的计算作废</translation>
+    </message>
+</context>
+<context>
+    <name>SchedulerWords</name>
+    <message>
+        <source>Seed</source>
+        <translation>种子</translation>
+    </message>
+    <message>
+        <source>Write a whole number.</source>
+        <translation>请输入整数。</translation>
+    </message>
+    <message>
+        <source>Random choices start from seed %1</source>
+        <translation>随机种子为 %1</translation>
+    </message>
+    <message>
+        <source>Estimates</source>
+        <translation>耗时估计</translation>
+    </message>
+    <message>
+        <source>Its estimates of task times are %1</source>
+        <translation>任务耗时的估计方式为 %1</translation>
+    </message>
+    <message>
+        <source>It sees the cluster as it was %1 ago</source>
+        <translation>它看到的是 %1 之前的集群</translation>
+    </message>
+    <message>
+        <source>Inputs are fetched %1</source>
+        <translation>输入数据 %1 获取</translation>
+    </message>
+    <message>
+        <source>Fetching</source>
+        <translation>获取输入</translation>
+    </message>
+    <message>
+        <source>on assignment</source>
+        <translation>在分配时</translation>
+    </message>
+    <message>
+        <source>ahead</source>
+        <translation>提前</translation>
+    </message>
+    <message>
+        <source>Equal workloads get cores %1</source>
+        <translation>同级的工作负载 %1 核心</translation>
+    </message>
+    <message>
+        <source>Sharing of cores</source>
+        <translation>核心共享</translation>
+    </message>
+    <message>
+        <source>in fair shares</source>
+        <translation>公平共享</translation>
+    </message>
+    <message>
+        <source>in list order</source>
+        <translation>按列表次序获得</translation>
+    </message>
+    <message>
+        <source>The workload is submitted at %1</source>
+        <translation>工作负载在 %1 时提交</translation>
+    </message>
+    <message>
+        <source>Its priority is %1</source>
+        <translation>优先级为 %1</translation>
+    </message>
+    <message>
+        <source>It may use %1 cores at a time</source>
+        <translation>可同时使用 %1 个核心</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>任意多</translation>
+    </message>
+    <message>
+        <source>no node</source>
+        <translation>集群之外</translation>
+    </message>
+    <message>
+        <source>Node of the scheduler</source>
+        <translation>调度器所在的节点</translation>
+    </message>
+    <message>
+        <source>The scheduler runs on %1</source>
+        <translation>调度器位于 %1</translation>
+    </message>
+    <message>
+        <source>A successor takes over after %1</source>
+        <translation>后继调度器在 %1 后接管</translation>
+    </message>
+    <message>
+        <source>A successor %1 takes over</source>
+        <translation>后继调度器 %1 接管</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>永不</translation>
+    </message>
+    <message>
+        <source>A decision takes %1</source>
+        <translation>每次决策耗时 %1</translation>
+    </message>
+    <message>
+        <source>An order to a node takes %1</source>
+        <translation>向节点下达指令耗时 %1</translation>
+    </message>
+    <message>
+        <source>A report from a node takes %1</source>
+        <translation>节点汇报耗时 %1</translation>
+    </message>
+    <message>
+        <source>Starting a task takes %1</source>
+        <translation>启动任务耗时 %1</translation>
+    </message>
+    <message>
+        <source>Starting a transfer takes %1</source>
+        <translation>启动传输耗时 %1</translation>
+    </message>
+    <message>
+        <source>A task gets a backup copy after %1 times its expected runtime</source>
+        <translation>用时达到预期的 %1 倍后启动备份任务</translation>
+    </message>
+    <message>
+        <source>Backup copies of slow tasks: %1</source>
+        <translation>为掉队任务启动备份：%1</translation>
+    </message>
+    <message>
+        <source>as for all</source>
+        <translation>同整体设置</translation>
+    </message>
+</context>
+<context>
+    <name>SliderWords</name>
+    <message>
+        <source>The cluster comes from a file; this cannot be changed here.</source>
+        <translation>集群来自文件，不能在这里更改。</translation>
+    </message>
+    <message>
+        <source>This kind of cluster has no single number of nodes.</source>
+        <translation>这种集群的节点数不是单一的数值。</translation>
+    </message>
+    <message>
+        <source>This kind of cluster has no bandwidth to change.</source>
+        <translation>这种集群没有可更改的带宽。</translation>
+    </message>
+    <message>
+        <source>Bandwidth ×</source>
+        <translation>带宽 ×</translation>
+    </message>
+    <message>
+        <source>Of every link, against the scenario</source>
+        <translation>每条链路的带宽，相对于场景</translation>
+    </message>
+    <message>
+        <source>Task cost ×</source>
+        <translation>任务耗时 ×</translation>
+    </message>
+    <message>
+        <source>How long every task takes, against the scenario</source>
+        <translation>每个任务的耗时，相对于场景</translation>
+    </message>
+    <message>
+        <source>Nodes in a rack</source>
+        <translation>每个机架的节点数</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点数</translation>
+    </message>
+    <message>
+        <source>How many nodes compute</source>
+        <translation>参与计算的节点数</translation>
+    </message>
+    <message>
+        <source>A node fails every</source>
+        <translation>平均无故障时间</translation>
+    </message>
+    <message>
+        <source>Mean time to failure of every node; it is back after a tenth of that</source>
+        <translation>每个节点的平均无故障时间；每次故障后停机时间是它的十分之一</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>无故障</translation>
+    </message>
+    <message>
+        <source>The scenario no longer has this number.</source>
+        <translation>场景里已经没有这个数了。</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>未设置</translation>
+    </message>
+</context>
+<context>
+    <name>StepText</name>
+    <message>
+        <source>Transfers do not simply add up.</source>
+        <translation>传输时间不是简单相加。</translation>
+    </message>
+    <message>
+        <source>%1 workers share the work.</source>
+        <translation>%1 个工作线程分担任务。</translation>
+    </message>
+    <message>
+        <source>Tasks take longer than at full speed.</source>
+        <translation>任务比全速运行时耗时更长。</translation>
+    </message>
+    <message>
+        <source>Tasks take less than the formula counts.</source>
+        <translation>任务耗时比公式算的短。</translation>
+    </message>
+    <message>
+        <source>Programs take cores, too.</source>
+        <translation>程序也占用核心。</translation>
+    </message>
+    <message>
+        <source>Some work is done in vain.</source>
+        <translation>有些计算白做了。</translation>
+    </message>
+    <message>
+        <source>Workers are down.</source>
+        <translation>有节点宕机。</translation>
+    </message>
+    <message>
+        <source>Workers wait for the inputs of tasks.</source>
+        <translation>工作线程在等任务的输入。</translation>
+    </message>
+    <message>
+        <source>Workers wait for their next task.</source>
+        <translation>工作线程在等下一个任务。</translation>
+    </message>
+    <message>
+        <source>Some workers have nothing left to do.</source>
+        <translation>有些工作线程已无事可做。</translation>
+    </message>
+    <message>
+        <source>Smaller differences.</source>
+        <translation>其他较小的差额。</translation>
+    </message>
+    <message>
+        <source>Tasks spent time without a core.</source>
+        <translation>任务有一段时间没有用上核心。</translation>
+    </message>
+    <message>
+        <source>Tasks took longer than alone.</source>
+        <translation>任务比单独运行时耗时更长。</translation>
+    </message>
+    <message>
+        <source>Tasks were faster than alone.</source>
+        <translation>任务比单独运行时更快。</translation>
+    </message>
+    <message>
+        <source>More work was done in vain.</source>
+        <translation>白做的计算更多。</translation>
+    </message>
+    <message>
+        <source>Less work was done in vain.</source>
+        <translation>白做的计算更少。</translation>
+    </message>
+    <message>
+        <source>Workers were down for longer.</source>
+        <translation>宕机时间更长。</translation>
+    </message>
+    <message>
+        <source>Workers were down for less time.</source>
+        <translation>宕机时间更短。</translation>
+    </message>
+    <message>
+        <source>Workers waited longer for inputs.</source>
+        <translation>等待输入的时间更长。</translation>
+    </message>
+    <message>
+        <source>Workers waited less for inputs.</source>
+        <translation>等待输入的时间更短。</translation>
+    </message>
+    <message>
+        <source>Workers waited longer between tasks.</source>
+        <translation>任务之间的等待更长。</translation>
+    </message>
+    <message>
+        <source>Workers waited less between tasks.</source>
+        <translation>任务之间的等待更短。</translation>
+    </message>
+    <message>
+        <source>Workers were idle for longer at the end.</source>
+        <translation>工作线程在最后空闲得更久。</translation>
+    </message>
+    <message>
+        <source>Workers finished closer together.</source>
+        <translation>各工作线程的结束时间更接近。</translation>
+    </message>
+    <message>
+        <source>They count only where a worker waits for one.</source>
+        <translation>只有让工作线程等待的传输才算时间。</translation>
+    </message>
+    <message>
+        <source>The formula runs one task at a time.</source>
+        <translation>公式按一次只运行一个任务计算。</translation>
+    </message>
+    <message>
+        <source>%1 of work in all; the formula counts %2.</source>
+        <translation>计算共用时 %1，公式按 %2 计。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 in all, over %Ln worker(s).</source>
+        <translation>
+            <numerusform>共 %1，分摊到 %Ln 个工作线程。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Together they lasted %1 longer than their processor time.</source>
+        <translation>它们的总耗时比处理器时间多 %1。</translation>
+    </message>
+    <message>
+        <source>%1 in all, against %2 in the simulation.</source>
+        <translation>共 %1，仿真中为 %2。</translation>
+    </message>
+</context>
+<context>
+    <name>TaskGroups</name>
+    <message numerus="yes">
+        <source>%n other workload(s)</source>
+        <translation>
+            <numerusform>另外 %n 个工作负载</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no kind</source>
+        <translation>无类别</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other kind(s)</source>
+        <translation>
+            <numerusform>另有 %n 类</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>TaskState</name>
+    <message>
+        <source>waiting</source>
+        <translation>等待前驱</translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <translation>就绪</translation>
+    </message>
+    <message>
+        <source>waiting for data</source>
+        <translation>接收输入</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>to be retried</source>
+        <translation>待重试</translation>
+    </message>
+    <message>
+        <source>not added yet</source>
+        <translation>尚未加入</translation>
+    </message>
+</context>
+<context>
+    <name>TaskStory</name>
+    <message>
+        <source>%1 runs again, on %2</source>
+        <translation>%1 正在 %2 上重新运行</translation>
+    </message>
+    <message>
+        <source>%1 runs on %2</source>
+        <translation>%1 正在 %2 上运行</translation>
+    </message>
+    <message>
+        <source>%1 ran again, on %2</source>
+        <translation>%1 已在 %2 上重新完成</translation>
+    </message>
+    <message>
+        <source>%1 ran on %2</source>
+        <translation>%1 已在 %2 上完成</translation>
+    </message>
+    <message>
+        <source>%1 is to run again, on %2</source>
+        <translation>%1 将在 %2 上重新运行</translation>
+    </message>
+    <message>
+        <source>%1 is to run on %2</source>
+        <translation>%1 将在 %2 上运行</translation>
+    </message>
+    <message>
+        <source>%1 tasks</source>
+        <translation>%1 个任务</translation>
+    </message>
+    <message>
+        <source>%1 %2 tasks</source>
+        <translation>%1 个 %2 任务</translation>
+    </message>
+    <message>
+        <source>Its result was stored only on %1, which went down at %2, and %3 still needed it.</source>
+        <translation>它的结果只存放在 %1 上，该节点在 %2 时宕机，而仍需要这个结果的有 %3。</translation>
+    </message>
+    <message>
+        <source>The last copy of its result was lost with %1, and at %2 %3 needed it again.</source>
+        <translation>结果的最后一个副本已随 %1 丢失，%2 时再次需要它的有 %3。</translation>
+    </message>
+    <message>
+        <source>Why again?</source>
+        <translation>为什么重做？</translation>
+    </message>
+    <message>
+        <source>The first attempt had run past the scenario&apos;s limit for slow tasks, so a second began beside it at %1.</source>
+        <translation>第一次尝试超过了场景为掉队任务设定的时限，因此在 %1 时启动了备份任务。</translation>
+    </message>
+    <message>
+        <source>What happened?</source>
+        <translation>发生了什么？</translation>
+    </message>
+    <message>
+        <source>Why %1?</source>
+        <translation>为什么是 %1？</translation>
+    </message>
+    <message>
+        <source>Only a simulated run can be asked.</source>
+        <translation>只有仿真才能说明调度理由。</translation>
+    </message>
+    <message>
+        <source>No decision is recorded for this placement.</source>
+        <translation>这次分配没有决策记录。</translation>
+    </message>
+    <message>
+        <source>At %1 the plan was repaired by this rule: %2.</source>
+        <translation>%1 时按这条规则修补了调度方案：%2。</translation>
+    </message>
+    <message>
+        <source>At %1 %2 chose it and named no rule.</source>
+        <translation>%1 时 %2 选了它，但没有说明规则。</translation>
+    </message>
+    <message>
+        <source>At %1 %2 chose it by this rule: %3.</source>
+        <translation>%1 时 %2 按这条规则选了它：%3。</translation>
+    </message>
+    <message>
+        <source>This cluster has no %1.</source>
+        <translation>这个集群没有 %1。</translation>
+    </message>
+    <message>
+        <source>Here %1 was down at %2.</source>
+        <translation>这一次，%1 在 %2 时处于宕机状态。</translation>
+    </message>
+    <message>
+        <source>Here %1 was not among the possible nodes at %2.</source>
+        <translation>这一次，%1 在 %2 时不在可选节点之列。</translation>
+    </message>
+    <message>
+        <source>This rule does not compare nodes.</source>
+        <translation>这条规则不比较节点。</translation>
+    </message>
+    <message>
+        <source>Here the rule compared %1: %2 on %3 against %4 on %5.</source>
+        <translation>这一次，规则比较了“%1”：%3 为 %2，%5 为 %4。</translation>
+    </message>
+    <message>
+        <source>In the other run it began on %1, at %2.</source>
+        <translation>在另一次运行中，它于 %2 在 %1 上开始。</translation>
+    </message>
+    <message>
+        <source>Why not %1?</source>
+        <translation>为什么不是 %1？</translation>
+    </message>
+    <message>
+        <source>goes to %1, loads %2</source>
+        <translation>分配到 %1，接收 %2</translation>
+    </message>
+    <message>
+        <source>goes to %1</source>
+        <translation>分配到 %1</translation>
+    </message>
+    <message>
+        <source>also runs on %1</source>
+        <translation>同时在 %1 上运行</translation>
+    </message>
+    <message>
+        <source>runs again on %1</source>
+        <translation>在 %1 上重新运行</translation>
+    </message>
+    <message>
+        <source>runs on %1</source>
+        <translation>在 %1 上运行</translation>
+    </message>
+    <message>
+        <source>done on %1</source>
+        <translation>在 %1 上完成</translation>
+    </message>
+    <message>
+        <source>done; the result is on %1</source>
+        <translation>完成，结果存放在 %1</translation>
+    </message>
+    <message>
+        <source>%1 goes down, the attempt is lost</source>
+        <translation>%1 宕机，这次尝试作废</translation>
+    </message>
+    <message>
+        <source>the attempt on %1 ends without a result</source>
+        <translation>%1 上的尝试没有得出结果</translation>
+    </message>
+    <message>
+        <source>stopped on %1: another attempt was first</source>
+        <translation>在 %1 上停止：另一次尝试先完成</translation>
+    </message>
+    <message>
+        <source>%1 goes down, the result is lost</source>
+        <translation>%1 宕机，结果丢失</translation>
+    </message>
+    <message>
+        <source>its lost result is needed again</source>
+        <translation>再次需要已丢失的结果</translation>
+    </message>
+    <message>
+        <source>%1 goes down, the task starts over</source>
+        <translation>%1 宕机，任务从头开始</translation>
+    </message>
+    <message>
+        <source>starts over</source>
+        <translation>从头开始</translation>
+    </message>
+</context>
+<context>
+    <name>Text</name>
+    <message>
+        <source>%1 %</source>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+</context>
+<context>
+    <name>TimeUnit</name>
+    <message>
+        <source>d</source>
+        <translation>天</translation>
+    </message>
+    <message>
+        <source>%1 to %2 (%3)</source>
+        <translation>%1 至 %2（%3）</translation>
+    </message>
+</context>
+<context>
+    <name>TournamentText</name>
+    <message>
+        <source>%1 × the nodes</source>
+        <translation>节点数 × %1</translation>
+    </message>
+    <message>
+        <source>%1 × the bandwidth</source>
+        <translation>带宽 × %1</translation>
+    </message>
+    <message>
+        <source>its own cluster</source>
+        <translation>原有集群</translation>
+    </message>
+    <message>
+        <source>not run yet</source>
+        <translation>尚未运行</translation>
+    </message>
+    <message>
+        <source>failed in %1 of %2 runs</source>
+        <translation>%2 次运行中失败 %1 次</translation>
+    </message>
+    <message>
+        <source>No scheduler finished a run.</source>
+        <translation>没有哪个调度器能跑完。</translation>
+    </message>
+    <message>
+        <source>No seed is complete yet.</source>
+        <translation>还没有哪个种子全部跑完。</translation>
+    </message>
+    <message>
+        <source>No winner: every scheduler failed in some run.</source>
+        <translation>没有胜者：每个调度器都有失败的运行。</translation>
+    </message>
+    <message>
+        <source>Only %1 finished every run that counts.</source>
+        <translation>只有 %1 跑完了所有计入的运行。</translation>
+    </message>
+    <message>
+        <source>%1 is best on average: the next, %2, takes %3 longer.</source>
+        <translation>平均来看 %1 最好：其次是 %2，用时多 %3。</translation>
+    </message>
+    <message>
+        <source>%1 is best here: the next, %2, takes %3 longer.</source>
+        <translation>这里 %1 最好：其次是 %2，用时多 %3。</translation>
+    </message>
+    <message>
+        <source>No winner: that takes at least %1 seeds.</source>
+        <translation>没有胜者：至少要 %1 个种子才能判断。</translation>
+    </message>
+    <message>
+        <source>%1 schedulers</source>
+        <translation>%1 个调度器</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>No single winner: %1 are equally fast.</source>
+        <translation>没有唯一的胜者：%1 一样快。</translation>
+    </message>
+    <message>
+        <source>No clear winner: %1 seeds do not tell %2 apart.</source>
+        <translation>胜负未分：%1 个种子还不足以区分 %2。</translation>
+    </message>
+    <message>
+        <source>So far: %1</source>
+        <translation>目前来看：%1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 runs are done.</source>
+        <translation>共 %2 次运行，已完成 %1 次。</translation>
+    </message>
+    <message>
+        <source>The order turns round with %1: there %2 takes %3 longer than %4.</source>
+        <translation>在“%1”中名次反转：%2 的用时比 %4 多 %3。</translation>
+    </message>
+    <message>
+        <source>No case shows another scheduler to be faster than %1.</source>
+        <translation>没有哪个算例表明别的调度器比 %1 更快。</translation>
+    </message>
+    <message>
+        <source>Schedulers without a rank after failed runs: %1.</source>
+        <translation>有 %1 个调度器运行失败，不计名次。</translation>
+    </message>
+    <message>
+        <source>First failure: %1.</source>
+        <translation>首次失败：%1。</translation>
+    </message>
+    <message>
+        <source>Pairs of case and seed that nobody finished, left out: %1.</source>
+        <translation>有 %1 组算例和种子谁都没跑完，未计入。</translation>
+    </message>
+    <message>
+        <source>%1 with %2</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 on average</source>
+        <translation>平均 %1</translation>
+    </message>
+    <message>
+        <source>rank %1</source>
+        <translation>第 %1 名</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n case(s)</source>
+        <translation>
+            <numerusform>%n 个算例</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n seed(s)</source>
+        <translation>
+            <numerusform>%n 个种子</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>95 % intervals (ranks with Holm&apos;s correction, percentages without)</source>
+        <translation>95% 置信区间（名次经 Holm 校正，百分比未校正）</translation>
+    </message>
+    <message>
+        <source>the same result under every seed</source>
+        <translation>各种子的结果相同</translation>
+    </message>
+    <message>
+        <source>the seeds change nothing for %1 of %2 schedulers</source>
+        <translation>%2 个调度器中有 %1 个的结果不随种子变化</translation>
+    </message>
+    <message>
+        <source>(%1 to %2)</source>
+        <translation>（%1 至 %2）</translation>
+    </message>
+    <message>
+        <source>the seeds change nothing in %1 of %2 cases</source>
+        <translation>%2 个算例中有 %1 个换种子结果也不变</translation>
+    </message>
+    <message>
+        <source>the seeds change nothing in %1 of %2 cases for %3 of %4 schedulers</source>
+        <translation>在 %2 个算例中的 %1 个里，%4 个调度器中有 %3 个换种子结果也不变</translation>
+    </message>
+    <message>
+        <source>%1 workflows</source>
+        <translation>%1 个工作流</translation>
+    </message>
+    <message>
+        <source>%1 for %2</source>
+        <translation>%2 用 %1</translation>
+    </message>
+    <message>
+        <source>own cluster</source>
+        <translation>原有集群</translation>
+    </message>
+    <message>
+        <source>Ranks</source>
+        <translation>名次</translation>
+    </message>
+    <message>
+        <source>Possible ranks</source>
+        <translation>可能的名次</translation>
+    </message>
+    <message>
+        <source>Longer than the first, geometric mean</source>
+        <translation>比第一名多用的时间（几何平均）</translation>
+    </message>
+    <message>
+        <source>Scheduler</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>Longer than the first</source>
+        <translation>比第一名多用</translation>
+    </message>
+    <message>
+        <source>fraction</source>
+        <translation>比例</translation>
+    </message>
+    <message>
+        <source>At least</source>
+        <translation>至少</translation>
+    </message>
+    <message>
+        <source>At most</source>
+        <translation>至多</translation>
+    </message>
+    <message>
+        <source>Times fastest</source>
+        <translation>最快次数</translation>
+    </message>
+    <message>
+        <source>Failed runs</source>
+        <translation>失败次数</translation>
+    </message>
+    <message>
+        <source>Best rank</source>
+        <translation>最好名次</translation>
+    </message>
+    <message>
+        <source>Worst rank</source>
+        <translation>最差名次</translation>
+    </message>
+    <message>
+        <source>Makespan, geometric mean</source>
+        <translation>完工时间（几何平均）</translation>
+    </message>
+    <message>
+        <source>Significantly ahead of</source>
+        <translation>显著领先于</translation>
+    </message>
+    <message>
+        <source>Who wins where</source>
+        <translation>谁在哪里胜出</translation>
+    </message>
+    <message>
+        <source>makespan, geometric mean; framed: the fastest; *: not shown to be slower</source>
+        <translation>完工时间的几何平均；带框：最快；*：差距不显著</translation>
+    </message>
+    <message>
+        <source>Case</source>
+        <translation>算例</translation>
+    </message>
+    <message>
+        <source>Makespan</source>
+        <translation>完工时间</translation>
+    </message>
+    <message>
+        <source>percent longer than the fastest (framed), geometric mean; *: not shown to be slower</source>
+        <translation>比最快者（带框）多用时的百分比，几何平均；*：差距不显著</translation>
+    </message>
+    <message>
+        <source>%1; %2</source>
+        <translation>%1；%2</translation>
+    </message>
+    <message>
+        <source>fastest</source>
+        <translation>最快</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Seed</source>
+        <translation>种子</translation>
+    </message>
+    <message>
+        <source>Fingerprint</source>
+        <translation>指纹</translation>
+    </message>
+    <message>
+        <source>Failure</source>
+        <translation>失败原因</translation>
+    </message>
+    <message>
+        <source>Every two schedulers are compared by a paired t-test over the seeds, on the mean logarithm of their makespans, with Holm&apos;s correction at 5 %. The ranks hold for the chosen cases, each with equal weight.</source>
+        <translation>调度器两两比较：对完工时间的对数均值按种子做配对 t 检验，并在 5% 水平上做 Holm 校正。名次只适用于所选算例，各算例权重相同。</translation>
+    </message>
+    <message>
+        <source>A rank interval holds the places that the tests leave open. Two schedulers whose intervals overlap differ only if one is significantly ahead of the other.</source>
+        <translation>名次区间是检验未能排除的名次。区间重叠的两个调度器，只有在一方显著领先于另一方时才算有差别。</translation>
+    </message>
+</context>
+<context>
+    <name>Units</name>
+    <message>
+        <source>%1 days</source>
+        <translation>%1 天</translation>
+    </message>
+</context>
+<context>
+    <name>Views</name>
+    <message>
+        <source>Start</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>All lessons</source>
+        <translation>全部课程</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Drawing of the cluster</source>
+        <translation>集群结构图</translation>
+    </message>
+    <message>
+        <source>Table of nodes</source>
+        <translation>节点表</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>修改记录</translation>
+    </message>
+    <message>
+        <source>Shape and parameters</source>
+        <translation>拓扑与参数</translation>
+    </message>
+    <message>
+        <source>Network and compute model</source>
+        <translation>网络模型与计算模型</translation>
+    </message>
+    <message>
+        <source>Workflow</source>
+        <translation>工作流</translation>
+    </message>
+    <message>
+        <source>Drawing of the workflow</source>
+        <translation>工作流结构图</translation>
+    </message>
+    <message>
+        <source>Table of tasks</source>
+        <translation>任务表</translation>
+    </message>
+    <message>
+        <source>Template and parameters</source>
+        <translation>模板与参数</translation>
+    </message>
+    <message>
+        <source>Failures</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>What the failures did</source>
+        <translation>故障的影响</translation>
+    </message>
+    <message>
+        <source>Scheduler</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>Scheduler script in Lua</source>
+        <translation>Lua 调度器脚本</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>观看</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Task graph</source>
+        <translation>任务图</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>网络</translation>
+    </message>
+    <message>
+        <source>Comparison</source>
+        <translation>对比</translation>
+    </message>
+    <message>
+        <source>Programs</source>
+        <translation>程序</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>图表</translation>
+    </message>
+    <message>
+        <source>Inspector</source>
+        <translation>检查器</translation>
+    </message>
+    <message>
+        <source>Numbers</source>
+        <translation>数据表</translation>
+    </message>
+    <message>
+        <source>Event log</source>
+        <translation>事件日志</translation>
+    </message>
+    <message>
+        <source>What if</source>
+        <translation>假如…</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>Scenario</source>
+        <translation>场景</translation>
+    </message>
+    <message>
+        <source>Look for and try</source>
+        <translation>看什么，试什么</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Text of the lesson</source>
+        <translation>课文</translation>
+    </message>
+    <message>
+        <source>Runs of the lesson</source>
+        <translation>本课的运行</translation>
+    </message>
+    <message>
+        <source>Three answers</source>
+        <translation>三种答案</translation>
+    </message>
+    <message>
+        <source>Formula, simulation and real run</source>
+        <translation>公式、仿真与实际运行</translation>
+    </message>
+    <message>
+        <source>Schedule of the real run</source>
+        <translation>实际运行的时间线</translation>
+    </message>
+    <message>
+        <source>Recognised images</source>
+        <translation>已识别的图像</translation>
+    </message>
+    <message>
+        <source>Why the job is the same</source>
+        <translation>为什么是同一个作业</translation>
+    </message>
+    <message>
+        <source>Not in this picture</source>
+        <translation>图中没有的内容</translation>
+    </message>
+    <message>
+        <source>Answers in numbers</source>
+        <translation>答案的详细数据</translation>
+    </message>
+    <message>
+        <source>Other formulas</source>
+        <translation>其他公式</translation>
+    </message>
+    <message>
+        <source>Best scheduler</source>
+        <translation>最佳调度器</translation>
+    </message>
+    <message>
+        <source>Ranks of schedulers</source>
+        <translation>调度器名次</translation>
+    </message>
+    <message>
+        <source>Who wins where</source>
+        <translation>谁在哪里胜出</translation>
+    </message>
+    <message>
+        <source>Table of ranks</source>
+        <translation>名次表</translation>
+    </message>
+    <message>
+        <source>All runs</source>
+        <translation>全部运行</translation>
+    </message>
+    <message>
+        <source>Citation and method</source>
+        <translation>引用与方法</translation>
+    </message>
+    <message>
+        <source>How large a cluster?</source>
+        <translation>集群要多大？</translation>
+    </message>
+    <message>
+        <source>When the job is done</source>
+        <translation>作业何时完成</translation>
+    </message>
+    <message>
+        <source>Heat map</source>
+        <translation>热力图</translation>
+    </message>
+    <message>
+        <source>One page for the boss</source>
+        <translation>一页汇报</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>表格</translation>
+    </message>
+    <message>
+        <source>Other failure rates</source>
+        <translation>其他故障率</translation>
+    </message>
+    <message>
+        <source>Other links</source>
+        <translation>其他链路带宽</translation>
+    </message>
+    <message>
+        <source>Command line</source>
+        <translation>命令行</translation>
+    </message>
+</context>
+<context>
+    <name>loom::AdversaryDialog</name>
+    <message>
+        <source>&amp;Start</source>
+        <translation>开始(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>&amp;Open instance</source>
+        <translation>打开算例(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Sa&amp;ve…</source>
+        <translation>保存(&amp;V)…</translation>
+    </message>
+    <message>
+        <source>The worst instance for a scheduler</source>
+        <translation>让调度器表现最差的算例</translation>
+    </message>
+    <message>
+        <source>Instances tried</source>
+        <translation>已尝试的算例</translation>
+    </message>
+    <message>
+        <source>Makespan of A / makespan of B</source>
+        <translation>A 的完工时间 / B 的完工时间</translation>
+    </message>
+    <message>
+        <source>Stop, and keep the worst instance so far</source>
+        <translation>停止，保留目前差距最大的算例</translation>
+    </message>
+    <message>
+        <source>Make it the scenario of the window; undo brings the one before back</source>
+        <translation>把它作为窗口中的场景；撤销可恢复之前的场景</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Scheduler A, which is to lose</source>
+        <translation>调度器 A，让它输</translation>
+    </message>
+    <message>
+        <source>Scheduler B, which is to win</source>
+        <translation>调度器 B，让它赢</translation>
+    </message>
+    <message>
+        <source>Instances to try</source>
+        <translation>要尝试的算例数</translation>
+    </message>
+    <message>
+        <source>Seed</source>
+        <translation>种子</translation>
+    </message>
+    <message>
+        <source>&amp;A loses</source>
+        <translation>A 输(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;B wins</source>
+        <translation>B 赢(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Instances</source>
+        <translation>算例数(&amp;I)</translation>
+    </message>
+    <message>
+        <source>S&amp;eed</source>
+        <translation>种子(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Timeline of A</source>
+        <translation>A 的时间线</translation>
+    </message>
+    <message>
+        <source>Timeline of B</source>
+        <translation>B 的时间线</translation>
+    </message>
+    <message>
+        <source>A</source>
+        <translation>A</translation>
+    </message>
+    <message>
+        <source>B</source>
+        <translation>B</translation>
+    </message>
+    <message>
+        <source>Searching …</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>Small graphs on a few nodes are changed step by step, so that A takes as many times as long as B as can be found. The same seed finds the same instance.</source>
+        <translation>逐步改动几个节点上的小任务图，使 A 的用时与 B 之比尽可能大。种子相同，找到的算例也相同。</translation>
+    </message>
+    <message>
+        <source>A takes %1 times as long as B, found at instance %2.</source>
+        <translation>A 的用时是 B 的 %1 倍，在第 %2 个算例找到。</translation>
+    </message>
+    <message>
+        <source>instance where %1 loses to %2</source>
+        <translation>%1 输给 %2 的算例</translation>
+    </message>
+    <message>
+        <source>Save the instance</source>
+        <translation>保存算例</translation>
+    </message>
+    <message>
+        <source>Scenario (*.json)</source>
+        <translation>场景 (*.json)</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>已保存 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::AnswerBars</name>
+    <message>
+        <source>t: the time of a task, c: of its transfers, r: of the last, gathering task.
 Click for the other formulas.</source>
-            <translation>t：任务耗时，c：任务的传输耗时，r：最后的汇总任务耗时。
+        <translation>t：任务耗时，c：任务的传输耗时，r：最后的汇总任务耗时。
 点击查看其他公式。</translation>
-        </message>
-        <message>
-            <source>Answer or step</source>
-            <translation>答案或差额</translation>
-        </message>
-        <message>
-            <source>Time</source>
-            <translation>时间</translation>
-        </message>
-        <message>
-            <source>Explanation</source>
-            <translation>说明</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::AnswersModel</name>
-        <message>
-            <source>%1 /s</source>
-            <translation>%1 个/秒</translation>
-        </message>
-        <message>
-            <source>Answer</source>
-            <translation>答案</translation>
-        </message>
-        <message>
-            <source>Makespan</source>
-            <translation>完工时间</translation>
-        </message>
-        <message>
-            <source>vs simulation</source>
-            <translation>与仿真之差</translation>
-        </message>
-        <message>
-            <source>Tasks</source>
-            <translation>吞吐量</translation>
-        </message>
-        <message>
-            <source>Speed-up</source>
-            <translation>加速比</translation>
-        </message>
-        <message>
-            <source>Efficiency</source>
-            <translation>效率</translation>
-        </message>
-        <message>
-            <source>Utilisation</source>
-            <translation>利用率</translation>
-        </message>
-        <message>
-            <source>SLR</source>
-            <translation>SLR</translation>
-        </message>
-        <message>
-            <source>Moved</source>
-            <translation>传输量</translation>
-        </message>
-        <message>
-            <source>Wasted</source>
-            <translation>浪费</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::AnswersPage</name>
-        <message>
-            <source>Measure</source>
-            <translation>测量</translation>
-        </message>
-        <message>
-            <source>Workers</source>
-            <translation>工作线程</translation>
-        </message>
-        <message>
-            <source>Kernel</source>
-            <translation>计算程序</translation>
-        </message>
-        <message>
-            <source>Watch the real run</source>
-            <translation>观看实际运行</translation>
-        </message>
-        <message>
-            <source>Watch the cluster</source>
-            <translation>观看集群仿真</translation>
-        </message>
-        <message>
-            <source>Copy figure</source>
-            <translation>复制插图</translation>
-        </message>
-        <message>
-            <source>Run it</source>
-            <translation>完整运行</translation>
-        </message>
-        <message>
-            <source>Shorten it</source>
-            <translation>缩短作业</translation>
-        </message>
-        <message>
-            <source>Open the image example</source>
-            <translation>打开图像示例</translation>
-        </message>
-        <message>
-            <source>Stop measuring</source>
-            <translation>停止测量</translation>
-        </message>
-        <message>
-            <source>Measure again</source>
-            <translation>重新测量</translation>
-        </message>
-        <message>
-            <source>Take 1 image in %1 for all three</source>
-            <translation>三者都每 %1 张取 1 张</translation>
-        </message>
-        <message>
-            <source>Take 1/%1 of each task for all three</source>
-            <translation>三者都只取每个任务的 1/%1</translation>
-        </message>
-        <message>
-            <source>Open a workflow or an example first.</source>
-            <translation>请先打开工作流或示例。</translation>
-        </message>
-        <message>
-            <source>Formula, simulation and a real run on this computer then answer how long it takes.</source>
-            <translation>公式、仿真和这台电脑上的实际运行会分别回答它要多久。</translation>
-        </message>
-        <message>
-            <source>This scenario cannot run.</source>
-            <translation>这个场景无法运行。</translation>
-        </message>
-        <message>
-            <source>Simulating…</source>
-            <translation>正在仿真…</translation>
-        </message>
-        <message>
-            <source>This scenario has not been simulated.</source>
-            <translation>这个场景尚未仿真。</translation>
-        </message>
-        <message>
-            <source>Measure with Spin</source>
-            <translation>用“空转”测量</translation>
-        </message>
-        <message>
-            <source>Measure on this computer</source>
-            <translation>在这台电脑上测量</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::AnswersPanel</name>
-        <message>
-            <source>Recorded</source>
-            <translation>记录</translation>
-        </message>
-        <message>
-            <source>the workload's file states the makespan alone</source>
-            <translation>工作负载文件只写了完工时间</translation>
-        </message>
-        <message>
-            <source>the workload's file states when %1 of %2 tasks ran</source>
-            <translation>工作负载文件记录了 %2 个任务中 %1 个的运行时刻</translation>
-        </message>
-        <message>
-            <source>planned %1, took %2</source>
-            <translation>预计 %1，实际用了 %2</translation>
-        </message>
-        <message>
-            <source>one worker does every task in turn. With a worker for every task, none waiting for another: %1. On this cluster, tasks waiting for those before them, no schedule is shorter than %2.</source>
-            <translation>由一个工作节点依次完成所有任务的总时间。若每个任务各有一个工作节点，且互不等待：%1。在这个集群上，任务要等待前驱，任何调度方案都不短于 %2。</translation>
-        </message>
-        <message>
-            <source>Formula</source>
-            <translation>公式</translation>
-        </message>
-        <message>
-            <source>Formula for the cluster</source>
-            <translation>集群的公式</translation>
-        </message>
-        <message>
-            <source>Simulation</source>
-            <translation>仿真</translation>
-        </message>
-        <message>
-            <source>Simulation of the cluster</source>
-            <translation>集群的仿真</translation>
-        </message>
-        <message>
-            <source>Real run</source>
-            <translation>实际运行</translation>
-        </message>
-        <message>
-            <source>predicted from its own task times: %1 (%2)</source>
-            <translation>按实测的任务耗时预测：%1（%2）</translation>
-        </message>
-        <message>
-            <source>The three answers</source>
-            <translation>三个答案</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::AssumptionsForm</name>
-        <message>
-            <source>How long a task without a runtime takes</source>
-            <translation>没有写明运行时间的任务按多久计算</translation>
-        </message>
-        <message>
-            <source>a stated time</source>
-            <translation>指定时间</translation>
-        </message>
-        <message>
-            <source>the mean of the known ones</source>
-            <translation>已知值的平均值</translation>
-        </message>
-        <message>
-            <source>the median of the known ones</source>
-            <translation>已知值的中位数</translation>
-        </message>
-        <message>
-            <source>Of the known runtimes of the same kind of task; of all where none of that kind is known.</source>
-            <translation>取同类任务已知的运行时间；该类一个也不知道时取全部任务的。</translation>
-        </message>
-        <message>
-            <source>Missing runtimes</source>
-            <translation>缺少的运行时间</translation>
-        </message>
-        <message>
-            <source>0 s</source>
-            <translation>0 s</translation>
-        </message>
-        <message>
-            <source>A time, such as 10 s or 2 min</source>
-            <translation>一段时间，例如 10 s 或 2 min</translation>
-        </message>
-        <message>
-            <source>Missing &amp;runtimes:</source>
-            <translation>缺少的运行时间(&amp;R)：</translation>
-        </message>
-        <message>
-            <source>Missing sizes</source>
-            <translation>缺少的数据量</translation>
-        </message>
-        <message>
-            <source>0 B</source>
-            <translation>0 B</translation>
-        </message>
-        <message>
-            <source>An amount of data, such as 1 MB</source>
-            <translation>数据量，例如 1 MB</translation>
-        </message>
-        <message>
-            <source>Missing si&amp;zes:</source>
-            <translation>缺少的数据量(&amp;Z)：</translation>
-        </message>
-        <message>
-            <source>Missing core counts</source>
-            <translation>缺少的核心数</translation>
-        </message>
-        <message>
-            <source>1 core</source>
-            <translation>1 个核心</translation>
-        </message>
-        <message>
-            <source>A whole number of cores</source>
-            <translation>整数个核心</translation>
-        </message>
-        <message>
-            <source>Missing core &amp;counts:</source>
-            <translation>缺少的核心数(&amp;C)：</translation>
-        </message>
-        <message>
-            <source>Factor of stated sizes</source>
-            <translation>文件所写数据量的倍数</translation>
-        </message>
-        <message>
-            <source>1</source>
-            <translation>1</translation>
-        </message>
-        <message>
-            <source>Every size the file states times this: 1000 for sizes in kB</source>
-            <translation>文件中写出的每个数据量乘以此数：以 kB 为单位时填 1000</translation>
-        </message>
-        <message>
-            <source>Stated sizes &amp;times:</source>
-            <translation>所写数据量乘以(&amp;T)：</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::BuildPage</name>
-        <message>
-            <source>Undo</source>
-            <translation>撤销</translation>
-        </message>
-        <message>
-            <source>Redo</source>
-            <translation>重做</translation>
-        </message>
-        <message>
-            <source>Watch it run</source>
-            <translation>观看运行</translation>
-        </message>
-        <message>
-            <source>Back to my scenario</source>
-            <translation>返回我的场景</translation>
-        </message>
-        <message>
-            <source>Save a copy…</source>
-            <translation>保存副本…</translation>
-        </message>
-        <message>
-            <source>Save a copy</source>
-            <translation>保存副本</translation>
-        </message>
-        <message>
-            <source>Scenario (*.json)</source>
-            <translation>场景 (*.json)</translation>
-        </message>
-        <message>
-            <source>A copy is saved as %1.</source>
-            <translation>副本已保存为 %1。</translation>
-        </message>
-        <message>
-            <source>Undo: %1</source>
-            <translation>撤销：%1</translation>
-        </message>
-        <message>
-            <source>The cluster has no nodes yet.</source>
-            <translation>集群还没有节点。</translation>
-        </message>
-        <message>
-            <source>The workflow has no tasks yet.</source>
-            <translation>工作流还没有任务。</translation>
-        </message>
-        <message>
-            <source>This scenario cannot run yet. It can still be saved.</source>
-            <translation>这个场景还不能运行，但可以保存。</translation>
-        </message>
-        <message>
-            <source>Simulating…</source>
-            <translation>正在仿真…</translation>
-        </message>
-        <message>
-            <source>This scenario has not been simulated.</source>
-            <translation>这个场景尚未仿真。</translation>
-        </message>
-        <message>
-            <source>The run stops with %1 of %2 tasks done.</source>
-            <translation>运行中途停止：共 %2 个任务，完成了 %1 个。</translation>
-        </message>
-        <message>
-            <source>Your programs handle %1 events on this cluster.</source>
-            <translation>你的程序在这个集群上处理了 %1 个事件。</translation>
-        </message>
-        <message>
-            <source>This is one run of a plan or a tournament. Editing or saving it makes it your scenario.</source>
-            <translation>这是规划或比赛中的一次运行。编辑或保存之后，它会取代你的场景。</translation>
-        </message>
-        <message>
-            <source>That is one draw of the random failures, with seed %1. The Plan room tries many.</source>
-            <translation>这只是随机种子为 %1 时的结果。“规划”会用许多种子来仿真随机故障。</translation>
-        </message>
-        <message>
-            <source>Your job takes %1 on this cluster.</source>
-            <translation>你的作业在这个集群上用时 %1。</translation>
-        </message>
-        <message>
-            <source>Before “%1” it took %2.</source>
-            <translation>“%1”之前用时 %2。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n change(s) ago it took %1.</source>
-            <translation>
-                <numerusform>%n 次修改之前用时 %1。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>The last change left that as it was.</source>
-            <translation>上一次修改没有改变用时。</translation>
-        </message>
-        <message>
-            <source>Before the last change it took %1.</source>
-            <translation>上一次修改之前用时 %1。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::Canvas</name>
-        <message>
-            <source>Fit view</source>
-            <translation>适应视图</translation>
-        </message>
-        <message>
-            <source>Show as a table</source>
-            <translation>以表格显示</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::CardButton</name>
-        <message numerus="yes">
-            <source>%n hand(s)</source>
-            <translation>
-                <numerusform>%n 人</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::CardSection</name>
-        <message>
-            <source>Show fewer</source>
-            <translation>收起</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ChangeList</name>
-        <message>
-            <source>Changes</source>
-            <translation>修改记录</translation>
-        </message>
-        <message>
-            <source>Change</source>
-            <translation>修改</translation>
-        </message>
-        <message>
-            <source>Makespan</source>
-            <translation>完工时间</translation>
-        </message>
-        <message>
-            <source>Undo</source>
-            <translation>撤销</translation>
-        </message>
-        <message>
-            <source>No changes yet</source>
-            <translation>还没有修改</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n change(s)</source>
-            <translation>
-                <numerusform>%n 次修改</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>take back</source>
-            <translation>撤回</translation>
-        </message>
-        <message>
-            <source>Undoes this change and those after it</source>
-            <translation>撤销这次修改及之后的修改</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ChartsPanel</name>
-        <message>
-            <source>Throughput and utilisation over time</source>
-            <translation>吞吐量与利用率随时间的变化</translation>
-        </message>
-        <message>
-            <source>Busy cores</source>
-            <translation>核心利用率</translation>
-        </message>
-        <message>
-            <source>Waiting tasks</source>
-            <translation>排队的任务</translation>
-        </message>
-        <message>
-            <source>Tasks per second</source>
-            <translation>每秒完成的任务数</translation>
-        </message>
-        <message>
-            <source>dashed: the run compared with</source>
-            <translation>虚线：用于对比的运行</translation>
-        </message>
-        <message>
-            <source>At %1: %2 tasks wait, %3 of the cores busy</source>
-            <translation>%1 时：%2 个任务在排队，%3 的核心忙碌</translation>
-        </message>
-        <message>
-            <source>At %1: %2 tasks per second, %3 of the cores busy</source>
-            <translation>%1 时：每秒完成 %2 个任务，核心利用率 %3</translation>
-        </message>
-        <message>
-            <source>Time</source>
-            <translation>时间</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ClusterDraft</name>
-        <message>
-            <source>The cluster has no nodes yet.</source>
-            <translation>集群还没有节点。</translation>
-        </message>
-        <message>
-            <source>A drawing cannot hold all rules of this platform. Once it is edited directly, every transfer takes one fixed shortest route and every node with cores computes, so times may differ.</source>
-            <translation>图中无法保留这个平台的全部规则。直接编辑之后，每次传输都走一条固定的最短路径，有核心的节点都参与计算，用时可能不同。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n core(s)</source>
-            <translation>
-                <numerusform>%n 个核心</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>%1 of inputs</source>
-            <translation>输入数据 %1</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln node(s)</source>
-            <translation>
-                <numerusform>%Ln 个节点</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Drop it here: it joins %1</source>
-            <translation>放在这里，加入 %1</translation>
-        </message>
-        <message>
-            <source>with a link of %1.</source>
-            <translation>链路带宽为 %1。</translation>
-        </message>
-        <message>
-            <source>Racks are folded; their nodes are in the table.</source>
-            <translation>机架已折叠，节点见表格。</translation>
-        </message>
-        <message>
-            <source>All links in the rack: %1</source>
-            <translation>机架内的链路：%1</translation>
-        </message>
-        <message>
-            <source>The links in the rack differ</source>
-            <translation>机架内的链路不完全相同</translation>
-        </message>
-        <message>
-            <source>+ add a node</source>
-            <translation>+ 添加节点</translation>
-        </message>
-        <message>
-            <source>make a copy of this rack</source>
-            <translation>复制这个机架</translation>
-        </message>
-        <message>
-            <source>Links: %1</source>
-            <translation>%1 条链路</translation>
-        </message>
-        <message>
-            <source>The cluster is folded; its nodes are in the table.</source>
-            <translation>集群已折叠，节点见表格。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n port(s) used</source>
-            <translation>
-                <numerusform>已用 %n 个端口</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Loopback</source>
-            <translation>回环链路</translation>
-        </message>
-        <message>
-            <source>Backplane</source>
-            <translation>背板</translation>
-        </message>
-        <message>
-            <source>Links not drawn: %1.</source>
-            <translation>有 %1 条链路未画出。</translation>
-        </message>
-        <message>
-            <source>most common link outside racks: %1</source>
-            <translation>机架外最常见的链路：%1</translation>
-        </message>
-        <message>
-            <source>no way to the others</source>
-            <translation>与其他节点不连通</translation>
-        </message>
-        <message>
-            <source>%1 has no way to the other nodes.</source>
-            <translation>%1 与其他节点不连通。</translation>
-        </message>
-        <message>
-            <source>%1 nodes have no way to the others: %2</source>
-            <translation>有 %1 个节点与其他节点不连通：%2</translation>
-        </message>
-        <message>
-            <source>Drag from a node's edge to draw a link, or drag the node into a rack. The cluster can still be saved.</source>
-            <translation>从节点边缘拖出一条链路，或把节点拖进机架。集群仍然可以保存。</translation>
-        </message>
-        <message>
-            <source>all nodes are connected</source>
-            <translation>所有节点都已连通</translation>
-        </message>
-        <message>
-            <source>the platform declares no route from %1 to %2</source>
-            <translation>平台没有声明从 %1 到 %2 的路由</translation>
-        </message>
-        <message numerus="yes">
-            <source>every node reaches every other; the longest way has %n link(s), %1</source>
-            <translation>
-                <numerusform>节点两两连通；最长的路径经过 %n 条链路，延迟 %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 in %n rack(s)</source>
-            <translation>
-                <numerusform>%n 个机架，%1</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Computes</source>
-            <translation>总算力</translation>
-        </message>
-        <message>
-            <source>Cores</source>
-            <translation>核心</translation>
-        </message>
-        <message>
-            <source>Memory</source>
-            <translation>内存</translation>
-        </message>
-        <message>
-            <source>no limit</source>
-            <translation>不限</translation>
-        </message>
-        <message>
-            <source>Name</source>
-            <translation>名称</translation>
-        </message>
-        <message>
-            <source>Rack</source>
-            <translation>机架</translation>
-        </message>
-        <message>
-            <source>none</source>
-            <translation>无</translation>
-        </message>
-        <message>
-            <source>none (storage)</source>
-            <translation>无（存储节点）</translation>
-        </message>
-        <message>
-            <source>Fails every</source>
-            <translation>平均无故障时间</translation>
-        </message>
-        <message>
-            <source>never</source>
-            <translation>永不</translation>
-        </message>
-        <message>
-            <source>Speed of a core</source>
-            <translation>单核速度</translation>
-        </message>
-        <message>
-            <source>Bandwidth</source>
-            <translation>带宽</translation>
-        </message>
-        <message>
-            <source>Latency</source>
-            <translation>延迟</translation>
-        </message>
-        <message>
-            <source>both alike</source>
-            <translation>双向相同</translation>
-        </message>
-        <message>
-            <source>each its own</source>
-            <translation>分别设置</translation>
-        </message>
-        <message>
-            <source>half duplex</source>
-            <translation>半双工</translation>
-        </message>
-        <message>
-            <source>Direction</source>
-            <translation>方向</translation>
-        </message>
-        <message>
-            <source>Bandwidth back</source>
-            <translation>反向带宽</translation>
-        </message>
-        <message>
-            <source>Cut every</source>
-            <translation>平均中断间隔</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ClusterPage</name>
-        <message>
-            <source>Select</source>
-            <translation>选择</translation>
-        </message>
-        <message>
-            <source>Node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Rack</source>
-            <translation>机架</translation>
-        </message>
-        <message>
-            <source>Switch</source>
-            <translation>交换机</translation>
-        </message>
-        <message>
-            <source>Link</source>
-            <translation>链路</translation>
-        </message>
-        <message>
-            <source>Storage</source>
-            <translation>存储</translation>
-        </message>
-        <message>
-            <source>One switch</source>
-            <translation>一台交换机</translation>
-        </message>
-        <message>
-            <source>Two racks</source>
-            <translation>两个机架</translation>
-        </message>
-        <message>
-            <source>Fat tree</source>
-            <translation>胖树</translation>
-        </message>
-        <message>
-            <source>Torus</source>
-            <translation>环面网络</translation>
-        </message>
-        <message>
-            <source>Three sites</source>
-            <translation>三个站点</translation>
-        </message>
-        <message>
-            <source>Double-click empty space: a node. Drag from a node's edge: a link.</source>
-            <translation>双击空白处添加节点；从节点边缘拖出链路。</translation>
-        </message>
-        <message>
-            <source>Align</source>
-            <translation>对齐</translation>
-        </message>
-        <message>
-            <source>Cut it in a run…</source>
-            <translation>在运行中切断…</translation>
-        </message>
-        <message>
-            <source>Tidy up</source>
-            <translation>自动排列</translation>
-        </message>
-        <message>
-            <source>copy %1</source>
-            <translation>复制 %1</translation>
-        </message>
-        <message>
-            <source>Stock: %1</source>
-            <translation>内置：%1</translation>
-        </message>
-        <message>
-            <source>Shape</source>
-            <translation>拓扑</translation>
-        </message>
-        <message>
-            <source>model %1</source>
-            <translation>模型 %1</translation>
-        </message>
-        <message>
-            <source>Network model</source>
-            <translation>网络模型</translation>
-        </message>
-        <message>
-            <source>Compute model</source>
-            <translation>计算模型</translation>
-        </message>
-        <message>
-            <source>platform %1</source>
-            <translation>平台 %1</translation>
-        </message>
-        <message>
-            <source>add a rack</source>
-            <translation>添加机架</translation>
-        </message>
-        <message>
-            <source>add a switch</source>
-            <translation>添加交换机</translation>
-        </message>
-        <message>
-            <source>add storage</source>
-            <translation>添加存储</translation>
-        </message>
-        <message>
-            <source>add a node</source>
-            <translation>添加节点</translation>
-        </message>
-        <message>
-            <source>connect %1 to %2</source>
-            <translation>连接 %1 与 %2</translation>
-        </message>
-        <message>
-            <source>move %1</source>
-            <translation>移动 %1</translation>
-        </message>
-        <message>
-            <source>%1 into %2</source>
-            <translation>%1 移入 %2</translation>
-        </message>
-        <message>
-            <source>align %1</source>
-            <translation>对齐 %1</translation>
-        </message>
-        <message>
-            <source>tidy up</source>
-            <translation>自动排列</translation>
-        </message>
-        <message>
-            <source>cut %1</source>
-            <translation>切断 %1</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ClusterPainter</name>
-        <message>
-            <source>switch</source>
-            <translation>交换机</translation>
-        </message>
-        <message>
-            <source>no rack</source>
-            <translation>无机架</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ClusterView</name>
-        <message>
-            <source>Cluster</source>
-            <translation>集群</translation>
-        </message>
-        <message>
-            <source>The nodes by rack with their load, queue and transfers at the cursor's time</source>
-            <translation>按机架列出的节点，及其在光标时刻的负载、队列和传输</translation>
-        </message>
-        <message>
-            <source>%L1 of %L2 busy</source>
-            <translation>共 %L2 个，%L1 个忙碌</translation>
-        </message>
-        <message>
-            <source>%L1 down</source>
-            <translation>%L1 个宕机</translation>
-        </message>
-        <message>
-            <source>The machines appear here once a scenario is open.</source>
-            <translation>打开场景后，机器将显示在这里。</translation>
-        </message>
-        <message>
-            <source>right-click a node to crash it</source>
-            <translation>右键单击节点可使其崩溃</translation>
-        </message>
-        <message>
-            <source>zoom into the cluster for the names of nodes</source>
-            <translation>放大集群图可看到节点名称</translation>
-        </message>
-        <message>
-            <source>Cluster at %1</source>
-            <translation>%1 时的集群</translation>
-        </message>
-        <message>
-            <source>Node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Rack</source>
-            <translation>机架</translation>
-        </message>
-        <message>
-            <source>State</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>Task</source>
-            <translation>任务</translation>
-        </message>
-        <message>
-            <source>Busy slots</source>
-            <translation>忙碌槽位</translation>
-        </message>
-        <message>
-            <source>Slots</source>
-            <translation>槽位</translation>
-        </message>
-        <message>
-            <source>Queued</source>
-            <translation>排队中</translation>
-        </message>
-        <message>
-            <source>Done</source>
-            <translation>已完成</translation>
-        </message>
-        <message>
-            <source>Speed</source>
-            <translation>速度</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::CompareView</name>
-        <message>
-            <source>Timelines only</source>
-            <translation>只看时间线</translation>
-        </message>
-        <message>
-            <source>Table</source>
-            <translation>表格</translation>
-        </message>
-        <message>
-            <source>Where they part</source>
-            <translation>分歧之处</translation>
-        </message>
-        <message>
-            <source>Ratios</source>
-            <translation>比值</translation>
-        </message>
-        <message>
-            <source>&amp;Add a pane</source>
-            <translation>添加窗格(&amp;A)</translation>
-        </message>
-        <message>
-            <source>Two to sixteen runs stand here on one time scale. Open a scenario first (Ctrl+O).</source>
-            <translation>这里可以按同一时间刻度对比二至十六次运行。请先打开一个场景（Ctrl+O）。</translation>
-        </message>
-        <message>
-            <source>Runs side by side</source>
-            <translation>并排对比多次运行</translation>
-        </message>
-        <message>
-            <source>&amp;Linked</source>
-            <translation>联动(&amp;L)</translation>
-        </message>
-        <message>
-            <source>One cursor, zoom and selection for all panes (L)</source>
-            <translation>所有窗格共用光标、缩放与选择（L）</translation>
-        </message>
-        <message>
-            <source>Another scheduler beside these, sixteen at most</source>
-            <translation>再添加一个调度器，最多十六个</translation>
-        </message>
-        <message>
-            <source>The scheduler of a pane places all workloads. Choose a run to see each under its own.</source>
-            <translation>窗格的调度器负责全部工作负载。选择一次运行，可以看到它们各用自己调度器的结果。</translation>
-        </message>
-        <message>
-            <source>No divergent decision after this.</source>
-            <translation>后面没有分歧了。</translation>
-        </message>
-        <message>
-            <source>No divergent decision before this.</source>
-            <translation>前面没有分歧了。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ComparedRunsModel</name>
-        <message>
-            <source>Run</source>
-            <translation>运行</translation>
-        </message>
-        <message>
-            <source>Makespan</source>
-            <translation>完工时间</translation>
-        </message>
-        <message>
-            <source>Against best</source>
-            <translation>与最快的相比</translation>
-        </message>
-        <message>
-            <source>Utilisation</source>
-            <translation>利用率</translation>
-        </message>
-        <message>
-            <source>Data moved</source>
-            <translation>传输量</translation>
-        </message>
-        <message>
-            <source>does not end</source>
-            <translation>未能完成</translation>
-        </message>
-        <message>
-            <source>simulating …</source>
-            <translation>正在仿真…</translation>
-        </message>
-        <message>
-            <source>✓ shortest</source>
-            <translation>✓ 最短</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ComparedRunsPanel</name>
-        <message>
-            <source>The runs compared</source>
-            <translation>参与对比的运行</translation>
-        </message>
-        <message>
-            <source>A double click or Enter opens the run</source>
-            <translation>双击或按 Enter 打开这次运行</translation>
-        </message>
-        <message>
-            <source>Open this run</source>
-            <translation>打开这次运行</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::Comparison</name>
-        <message>
-            <source>Cancelled.</source>
-            <translation>已取消。</translation>
-        </message>
-        <message>
-            <source>pane %1: %2</source>
-            <translation>窗格 %1：%2</translation>
-        </message>
-        <message>
-            <source>pane %1 added</source>
-            <translation>添加窗格 %1</translation>
-        </message>
-        <message>
-            <source>pane %1 taken out</source>
-            <translation>移除窗格 %1</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::CourseChart</name>
-        <message>
-            <source>Load over time</source>
-            <translation>负载随时间变化</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::CoursePage</name>
-        <message>
-            <source>Lessons</source>
-            <translation>课程</translation>
-        </message>
-        <message>
-            <source>‹ Start page</source>
-            <translation>‹ 开始页</translation>
-        </message>
-        <message>
-            <source>Open a lesson's file…</source>
-            <translation>打开课程文件…</translation>
-        </message>
-        <message>
-            <source>A term in %1 lessons.</source>
-            <translation>一个学期，%1 节课。</translation>
-        </message>
-        <message>
-            <source>You have done %1 of %2 lessons.</source>
-            <translation>共 %2 课，你已学完 %1 课。</translation>
-        </message>
-        <message>
-            <source>Guess first, then watch what happens. You may take them in any order.</source>
-            <translation>先猜一猜，再看结果。顺序可以自己定。</translation>
-        </message>
-        <message>
-            <source>Go on with lesson %1</source>
-            <translation>继续第 %1 课</translation>
-        </message>
-        <message>
-            <source>Begin lesson %1</source>
-            <translation>开始第 %1 课</translation>
-        </message>
-        <message>
-            <source>Week %1 · %2</source>
-            <translation>第 %1 周 · %2</translation>
-        </message>
-        <message>
-            <source>Weeks %1 · %2</source>
-            <translation>第 %1 周 · %2</translation>
-        </message>
-        <message>
-            <source>Still to come</source>
-            <translation>尚未推出</translation>
-        </message>
-        <message>
-            <source>Still to come: %1</source>
-            <translation>待补充：%1</translation>
-        </message>
-        <message>
-            <source>Builds on: %1</source>
-            <translation>先修课：%1</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::DagView</name>
-        <message>
-            <source>Group automatically</source>
-            <translation>自动分组</translation>
-        </message>
-        <message>
-            <source>Single tasks</source>
-            <translation>逐个显示任务</translation>
-        </message>
-        <message>
-            <source>Group by stage</source>
-            <translation>按阶段分组</translation>
-        </message>
-        <message>
-            <source>Group by kind</source>
-            <translation>按类别分组</translation>
-        </message>
-        <message>
-            <source>Group by level</source>
-            <translation>按层分组</translation>
-        </message>
-        <message>
-            <source>Open the group</source>
-            <translation>展开这一组</translation>
-        </message>
-        <message>
-            <source>Critical path</source>
-            <translation>关键路径</translation>
-        </message>
-        <message>
-            <source>The task graph appears here.
+    </message>
+    <message>
+        <source>Answer or step</source>
+        <translation>答案或差额</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Explanation</source>
+        <translation>说明</translation>
+    </message>
+</context>
+<context>
+    <name>loom::AnswersModel</name>
+    <message>
+        <source>%1 /s</source>
+        <translation>%1 个/秒</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>答案</translation>
+    </message>
+    <message>
+        <source>Makespan</source>
+        <translation>完工时间</translation>
+    </message>
+    <message>
+        <source>vs simulation</source>
+        <translation>与仿真之差</translation>
+    </message>
+    <message>
+        <source>Tasks</source>
+        <translation>吞吐量</translation>
+    </message>
+    <message>
+        <source>Speed-up</source>
+        <translation>加速比</translation>
+    </message>
+    <message>
+        <source>Efficiency</source>
+        <translation>效率</translation>
+    </message>
+    <message>
+        <source>Utilisation</source>
+        <translation>利用率</translation>
+    </message>
+    <message>
+        <source>SLR</source>
+        <translation>SLR</translation>
+    </message>
+    <message>
+        <source>Moved</source>
+        <translation>传输量</translation>
+    </message>
+    <message>
+        <source>Wasted</source>
+        <translation>浪费</translation>
+    </message>
+</context>
+<context>
+    <name>loom::AnswersPage</name>
+    <message>
+        <source>Measure</source>
+        <translation>测量</translation>
+    </message>
+    <message>
+        <source>Workers</source>
+        <translation>工作线程</translation>
+    </message>
+    <message>
+        <source>Kernel</source>
+        <translation>计算程序</translation>
+    </message>
+    <message>
+        <source>Watch the real run</source>
+        <translation>观看实际运行</translation>
+    </message>
+    <message>
+        <source>Watch the cluster</source>
+        <translation>观看集群仿真</translation>
+    </message>
+    <message>
+        <source>Copy figure</source>
+        <translation>复制插图</translation>
+    </message>
+    <message>
+        <source>Run it</source>
+        <translation>完整运行</translation>
+    </message>
+    <message>
+        <source>Shorten it</source>
+        <translation>缩短作业</translation>
+    </message>
+    <message>
+        <source>Open the image example</source>
+        <translation>打开图像示例</translation>
+    </message>
+    <message>
+        <source>Stop measuring</source>
+        <translation>停止测量</translation>
+    </message>
+    <message>
+        <source>Measure again</source>
+        <translation>重新测量</translation>
+    </message>
+    <message>
+        <source>Take 1 image in %1 for all three</source>
+        <translation>三者都每 %1 张取 1 张</translation>
+    </message>
+    <message>
+        <source>Take 1/%1 of each task for all three</source>
+        <translation>三者都只取每个任务的 1/%1</translation>
+    </message>
+    <message>
+        <source>Open a workflow or an example first.</source>
+        <translation>请先打开工作流或示例。</translation>
+    </message>
+    <message>
+        <source>Formula, simulation and a real run on this computer then answer how long it takes.</source>
+        <translation>公式、仿真和这台电脑上的实际运行会分别回答它要多久。</translation>
+    </message>
+    <message>
+        <source>This scenario cannot run.</source>
+        <translation>这个场景无法运行。</translation>
+    </message>
+    <message>
+        <source>Simulating…</source>
+        <translation>正在仿真…</translation>
+    </message>
+    <message>
+        <source>This scenario has not been simulated.</source>
+        <translation>这个场景尚未仿真。</translation>
+    </message>
+    <message>
+        <source>Measure with Spin</source>
+        <translation>用“空转”测量</translation>
+    </message>
+    <message>
+        <source>Measure on this computer</source>
+        <translation>在这台电脑上测量</translation>
+    </message>
+</context>
+<context>
+    <name>loom::AnswersPanel</name>
+    <message>
+        <source>Recorded</source>
+        <translation>记录</translation>
+    </message>
+    <message>
+        <source>the workload&apos;s file states the makespan alone</source>
+        <translation>工作负载文件只写了完工时间</translation>
+    </message>
+    <message>
+        <source>the workload&apos;s file states when %1 of %2 tasks ran</source>
+        <translation>工作负载文件记录了 %2 个任务中 %1 个的运行时刻</translation>
+    </message>
+    <message>
+        <source>planned %1, took %2</source>
+        <translation>预计 %1，实际用了 %2</translation>
+    </message>
+    <message>
+        <source>one worker does every task in turn. With a worker for every task, none waiting for another: %1. On this cluster, tasks waiting for those before them, no schedule is shorter than %2.</source>
+        <translation>由一个工作节点依次完成所有任务的总时间。若每个任务各有一个工作节点，且互不等待：%1。在这个集群上，任务要等待前驱，任何调度方案都不短于 %2。</translation>
+    </message>
+    <message>
+        <source>Formula</source>
+        <translation>公式</translation>
+    </message>
+    <message>
+        <source>Formula for the cluster</source>
+        <translation>集群的公式</translation>
+    </message>
+    <message>
+        <source>Simulation</source>
+        <translation>仿真</translation>
+    </message>
+    <message>
+        <source>Simulation of the cluster</source>
+        <translation>集群的仿真</translation>
+    </message>
+    <message>
+        <source>Real run</source>
+        <translation>实际运行</translation>
+    </message>
+    <message>
+        <source>predicted from its own task times: %1 (%2)</source>
+        <translation>按实测的任务耗时预测：%1（%2）</translation>
+    </message>
+    <message>
+        <source>The three answers</source>
+        <translation>三个答案</translation>
+    </message>
+</context>
+<context>
+    <name>loom::AssumptionsForm</name>
+    <message>
+        <source>How long a task without a runtime takes</source>
+        <translation>没有写明运行时间的任务按多久计算</translation>
+    </message>
+    <message>
+        <source>a stated time</source>
+        <translation>指定时间</translation>
+    </message>
+    <message>
+        <source>the mean of the known ones</source>
+        <translation>已知值的平均值</translation>
+    </message>
+    <message>
+        <source>the median of the known ones</source>
+        <translation>已知值的中位数</translation>
+    </message>
+    <message>
+        <source>Of the known runtimes of the same kind of task; of all where none of that kind is known.</source>
+        <translation>取同类任务已知的运行时间；该类一个也不知道时取全部任务的。</translation>
+    </message>
+    <message>
+        <source>Missing runtimes</source>
+        <translation>缺少的运行时间</translation>
+    </message>
+    <message>
+        <source>0 s</source>
+        <translation>0 s</translation>
+    </message>
+    <message>
+        <source>A time, such as 10 s or 2 min</source>
+        <translation>一段时间，例如 10 s 或 2 min</translation>
+    </message>
+    <message>
+        <source>Missing &amp;runtimes:</source>
+        <translation>缺少的运行时间(&amp;R)：</translation>
+    </message>
+    <message>
+        <source>Missing sizes</source>
+        <translation>缺少的数据量</translation>
+    </message>
+    <message>
+        <source>0 B</source>
+        <translation>0 B</translation>
+    </message>
+    <message>
+        <source>An amount of data, such as 1 MB</source>
+        <translation>数据量，例如 1 MB</translation>
+    </message>
+    <message>
+        <source>Missing si&amp;zes:</source>
+        <translation>缺少的数据量(&amp;Z)：</translation>
+    </message>
+    <message>
+        <source>Missing core counts</source>
+        <translation>缺少的核心数</translation>
+    </message>
+    <message>
+        <source>1 core</source>
+        <translation>1 个核心</translation>
+    </message>
+    <message>
+        <source>A whole number of cores</source>
+        <translation>整数个核心</translation>
+    </message>
+    <message>
+        <source>Missing core &amp;counts:</source>
+        <translation>缺少的核心数(&amp;C)：</translation>
+    </message>
+    <message>
+        <source>Factor of stated sizes</source>
+        <translation>文件所写数据量的倍数</translation>
+    </message>
+    <message>
+        <source>1</source>
+        <translation>1</translation>
+    </message>
+    <message>
+        <source>Every size the file states times this: 1000 for sizes in kB</source>
+        <translation>文件中写出的每个数据量乘以此数：以 kB 为单位时填 1000</translation>
+    </message>
+    <message>
+        <source>Stated sizes &amp;times:</source>
+        <translation>所写数据量乘以(&amp;T)：</translation>
+    </message>
+</context>
+<context>
+    <name>loom::BuildPage</name>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>重做</translation>
+    </message>
+    <message>
+        <source>Watch it run</source>
+        <translation>观看运行</translation>
+    </message>
+    <message>
+        <source>Back to my scenario</source>
+        <translation>返回我的场景</translation>
+    </message>
+    <message>
+        <source>Save a copy…</source>
+        <translation>保存副本…</translation>
+    </message>
+    <message>
+        <source>Save a copy</source>
+        <translation>保存副本</translation>
+    </message>
+    <message>
+        <source>Scenario (*.json)</source>
+        <translation>场景 (*.json)</translation>
+    </message>
+    <message>
+        <source>A copy is saved as %1.</source>
+        <translation>副本已保存为 %1。</translation>
+    </message>
+    <message>
+        <source>Undo: %1</source>
+        <translation>撤销：%1</translation>
+    </message>
+    <message>
+        <source>The cluster has no nodes yet.</source>
+        <translation>集群还没有节点。</translation>
+    </message>
+    <message>
+        <source>The workflow has no tasks yet.</source>
+        <translation>工作流还没有任务。</translation>
+    </message>
+    <message>
+        <source>This scenario cannot run yet. It can still be saved.</source>
+        <translation>这个场景还不能运行，但可以保存。</translation>
+    </message>
+    <message>
+        <source>Simulating…</source>
+        <translation>正在仿真…</translation>
+    </message>
+    <message>
+        <source>This scenario has not been simulated.</source>
+        <translation>这个场景尚未仿真。</translation>
+    </message>
+    <message>
+        <source>The run stops with %1 of %2 tasks done.</source>
+        <translation>运行中途停止：共 %2 个任务，完成了 %1 个。</translation>
+    </message>
+    <message>
+        <source>Your programs handle %1 events on this cluster.</source>
+        <translation>你的程序在这个集群上处理了 %1 个事件。</translation>
+    </message>
+    <message>
+        <source>This is one run of a plan or a tournament. Editing or saving it makes it your scenario.</source>
+        <translation>这是规划或比赛中的一次运行。编辑或保存之后，它会取代你的场景。</translation>
+    </message>
+    <message>
+        <source>That is one draw of the random failures, with seed %1. The Plan room tries many.</source>
+        <translation>这只是随机种子为 %1 时的结果。“规划”会用许多种子来仿真随机故障。</translation>
+    </message>
+    <message>
+        <source>Your job takes %1 on this cluster.</source>
+        <translation>你的作业在这个集群上用时 %1。</translation>
+    </message>
+    <message>
+        <source>Before “%1” it took %2.</source>
+        <translation>“%1”之前用时 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) ago it took %1.</source>
+        <translation>
+            <numerusform>%n 次修改之前用时 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The last change left that as it was.</source>
+        <translation>上一次修改没有改变用时。</translation>
+    </message>
+    <message>
+        <source>Before the last change it took %1.</source>
+        <translation>上一次修改之前用时 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::Canvas</name>
+    <message>
+        <source>Fit view</source>
+        <translation>适应视图</translation>
+    </message>
+    <message>
+        <source>Show as a table</source>
+        <translation>以表格显示</translation>
+    </message>
+</context>
+<context>
+    <name>loom::CardButton</name>
+    <message numerus="yes">
+        <source>%n hand(s)</source>
+        <translation>
+            <numerusform>%n 人</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::CardSection</name>
+    <message>
+        <source>Show fewer</source>
+        <translation>收起</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ChangeList</name>
+    <message>
+        <source>Changes</source>
+        <translation>修改记录</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>修改</translation>
+    </message>
+    <message>
+        <source>Makespan</source>
+        <translation>完工时间</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>No changes yet</source>
+        <translation>还没有修改</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s)</source>
+        <translation>
+            <numerusform>%n 次修改</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>take back</source>
+        <translation>撤回</translation>
+    </message>
+    <message>
+        <source>Undoes this change and those after it</source>
+        <translation>撤销这次修改及之后的修改</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ChartsPanel</name>
+    <message>
+        <source>Throughput and utilisation over time</source>
+        <translation>吞吐量与利用率随时间的变化</translation>
+    </message>
+    <message>
+        <source>Busy cores</source>
+        <translation>核心利用率</translation>
+    </message>
+    <message>
+        <source>Waiting tasks</source>
+        <translation>排队的任务</translation>
+    </message>
+    <message>
+        <source>Tasks per second</source>
+        <translation>每秒完成的任务数</translation>
+    </message>
+    <message>
+        <source>dashed: the run compared with</source>
+        <translation>虚线：用于对比的运行</translation>
+    </message>
+    <message>
+        <source>At %1: %2 tasks wait, %3 of the cores busy</source>
+        <translation>%1 时：%2 个任务在排队，%3 的核心忙碌</translation>
+    </message>
+    <message>
+        <source>At %1: %2 tasks per second, %3 of the cores busy</source>
+        <translation>%1 时：每秒完成 %2 个任务，核心利用率 %3</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ClusterDraft</name>
+    <message>
+        <source>The cluster has no nodes yet.</source>
+        <translation>集群还没有节点。</translation>
+    </message>
+    <message>
+        <source>A drawing cannot hold all rules of this platform. Once it is edited directly, every transfer takes one fixed shortest route and every node with cores computes, so times may differ.</source>
+        <translation>图中无法保留这个平台的全部规则。直接编辑之后，每次传输都走一条固定的最短路径，有核心的节点都参与计算，用时可能不同。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n core(s)</source>
+        <translation>
+            <numerusform>%n 个核心</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of inputs</source>
+        <translation>输入数据 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln node(s)</source>
+        <translation>
+            <numerusform>%Ln 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Drop it here: it joins %1</source>
+        <translation>放在这里，加入 %1</translation>
+    </message>
+    <message>
+        <source>with a link of %1.</source>
+        <translation>链路带宽为 %1。</translation>
+    </message>
+    <message>
+        <source>Racks are folded; their nodes are in the table.</source>
+        <translation>机架已折叠，节点见表格。</translation>
+    </message>
+    <message>
+        <source>All links in the rack: %1</source>
+        <translation>机架内的链路：%1</translation>
+    </message>
+    <message>
+        <source>The links in the rack differ</source>
+        <translation>机架内的链路不完全相同</translation>
+    </message>
+    <message>
+        <source>+ add a node</source>
+        <translation>+ 添加节点</translation>
+    </message>
+    <message>
+        <source>make a copy of this rack</source>
+        <translation>复制这个机架</translation>
+    </message>
+    <message>
+        <source>Links: %1</source>
+        <translation>%1 条链路</translation>
+    </message>
+    <message>
+        <source>The cluster is folded; its nodes are in the table.</source>
+        <translation>集群已折叠，节点见表格。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n port(s) used</source>
+        <translation>
+            <numerusform>已用 %n 个端口</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Loopback</source>
+        <translation>回环链路</translation>
+    </message>
+    <message>
+        <source>Backplane</source>
+        <translation>背板</translation>
+    </message>
+    <message>
+        <source>Links not drawn: %1.</source>
+        <translation>有 %1 条链路未画出。</translation>
+    </message>
+    <message>
+        <source>most common link outside racks: %1</source>
+        <translation>机架外最常见的链路：%1</translation>
+    </message>
+    <message>
+        <source>no way to the others</source>
+        <translation>与其他节点不连通</translation>
+    </message>
+    <message>
+        <source>%1 has no way to the other nodes.</source>
+        <translation>%1 与其他节点不连通。</translation>
+    </message>
+    <message>
+        <source>%1 nodes have no way to the others: %2</source>
+        <translation>有 %1 个节点与其他节点不连通：%2</translation>
+    </message>
+    <message>
+        <source>Drag from a node&apos;s edge to draw a link, or drag the node into a rack. The cluster can still be saved.</source>
+        <translation>从节点边缘拖出一条链路，或把节点拖进机架。集群仍然可以保存。</translation>
+    </message>
+    <message>
+        <source>all nodes are connected</source>
+        <translation>所有节点都已连通</translation>
+    </message>
+    <message>
+        <source>the platform declares no route from %1 to %2</source>
+        <translation>平台没有声明从 %1 到 %2 的路由</translation>
+    </message>
+    <message numerus="yes">
+        <source>every node reaches every other; the longest way has %n link(s), %1</source>
+        <translation>
+            <numerusform>节点两两连通；最长的路径经过 %n 条链路，延迟 %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 in %n rack(s)</source>
+        <translation>
+            <numerusform>%n 个机架，%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Computes</source>
+        <translation>总算力</translation>
+    </message>
+    <message>
+        <source>Cores</source>
+        <translation>核心</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>内存</translation>
+    </message>
+    <message>
+        <source>no limit</source>
+        <translation>不限</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Rack</source>
+        <translation>机架</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>none (storage)</source>
+        <translation>无（存储节点）</translation>
+    </message>
+    <message>
+        <source>Fails every</source>
+        <translation>平均无故障时间</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>永不</translation>
+    </message>
+    <message>
+        <source>Speed of a core</source>
+        <translation>单核速度</translation>
+    </message>
+    <message>
+        <source>Bandwidth</source>
+        <translation>带宽</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>both alike</source>
+        <translation>双向相同</translation>
+    </message>
+    <message>
+        <source>each its own</source>
+        <translation>分别设置</translation>
+    </message>
+    <message>
+        <source>half duplex</source>
+        <translation>半双工</translation>
+    </message>
+    <message>
+        <source>Direction</source>
+        <translation>方向</translation>
+    </message>
+    <message>
+        <source>Bandwidth back</source>
+        <translation>反向带宽</translation>
+    </message>
+    <message>
+        <source>Cut every</source>
+        <translation>平均中断间隔</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ClusterPage</name>
+    <message>
+        <source>Select</source>
+        <translation>选择</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Rack</source>
+        <translation>机架</translation>
+    </message>
+    <message>
+        <source>Switch</source>
+        <translation>交换机</translation>
+    </message>
+    <message>
+        <source>Link</source>
+        <translation>链路</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>存储</translation>
+    </message>
+    <message>
+        <source>One switch</source>
+        <translation>一台交换机</translation>
+    </message>
+    <message>
+        <source>Two racks</source>
+        <translation>两个机架</translation>
+    </message>
+    <message>
+        <source>Fat tree</source>
+        <translation>胖树</translation>
+    </message>
+    <message>
+        <source>Torus</source>
+        <translation>环面网络</translation>
+    </message>
+    <message>
+        <source>Three sites</source>
+        <translation>三个站点</translation>
+    </message>
+    <message>
+        <source>Double-click empty space: a node. Drag from a node&apos;s edge: a link.</source>
+        <translation>双击空白处添加节点；从节点边缘拖出链路。</translation>
+    </message>
+    <message>
+        <source>Align</source>
+        <translation>对齐</translation>
+    </message>
+    <message>
+        <source>Cut it in a run…</source>
+        <translation>在运行中切断…</translation>
+    </message>
+    <message>
+        <source>Tidy up</source>
+        <translation>自动排列</translation>
+    </message>
+    <message>
+        <source>copy %1</source>
+        <translation>复制 %1</translation>
+    </message>
+    <message>
+        <source>Stock: %1</source>
+        <translation>内置：%1</translation>
+    </message>
+    <message>
+        <source>Shape</source>
+        <translation>拓扑</translation>
+    </message>
+    <message>
+        <source>model %1</source>
+        <translation>模型 %1</translation>
+    </message>
+    <message>
+        <source>Network model</source>
+        <translation>网络模型</translation>
+    </message>
+    <message>
+        <source>Compute model</source>
+        <translation>计算模型</translation>
+    </message>
+    <message>
+        <source>platform %1</source>
+        <translation>平台 %1</translation>
+    </message>
+    <message>
+        <source>add a rack</source>
+        <translation>添加机架</translation>
+    </message>
+    <message>
+        <source>add a switch</source>
+        <translation>添加交换机</translation>
+    </message>
+    <message>
+        <source>add storage</source>
+        <translation>添加存储</translation>
+    </message>
+    <message>
+        <source>add a node</source>
+        <translation>添加节点</translation>
+    </message>
+    <message>
+        <source>connect %1 to %2</source>
+        <translation>连接 %1 与 %2</translation>
+    </message>
+    <message>
+        <source>move %1</source>
+        <translation>移动 %1</translation>
+    </message>
+    <message>
+        <source>%1 into %2</source>
+        <translation>%1 移入 %2</translation>
+    </message>
+    <message>
+        <source>align %1</source>
+        <translation>对齐 %1</translation>
+    </message>
+    <message>
+        <source>tidy up</source>
+        <translation>自动排列</translation>
+    </message>
+    <message>
+        <source>cut %1</source>
+        <translation>切断 %1</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ClusterPainter</name>
+    <message>
+        <source>switch</source>
+        <translation>交换机</translation>
+    </message>
+    <message>
+        <source>no rack</source>
+        <translation>无机架</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ClusterView</name>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>The nodes by rack with their load, queue and transfers at the cursor&apos;s time</source>
+        <translation>按机架列出的节点，及其在光标时刻的负载、队列和传输</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 busy</source>
+        <translation>共 %L2 个，%L1 个忙碌</translation>
+    </message>
+    <message>
+        <source>%L1 down</source>
+        <translation>%L1 个宕机</translation>
+    </message>
+    <message>
+        <source>The machines appear here once a scenario is open.</source>
+        <translation>打开场景后，机器将显示在这里。</translation>
+    </message>
+    <message>
+        <source>right-click a node to crash it</source>
+        <translation>右键单击节点可使其崩溃</translation>
+    </message>
+    <message>
+        <source>zoom into the cluster for the names of nodes</source>
+        <translation>放大集群图可看到节点名称</translation>
+    </message>
+    <message>
+        <source>Cluster at %1</source>
+        <translation>%1 时的集群</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Rack</source>
+        <translation>机架</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Task</source>
+        <translation>任务</translation>
+    </message>
+    <message>
+        <source>Busy slots</source>
+        <translation>忙碌槽位</translation>
+    </message>
+    <message>
+        <source>Slots</source>
+        <translation>槽位</translation>
+    </message>
+    <message>
+        <source>Queued</source>
+        <translation>排队中</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>速度</translation>
+    </message>
+</context>
+<context>
+    <name>loom::CompareView</name>
+    <message>
+        <source>Timelines only</source>
+        <translation>只看时间线</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>表格</translation>
+    </message>
+    <message>
+        <source>Where they part</source>
+        <translation>分歧之处</translation>
+    </message>
+    <message>
+        <source>Ratios</source>
+        <translation>比值</translation>
+    </message>
+    <message>
+        <source>&amp;Add a pane</source>
+        <translation>添加窗格(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Two to sixteen runs stand here on one time scale. Open a scenario first (Ctrl+O).</source>
+        <translation>这里可以按同一时间刻度对比二至十六次运行。请先打开一个场景（Ctrl+O）。</translation>
+    </message>
+    <message>
+        <source>Runs side by side</source>
+        <translation>并排对比多次运行</translation>
+    </message>
+    <message>
+        <source>&amp;Linked</source>
+        <translation>联动(&amp;L)</translation>
+    </message>
+    <message>
+        <source>One cursor, zoom and selection for all panes (L)</source>
+        <translation>所有窗格共用光标、缩放与选择（L）</translation>
+    </message>
+    <message>
+        <source>Another scheduler beside these, sixteen at most</source>
+        <translation>再添加一个调度器，最多十六个</translation>
+    </message>
+    <message>
+        <source>The scheduler of a pane places all workloads. Choose a run to see each under its own.</source>
+        <translation>窗格的调度器负责全部工作负载。选择一次运行，可以看到它们各用自己调度器的结果。</translation>
+    </message>
+    <message>
+        <source>No divergent decision after this.</source>
+        <translation>后面没有分歧了。</translation>
+    </message>
+    <message>
+        <source>No divergent decision before this.</source>
+        <translation>前面没有分歧了。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ComparedRunsModel</name>
+    <message>
+        <source>Run</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>Makespan</source>
+        <translation>完工时间</translation>
+    </message>
+    <message>
+        <source>Against best</source>
+        <translation>与最快的相比</translation>
+    </message>
+    <message>
+        <source>Utilisation</source>
+        <translation>利用率</translation>
+    </message>
+    <message>
+        <source>Data moved</source>
+        <translation>传输量</translation>
+    </message>
+    <message>
+        <source>does not end</source>
+        <translation>未能完成</translation>
+    </message>
+    <message>
+        <source>simulating …</source>
+        <translation>正在仿真…</translation>
+    </message>
+    <message>
+        <source>✓ shortest</source>
+        <translation>✓ 最短</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ComparedRunsPanel</name>
+    <message>
+        <source>The runs compared</source>
+        <translation>参与对比的运行</translation>
+    </message>
+    <message>
+        <source>A double click or Enter opens the run</source>
+        <translation>双击或按 Enter 打开这次运行</translation>
+    </message>
+    <message>
+        <source>Open this run</source>
+        <translation>打开这次运行</translation>
+    </message>
+</context>
+<context>
+    <name>loom::Comparison</name>
+    <message>
+        <source>Cancelled.</source>
+        <translation>已取消。</translation>
+    </message>
+    <message>
+        <source>pane %1: %2</source>
+        <translation>窗格 %1：%2</translation>
+    </message>
+    <message>
+        <source>pane %1 added</source>
+        <translation>添加窗格 %1</translation>
+    </message>
+    <message>
+        <source>pane %1 taken out</source>
+        <translation>移除窗格 %1</translation>
+    </message>
+</context>
+<context>
+    <name>loom::CourseChart</name>
+    <message>
+        <source>Load over time</source>
+        <translation>负载随时间变化</translation>
+    </message>
+</context>
+<context>
+    <name>loom::CoursePage</name>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>‹ Start page</source>
+        <translation>‹ 开始页</translation>
+    </message>
+    <message>
+        <source>Open a lesson&apos;s file…</source>
+        <translation>打开课程文件…</translation>
+    </message>
+    <message>
+        <source>A term in %1 lessons.</source>
+        <translation>一个学期，%1 节课。</translation>
+    </message>
+    <message>
+        <source>You have done %1 of %2 lessons.</source>
+        <translation>共 %2 课，你已学完 %1 课。</translation>
+    </message>
+    <message>
+        <source>Guess first, then watch what happens. You may take them in any order.</source>
+        <translation>先猜一猜，再看结果。顺序可以自己定。</translation>
+    </message>
+    <message>
+        <source>Go on with lesson %1</source>
+        <translation>继续第 %1 课</translation>
+    </message>
+    <message>
+        <source>Begin lesson %1</source>
+        <translation>开始第 %1 课</translation>
+    </message>
+    <message>
+        <source>Week %1 · %2</source>
+        <translation>第 %1 周 · %2</translation>
+    </message>
+    <message>
+        <source>Weeks %1 · %2</source>
+        <translation>第 %1 周 · %2</translation>
+    </message>
+    <message>
+        <source>Still to come</source>
+        <translation>尚未推出</translation>
+    </message>
+    <message>
+        <source>Still to come: %1</source>
+        <translation>待补充：%1</translation>
+    </message>
+    <message>
+        <source>Builds on: %1</source>
+        <translation>先修课：%1</translation>
+    </message>
+</context>
+<context>
+    <name>loom::DagView</name>
+    <message>
+        <source>Group automatically</source>
+        <translation>自动分组</translation>
+    </message>
+    <message>
+        <source>Single tasks</source>
+        <translation>逐个显示任务</translation>
+    </message>
+    <message>
+        <source>Group by stage</source>
+        <translation>按阶段分组</translation>
+    </message>
+    <message>
+        <source>Group by kind</source>
+        <translation>按类别分组</translation>
+    </message>
+    <message>
+        <source>Group by level</source>
+        <translation>按层分组</translation>
+    </message>
+    <message>
+        <source>Open the group</source>
+        <translation>展开这一组</translation>
+    </message>
+    <message>
+        <source>Critical path</source>
+        <translation>关键路径</translation>
+    </message>
+    <message>
+        <source>The task graph appears here.
 Open a scenario or a workflow file (Ctrl+O), or drop one on the window.</source>
-            <translation>任务图将显示在这里。
+        <translation>任务图将显示在这里。
 打开场景或工作流文件（Ctrl+O），或把文件拖到窗口上。</translation>
-        </message>
-        <message>
-            <source>The file is read and the scheduler plans…
+    </message>
+    <message>
+        <source>The file is read and the scheduler plans…
 This takes a while for many tasks; Ctrl+. cancels it.</source>
-            <translation>正在读取文件，调度器正在制定方案…
+        <translation>正在读取文件，调度器正在制定方案…
 任务很多时需要一些时间；按 Ctrl+. 取消。</translation>
-        </message>
-        <message>
-            <source>Arranging the tasks…</source>
-            <translation>正在排布任务…</translation>
-        </message>
-        <message>
-            <source>This workflow has no tasks.</source>
-            <translation>这个工作流没有任务。</translation>
-        </message>
-        <message>
-            <source>Task graph at %1</source>
-            <translation>%1 时的任务图</translation>
-        </message>
-        <message>
-            <source>makespan %1</source>
-            <translation>完工时间 %1</translation>
-        </message>
-        <message>
-            <source>from %1 to %2</source>
-            <translation>从 %1 到 %2</translation>
-        </message>
-        <message>
-            <source>Double-click or Enter opens the group.</source>
-            <translation>双击或按 Enter 展开这一组。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln edge(s) from %1 to %2</source>
-            <translation>
-                <numerusform>从 %1 到 %2 有 %Ln 条边</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Task or group</source>
-            <translation>任务或分组</translation>
-        </message>
-        <message>
-            <source>State</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>Node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Since</source>
-            <translation>起始时刻</translation>
-        </message>
-        <message>
-            <source>Attempts</source>
-            <translation>尝试次数</translation>
-        </message>
-        <message>
-            <source>Kind</source>
-            <translation>类别</translation>
-        </message>
-        <message>
-            <source>Predecessors</source>
-            <translation>前驱</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln 个任务</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Task graph</source>
-            <translation>任务图</translation>
-        </message>
-        <message>
-            <source>The tasks of the workflow and what each depends on, coloured by state at the cursor's time</source>
-            <translation>工作流的任务及其依赖，按光标时刻的状态着色</translation>
-        </message>
-        <message>
-            <source>Grouping of tasks</source>
-            <translation>任务的分组方式</translation>
-        </message>
-        <message>
-            <source>Show single tasks or groups (V)</source>
-            <translation>逐个或分组显示任务（V）</translation>
-        </message>
-        <message>
-            <source>Back</source>
-            <translation>返回</translation>
-        </message>
-        <message>
-            <source>Back to the wider view (Esc)</source>
-            <translation>返回上一级视图（Esc）</translation>
-        </message>
-        <message>
-            <source>Stages</source>
-            <translation>阶段</translation>
-        </message>
-        <message>
-            <source>Kinds</source>
-            <translation>类别</translation>
-        </message>
-        <message>
-            <source>Levels</source>
-            <translation>层</translation>
-        </message>
-        <message>
-            <source>Tasks</source>
-            <translation>任务</translation>
-        </message>
-        <message>
-            <source>showing %L1 of %L2 edges</source>
-            <translation>共 %L2 条边，显示 %L1 条</translation>
-        </message>
-        <message>
-            <source>showing only %1</source>
-            <translation>仅显示 %1</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s) shown as groups</source>
-            <translation>
-                <numerusform>%Ln 个任务按组显示</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln line(s) between groups left out</source>
-            <translation>
-                <numerusform>省略了 %Ln 条组间连线</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::DecisionModel</name>
-        <message>
-            <source>%1 would finish at the same time.</source>
-            <translation>放在 %1 上会同时完成。</translation>
-        </message>
-        <message>
-            <source>%1 would finish %2 earlier.</source>
-            <translation>放在 %1 上会早 %2 完成。</translation>
-        </message>
-        <message>
-            <source>The runner-up %1 is %2 later.</source>
-            <translation>次优节点 %1 晚 %2。</translation>
-        </message>
-        <message>
-            <source>%1 has the same value: %2 %3.</source>
-            <translation>%1 的数值相同：%2 为 %3。</translation>
-        </message>
-        <message>
-            <source>The runner-up is %1: %2 %3 against %4.</source>
-            <translation>次优节点是 %1：%2 为 %3，所选节点为 %4。</translation>
-        </message>
-        <message>
-            <source>.</source>
-            <translation>。</translation>
-        </message>
-        <message>
-            <source>Its %1 is %2.</source>
-            <translation>次序依据：%1 = %2。</translation>
-        </message>
-        <message>
-            <source>When the task's inputs would be on the node</source>
-            <translation>任务的输入到达该节点的时间</translation>
-        </message>
-        <message>
-            <source>When the task would start</source>
-            <translation>任务开始的时间</translation>
-        </message>
-        <message>
-            <source>When the task would finish</source>
-            <translation>任务完成的时间</translation>
-        </message>
-        <message>
-            <source>The number the scheduler compared; the smallest wins</source>
-            <translation>调度器比较的数值，最小者胜出</translation>
-        </message>
-        <message>
-            <source>Node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Data</source>
-            <translation>数据</translation>
-        </message>
-        <message>
-            <source>Start</source>
-            <translation>开始</translation>
-        </message>
-        <message>
-            <source>Finish</source>
-            <translation>完成</translation>
-        </message>
-        <message>
-            <source>Score</source>
-            <translation>得分</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::DiagramCanvas</name>
-        <message>
-            <source>%1 %</source>
-            <translation>%1%</translation>
-        </message>
-        <message>
-            <source>fit</source>
-            <translation>显示全部</translation>
-        </message>
-        <message>
-            <source>Click the other end, or choose it with the arrow keys and Enter.</source>
-            <translation>点击另一端，或用方向键选中后按 Enter。</translation>
-        </message>
-        <message>
-            <source>Name</source>
-            <translation>名称</translation>
-        </message>
-        <message>
-            <source>Details</source>
-            <translation>详情</translation>
-        </message>
-        <message>
-            <source>%1 to %2</source>
-            <translation>%1 至 %2</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::DifferenceStrip</name>
-        <message>
-            <source>Difference of the first two runs over time</source>
-            <translation>前两次运行随时间的差异</translation>
-        </message>
-        <message>
-            <source>Busy cores of A minus those of B; a mark for every task that they put on different nodes</source>
-            <translation>A 与 B 的忙碌核心数之差；两者放在不同节点的任务各有一个标记</translation>
-        </message>
-        <message>
-            <source>A more</source>
-            <translation>A 更多</translation>
-        </message>
-        <message>
-            <source>B more</source>
-            <translation>B 更多</translation>
-        </message>
-        <message>
-            <source>Where the first two runs part appears here.</source>
-            <translation>前两次运行的分歧显示在这里。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::Document</name>
-        <message>
-            <source>Untitled</source>
-            <translation>未命名</translation>
-        </message>
-        <message>
-            <source>Not saved: the text of the scenario has changes that are not applied. Correct or discard them in Build &gt; Text.</source>
-            <translation>未保存：场景文本里有尚未应用的修改。请到“搭建”的“文本”页改正或放弃这些修改。</translation>
-        </message>
-        <message>
-            <source>This stands for a list that is too long to show. Leave it as it was, or replace it.</source>
-            <translation>这里代表一个过长而未显示的列表。请保持原样，或整个替换。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::EditQueue</name>
-        <message>
-            <source>What was selected is not there any more.</source>
-            <translation>选中的内容已经不存在。</translation>
-        </message>
-        <message>
-            <source>Positions are kept only for a drawn cluster, and as a drawing this one may run differently. Its boxes can be moved once a node or a link has been edited.</source>
-            <translation>只有绘制的集群才能保存位置，而这个集群转成图后用时可能不同。编辑过节点或链路之后，就可以移动了。</translation>
-        </message>
-        <message>
-            <source>The scenario could not be opened again after saving: %1</source>
-            <translation>这样保存的场景将无法再打开：%1</translation>
-        </message>
-        <message numerus="yes">
-            <source>Also deleted: %n planned failure(s) of nodes or links that are gone.</source>
-            <translation>
-                <numerusform>有 %n 个预设故障涉及已不存在的节点或链路，已一并删除。</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::EditorPage</name>
-        <message>
-            <source>Applying the change…</source>
-            <translation>正在应用修改…</translation>
-        </message>
-        <message>
-            <source>Drawing…</source>
-            <translation>正在绘制…</translation>
-        </message>
-        <message>
-            <source>Add: %1</source>
-            <translation>添加%1</translation>
-        </message>
-        <message>
-            <source>Connect</source>
-            <translation>连接</translation>
-        </message>
-        <message>
-            <source>Edit in the form</source>
-            <translation>在表单中编辑</translation>
-        </message>
-        <message>
-            <source>Copy</source>
-            <translation>复制</translation>
-        </message>
-        <message>
-            <source>copy %1</source>
-            <translation>复制 %1</translation>
-        </message>
-        <message>
-            <source>Delete</source>
-            <translation>删除</translation>
-        </message>
-        <message>
-            <source>delete %1</source>
-            <translation>删除 %1</translation>
-        </message>
-        <message>
-            <source>Select all</source>
-            <translation>全选</translation>
-        </message>
-        <message>
-            <source>rename %1 to %2</source>
-            <translation>%1 改名为 %2</translation>
-        </message>
-        <message>
-            <source>%1: %2 %3</source>
-            <translation>%1：%2 %3</translation>
-        </message>
-        <message>
-            <source>Use a file</source>
-            <translation>使用文件</translation>
-        </message>
-        <message>
-            <source>Made by %1. The first direct edit writes it into the scenario piece by piece.</source>
-            <translation>由 %1 生成。第一次直接编辑时，会逐项写入场景。</translation>
-        </message>
-        <message>
-            <source>Written in the scenario piece by piece. Starting from something else replaces it.</source>
-            <translation>已逐项写在场景中。选择模板会替换现有内容。</translation>
-        </message>
-        <message>
-            <source>Read from %1. Edits go into the scenario; that file is never written.</source>
-            <translation>来自 %1。修改保存在场景中，原文件保持不变。</translation>
-        </message>
-        <message>
-            <source>Start from one of these, or double-click an empty place.</source>
-            <translation>选一个模板开始，或双击空白处。</translation>
-        </message>
-        <message>
-            <source>This cannot be drawn: %1</source>
-            <translation>无法画出：%1</translation>
-        </message>
-        <message>
-            <source>Nothing was changed.</source>
-            <translation>没有任何改动。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::EventLogModel</name>
-        <message>
-            <source>Time</source>
-            <translation>时间</translation>
-        </message>
-        <message>
-            <source>Event</source>
-            <translation>事件</translation>
-        </message>
-        <message>
-            <source>What</source>
-            <translation>对象</translation>
-        </message>
-        <message>
-            <source>Details</source>
-            <translation>详情</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ExportDialog</name>
-        <message>
-            <source>Choo&amp;se…</source>
-            <translation>选择(&amp;S)…</translation>
-        </message>
-        <message>
-            <source>Export</source>
-            <translation>导出</translation>
-        </message>
-        <message>
-            <source>What to export</source>
-            <translation>要导出的内容</translation>
-        </message>
-        <message>
-            <source>Copied.</source>
-            <translation>已复制。</translation>
-        </message>
-        <message>
-            <source>Saved %1.</source>
-            <translation>已保存 %1。</translation>
-        </message>
-        <message>
-            <source>Stopped: nothing was written.</source>
-            <translation>已停止：没有写入任何内容。</translation>
-        </message>
-        <message>
-            <source>&amp;Export</source>
-            <translation>导出(&amp;E)</translation>
-        </message>
-        <message>
-            <source>&amp;Copy</source>
-            <translation>复制(&amp;C)</translation>
-        </message>
-        <message>
-            <source>S&amp;top</source>
-            <translation>停止(&amp;T)</translation>
-        </message>
-        <message>
-            <source>Close</source>
-            <translation>关闭</translation>
-        </message>
-        <message>
-            <source>Copies the picture or the table to the clipboard</source>
-            <translation>把图片或表格复制到剪贴板</translation>
-        </message>
-        <message>
-            <source>Format</source>
-            <translation>格式</translation>
-        </message>
-        <message>
-            <source>Scale</source>
-            <translation>缩放</translation>
-        </message>
-        <message>
-            <source>Language</source>
-            <translation>语言</translation>
-        </message>
-        <message>
-            <source>Table</source>
-            <translation>表格</translation>
-        </message>
-        <message>
-            <source>Leaves out</source>
-            <translation>舍去的内容</translation>
-        </message>
-        <message>
-            <source>File</source>
-            <translation>文件</translation>
-        </message>
-        <message>
-            <source>Pixels of the picture for each of the screen's</source>
-            <translation>屏幕上每个像素对应图片的像素数</translation>
-        </message>
-        <message>
-            <source>&amp;Format:</source>
-            <translation>格式(&amp;F)：</translation>
-        </message>
-        <message>
-            <source>Sca&amp;le:</source>
-            <translation>缩放(&amp;L)：</translation>
-        </message>
-        <message>
-            <source>Lan&amp;guage:</source>
-            <translation>语言(&amp;G)：</translation>
-        </message>
-        <message>
-            <source>Ta&amp;ble:</source>
-            <translation>表格(&amp;B)：</translation>
-        </message>
-        <message>
-            <source>Leaves out:</source>
-            <translation>舍去的内容：</translation>
-        </message>
-        <message>
-            <source>F&amp;ile:</source>
-            <translation>文件(&amp;I)：</translation>
-        </message>
-        <message>
-            <source>SVG, shapes and text</source>
-            <translation>SVG，图形和文字</translation>
-        </message>
-        <message>
-            <source>PDF, shapes and text</source>
-            <translation>PDF，图形和文字</translation>
-        </message>
-        <message>
-            <source>PNG, pixels</source>
-            <translation>PNG，像素</translation>
-        </message>
-        <message>
-            <source>nothing</source>
-            <translation>无</translation>
-        </message>
-        <message>
-            <source>Here, that is:</source>
-            <translation>本次舍去：</translation>
-        </message>
-        <message>
-            <source>Folder of the tables</source>
-            <translation>存放表格的文件夹</translation>
-        </message>
-        <message>
-            <source>These files are there already. Replace them?</source>
-            <translation>以下文件已存在。要替换吗？</translation>
-        </message>
-        <message>
-            <source>The figure is being computed…</source>
-            <translation>正在计算插图…</translation>
-        </message>
-        <message>
-            <source>also writes %1</source>
-            <translation>同时写入 %1</translation>
-        </message>
-        <message>
-            <source>the command cannot repeat what was measured beyond the real run's schedule</source>
-            <translation>命令只能重现实际运行的时间线，不能重现其他实测结果</translation>
-        </message>
-        <message>
-            <source>Copying…</source>
-            <translation>正在复制…</translation>
-        </message>
-        <message>
-            <source>Writing %1 …</source>
-            <translation>正在写入 %1…</translation>
-        </message>
-        <message>
-            <source>Stopping …</source>
-            <translation>正在停止…</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::FailureCounts</name>
-        <message>
-            <source>What the failures did</source>
-            <translation>故障的影响</translation>
-        </message>
-        <message>
-            <source>In this run</source>
-            <translation>本次运行</translation>
-        </message>
-        <message>
-            <source>Node crashes</source>
-            <translation>节点崩溃次数</translation>
-        </message>
-        <message>
-            <source>Changes of a node's speed</source>
-            <translation>节点速度变化次数</translation>
-        </message>
-        <message>
-            <source>Links cut</source>
-            <translation>链路中断次数</translation>
-        </message>
-        <message>
-            <source>Network partitions</source>
-            <translation>网络分区次数</translation>
-        </message>
-        <message>
-            <source>Messages lost</source>
-            <translation>丢失的消息</translation>
-        </message>
-        <message>
-            <source>Transfers lost</source>
-            <translation>中断的传输</translation>
-        </message>
-        <message>
-            <source>Copies of data lost</source>
-            <translation>丢失的数据副本</translation>
-        </message>
-        <message>
-            <source>Scheduler crashes</source>
-            <translation>调度器崩溃次数</translation>
-        </message>
-        <message>
-            <source>Failed attempts</source>
-            <translation>失败的尝试</translation>
-        </message>
-        <message>
-            <source>Core time lost</source>
-            <translation>损失的核心时间</translation>
-        </message>
-        <message>
-            <source>Downtime of all nodes</source>
-            <translation>节点宕机总时长</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::FailurePicture</name>
-        <message>
-            <source>Processes and their messages over time</source>
-            <translation>各进程及其消息随时间的变化</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::FailuresPage</name>
-        <message>
-            <source>This is the last run that was possible, not the scenario as it stands.</source>
-            <translation>这是上一次能运行时的结果，不对应当前的场景。</translation>
-        </message>
-        <message>
-            <source>Previous</source>
-            <translation>上一页</translation>
-        </message>
-        <message>
-            <source>Next</source>
-            <translation>下一页</translation>
-        </message>
-        <message>
-            <source>Add a failure</source>
-            <translation>添加故障</translation>
-        </message>
-        <message>
-            <source>Remove all</source>
-            <translation>全部移除</translation>
-        </message>
-        <message>
-            <source>all failures removed</source>
-            <translation>移除全部故障</translation>
-        </message>
-        <message>
-            <source>Say what goes wrong</source>
-            <translation>用一句话描述故障</translation>
-        </message>
-        <message>
-            <source>a node fails every 3 days, back after 30 min</source>
-            <translation>每个节点每 3 天故障一次，30 分钟后恢复</translation>
-        </message>
-        <message>
-            <source>Add</source>
-            <translation>添加</translation>
-        </message>
-        <message>
-            <source>After a failure</source>
-            <translation>故障之后</translation>
-        </message>
-        <message>
-            <source>An attempt that is lost with its node is not counted.</source>
-            <translation>因节点宕机而中断的尝试不计入次数。</translation>
-        </message>
-        <message>
-            <source>Failures %1 to %2 of %3</source>
-            <translation>共 %3 项故障，显示第 %1 至 %2 项</translation>
-        </message>
-        <message>
-            <source>No failures are planned</source>
-            <translation>尚未设置故障</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n failure(s)</source>
-            <translation>
-                <numerusform>%n 项故障</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Or: “%1 crashes at 10 s”, “%1 is 4 times slower for 1 min”, “%1 is cut off from 5 s to 8 s”, “retry 3 times”.</source>
-            <translation>也可以写：“%1 在 10 秒时崩溃”“%1 速度降为 1/4，持续 1 分钟”“从 5 秒到 8 秒隔离 %1”“重试 3 次”。</translation>
-        </message>
-        <message>
-            <source>Enter adds: %1</source>
-            <translation>按 Enter 添加：%1</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::FatePanel</name>
-        <message>
-            <source>What would happen if …</source>
-            <translation>假如不是这样，会怎样？</translation>
-        </message>
-        <message>
-            <source>Request to the selected process</source>
-            <translation>发给所选进程的请求</translation>
-        </message>
-        <message>
-            <source>a client sent it now, for instance x=7</source>
-            <translation>客户端此刻发来请求，例如 x=7</translation>
-        </message>
-        <message>
-            <source>Click a message or a row</source>
-            <translation>点击一条消息或一行</translation>
-        </message>
-        <message>
-            <source>What it carried, what became of it, and what else could have happened.</source>
-            <translation>查看它的内容和结果，以及还可能发生什么。</translation>
-        </message>
-        <message>
-            <source>It carried: %1</source>
-            <translation>内容：%1</translation>
-        </message>
-        <message>
-            <source>Sent at %1 and lost at %2: %3.</source>
-            <translation>%1 发出，%2 丢失：%3。</translation>
-        </message>
-        <message>
-            <source>Sent at %1; still on its way when the run ended.</source>
-            <translation>%1 发出；运行结束时仍在途中。</translation>
-        </message>
-        <message>
-            <source>Sent at %1, there after %2.</source>
-            <translation>%1 发出，%2 后到达。</translation>
-        </message>
-        <message>
-            <source>Since %1.</source>
-            <translation>起始时刻 %1。</translation>
-        </message>
-        <message>
-            <source>%1 crashed at %2</source>
-            <translation>%1 在 %2 时崩溃</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::FaultMenu</name>
-        <message>
-            <source>Crash %1 here (at %2)</source>
-            <translation>在 %2 使 %1 崩溃</translation>
-        </message>
-        <message>
-            <source>Crash and repair %1</source>
-            <translation>使 %1 崩溃后恢复</translation>
-        </message>
-        <message>
-            <source>Slow down %1</source>
-            <translation>使 %1 变慢</translation>
-        </message>
-        <message>
-            <source>Pause %1</source>
-            <translation>暂停 %1</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::FigureForm</name>
-        <message>
-            <source>Caption:</source>
-            <translation>图注：</translation>
-        </message>
-        <message>
-            <source>Under the figure</source>
-            <translation>印在图下</translation>
-        </message>
-        <message>
-            <source>Dark colours</source>
-            <translation>深色配色</translation>
-        </message>
-        <message>
-            <source>One column</source>
-            <translation>单栏</translation>
-        </message>
-        <message>
-            <source>Two columns</source>
-            <translation>双栏</translation>
-        </message>
-        <message>
-            <source>Slide</source>
-            <translation>幻灯片</translation>
-        </message>
-        <message>
-            <source>Other</source>
-            <translation>其他</translation>
-        </message>
-        <message>
-            <source>automatic</source>
-            <translation>自动</translation>
-        </message>
-        <message>
-            <source>Run in the figure's folder, it writes the figure again. The file's metadata holds it, too.</source>
-            <translation>在插图所在的文件夹中运行此命令，即可重新生成插图。文件的元数据里也存有此命令。</translation>
-        </message>
-        <message>
-            <source>Preview</source>
-            <translation>预览</translation>
-        </message>
-        <message>
-            <source>Caption</source>
-            <translation>图注</translation>
-        </message>
-        <message>
-            <source>Made for:</source>
-            <translation>用途：</translation>
-        </message>
-        <message>
-            <source>Width:</source>
-            <translation>宽度：</translation>
-        </message>
-        <message>
-            <source>Height:</source>
-            <translation>高度：</translation>
-        </message>
-        <message>
-            <source>Text size:</source>
-            <translation>字号：</translation>
-        </message>
-        <message>
-            <source>Resolution:</source>
-            <translation>分辨率：</translation>
-        </message>
-        <message>
-            <source>Command:</source>
-            <translation>命令：</translation>
-        </message>
-        <message>
-            <source>smallest text %1 pt</source>
-            <translation>最小字号 %1 pt</translation>
-        </message>
-        <message>
-            <source>too small for print: make the figure larger</source>
-            <translation>文字太小，不适合印刷：请加大图的尺寸</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::FlowTableModel</name>
-        <message>
-            <source>its start-up</source>
-            <translation>启动阶段</translation>
-        </message>
-        <message>
-            <source>its own TCP window</source>
-            <translation>自身的 TCP 窗口</translation>
-        </message>
-        <message numerus="yes">
-            <source>%1, %n flow(s)</source>
-            <translation>
-                <numerusform>%1，%n 个流</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>starting</source>
-            <translation>启动中</translation>
-        </message>
-        <message>
-            <source>Rate</source>
-            <translation>速率</translation>
-        </message>
-        <message>
-            <source>Data</source>
-            <translation>数据</translation>
-        </message>
-        <message>
-            <source>Way</source>
-            <translation>路径</translation>
-        </message>
-        <message>
-            <source>Held by</source>
-            <translation>受限于</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::GroupText</name>
-        <message>
-            <source>Stages %L1–%L2</source>
-            <translation>阶段 %L1–%L2</translation>
-        </message>
-        <message>
-            <source>Kinds %L1–%L2</source>
-            <translation>类别 %L1–%L2</translation>
-        </message>
-        <message>
-            <source>Levels %L1–%L2</source>
-            <translation>第 %L1–%L2 层</translation>
-        </message>
-        <message>
-            <source>Stage %L1</source>
-            <translation>阶段 %L1</translation>
-        </message>
-        <message>
-            <source>Kind %L1</source>
-            <translation>类别 %L1</translation>
-        </message>
-        <message>
-            <source>Level %L1</source>
-            <translation>第 %L1 层</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln 个任务</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>each feeds
+    </message>
+    <message>
+        <source>Arranging the tasks…</source>
+        <translation>正在排布任务…</translation>
+    </message>
+    <message>
+        <source>This workflow has no tasks.</source>
+        <translation>这个工作流没有任务。</translation>
+    </message>
+    <message>
+        <source>Task graph at %1</source>
+        <translation>%1 时的任务图</translation>
+    </message>
+    <message>
+        <source>makespan %1</source>
+        <translation>完工时间 %1</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>Double-click or Enter opens the group.</source>
+        <translation>双击或按 Enter 展开这一组。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln edge(s) from %1 to %2</source>
+        <translation>
+            <numerusform>从 %1 到 %2 有 %Ln 条边</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Task or group</source>
+        <translation>任务或分组</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>起始时刻</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>尝试次数</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类别</translation>
+    </message>
+    <message>
+        <source>Predecessors</source>
+        <translation>前驱</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln 个任务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Task graph</source>
+        <translation>任务图</translation>
+    </message>
+    <message>
+        <source>The tasks of the workflow and what each depends on, coloured by state at the cursor&apos;s time</source>
+        <translation>工作流的任务及其依赖，按光标时刻的状态着色</translation>
+    </message>
+    <message>
+        <source>Grouping of tasks</source>
+        <translation>任务的分组方式</translation>
+    </message>
+    <message>
+        <source>Show single tasks or groups (V)</source>
+        <translation>逐个或分组显示任务（V）</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>Back to the wider view (Esc)</source>
+        <translation>返回上一级视图（Esc）</translation>
+    </message>
+    <message>
+        <source>Stages</source>
+        <translation>阶段</translation>
+    </message>
+    <message>
+        <source>Kinds</source>
+        <translation>类别</translation>
+    </message>
+    <message>
+        <source>Levels</source>
+        <translation>层</translation>
+    </message>
+    <message>
+        <source>Tasks</source>
+        <translation>任务</translation>
+    </message>
+    <message>
+        <source>showing %L1 of %L2 edges</source>
+        <translation>共 %L2 条边，显示 %L1 条</translation>
+    </message>
+    <message>
+        <source>showing only %1</source>
+        <translation>仅显示 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln task(s) shown as groups</source>
+        <translation>
+            <numerusform>%Ln 个任务按组显示</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln line(s) between groups left out</source>
+        <translation>
+            <numerusform>省略了 %Ln 条组间连线</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::DecisionModel</name>
+    <message>
+        <source>%1 would finish at the same time.</source>
+        <translation>放在 %1 上会同时完成。</translation>
+    </message>
+    <message>
+        <source>%1 would finish %2 earlier.</source>
+        <translation>放在 %1 上会早 %2 完成。</translation>
+    </message>
+    <message>
+        <source>The runner-up %1 is %2 later.</source>
+        <translation>次优节点 %1 晚 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has the same value: %2 %3.</source>
+        <translation>%1 的数值相同：%2 为 %3。</translation>
+    </message>
+    <message>
+        <source>The runner-up is %1: %2 %3 against %4.</source>
+        <translation>次优节点是 %1：%2 为 %3，所选节点为 %4。</translation>
+    </message>
+    <message>
+        <source>.</source>
+        <translation>。</translation>
+    </message>
+    <message>
+        <source>Its %1 is %2.</source>
+        <translation>次序依据：%1 = %2。</translation>
+    </message>
+    <message>
+        <source>When the task&apos;s inputs would be on the node</source>
+        <translation>任务的输入到达该节点的时间</translation>
+    </message>
+    <message>
+        <source>When the task would start</source>
+        <translation>任务开始的时间</translation>
+    </message>
+    <message>
+        <source>When the task would finish</source>
+        <translation>任务完成的时间</translation>
+    </message>
+    <message>
+        <source>The number the scheduler compared; the smallest wins</source>
+        <translation>调度器比较的数值，最小者胜出</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>数据</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>Finish</source>
+        <translation>完成</translation>
+    </message>
+    <message>
+        <source>Score</source>
+        <translation>得分</translation>
+    </message>
+</context>
+<context>
+    <name>loom::DiagramCanvas</name>
+    <message>
+        <source>%1 %</source>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>fit</source>
+        <translation>显示全部</translation>
+    </message>
+    <message>
+        <source>Click the other end, or choose it with the arrow keys and Enter.</source>
+        <translation>点击另一端，或用方向键选中后按 Enter。</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+</context>
+<context>
+    <name>loom::DifferenceStrip</name>
+    <message>
+        <source>Difference of the first two runs over time</source>
+        <translation>前两次运行随时间的差异</translation>
+    </message>
+    <message>
+        <source>Busy cores of A minus those of B; a mark for every task that they put on different nodes</source>
+        <translation>A 与 B 的忙碌核心数之差；两者放在不同节点的任务各有一个标记</translation>
+    </message>
+    <message>
+        <source>A more</source>
+        <translation>A 更多</translation>
+    </message>
+    <message>
+        <source>B more</source>
+        <translation>B 更多</translation>
+    </message>
+    <message>
+        <source>Where the first two runs part appears here.</source>
+        <translation>前两次运行的分歧显示在这里。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::Document</name>
+    <message>
+        <source>Untitled</source>
+        <translation>未命名</translation>
+    </message>
+    <message>
+        <source>Not saved: the text of the scenario has changes that are not applied. Correct or discard them in Build &gt; Text.</source>
+        <translation>未保存：场景文本里有尚未应用的修改。请到“搭建”的“文本”页改正或放弃这些修改。</translation>
+    </message>
+    <message>
+        <source>This stands for a list that is too long to show. Leave it as it was, or replace it.</source>
+        <translation>这里代表一个过长而未显示的列表。请保持原样，或整个替换。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::EditQueue</name>
+    <message>
+        <source>What was selected is not there any more.</source>
+        <translation>选中的内容已经不存在。</translation>
+    </message>
+    <message>
+        <source>Positions are kept only for a drawn cluster, and as a drawing this one may run differently. Its boxes can be moved once a node or a link has been edited.</source>
+        <translation>只有绘制的集群才能保存位置，而这个集群转成图后用时可能不同。编辑过节点或链路之后，就可以移动了。</translation>
+    </message>
+    <message>
+        <source>The scenario could not be opened again after saving: %1</source>
+        <translation>这样保存的场景将无法再打开：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Also deleted: %n planned failure(s) of nodes or links that are gone.</source>
+        <translation>
+            <numerusform>有 %n 个预设故障涉及已不存在的节点或链路，已一并删除。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::EditorPage</name>
+    <message>
+        <source>Applying the change…</source>
+        <translation>正在应用修改…</translation>
+    </message>
+    <message>
+        <source>Drawing…</source>
+        <translation>正在绘制…</translation>
+    </message>
+    <message>
+        <source>Add: %1</source>
+        <translation>添加%1</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Edit in the form</source>
+        <translation>在表单中编辑</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>copy %1</source>
+        <translation>复制 %1</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>delete %1</source>
+        <translation>删除 %1</translation>
+    </message>
+    <message>
+        <source>Select all</source>
+        <translation>全选</translation>
+    </message>
+    <message>
+        <source>rename %1 to %2</source>
+        <translation>%1 改名为 %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 %3</source>
+        <translation>%1：%2 %3</translation>
+    </message>
+    <message>
+        <source>Use a file</source>
+        <translation>使用文件</translation>
+    </message>
+    <message>
+        <source>Made by %1. The first direct edit writes it into the scenario piece by piece.</source>
+        <translation>由 %1 生成。第一次直接编辑时，会逐项写入场景。</translation>
+    </message>
+    <message>
+        <source>Written in the scenario piece by piece. Starting from something else replaces it.</source>
+        <translation>已逐项写在场景中。选择模板会替换现有内容。</translation>
+    </message>
+    <message>
+        <source>Read from %1. Edits go into the scenario; that file is never written.</source>
+        <translation>来自 %1。修改保存在场景中，原文件保持不变。</translation>
+    </message>
+    <message>
+        <source>Start from one of these, or double-click an empty place.</source>
+        <translation>选一个模板开始，或双击空白处。</translation>
+    </message>
+    <message>
+        <source>This cannot be drawn: %1</source>
+        <translation>无法画出：%1</translation>
+    </message>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation>没有任何改动。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::EventLogModel</name>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>对象</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ExportDialog</name>
+    <message>
+        <source>Choo&amp;se…</source>
+        <translation>选择(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>What to export</source>
+        <translation>要导出的内容</translation>
+    </message>
+    <message>
+        <source>Copied.</source>
+        <translation>已复制。</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>已保存 %1。</translation>
+    </message>
+    <message>
+        <source>Stopped: nothing was written.</source>
+        <translation>已停止：没有写入任何内容。</translation>
+    </message>
+    <message>
+        <source>&amp;Export</source>
+        <translation>导出(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>复制(&amp;C)</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <translation>停止(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Copies the picture or the table to the clipboard</source>
+        <translation>把图片或表格复制到剪贴板</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
+    </message>
+    <message>
+        <source>Scale</source>
+        <translation>缩放</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>语言</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>表格</translation>
+    </message>
+    <message>
+        <source>Leaves out</source>
+        <translation>舍去的内容</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Pixels of the picture for each of the screen&apos;s</source>
+        <translation>屏幕上每个像素对应图片的像素数</translation>
+    </message>
+    <message>
+        <source>&amp;Format:</source>
+        <translation>格式(&amp;F)：</translation>
+    </message>
+    <message>
+        <source>Sca&amp;le:</source>
+        <translation>缩放(&amp;L)：</translation>
+    </message>
+    <message>
+        <source>Lan&amp;guage:</source>
+        <translation>语言(&amp;G)：</translation>
+    </message>
+    <message>
+        <source>Ta&amp;ble:</source>
+        <translation>表格(&amp;B)：</translation>
+    </message>
+    <message>
+        <source>Leaves out:</source>
+        <translation>舍去的内容：</translation>
+    </message>
+    <message>
+        <source>F&amp;ile:</source>
+        <translation>文件(&amp;I)：</translation>
+    </message>
+    <message>
+        <source>SVG, shapes and text</source>
+        <translation>SVG，图形和文字</translation>
+    </message>
+    <message>
+        <source>PDF, shapes and text</source>
+        <translation>PDF，图形和文字</translation>
+    </message>
+    <message>
+        <source>PNG, pixels</source>
+        <translation>PNG，像素</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Here, that is:</source>
+        <translation>本次舍去：</translation>
+    </message>
+    <message>
+        <source>Folder of the tables</source>
+        <translation>存放表格的文件夹</translation>
+    </message>
+    <message>
+        <source>These files are there already. Replace them?</source>
+        <translation>以下文件已存在。要替换吗？</translation>
+    </message>
+    <message>
+        <source>The figure is being computed…</source>
+        <translation>正在计算插图…</translation>
+    </message>
+    <message>
+        <source>also writes %1</source>
+        <translation>同时写入 %1</translation>
+    </message>
+    <message>
+        <source>the command cannot repeat what was measured beyond the real run&apos;s schedule</source>
+        <translation>命令只能重现实际运行的时间线，不能重现其他实测结果</translation>
+    </message>
+    <message>
+        <source>Copying…</source>
+        <translation>正在复制…</translation>
+    </message>
+    <message>
+        <source>Writing %1 …</source>
+        <translation>正在写入 %1…</translation>
+    </message>
+    <message>
+        <source>Stopping …</source>
+        <translation>正在停止…</translation>
+    </message>
+</context>
+<context>
+    <name>loom::FailureCounts</name>
+    <message>
+        <source>What the failures did</source>
+        <translation>故障的影响</translation>
+    </message>
+    <message>
+        <source>In this run</source>
+        <translation>本次运行</translation>
+    </message>
+    <message>
+        <source>Node crashes</source>
+        <translation>节点崩溃次数</translation>
+    </message>
+    <message>
+        <source>Changes of a node&apos;s speed</source>
+        <translation>节点速度变化次数</translation>
+    </message>
+    <message>
+        <source>Links cut</source>
+        <translation>链路中断次数</translation>
+    </message>
+    <message>
+        <source>Network partitions</source>
+        <translation>网络分区次数</translation>
+    </message>
+    <message>
+        <source>Messages lost</source>
+        <translation>丢失的消息</translation>
+    </message>
+    <message>
+        <source>Transfers lost</source>
+        <translation>中断的传输</translation>
+    </message>
+    <message>
+        <source>Copies of data lost</source>
+        <translation>丢失的数据副本</translation>
+    </message>
+    <message>
+        <source>Scheduler crashes</source>
+        <translation>调度器崩溃次数</translation>
+    </message>
+    <message>
+        <source>Failed attempts</source>
+        <translation>失败的尝试</translation>
+    </message>
+    <message>
+        <source>Core time lost</source>
+        <translation>损失的核心时间</translation>
+    </message>
+    <message>
+        <source>Downtime of all nodes</source>
+        <translation>节点宕机总时长</translation>
+    </message>
+</context>
+<context>
+    <name>loom::FailurePicture</name>
+    <message>
+        <source>Processes and their messages over time</source>
+        <translation>各进程及其消息随时间的变化</translation>
+    </message>
+</context>
+<context>
+    <name>loom::FailuresPage</name>
+    <message>
+        <source>This is the last run that was possible, not the scenario as it stands.</source>
+        <translation>这是上一次能运行时的结果，不对应当前的场景。</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>上一页</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一页</translation>
+    </message>
+    <message>
+        <source>Add a failure</source>
+        <translation>添加故障</translation>
+    </message>
+    <message>
+        <source>Remove all</source>
+        <translation>全部移除</translation>
+    </message>
+    <message>
+        <source>all failures removed</source>
+        <translation>移除全部故障</translation>
+    </message>
+    <message>
+        <source>Say what goes wrong</source>
+        <translation>用一句话描述故障</translation>
+    </message>
+    <message>
+        <source>a node fails every 3 days, back after 30 min</source>
+        <translation>每个节点每 3 天故障一次，30 分钟后恢复</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>添加</translation>
+    </message>
+    <message>
+        <source>After a failure</source>
+        <translation>故障之后</translation>
+    </message>
+    <message>
+        <source>An attempt that is lost with its node is not counted.</source>
+        <translation>因节点宕机而中断的尝试不计入次数。</translation>
+    </message>
+    <message>
+        <source>Failures %1 to %2 of %3</source>
+        <translation>共 %3 项故障，显示第 %1 至 %2 项</translation>
+    </message>
+    <message>
+        <source>No failures are planned</source>
+        <translation>尚未设置故障</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failure(s)</source>
+        <translation>
+            <numerusform>%n 项故障</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Or: “%1 crashes at 10 s”, “%1 is 4 times slower for 1 min”, “%1 is cut off from 5 s to 8 s”, “retry 3 times”.</source>
+        <translation>也可以写：“%1 在 10 秒时崩溃”“%1 速度降为 1/4，持续 1 分钟”“从 5 秒到 8 秒隔离 %1”“重试 3 次”。</translation>
+    </message>
+    <message>
+        <source>Enter adds: %1</source>
+        <translation>按 Enter 添加：%1</translation>
+    </message>
+</context>
+<context>
+    <name>loom::FatePanel</name>
+    <message>
+        <source>What would happen if …</source>
+        <translation>假如不是这样，会怎样？</translation>
+    </message>
+    <message>
+        <source>Request to the selected process</source>
+        <translation>发给所选进程的请求</translation>
+    </message>
+    <message>
+        <source>a client sent it now, for instance x=7</source>
+        <translation>客户端此刻发来请求，例如 x=7</translation>
+    </message>
+    <message>
+        <source>Click a message or a row</source>
+        <translation>点击一条消息或一行</translation>
+    </message>
+    <message>
+        <source>What it carried, what became of it, and what else could have happened.</source>
+        <translation>查看它的内容和结果，以及还可能发生什么。</translation>
+    </message>
+    <message>
+        <source>It carried: %1</source>
+        <translation>内容：%1</translation>
+    </message>
+    <message>
+        <source>Sent at %1 and lost at %2: %3.</source>
+        <translation>%1 发出，%2 丢失：%3。</translation>
+    </message>
+    <message>
+        <source>Sent at %1; still on its way when the run ended.</source>
+        <translation>%1 发出；运行结束时仍在途中。</translation>
+    </message>
+    <message>
+        <source>Sent at %1, there after %2.</source>
+        <translation>%1 发出，%2 后到达。</translation>
+    </message>
+    <message>
+        <source>Since %1.</source>
+        <translation>起始时刻 %1。</translation>
+    </message>
+    <message>
+        <source>%1 crashed at %2</source>
+        <translation>%1 在 %2 时崩溃</translation>
+    </message>
+</context>
+<context>
+    <name>loom::FaultMenu</name>
+    <message>
+        <source>Crash %1 here (at %2)</source>
+        <translation>在 %2 使 %1 崩溃</translation>
+    </message>
+    <message>
+        <source>Crash and repair %1</source>
+        <translation>使 %1 崩溃后恢复</translation>
+    </message>
+    <message>
+        <source>Slow down %1</source>
+        <translation>使 %1 变慢</translation>
+    </message>
+    <message>
+        <source>Pause %1</source>
+        <translation>暂停 %1</translation>
+    </message>
+</context>
+<context>
+    <name>loom::FigureForm</name>
+    <message>
+        <source>Caption:</source>
+        <translation>图注：</translation>
+    </message>
+    <message>
+        <source>Under the figure</source>
+        <translation>印在图下</translation>
+    </message>
+    <message>
+        <source>Dark colours</source>
+        <translation>深色配色</translation>
+    </message>
+    <message>
+        <source>One column</source>
+        <translation>单栏</translation>
+    </message>
+    <message>
+        <source>Two columns</source>
+        <translation>双栏</translation>
+    </message>
+    <message>
+        <source>Slide</source>
+        <translation>幻灯片</translation>
+    </message>
+    <message>
+        <source>Other</source>
+        <translation>其他</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>Run in the figure&apos;s folder, it writes the figure again. The file&apos;s metadata holds it, too.</source>
+        <translation>在插图所在的文件夹中运行此命令，即可重新生成插图。文件的元数据里也存有此命令。</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
+    </message>
+    <message>
+        <source>Caption</source>
+        <translation>图注</translation>
+    </message>
+    <message>
+        <source>Made for:</source>
+        <translation>用途：</translation>
+    </message>
+    <message>
+        <source>Width:</source>
+        <translation>宽度：</translation>
+    </message>
+    <message>
+        <source>Height:</source>
+        <translation>高度：</translation>
+    </message>
+    <message>
+        <source>Text size:</source>
+        <translation>字号：</translation>
+    </message>
+    <message>
+        <source>Resolution:</source>
+        <translation>分辨率：</translation>
+    </message>
+    <message>
+        <source>Command:</source>
+        <translation>命令：</translation>
+    </message>
+    <message>
+        <source>smallest text %1 pt</source>
+        <translation>最小字号 %1 pt</translation>
+    </message>
+    <message>
+        <source>too small for print: make the figure larger</source>
+        <translation>文字太小，不适合印刷：请加大图的尺寸</translation>
+    </message>
+</context>
+<context>
+    <name>loom::FlowTableModel</name>
+    <message>
+        <source>its start-up</source>
+        <translation>启动阶段</translation>
+    </message>
+    <message>
+        <source>its own TCP window</source>
+        <translation>自身的 TCP 窗口</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n flow(s)</source>
+        <translation>
+            <numerusform>%1，%n 个流</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>启动中</translation>
+    </message>
+    <message>
+        <source>Rate</source>
+        <translation>速率</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>数据</translation>
+    </message>
+    <message>
+        <source>Way</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Held by</source>
+        <translation>受限于</translation>
+    </message>
+</context>
+<context>
+    <name>loom::GroupText</name>
+    <message>
+        <source>Stages %L1–%L2</source>
+        <translation>阶段 %L1–%L2</translation>
+    </message>
+    <message>
+        <source>Kinds %L1–%L2</source>
+        <translation>类别 %L1–%L2</translation>
+    </message>
+    <message>
+        <source>Levels %L1–%L2</source>
+        <translation>第 %L1–%L2 层</translation>
+    </message>
+    <message>
+        <source>Stage %L1</source>
+        <translation>阶段 %L1</translation>
+    </message>
+    <message>
+        <source>Kind %L1</source>
+        <translation>类别 %L1</translation>
+    </message>
+    <message>
+        <source>Level %L1</source>
+        <translation>第 %L1 层</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln 个任务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>each feeds
 all the next</source>
-            <translation>后一组每个任务
+        <translation>后一组每个任务
 都依赖前一整组</translation>
-        </message>
-        <message>
-            <source>each %1 feeds
+    </message>
+    <message>
+        <source>each %1 feeds
 every %2</source>
-            <translation>每个 %2 都
+        <translation>每个 %2 都
 依赖所有 %1</translation>
-        </message>
-        <message>
-            <source>%L1 %2</source>
-            <extracomment>A number of tasks and their state: "28 done"</extracomment>
-            <translation>%L1 个%2</translation>
-        </message>
-        <message>
-            <source>%L1 of them again</source>
-            <translation>其中 %L1 个重做</translation>
-        </message>
-        <message>
-            <source>%L1 of %L2 done</source>
-            <translation>已完成 %L1/%L2</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::GuessForm</name>
-        <message>
-            <source>How sure?</source>
-            <translation>有多大把握？</translation>
-        </message>
-        <message>
-            <source>That is right. Now watch it happen.</source>
-            <translation>猜对了。来看看它是怎么发生的。</translation>
-        </message>
-        <message>
-            <source>Not yet. Try another number, or see what happens.</source>
-            <translation>还不对。换个数再试，或者直接揭晓。</translation>
-        </message>
-        <message>
-            <source>Your guess</source>
-            <translation>你猜是多少</translation>
-        </message>
-        <message>
-            <source>Am I close?</source>
-            <translation>接近了吗？</translation>
-        </message>
-        <message>
-            <source>Not at all</source>
-            <translation>没把握</translation>
-        </message>
-        <message>
-            <source>Fairly</source>
-            <translation>有一些</translation>
-        </message>
-        <message>
-            <source>Very</source>
-            <translation>很有把握</translation>
-        </message>
-        <message>
-            <source>In class: count hands (F4)</source>
-            <translation>课堂上：统计举手（F4）</translation>
-        </message>
-        <message>
-            <source>One less</source>
-            <translation>减一人</translation>
-        </message>
-        <message>
-            <source>Enter counts a hand; “12 x 5” counts five for 12.</source>
-            <translation>按 Enter 记一人；“12 x 5”表示五人猜 12。</translation>
-        </message>
-        <message>
-            <source>Each press of 1 to %1 counts a hand.</source>
-            <translation>按 1 到 %1，每按一次记一人。</translation>
-        </message>
-        <message>
-            <source>Backspace takes one back. So far: %1.</source>
-            <translation>按 Backspace 撤回一人。已记 %1 人。</translation>
-        </message>
-        <message>
-            <source>Type a number, such as %1.</source>
-            <translation>请输入一个数，例如 %1。</translation>
-        </message>
-        <message>
-            <source>Choose an answer first.</source>
-            <translation>先选一个答案。</translation>
-        </message>
-        <message>
-            <source>Say how sure you are (F3), or press again to go on without.</source>
-            <translation>选一下有多大把握（F3）；不想选就再按一次。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::HeatMap</name>
-        <message>
-            <source>Details</source>
-            <translation>详情</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ImageWall</name>
-        <message>
-            <source>taken for %1</source>
-            <translation>认成了 %1</translation>
-        </message>
-        <message>
-            <source>really %1</source>
-            <translation>其实是 %1</translation>
-        </message>
-        <message>
-            <source>The first %1 wrong ones</source>
-            <translation>最先认错的 %1 张</translation>
-        </message>
-        <message>
-            <source>The wrong ones</source>
-            <translation>认错的图像</translation>
-        </message>
-        <message>
-            <source>The latest, with their answers</source>
-            <translation>最新的图像及识别结果</translation>
-        </message>
-        <message>
-            <source>No image recognised yet</source>
-            <translation>还没有识别任何图像</translation>
-        </message>
-        <message>
-            <source>%1 classified</source>
-            <translation>已分类 %1 张</translation>
-        </message>
-        <message>
-            <source>%1 right, %2 wrong</source>
-            <translation>认对 %1 张，认错 %2 张</translation>
-        </message>
-        <message>
-            <source>Image</source>
-            <translation>图像</translation>
-        </message>
-        <message>
-            <source>Taken for</source>
-            <translation>识别结果</translation>
-        </message>
-        <message>
-            <source>True class</source>
-            <translation>真实类别</translation>
-        </message>
-        <message>
-            <source>Confidence</source>
-            <translation>置信度</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ImportDialog</name>
-        <message>
-            <source>Import report</source>
-            <translation>导入报告</translation>
-        </message>
-        <message>
-            <source>What was read, assumed and dropped</source>
-            <translation>读取、假设和舍弃的内容</translation>
-        </message>
-        <message>
-            <source>In place of what the file leaves out</source>
-            <translation>文件没有写明的内容按以下设置补上</translation>
-        </message>
-        <message>
-            <source>Co&amp;py the report</source>
-            <translation>复制报告(&amp;P)</translation>
-        </message>
-        <message>
-            <source>Stop reading</source>
-            <translation>停止读取</translation>
-        </message>
-        <message>
-            <source>Read again with &amp;these</source>
-            <translation>按这些设置重新读取(&amp;T)</translation>
-        </message>
-        <message>
-            <source>Close</source>
-            <translation>关闭</translation>
-        </message>
-        <message>
-            <source>The workload of this scenario does not stand in a file of its own: nothing was imported.</source>
-            <translation>这个场景的工作负载就写在场景文件里，没有导入别的文件。</translation>
-        </message>
-        <message>
-            <source>The tasks of this scenario come from several sources. Warnings about their files stand in the Scenario panel; open a file by itself for its report.</source>
-            <translation>这个场景的任务有多个来源。各文件的警告列在“场景”面板中；单独打开一个文件，可以查看它的导入报告。</translation>
-        </message>
-        <message>
-            <source>Reading the file …</source>
-            <translation>正在读取文件…</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::InspectorPanel</name>
-        <message>
-            <source>began at %1, took %2</source>
-            <translation>始于 %1，用时 %2</translation>
-        </message>
-        <message>
-            <source>began at %1, took %2, on %3</source>
-            <translation>始于 %1，用时 %2，在 %3 上</translation>
-        </message>
-        <message>
-            <source>Selected task</source>
-            <translation>选中的任务</translation>
-        </message>
-        <message>
-            <source>Selected node</source>
-            <translation>选中的节点</translation>
-        </message>
-        <message>
-            <source>Selected link</source>
-            <translation>选中的链路</translation>
-        </message>
-        <message>
-            <source>Selected transfer</source>
-            <translation>选中的传输</translation>
-        </message>
-        <message>
-            <source>This run</source>
-            <translation>本次运行</translation>
-        </message>
-        <message>
-            <source>Nothing is open yet.</source>
-            <translation>尚未打开任何内容。</translation>
-        </message>
-        <message>
-            <source>First wait</source>
-            <translation>开始前等待</translation>
-        </message>
-        <message>
-            <source>Response time</source>
-            <translation>周转时间</translation>
-        </message>
-        <message>
-            <source>Core time</source>
-            <translation>核心时间</translation>
-        </message>
-        <message>
-            <source>showing %1 of %2 workloads</source>
-            <translation>共 %2 个工作负载，显示 %1 个</translation>
-        </message>
-        <message>
-            <source>State</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>Scheduler</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>Kind</source>
-            <translation>类别</translation>
-        </message>
-        <message>
-            <source>Node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Since</source>
-            <translation>起始时刻</translation>
-        </message>
-        <message>
-            <source>Attempts</source>
-            <translation>尝试次数</translation>
-        </message>
-        <message>
-            <source>Work</source>
-            <translation>计算量</translation>
-        </message>
-        <message>
-            <source>Cores</source>
-            <translation>核心</translation>
-        </message>
-        <message>
-            <source>Parts</source>
-            <translation>份数</translation>
-        </message>
-        <message>
-            <source>Memory</source>
-            <translation>内存</translation>
-        </message>
-        <message>
-            <source>Recorded</source>
-            <translation>记录</translation>
-        </message>
-        <message>
-            <source>Inputs</source>
-            <translation>输入</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n task(s)</source>
-            <translation>
-                <numerusform>%n 个任务</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Outputs</source>
-            <translation>输出</translation>
-        </message>
-        <message>
-            <source>up</source>
-            <translation>在线</translation>
-        </message>
-        <message>
-            <source>down</source>
-            <translation>宕机</translation>
-        </message>
-        <message>
-            <source>Speed</source>
-            <translation>速度</translation>
-        </message>
-        <message>
-            <source> a core</source>
-            <translation>/核心</translation>
-        </message>
-        <message>
-            <source>%1, shared by tasks that ask for %2; at most %3 at once</source>
-            <translation>%1 个，由共需 %2 个核心的任务共享；同时最多 %3 个</translation>
-        </message>
-        <message>
-            <source>%1 of %2 busy</source>
-            <translation>共 %2 个，%1 个忙碌</translation>
-        </message>
-        <message>
-            <source>Waiting here</source>
-            <translation>在此等待</translation>
-        </message>
-        <message>
-            <source>Done here</source>
-            <translation>在此完成</translation>
-        </message>
-        <message>
-            <source>Labels</source>
-            <translation>标签</translation>
-        </message>
-        <message>
-            <source>Received</source>
-            <translation>已接收</translation>
-        </message>
-        <message>
-            <source>Sent</source>
-            <translation>已发送</translation>
-        </message>
-        <message>
-            <source>Utilisation</source>
-            <translation>利用率</translation>
-        </message>
-        <message>
-            <source>%1 % over the run</source>
-            <translation>全程 %1%</translation>
-        </message>
-        <message>
-            <source>Crash %1 at %2</source>
-            <translation>在 %2 使 %1 崩溃</translation>
-        </message>
-        <message>
-            <source>Running …</source>
-            <translation>运行中…</translation>
-        </message>
-        <message>
-            <source>This run has no tasks.</source>
-            <translation>本次运行没有任务。</translation>
-        </message>
-        <message>
-            <source>Scheduler down</source>
-            <translation>调度器宕机</translation>
-        </message>
-        <message>
-            <source>Makespan</source>
-            <translation>完工时间</translation>
-        </message>
-        <message>
-            <source>Planned</source>
-            <translation>预计完工时间</translation>
-        </message>
-        <message>
-            <source>Mean response</source>
-            <translation>平均周转时间</translation>
-        </message>
-        <message>
-            <source>p99 response</source>
-            <translation>p99 周转时间</translation>
-        </message>
-        <message>
-            <source>Lower bound</source>
-            <translation>下界</translation>
-        </message>
-        <message>
-            <source>%1 %</source>
-            <translation>%1%</translation>
-        </message>
-        <message>
-            <source>Moved</source>
-            <translation>传输量</translation>
-        </message>
-        <message>
-            <source>Failed attempts</source>
-            <translation>失败的尝试</translation>
-        </message>
-        <message>
-            <source>Stopped attempts</source>
-            <translation>被停止的尝试</translation>
-        </message>
-        <message>
-            <source>%1, %2 of core time</source>
-            <translation>%1 次，核心时间 %2</translation>
-        </message>
-        <message>
-            <source>Saved states</source>
-            <translation>保存状态</translation>
-        </message>
-        <message>
-            <source>Restored</source>
-            <translation>恢复状态</translation>
-        </message>
-        <message>
-            <source>Lost messages</source>
-            <translation>丢失的消息</translation>
-        </message>
-        <message>
-            <source>Click a task to see why it runs where it does.</source>
-            <translation>点击任务，查看它为什么在那里运行。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::LawsModel</name>
-        <message>
-            <source>Law</source>
-            <translation>定律</translation>
-        </message>
-        <message>
-            <source>Value</source>
-            <translation>值</translation>
-        </message>
-        <message>
-            <source>What it leaves out</source>
-            <translation>它忽略了什么</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::LawsPanel</name>
-        <message>
-            <source>Closed forms</source>
-            <translation>闭式公式</translation>
-        </message>
-        <message>
-            <source>For the stated work on the scenario's cluster.</source>
-            <translation>针对场景中的集群和给定的计算量。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::LessonColumn</name>
-        <message>
-            <source>Read on ↓</source>
-            <translation>往下读 ↓</translation>
-        </message>
-        <message>
-            <source>▶ Play</source>
-            <translation>▶ 播放</translation>
-        </message>
-        <message>
-            <source>Show me</source>
-            <translation>演示给我看</translation>
-        </message>
-        <message>
-            <source>A hint</source>
-            <translation>提示</translation>
-        </message>
-        <message>
-            <source>‹ Back</source>
-            <translation>‹ 上一步</translation>
-        </message>
-        <message>
-            <source>Text of the lesson</source>
-            <translation>课文</translation>
-        </message>
-        <message>
-            <source>Lesson %1 · %2</source>
-            <translation>第 %1 课 · %2</translation>
-        </message>
-        <message>
-            <source>%1 of %2</source>
-            <translation>%1 / %2</translation>
-        </message>
-        <message>
-            <source>▶ Show what happens</source>
-            <translation>▶ 揭晓</translation>
-        </message>
-        <message>
-            <source>Guess first</source>
-            <translation>先猜一猜</translation>
-        </message>
-        <message>
-            <source>Finish</source>
-            <translation>结束本课</translation>
-        </message>
-        <message>
-            <source>Next ›</source>
-            <translation>下一步 ›</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::LessonDialog</name>
-        <message>
-            <source>Write your own scheduler</source>
-            <translation>编写自己的调度器</translation>
-        </message>
-        <message>
-            <source>A scheduler is a page of Lua: &lt;code&gt;plan()&lt;/code&gt; places all tasks before the run, &lt;code&gt;react(ready)&lt;/code&gt; places ready ones while it goes on. The example runs under &lt;code&gt;heft.lua&lt;/code&gt;, which is HEFT in twenty lines.</source>
-            <translation>调度器就是一页 Lua：&lt;code&gt;plan()&lt;/code&gt; 在运行前分配所有任务，&lt;code&gt;react(ready)&lt;/code&gt; 在运行中分配就绪的任务。示例使用 &lt;code&gt;heft.lua&lt;/code&gt;，它用二十行写出 HEFT。</translation>
-        </message>
-        <message>
-            <source>Open the &amp;example</source>
-            <translation>打开示例(&amp;E)</translation>
-        </message>
-        <message>
-            <source>Start from a copy and change it: another priority, such as the number of children, or the node that &lt;i&gt;starts&lt;/i&gt; a task first. Ctrl+S in the editor saves it and runs the scenario under it.</source>
-            <translation>从副本开始修改：换一个优先级（例如后继的个数），或选择最早&lt;i&gt;开始&lt;/i&gt;任务的节点。在编辑器中按 Ctrl+S 保存并用它运行场景。</translation>
-        </message>
-        <message>
-            <source>A &amp;copy of heft.lua</source>
-            <translation>heft.lua 的副本(&amp;C)</translation>
-        </message>
-        <message>
-            <source>&lt;code&gt;heft.lua&lt;/code&gt; makes the very plan of the built-in &lt;code&gt;heft&lt;/code&gt;. Where does yours part from it, and what did both compare there? N goes from one such decision to the next.</source>
-            <translation>&lt;code&gt;heft.lua&lt;/code&gt; 给出的调度方案与内置的 &lt;code&gt;heft&lt;/code&gt; 完全相同。你的脚本在哪里与它分歧，两者在那里各比较了什么？按 N 从一处分歧到下一处。</translation>
-        </message>
-        <message>
-            <source>&amp;Side by side with heft</source>
-            <translation>与 heft 并排(&amp;S)</translation>
-        </message>
-        <message>
-            <source>Make a mistake on purpose, or a loop without an end: the run stops, the editor marks the line and says why, and the window stays as it is.</source>
-            <translation>故意写错，或写一个没有尽头的循环：运行停止，编辑器标出那一行并说明原因，窗口保持原样。</translation>
-        </message>
-        <message>
-            <source>What a script may call</source>
-            <translation>脚本可以调用什么</translation>
-        </message>
-        <message>
-            <source>Close</source>
-            <translation>关闭</translation>
-        </message>
-        <message>
-            <source>what the workload says of a task</source>
-            <translation>工作负载对任务的描述</translation>
-        </message>
-        <message>
-            <source>where, with whom and how it runs</source>
-            <translation>它在哪里、与谁一起、如何运行</translation>
-        </message>
-        <message>
-            <source>lists</source>
-            <translation>列表</translation>
-        </message>
-        <message>
-            <source>all tasks, largest key first, parents before children</source>
-            <translation>所有任务，键最大者在前，前驱先于后继</translation>
-        </message>
-        <message>
-            <source>as keys: each task's longest way to the end, in seconds</source>
-            <translation>可作键：每个任务到终点的最长路径，秒</translation>
-        </message>
-        <message>
-            <source>the nodes as they are now</source>
-            <translation>节点当前的状态</translation>
-        </message>
-        <message>
-            <source>cores it may still take beside other workloads</source>
-            <translation>与其他工作负载并存时还能占用的核心数</translation>
-        </message>
-        <message>
-            <source>seconds; math.huge where it is impossible</source>
-            <translation>秒；不可能时为 math.huge</translation>
-        </message>
-        <message>
-            <source>bytes; whether it is there; bytes and seconds to fetch</source>
-            <translation>字节；是否在那里；获取所需的字节与秒</translation>
-        </message>
-        <message>
-            <source>in plan(): start and finish, data ready, placing</source>
-            <translation>在 plan() 中：开始与完成、数据就绪、分配任务</translation>
-        </message>
-        <message>
-            <source>in react()</source>
-            <translation>在 react() 中</translation>
-        </message>
-        <message>
-            <source>the nodes where it can be placed, and when it would start and end there</source>
-            <translation>可以把任务分配到哪些节点，以及在那里何时开始、何时结束</translation>
-        </message>
-        <message>
-            <source>optional: tasks were added; the node for a backup copy</source>
-            <translation>可选：有任务加入时调用；为备份任务选节点</translation>
-        </message>
-        <message>
-            <source>append only; keys to show; what Why here? says</source>
-            <translation>只在末尾追加；要显示的键；“为何在此？”所说的内容</translation>
-        </message>
-        <message>
-            <source>Tasks, nodes and data are the numbers 1 to n. There are the libraries base, math, string and table; random numbers come from the scenario's seed. Limits: 256 MB, 4 G instructions a plan, 200 M a reaction.</source>
-            <translation>任务、节点与数据是 1 到 n 的数。可用的库有 base、math、string 与 table；随机数来自场景的种子。限制：256 MB，每次 plan() 40 亿条指令，每次 react() 2 亿条。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::LessonPage</name>
-        <message>
-            <source>Open lesson…</source>
-            <translation>打开课程…</translation>
-        </message>
-        <message>
-            <source>All lessons</source>
-            <translation>全部课程</translation>
-        </message>
-        <message>
-            <source>Go on</source>
-            <translation>继续</translation>
-        </message>
-        <message>
-            <source>Go back</source>
-            <translation>后退</translation>
-        </message>
-        <message>
-            <source>Show the answer, play, or go on</source>
-            <translation>揭晓、播放或继续</translation>
-        </message>
-        <message>
-            <source>A hint</source>
-            <translation>提示</translation>
-        </message>
-        <message>
-            <source>How sure?</source>
-            <translation>有多大把握？</translation>
-        </message>
-        <message>
-            <source>Count hands</source>
-            <translation>统计举手</translation>
-        </message>
-        <message>
-            <source>Take back a hand or a change</source>
-            <translation>撤回一次举手或改动</translation>
-        </message>
-        <message>
-            <source>Redo the change</source>
-            <translation>重做改动</translation>
-        </message>
-        <message>
-            <source>Play or pause</source>
-            <translation>播放或暂停</translation>
-        </message>
-        <message>
-            <source>To the start</source>
-            <translation>回到开头</translation>
-        </message>
-        <message>
-            <source>To the end</source>
-            <translation>跳到结尾</translation>
-        </message>
-        <message>
-            <source>Event back</source>
-            <translation>上一个事件</translation>
-        </message>
-        <message>
-            <source>Event forward</source>
-            <translation>下一个事件</translation>
-        </message>
-        <message>
-            <source>To a time</source>
-            <translation>跳到某一时刻</translation>
-        </message>
-        <message>
-            <source>No lesson is open.</source>
-            <translation>还没有打开课程。</translation>
-        </message>
-        <message>
-            <source>This lesson cannot be played. It opens as soon as its file is mended.</source>
-            <translation>这一课无法播放。文件改好后会自动打开。</translation>
-        </message>
-        <message>
-            <source>Opening the lesson…</source>
-            <translation>正在打开课程…</translation>
-        </message>
-        <message>
-            <source>Enter shows the answer</source>
-            <translation>Enter 揭晓</translation>
-        </message>
-        <message>
-            <source>Space shows the answer</source>
-            <translation>空格键揭晓</translation>
-        </message>
-        <message>
-            <source>Space goes on</source>
-            <translation>空格键继续</translation>
-        </message>
-        <message>
-            <source>Space plays or pauses</source>
-            <translation>空格键播放或暂停</translation>
-        </message>
-        <message>
-            <source>F11 fills the screen</source>
-            <translation>F11 全屏</translation>
-        </message>
-        <message>
-            <source>Esc leaves the lesson</source>
-            <translation>Esc 退出本课</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::LessonPlayer</name>
-        <message>
-            <source>The run cannot be changed at this point of the lesson.</source>
-            <translation>课程的这一步不能改动运行。</translation>
-        </message>
-        <message>
-            <source>%1 has no step %2; its last is %3.</source>
-            <translation>%1 没有第 %2 步，最后一步是第 %3 步。</translation>
-        </message>
-        <message>
-            <source>your changes</source>
-            <translation>你的改动</translation>
-        </message>
-        <message>
-            <source>the solution</source>
-            <translation>解法</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::LessonProgress</name>
-        <message>
-            <source>Your progress is not kept after closing: %1</source>
-            <translation>关闭程序后无法保留你的进度：%1</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::LogModel</name>
-        <message>
-            <source>since term %1</source>
-            <translation>自第 %1 任期</translation>
-        </message>
-        <message>
-            <source>committed</source>
-            <translation>已提交</translation>
-        </message>
-        <message>
-            <source>not committed</source>
-            <translation>未提交</translation>
-        </message>
-        <message>
-            <source>entry %1</source>
-            <translation>条目 %1</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::LogPanel</name>
-        <message>
-            <source>Filter: task, node or event</source>
-            <translation>筛选：任务、节点或事件</translation>
-        </message>
-        <message>
-            <source>Filter of the event log</source>
-            <translation>事件日志筛选</translation>
-        </message>
-        <message>
-            <source>Event log</source>
-            <translation>事件日志</translation>
-        </message>
-        <message>
-            <source>%1 of %2</source>
-            <translation>共 %2 项，显示 %1 项</translation>
-        </message>
-        <message>
-            <source>%1 …</source>
-            <translation>%1…</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::MainWindow</name>
-        <message>
-            <source>Close the message</source>
-            <translation>关闭提示</translation>
-        </message>
-        <message>
-            <source>The translation for %1 is not there.</source>
-            <translation>缺少 %1 的翻译。</translation>
-        </message>
-        <message>
-            <source>No figure is in sight.</source>
-            <translation>当前页面上没有插图。</translation>
-        </message>
-        <message>
-            <source>Copied the figure “%1”.</source>
-            <translation>已复制插图“%1”。</translation>
-        </message>
-        <message>
-            <source>Keyboard shortcuts</source>
-            <translation>键盘快捷键</translation>
-        </message>
-        <message>
-            <source>Action</source>
-            <translation>操作</translation>
-        </message>
-        <message>
-            <source>Keys</source>
-            <translation>按键</translation>
-        </message>
-        <message>
-            <source>On the canvas</source>
-            <translation>在画布上</translation>
-        </message>
-        <message>
-            <source>Zoom and pan</source>
-            <translation>缩放与平移</translation>
-        </message>
-        <message>
-            <source>Predecessor, successor</source>
-            <translation>前驱、后继</translation>
-        </message>
-        <message>
-            <source>Walk the graph</source>
-            <translation>在图中移动</translation>
-        </message>
-        <message>
-            <source>Previous and next item, open it, go back</source>
-            <translation>上一项、下一项、打开、返回</translation>
-        </message>
-        <message>
-            <source>Show as a table</source>
-            <translation>以表格显示</translation>
-        </message>
-        <message>
-            <source>Its menu, with more keys</source>
-            <translation>打开菜单（内有更多快捷键）</translation>
-        </message>
-        <message>
-            <source>Begin and end an interval</source>
-            <translation>设定时段的起点和终点</translation>
-        </message>
-        <message>
-            <source>Add, connect, copy, delete</source>
-            <translation>添加、连接、复制、删除</translation>
-        </message>
-        <message>
-            <source>In the script's editor</source>
-            <translation>在脚本编辑器中</translation>
-        </message>
-        <message>
-            <source>Save and run</source>
-            <translation>保存并运行</translation>
-        </message>
-        <message>
-            <source>About Clusterloom</source>
-            <translation>关于 Clusterloom</translation>
-        </message>
-        <message>
-            <source>One scenario, three answers: the formula, a simulation of the cluster, and a real run on this machine's threads.&lt;br&gt;&lt;br&gt;Free software under the GNU General Public License, version 3 or later.</source>
-            <translation>一个场景，三个答案：公式、集群仿真，以及在本机线程上的实际运行。&lt;br&gt;&lt;br&gt;本软件是自由软件，遵循 GNU 通用公共许可证第 3 版或更高版本。</translation>
-        </message>
-        <message>
-            <source>Open lesson</source>
-            <translation>打开课程</translation>
-        </message>
-        <message>
-            <source>Lessons (*.md)</source>
-            <translation>课程 (*.md)</translation>
-        </message>
-        <message>
-            <source>&amp;Lesson</source>
-            <translation>课程(&amp;L)</translation>
-        </message>
-        <message>
-            <source>&amp;All lessons</source>
-            <translation>全部课程(&amp;A)</translation>
-        </message>
-        <message>
-            <source>&amp;Back to the lesson</source>
-            <translation>回到本课(&amp;B)</translation>
-        </message>
-        <message>
-            <source>&amp;Keys</source>
-            <translation>按键(&amp;K)</translation>
-        </message>
-        <message>
-            <source>&amp;Save my answers…</source>
-            <translation>保存我的答案(&amp;S)…</translation>
-        </message>
-        <message>
-            <source>Start a&amp;gain…</source>
-            <translation>重新开始(&amp;G)…</translation>
-        </message>
-        <message>
-            <source>Open a &amp;copy of the run</source>
-            <translation>打开这次运行的副本(&amp;C)</translation>
-        </message>
-        <message>
-            <source>Page with solutions</source>
-            <translation>带答案的页面</translation>
-        </message>
-        <message>
-            <source>The page shows the answers to questions that you have not guessed yet. Write it anyway?</source>
-            <translation>页面里有你还没猜过的题目的答案。仍要生成吗？</translation>
-        </message>
-        <message>
-            <source>Page to &amp;print: questions only…</source>
-            <translation>打印用页面：只有题目(&amp;P)…</translation>
-        </message>
-        <message>
-            <source>Page to print: with s&amp;olutions…</source>
-            <translation>打印用页面：附答案(&amp;O)…</translation>
-        </message>
-        <message>
-            <source>&amp;Export for a browser…</source>
-            <translation>导出为网页(&amp;E)…</translation>
-        </message>
-        <message>
-            <source>&amp;Leave the lesson</source>
-            <translation>退出本课(&amp;L)</translation>
-        </message>
-        <message>
-            <source>Lesson: %1</source>
-            <translation>课程：%1</translation>
-        </message>
-        <message>
-            <source>Start again</source>
-            <translation>重新开始</translation>
-        </message>
-        <message>
-            <source>Your guesses in this lesson will be forgotten. Start again?</source>
-            <translation>你在这一课猜过的答案都会清除。要重新开始吗？</translation>
-        </message>
-        <message>
-            <source>Guess first: a copy would show the answer.</source>
-            <translation>先猜一猜：打开副本就看到答案了。</translation>
-        </message>
-        <message>
-            <source>This is a copy. Lesson › Back to the lesson goes on where you were.</source>
-            <translation>这是副本。选择“课程 › 回到本课”可以接着学。</translation>
-        </message>
-        <message>
-            <source>Save my answers</source>
-            <translation>保存我的答案</translation>
-        </message>
-        <message>
-            <source>Your name, for your teacher. Nothing is sent anywhere.</source>
-            <translation>填上你的名字，方便老师辨认。程序不会发送任何内容。</translation>
-        </message>
-        <message>
-            <source>Save as</source>
-            <translation>另存为</translation>
-        </message>
-        <message>
-            <source>Saved as %1.</source>
-            <translation>已保存为 %1。</translation>
-        </message>
-        <message>
-            <source>&amp;File</source>
-            <translation>文件(&amp;F)</translation>
-        </message>
-        <message>
-            <source>&amp;Open…</source>
-            <translation>打开(&amp;O)…</translation>
-        </message>
-        <message>
-            <source>Open &amp;platform…</source>
-            <translation>打开平台(&amp;P)…</translation>
-        </message>
-        <message>
-            <source>Open &amp;lesson…</source>
-            <translation>打开课程(&amp;L)…</translation>
-        </message>
-        <message>
-            <source>Open &amp;recent</source>
-            <translation>最近打开(&amp;R)</translation>
-        </message>
-        <message>
-            <source>&amp;Examples</source>
-            <translation>示例(&amp;E)</translation>
-        </message>
-        <message>
-            <source>&amp;Unsaved work of before…</source>
-            <translation>上次未保存的工作(&amp;U)…</translation>
-        </message>
-        <message>
-            <source>&amp;Import report…</source>
-            <translation>导入报告(&amp;I)…</translation>
-        </message>
-        <message>
-            <source>&amp;Save scenario</source>
-            <translation>保存场景(&amp;S)</translation>
-        </message>
-        <message>
-            <source>Save scenario &amp;as…</source>
-            <translation>场景另存为(&amp;A)…</translation>
-        </message>
-        <message>
-            <source>&amp;Export…</source>
-            <translation>导出(&amp;E)…</translation>
-        </message>
-        <message>
-            <source>Copy the &amp;figure</source>
-            <translation>复制插图(&amp;F)</translation>
-        </message>
-        <message>
-            <source>&amp;Quit</source>
-            <translation>退出(&amp;Q)</translation>
-        </message>
-        <message>
-            <source>&amp;Edit</source>
-            <translation>编辑(&amp;E)</translation>
-        </message>
-        <message>
-            <source>&amp;Undo</source>
-            <translation>撤销(&amp;U)</translation>
-        </message>
-        <message>
-            <source>&amp;Redo</source>
-            <translation>重做(&amp;R)</translation>
-        </message>
-        <message>
-            <source>&amp;Paste tasks from a spreadsheet</source>
-            <translation>从电子表格粘贴任务(&amp;P)</translation>
-        </message>
-        <message>
-            <source>&amp;Find a command, task or node…</source>
-            <translation>查找命令、任务或节点(&amp;F)…</translation>
-        </message>
-        <message>
-            <source>&amp;Next seed</source>
-            <translation>下一个种子(&amp;N)</translation>
-        </message>
-        <message>
-            <source>&amp;View</source>
-            <translation>视图(&amp;V)</translation>
-        </message>
-        <message>
-            <source>In %1</source>
-            <translation>“%1”中的视图</translation>
-        </message>
-        <message>
-            <source>Next &amp;pane</source>
-            <translation>下一个窗格(&amp;P)</translation>
-        </message>
-        <message>
-            <source>Previous p&amp;ane</source>
-            <translation>上一个窗格(&amp;A)</translation>
-        </message>
-        <message>
-            <source>&amp;Reset layout</source>
-            <translation>重置布局(&amp;R)</translation>
-        </message>
-        <message>
-            <source>Less &amp;motion</source>
-            <translation>减少动画(&amp;M)</translation>
-        </message>
-        <message>
-            <source>&amp;Dark theme</source>
-            <translation>深色主题(&amp;D)</translation>
-        </message>
-        <message>
-            <source>&amp;Language</source>
-            <translation>语言(&amp;L)</translation>
-        </message>
-        <message>
-            <source>F&amp;ull screen</source>
-            <translation>全屏(&amp;U)</translation>
-        </message>
-        <message>
-            <source>Si&amp;ze of everything</source>
-            <translation>全部内容的大小(&amp;Z)</translation>
-        </message>
-        <message>
-            <source>%1 %</source>
-            <translation>%1%</translation>
-        </message>
-        <message>
-            <source>&amp;Help</source>
-            <translation>帮助(&amp;H)</translation>
-        </message>
-        <message>
-            <source>&amp;Write your own scheduler…</source>
-            <translation>编写自己的调度器(&amp;W)…</translation>
-        </message>
-        <message>
-            <source>&amp;Keyboard shortcuts</source>
-            <translation>键盘快捷键(&amp;K)</translation>
-        </message>
-        <message>
-            <source>&amp;About Clusterloom</source>
-            <translation>关于 Clusterloom(&amp;A)</translation>
-        </message>
-        <message>
-            <source>Import report…</source>
-            <translation>导入报告…</translation>
-        </message>
-        <message>
-            <source>Workflow or cluster?</source>
-            <translation>工作流还是集群？</translation>
-        </message>
-        <message>
-            <source>%1 holds a workflow and the machines it ran on. Which do you want?</source>
-            <translation>%1 中既有工作流，也有运行它的机器。你要用哪一个？</translation>
-        </message>
-        <message>
-            <source>Open the workflow</source>
-            <translation>打开工作流</translation>
-        </message>
-        <message>
-            <source>Use the machines as the cluster</source>
-            <translation>把这些机器用作集群</translation>
-        </message>
-        <message>
-            <source>Not pasted, line %1</source>
-            <translation>未粘贴，第 %1 行</translation>
-        </message>
-        <message>
-            <source>Not pasted</source>
-            <translation>未粘贴</translation>
-        </message>
-        <message>
-            <source>paste tasks</source>
-            <translation>粘贴任务</translation>
-        </message>
-        <message>
-            <source>Open scenario, workload, saved run or platform</source>
-            <translation>打开场景、工作负载、运行记录或平台</translation>
-        </message>
-        <message>
-            <source>Open platform</source>
-            <translation>打开平台</translation>
-        </message>
-        <message>
-            <source>Nothing opened yet</source>
-            <translation>尚未打开过文件</translation>
-        </message>
-        <message>
-            <source>Discard unsaved work</source>
-            <translation>丢弃未保存的工作</translation>
-        </message>
-        <message>
-            <source>It cannot be brought back. Discard it?</source>
-            <translation>丢弃后无法恢复。确定要丢弃吗？</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n run(s) could not be read.</source>
-            <translation>
-                <numerusform>有 %n 次运行无法读取。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Untitled</source>
-            <translation>未命名</translation>
-        </message>
-        <message>
-            <source>The program ended before “%1” was saved (%2).</source>
-            <translation>“%1”还没有保存，程序就结束了（%2）。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n run(s) are there too.</source>
-            <translation>
-                <numerusform>其中还有 %n 次运行。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>So is a script that was being written.</source>
-            <translation>还有一个正在编写的脚本。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n more are waiting.</source>
-            <translation>
-                <numerusform>另有 %n 份等待处理。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>&amp;Restore</source>
-            <translation>恢复(&amp;R)</translation>
-        </message>
-        <message>
-            <source>&amp;Not now</source>
-            <translation>以后再说(&amp;N)</translation>
-        </message>
-        <message>
-            <source>It is offered again at the next start, and under File</source>
-            <translation>下次启动时会再次提示，也可以在“文件”菜单中找到</translation>
-        </message>
-        <message>
-            <source>D&amp;iscard…</source>
-            <translation>丢弃(&amp;I)…</translation>
-        </message>
-        <message>
-            <source>Nothing is left that was not saved.</source>
-            <translation>没有留下未保存的工作。</translation>
-        </message>
-        <message>
-            <source>The program cannot be started again.</source>
-            <translation>无法重新启动程序。</translation>
-        </message>
-        <message>
-            <source>%1 is write-protected.</source>
-            <translation>%1 受写保护。</translation>
-        </message>
-        <message>
-            <source>Save scenario</source>
-            <translation>保存场景</translation>
-        </message>
-        <message>
-            <source>Scenario (*.json)</source>
-            <translation>场景 (*.json)</translation>
-        </message>
-        <message>
-            <source>Unsaved changes</source>
-            <translation>未保存的更改</translation>
-        </message>
-        <message>
-            <source>%1 has changes that are not saved. Save them?</source>
-            <translation>%1 有未保存的更改。要保存吗？</translation>
-        </message>
-        <message>
-            <source>Lesson %1</source>
-            <translation>课程 %1</translation>
-        </message>
-        <message>
-            <source>Scheduler %1</source>
-            <translation>调度器 %1</translation>
-        </message>
-        <message>
-            <source>Run %1 · %2</source>
-            <translation>运行 %1 · %2</translation>
-        </message>
-        <message>
-            <source>&amp;Fit everything</source>
-            <translation>显示全部(&amp;F)</translation>
-        </message>
-        <message>
-            <source>Select the &amp;busiest link</source>
-            <translation>选中最繁忙的链路(&amp;B)</translation>
-        </message>
-        <message>
-            <source>&amp;Critical path</source>
-            <translation>关键路径(&amp;C)</translation>
-        </message>
-        <message>
-            <source>Re&amp;corded run</source>
-            <translation>实际运行记录(&amp;C)</translation>
-        </message>
-        <message>
-            <source>The workload's file does not record what happened in reality.</source>
-            <translation>工作负载文件中没有实际运行记录。</translation>
-        </message>
-        <message>
-            <source>Colour tasks b&amp;y</source>
-            <translation>任务着色依据(&amp;Y)</translation>
-        </message>
-        <message>
-            <source>&amp;State</source>
-            <translation>状态(&amp;S)</translation>
-        </message>
-        <message>
-            <source>&amp;Kind of task</source>
-            <translation>任务类别(&amp;K)</translation>
-        </message>
-        <message>
-            <source>&amp;Node it runs on</source>
-            <translation>所在节点(&amp;N)</translation>
-        </message>
-        <message>
-            <source>&amp;Workload</source>
-            <translation>工作负载(&amp;W)</translation>
-        </message>
-        <message>
-            <source>&amp;Run</source>
-            <translation>运行(&amp;R)</translation>
-        </message>
-        <message>
-            <source>&amp;Play or pause</source>
-            <translation>播放或暂停(&amp;P)</translation>
-        </message>
-        <message>
-            <source>S&amp;lower</source>
-            <translation>减速(&amp;L)</translation>
-        </message>
-        <message>
-            <source>Fas&amp;ter</source>
-            <translation>加速(&amp;T)</translation>
-        </message>
-        <message>
-            <source>&amp;Go</source>
-            <translation>跳转(&amp;G)</translation>
-        </message>
-        <message>
-            <source>Set or remove a &amp;bookmark</source>
-            <translation>添加或删除书签(&amp;B)</translation>
-        </message>
-        <message>
-            <source>&amp;Crash the selected node here</source>
-            <translation>在此使所选节点崩溃(&amp;C)</translation>
-        </message>
-        <message>
-            <source>Crash or slow down a node…</source>
-            <translation>使节点崩溃或变慢…</translation>
-        </message>
-        <message>
-            <source>Move the last crash to the cursor</source>
-            <translation>把最后一次崩溃移到光标处</translation>
-        </message>
-        <message>
-            <source>C&amp;ompare</source>
-            <translation>对比(&amp;O)</translation>
-        </message>
-        <message>
-            <source>&amp;Name the run on show…</source>
-            <translation>命名当前运行(&amp;N)…</translation>
-        </message>
-        <message>
-            <source>P&amp;in the run on show</source>
-            <translation>固定当前运行(&amp;I)</translation>
-        </message>
-        <message>
-            <source>Run for &amp;real on this machine</source>
-            <translation>在本机实际运行(&amp;R)</translation>
-        </message>
-        <message>
-            <source>C&amp;ancel</source>
-            <translation>取消(&amp;A)</translation>
-        </message>
-        <message>
-            <source>To the &amp;start</source>
-            <translation>到开头(&amp;S)</translation>
-        </message>
-        <message>
-            <source>To the &amp;end</source>
-            <translation>到结尾(&amp;E)</translation>
-        </message>
-        <message>
-            <source>To a &amp;time</source>
-            <translation>到指定时刻(&amp;T)</translation>
-        </message>
-        <message>
-            <source>Event &amp;back</source>
-            <translation>后退一个事件(&amp;B)</translation>
-        </message>
-        <message>
-            <source>Event &amp;forward</source>
-            <translation>前进一个事件(&amp;F)</translation>
-        </message>
-        <message>
-            <source>Decision back</source>
-            <translation>后退一个决策</translation>
-        </message>
-        <message>
-            <source>Decision forward</source>
-            <translation>前进一个决策</translation>
-        </message>
-        <message>
-            <source>Failure back</source>
-            <translation>上一个故障</translation>
-        </message>
-        <message>
-            <source>Failure forward</source>
-            <translation>下一个故障</translation>
-        </message>
-        <message>
-            <source>Message back</source>
-            <translation>上一条消息</translation>
-        </message>
-        <message>
-            <source>Message forward</source>
-            <translation>下一条消息</translation>
-        </message>
-        <message>
-            <source>Change of state back</source>
-            <translation>上一次状态变化</translation>
-        </message>
-        <message>
-            <source>Change of state forward</source>
-            <translation>下一次状态变化</translation>
-        </message>
-        <message>
-            <source>Bookmark back</source>
-            <translation>上一个书签</translation>
-        </message>
-        <message>
-            <source>Bookmark forward</source>
-            <translation>下一个书签</translation>
-        </message>
-        <message>
-            <source>Schedulers &amp;side by side</source>
-            <translation>并排对比调度器(&amp;S)</translation>
-        </message>
-        <message>
-            <source>&amp;Link the panes</source>
-            <translation>联动窗格(&amp;L)</translation>
-        </message>
-        <message>
-            <source>&amp;Next divergent decision</source>
-            <translation>下一处分歧(&amp;N)</translation>
-        </message>
-        <message>
-            <source>&amp;Previous divergent decision</source>
-            <translation>上一处分歧(&amp;P)</translation>
-        </message>
-        <message>
-            <source>&amp;Ratios over many seeds</source>
-            <translation>多个种子的比值(&amp;R)</translation>
-        </message>
-        <message>
-            <source>&amp;Worst instance for a scheduler…</source>
-            <translation>让调度器表现最差的算例(&amp;W)…</translation>
-        </message>
-        <message>
-            <source>Select a node first, or a task that is placed on one.</source>
-            <translation>请先选择一个节点，或一个已分配到节点的任务。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::NetworkSection</name>
-        <message>
-            <source>Transfers under way</source>
-            <translation>进行中的传输</translation>
-        </message>
-        <message>
-            <source>link</source>
-            <translation>链路</translation>
-        </message>
-        <message>
-            <source>Bandwidth</source>
-            <translation>带宽</translation>
-        </message>
-        <message>
-            <source>Latency</source>
-            <translation>延迟</translation>
-        </message>
-        <message>
-            <source>Load</source>
-            <translation>负载</translation>
-        </message>
-        <message>
-            <source>not modelled in a real run</source>
-            <translation>实际运行不含网络模型</translation>
-        </message>
-        <message>
-            <source>Bandwidth now</source>
-            <translation>当前带宽</translation>
-        </message>
-        <message>
-            <source>down</source>
-            <translation>已中断</translation>
-        </message>
-        <message>
-            <source>Load now</source>
-            <translation>当前负载</translation>
-        </message>
-        <message numerus="yes">
-            <source>and the way back of %n</source>
-            <translation>
-                <numerusform>另有 %n 个流的返程</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Flows now</source>
-            <translation>当前的流</translation>
-        </message>
-        <message>
-            <source>Bottleneck of</source>
-            <translation>限制了</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n flow(s)</source>
-            <translation>
-                <numerusform>%n 个流</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Mean over the run</source>
-            <translation>全程平均</translation>
-        </message>
-        <message>
-            <source>Peak</source>
-            <translation>峰值</translation>
-        </message>
-        <message>
-            <source>Size</source>
-            <translation>大小</translation>
-        </message>
-        <message>
-            <source>Rate now</source>
-            <translation>当前速率</translation>
-        </message>
-        <message>
-            <source>none yet: it starts up</source>
-            <translation>尚无：正在启动</translation>
-        </message>
-        <message>
-            <source>Bottleneck</source>
-            <translation>瓶颈</translation>
-        </message>
-        <message>
-            <source>not under way</source>
-            <translation>不在传输</translation>
-        </message>
-        <message>
-            <source>Under way</source>
-            <translation>传输时段</translation>
-        </message>
-        <message>
-            <source>Start-up</source>
-            <translation>启动</translation>
-        </message>
-        <message>
-            <source>Mean rate</source>
-            <translation>平均速率</translation>
-        </message>
-        <message>
-            <source>Way</source>
-            <translation>路径</translation>
-        </message>
-        <message>
-            <source>Rate over time</source>
-            <translation>速率随时间变化</translation>
-        </message>
-        <message>
-            <source>Load over time</source>
-            <translation>负载随时间变化</translation>
-        </message>
-        <message>
-            <source>sampled: %1 changes</source>
-            <translation>抽样：共 %1 次变化</translation>
-        </message>
-        <message>
-            <source>computing …</source>
-            <translation>正在计算…</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n transfer(s) here now</source>
-            <translation>
-                <numerusform>此处当前有 %n 个传输</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>the fastest %1 shown</source>
-            <translation>显示最快的 %1 个</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::NodeText</name>
-        <message>
-            <source>stores the workflow's inputs</source>
-            <translation>存放工作流的输入</translation>
-        </message>
-        <message>
-            <source>takes no tasks</source>
-            <translation>不接任务</translation>
-        </message>
-        <message>
-            <source>%L1 cores of %2</source>
-            <translation>%L1 个核心，%2</translation>
-        </message>
-        <message>
-            <source>down</source>
-            <translation>宕机</translation>
-        </message>
-        <message>
-            <source>%L1 running, %L2 waiting, %L3 done</source>
-            <translation>%L1 个运行中，%L2 个等待，%L3 个已完成</translation>
-        </message>
-        <message>
-            <source>received %1, sent %2</source>
-            <translation>接收 %1，发送 %2</translation>
-        </message>
-        <message>
-            <source>busy</source>
-            <translation>忙碌</translation>
-        </message>
-        <message>
-            <source>free</source>
-            <translation>空闲</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::OpenColumn</name>
-        <message>
-            <source>or drop a file anywhere here</source>
-            <translation>或把文件拖到窗口任意位置</translation>
-        </message>
-        <message>
-            <source>Opening never changes your file.</source>
-            <translation>打开文件不会改动它。</translation>
-        </message>
-        <message>
-            <source>No cluster file? Draw one ›</source>
-            <translation>没有集群文件？画一个 ›</translation>
-        </message>
-        <message>
-            <source>Open your own</source>
-            <translation>打开你的文件</translation>
-        </message>
-        <message>
-            <source>Workflow or scenario…</source>
-            <translation>工作流或场景…</translation>
-        </message>
-        <message>
-            <source>WfFormat, DAX, DOT, STG, saved runs</source>
-            <translation>WfFormat、DAX、DOT、STG、运行记录</translation>
-        </message>
-        <message>
-            <source>Job log…</source>
-            <translation>作业日志…</translation>
-        </message>
-        <message>
-            <source>Spark, Dask, SWF, Alibaba, Chrome trace</source>
-            <translation>Spark、Dask、SWF、Alibaba、Chrome 跟踪文件</translation>
-        </message>
-        <message>
-            <source>Cluster…</source>
-            <translation>集群…</translation>
-        </message>
-        <message>
-            <source>SimGrid XML, Clusterloom JSON</source>
-            <translation>SimGrid XML、Clusterloom JSON</translation>
-        </message>
-        <message>
-            <source>Recent</source>
-            <translation>最近打开</translation>
-        </message>
-        <message>
-            <source>Look for %1</source>
-            <translation>查找 %1</translation>
-        </message>
-        <message>
-            <source>%1 cannot be opened</source>
-            <translation>无法打开 %1</translation>
-        </message>
-        <message>
-            <source>%1 cannot be opened (at %2)</source>
-            <translation>无法打开 %1（位置 %2）</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::OpenFailure</name>
-        <message>
-            <source>%1 cannot be opened</source>
-            <translation>无法打开 %1</translation>
-        </message>
-        <message>
-            <source>File</source>
-            <translation>文件</translation>
-        </message>
-        <message>
-            <source>Place</source>
-            <translation>位置</translation>
-        </message>
-        <message>
-            <source>Cause</source>
-            <translation>原因</translation>
-        </message>
-        <message>
-            <source>Nothing was changed.</source>
-            <translation>没有任何改动。</translation>
-        </message>
-        <message>
-            <source>Nothing was changed: %1 is still open.</source>
-            <translation>没有任何改动：%1 仍然打开着。</translation>
-        </message>
-        <message>
-            <source>Close</source>
-            <translation>关闭</translation>
-        </message>
-        <message>
-            <source>Co&amp;py</source>
-            <translation>复制(&amp;P)</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::Page</name>
-        <message>
-            <source>Export…</source>
-            <translation>导出…</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::PaneGrid</name>
-        <message>
-            <source>%1 busy</source>
-            <translation>利用率 %1</translation>
-        </message>
-        <message>
-            <source>%1 moved</source>
-            <translation>传输 %1</translation>
-        </message>
-        <message>
-            <source>Timeline of %1</source>
-            <translation>%1 的时间线</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::PaneOverlay</name>
-        <message numerus="yes">
-            <source>%n hand(s)</source>
-            <translation>
-                <numerusform>%n 人</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>answer %1</source>
-            <translation>选项 %1</translation>
-        </message>
-        <message>
-            <source>your guess: %1</source>
-            <translation>你猜：%1</translation>
-        </message>
-        <message>
-            <source>done at %1</source>
-            <translation>%1 完成</translation>
-        </message>
-        <message>
-            <source>stops at %1</source>
-            <translation>%1 停止</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::PartingPanel</name>
-        <message>
-            <source>Previous divergent decision (Shift+N)</source>
-            <translation>上一处分歧（Shift+N）</translation>
-        </message>
-        <message>
-            <source>Next divergent decision (N)</source>
-            <translation>下一处分歧（N）</translation>
-        </message>
-        <message>
-            <source>The nodes %1 compared</source>
-            <translation>%1 比较过的节点</translation>
-        </message>
-        <message>
-            <source>%1 has no whole run to compare: %2</source>
-            <translation>%1 没有可比较的完整运行：%2</translation>
-        </message>
-        <message>
-            <source>Which tasks the first two put on different nodes, and why, appears here once both have run.</source>
-            <translation>前两次运行都完成后，这里显示哪些任务放在了不同节点，以及为什么。</translation>
-        </message>
-        <message>
-            <source>A and B have no task of the same name.</source>
-            <translation>A 与 B 没有同名的任务。</translation>
-        </message>
-        <message>
-            <source>A and B put every task on the same node; if their lengths differ, they differ in the order.</source>
-            <translation>A 与 B 给每个任务选的节点都相同；如果完工时间不同，差别在执行次序。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n task(s) of %1 are on different nodes.</source>
-            <translation>
-                <numerusform>共 %1 个任务，%n 个放在不同节点。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>N goes to the next, Shift+N to the one before.</source>
-            <translation>按 N 到下一个，按 Shift+N 到上一个。</translation>
-        </message>
-        <message>
-            <source>&lt;b&gt;%1&lt;/b&gt; at %2, divergence %3 of %4. %5</source>
-            <translation>&lt;b&gt;%1&lt;/b&gt;，%2，第 %3 处分歧，共 %4 处。%5</translation>
-        </message>
-        <message>
-            <source>&lt;b&gt;%1&lt;/b&gt; %2: placed again on %3</source>
-            <translation>&lt;b&gt;%1&lt;/b&gt; %2：再次分配到 %3</translation>
-        </message>
-        <message>
-            <source>&lt;b&gt;%1&lt;/b&gt; %2: first placed on %3</source>
-            <translation>&lt;b&gt;%1&lt;/b&gt; %2：最初分配到 %3</translation>
-        </message>
-        <message>
-            <source>Asking the scheduler …</source>
-            <translation>正在询问调度器…</translation>
-        </message>
-        <message>
-            <source>The scheduler was not asked about this task in this run.</source>
-            <translation>本次运行中，调度器没有为这个任务做过决定。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::PlanForm</name>
-        <message>
-            <source>What you know</source>
-            <translation>已知条件</translation>
-        </message>
-        <message>
-            <source>Done within</source>
-            <translation>完成时限</translation>
-        </message>
-        <message>
-            <source>Nights in time</source>
-            <translation>按时完成的比例</translation>
-        </message>
-        <message>
-            <source>Vary</source>
-            <translation>变量</translation>
-        </message>
-        <message>
-            <source>And also</source>
-            <translation>第二变量</translation>
-        </message>
-        <message>
-            <source>Nodes</source>
-            <translation>节点数</translation>
-        </message>
-        <message>
-            <source>Link</source>
-            <translation>链路</translation>
-        </message>
-        <message>
-            <source>A node fails every</source>
-            <translation>平均无故障时间</translation>
-        </message>
-        <message>
-            <source>Is back after</source>
-            <translation>修复时间</translation>
-        </message>
-        <message>
-            <source>never</source>
-            <translation>永不</translation>
-        </message>
-        <message>
-            <source>Nights, at most</source>
-            <translation>最多仿真几晚</translation>
-        </message>
-        <message>
-            <source>Cores of a node</source>
-            <translation>每个节点的核数</translation>
-        </message>
-        <message>
-            <source>At least as many as the widest task needs</source>
-            <translation>不能少于单个任务所需的最多核数</translation>
-        </message>
-        <message>
-            <source>Its memory</source>
-            <translation>每个节点的内存</translation>
-        </message>
-        <message>
-            <source>unlimited</source>
-            <translation>不限</translation>
-        </message>
-        <message>
-            <source>A node-hour costs</source>
-            <translation>每节点每小时费用</translation>
-        </message>
-        <message>
-            <source>Currency</source>
-            <translation>货币</translation>
-        </message>
-        <message>
-            <source>Scheduler</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>the scenario's</source>
-            <translation>沿用场景设置</translation>
-        </message>
-        <message>
-            <source>Schedulers, with commas between them</source>
-            <translation>调度器，用逗号分隔</translation>
-        </message>
-        <message>
-            <source>nothing</source>
-            <translation>无</translation>
-        </message>
-        <message>
-            <source>Numbers of the scenario</source>
-            <translation>场景中的数值</translation>
-        </message>
-        <message>
-            <source>from</source>
-            <translation>下限</translation>
-        </message>
-        <message>
-            <source>to</source>
-            <translation>上限</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::PlanPage</name>
-        <message>
-            <source>Plan</source>
-            <translation>规划</translation>
-        </message>
-        <message>
-            <source>What if nodes fail more or less often?</source>
-            <translation>如果节点故障更多或更少呢？</translation>
-        </message>
-        <message>
-            <source>What if the links are faster or slower?</source>
-            <translation>如果链路更快或更慢呢？</translation>
-        </message>
-        <message>
-            <source>Nodes</source>
-            <translation>节点数</translation>
-        </message>
-        <message>
-            <source>Links</source>
-            <translation>链路</translation>
-        </message>
-        <message>
-            <source>Schedulers</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>Other…</source>
-            <translation>其他…</translation>
-        </message>
-        <message>
-            <source>Show</source>
-            <translation>显示</translation>
-        </message>
-        <message>
-            <source>Watch a bad night</source>
-            <translation>观看糟糕的一晚</translation>
-        </message>
-        <message>
-            <source>Watch a usual night</source>
-            <translation>观看平常的一晚</translation>
-        </message>
-        <message>
-            <source>Keep this answer</source>
-            <translation>保留这个答案</translation>
-        </message>
-        <message>
-            <source>One page for the boss…</source>
-            <translation>生成一页汇报…</translation>
-        </message>
-        <message>
-            <source>Stop</source>
-            <translation>停止</translation>
-        </message>
-        <message>
-            <source>Let nodes fail</source>
-            <translation>加入节点故障</translation>
-        </message>
-        <message>
-            <source>Open a workflow…</source>
-            <translation>打开工作流…</translation>
-        </message>
-        <message>
-            <source>Back to the chart</source>
-            <translation>返回图表</translation>
-        </message>
-        <message>
-            <source>Double-click a row to plan with it</source>
-            <translation>双击某一行，按它重新规划</translation>
-        </message>
-        <message>
-            <source>This command prints the same figures</source>
-            <translation>这条命令给出同样的数字</translation>
-        </message>
-        <message>
-            <source>Copy</source>
-            <translation>复制</translation>
-        </message>
-        <message>
-            <source>No night simulated yet</source>
-            <translation>尚未仿真</translation>
-        </message>
-        <message>
-            <source>Go on</source>
-            <translation>继续</translation>
-        </message>
-        <message>
-            <source>Kept in the scenario: %1 (seeds %2, Clusterloom %3)</source>
-            <translation>场景中保留的答案：%1（种子 %2，Clusterloom %3）</translation>
-        </message>
-        <message>
-            <source>Open a workflow first.</source>
-            <translation>请先打开一个工作流。</translation>
-        </message>
-        <message>
-            <source>A plan says how many nodes finish a job in time. A spreadsheet with the columns task, duration and depends on will do: open it, or paste its cells.</source>
-            <translation>规划告诉你按时完成作业需要多少节点。有“任务”“耗时”“前置任务”三列的电子表格就够了：打开它，或粘贴单元格。</translation>
-        </message>
-        <message>
-            <source>The scenario cannot run.</source>
-            <translation>这个场景无法运行。</translation>
-        </message>
-        <message>
-            <source>Stopped.</source>
-            <translation>已停止。</translation>
-        </message>
-        <message>
-            <source>Simulating the first nights…</source>
-            <translation>正在仿真最初几晚…</translation>
-        </message>
-        <message>
-            <source>The chart shows the previous answer.</source>
-            <translation>图中仍是上一次的结果。</translation>
-        </message>
-        <message>
-            <source>Use faster links</source>
-            <translation>改用更快的链路</translation>
-        </message>
-        <message>
-            <source>Try more nodes</source>
-            <translation>试试更多节点</translation>
-        </message>
-        <message>
-            <source>Try fewer nodes</source>
-            <translation>试试更少节点</translation>
-        </message>
-        <message>
-            <source>%1, a bad night</source>
-            <translation>%1，糟糕的一晚</translation>
-        </message>
-        <message>
-            <source>%1, a usual night</source>
-            <translation>%1，平常的一晚</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::PlanReport</name>
-        <message>
-            <source>Assumptions</source>
-            <translation>假设</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::Planner</name>
-        <message>
-            <source>the plan's question</source>
-            <translation>规划的条件</translation>
-        </message>
-        <message>
-            <source>keep the answer</source>
-            <translation>保留答案</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::PlayControls</name>
-        <message>
-            <source>To the start (Home)</source>
-            <translation>回到开头（Home）</translation>
-        </message>
-        <message>
-            <source>Event back (Left)</source>
-            <translation>上一个事件（←）</translation>
-        </message>
-        <message>
-            <source>Event forward (Right)</source>
-            <translation>下一个事件（→）</translation>
-        </message>
-        <message>
-            <source>To the end (End)</source>
-            <translation>跳到结尾（End）</translation>
-        </message>
-        <message>
-            <source>Time</source>
-            <translation>时间</translation>
-        </message>
-        <message>
-            <source>Type a time, for instance 12.5 s or 300 ms (G)</source>
-            <translation>输入时刻，例如 12.5 s 或 300 ms（G）</translation>
-        </message>
-        <message>
-            <source>Playback speed</source>
-            <translation>播放速度</translation>
-        </message>
-        <message>
-            <source>of %1</source>
-            <translation>共 %1</translation>
-        </message>
-        <message>
-            <source>Max</source>
-            <translation>最快</translation>
-        </message>
-        <message>
-            <source>Pause (Space)</source>
-            <translation>暂停（空格）</translation>
-        </message>
-        <message>
-            <source>Play (Space)</source>
-            <translation>播放（空格）</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ProgramRecords</name>
-        <message>
-            <source>message</source>
-            <translation>消息</translation>
-        </message>
-        <message>
-            <source>input</source>
-            <translation>输入</translation>
-        </message>
-        <message>
-            <source>down</source>
-            <translation>宕机</translation>
-        </message>
-        <message>
-            <source>up</source>
-            <translation>运行中</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ProgramsView</name>
-        <message>
-            <source>&amp;Heartbeats and answers</source>
-            <translation>心跳与应答(&amp;H)</translation>
-        </message>
-        <message>
-            <source>Processes and their messages over time</source>
-            <translation>各进程及其消息随时间的变化</translation>
-        </message>
-        <message>
-            <source>One row for each process, one bar for each state, one arrow for each message</source>
-            <translation>每个进程一行，每个状态一个色块，每条消息一个箭头</translation>
-        </message>
-        <message>
-            <source>No messages yet: press Play.</source>
-            <translation>还没有消息：请按播放。</translation>
-        </message>
-        <message>
-            <source>Message back (Shift+M)</source>
-            <translation>上一条消息（Shift+M）</translation>
-        </message>
-        <message>
-            <source>Message</source>
-            <translation>消息</translation>
-        </message>
-        <message>
-            <source>Message forward (M)</source>
-            <translation>下一条消息（M）</translation>
-        </message>
-        <message>
-            <source>Change of state back (Shift+E)</source>
-            <translation>上一次状态变化（Shift+E）</translation>
-        </message>
-        <message>
-            <source>State</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>Change of state forward (E)</source>
-            <translation>下一次状态变化（E）</translation>
-        </message>
-        <message>
-            <source>Logs of the servers</source>
-            <translation>各服务器的日志</translation>
-        </message>
-        <message>
-            <source>The logs at %1. Full frame: committed; dashed: not. Colours are terms.</source>
-            <translation>%1 时的日志。实线框：已提交；虚线框：未提交。颜色表示任期。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::PropertyForm</name>
-        <message>
-            <source>Selected node</source>
-            <translation>选中的节点</translation>
-        </message>
-        <message>
-            <source>Selected switch</source>
-            <translation>选中的交换机</translation>
-        </message>
-        <message>
-            <source>Selected rack, with the links of its nodes</source>
-            <translation>选中的机架及机架内的链路</translation>
-        </message>
-        <message>
-            <source>Selected link</source>
-            <translation>选中的链路</translation>
-        </message>
-        <message>
-            <source>Selected task</source>
-            <translation>选中的任务</translation>
-        </message>
-        <message>
-            <source>Selected edge</source>
-            <translation>选中的边</translation>
-        </message>
-        <message>
-            <source>Select something in the drawing or the table to change it.</source>
-            <translation>在图中或表格中选中一项，即可修改。</translation>
-        </message>
-        <message>
-            <source>Selected</source>
-            <translation>已选中</translation>
-        </message>
-        <message>
-            <source>different</source>
-            <translation>各不相同</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::QuantityEdit</name>
-        <message>
-            <source>different</source>
-            <translation>各不相同</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::Questions</name>
-        <message>
-            <source>Ask ›</source>
-            <translation>去看看 ›</translation>
-        </message>
-        <message>
-            <source>Answer a question</source>
-            <translation>解答问题</translation>
-        </message>
-        <message>
-            <source>How many nodes do I need?</source>
-            <translation>我需要多少节点？</translation>
-        </message>
-        <message>
-            <source>deadline, cost, failures</source>
-            <translation>截止时间、费用、故障</translation>
-        </message>
-        <message>
-            <source>Which scheduler is best here?</source>
-            <translation>这里哪个调度器最好？</translation>
-        </message>
-        <message>
-            <source>a tournament on your job</source>
-            <translation>用你的作业比一比</translation>
-        </message>
-        <message>
-            <source>Does theory match my computer?</source>
-            <translation>理论与我的电脑相符吗？</translation>
-        </message>
-        <message>
-            <source>formula, simulation, real run</source>
-            <translation>公式、仿真、实际运行</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RatioPanel</name>
-        <message>
-            <source>&amp;Measure</source>
-            <translation>测量(&amp;M)</translation>
-        </message>
-        <message>
-            <source>Stop</source>
-            <translation>停止</translation>
-        </message>
-        <message>
-            <source>Number of seeds</source>
-            <translation>种子数</translation>
-        </message>
-        <message>
-            <source>Run every scheduler under every seed, in the background</source>
-            <translation>在后台用每个种子运行每个调度器</translation>
-        </message>
-        <message>
-            <source>Stop, and keep the seeds that are done</source>
-            <translation>停止，保留已完成的种子</translation>
-        </message>
-        <message>
-            <source>Ratios over the seeds</source>
-            <translation>各种子上的比值</translation>
-        </message>
-        <message>
-            <source>&amp;Seeds</source>
-            <translation>种子(&amp;S)</translation>
-        </message>
-        <message>
-            <source>One run says little: other seeds draw other costs, speeds and ties. Measure how far each scheduler is from the best, with 95 % intervals.</source>
-            <translation>单次运行说明不了问题：换一个随机种子，任务耗时、节点速度和并列时的取舍都会变。测一测每个调度器离最好的结果有多远，附 95% 置信区间。</translation>
-        </message>
-        <message>
-            <source>No seed was finished by every scheduler.</source>
-            <translation>没有哪个种子能让所有调度器都跑完。</translation>
-        </message>
-        <message>
-            <source>All seeds give the same makespans: nothing in this scenario is drawn.</source>
-            <translation>换种子结果也不变：这个场景里没有随机因素。</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n seed(s), each under every scheduler.</source>
-            <translation>
-                <numerusform>%n 个种子，每个种子都让所有调度器运行一遍。</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Measured before the scenario was changed.</source>
-            <translation>这是场景改动之前测得的。</translation>
-        </message>
-        <message>
-            <source>Measured before the panes were changed.</source>
-            <translation>这是窗格改动之前测得的。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RatiosModel</name>
-        <message>
-            <source>%1 of %2</source>
-            <translation>%2 个中的 %1 个</translation>
-        </message>
-        <message>
-            <source>The mean over the seeds</source>
-            <translation>各种子的平均值</translation>
-        </message>
-        <message>
-            <source>Makespan over the shortest of the same seed: the mean and half its 95 % interval</source>
-            <translation>完工时间与同一种子下最短完工时间之比：平均值，以及 95% 置信区间的一半</translation>
-        </message>
-        <message>
-            <source>The largest of those ratios</source>
-            <translation>这些比值中最大的一个</translation>
-        </message>
-        <message>
-            <source>1 is the best; equals share the mean of their ranks</source>
-            <translation>1 为最好；并列者取名次的平均值</translation>
-        </message>
-        <message>
-            <source>Seeds in which nobody was shorter</source>
-            <translation>在多少个种子上用时最短</translation>
-        </message>
-        <message>
-            <source>Longer or shorter than the first one on the same seed: the mean and half its 95 % interval</source>
-            <translation>同一种子下比第一个长或短多少：平均值，以及 95% 置信区间的一半</translation>
-        </message>
-        <message>
-            <source>Scheduler</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>Makespan</source>
-            <translation>完工时间</translation>
-        </message>
-        <message>
-            <source>To the best</source>
-            <translation>与最好之比</translation>
-        </message>
-        <message>
-            <source>Worst</source>
-            <translation>最差</translation>
-        </message>
-        <message>
-            <source>Rank</source>
-            <translation>名次</translation>
-        </message>
-        <message>
-            <source>Best in</source>
-            <translation>最好次数</translation>
-        </message>
-        <message>
-            <source>To the first</source>
-            <translation>与第一个相比</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RealSchedule</name>
-        <message>
-            <source>Schedule of the real run</source>
-            <translation>实际运行的时间线</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RecentList</name>
-        <message>
-            <source>today %1</source>
-            <translation>今天 %1</translation>
-        </message>
-        <message>
-            <source>yesterday</source>
-            <translation>昨天</translation>
-        </message>
-        <message>
-            <source>Scenario</source>
-            <translation>场景</translation>
-        </message>
-        <message>
-            <source>Workload</source>
-            <translation>工作负载</translation>
-        </message>
-        <message>
-            <source>Saved run</source>
-            <translation>运行记录</translation>
-        </message>
-        <message>
-            <source>Cluster</source>
-            <translation>集群</translation>
-        </message>
-        <message>
-            <source>Scheduler script</source>
-            <translation>调度器脚本</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln 个任务</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln node(s)</source>
-            <translation>
-                <numerusform>%Ln 个节点</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>What you open appears here.</source>
-            <translation>打开过的文件会显示在这里。</translation>
-        </message>
-        <message>
-            <source>Look for it…</source>
-            <translation>查找…</translation>
-        </message>
-        <message>
-            <source>Take it off the list</source>
-            <translation>从列表中移除</translation>
-        </message>
-        <message>
-            <source>%1 is not there any more.</source>
-            <translation>%1 已不在原处。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RecordedPane</name>
-        <message>
-            <source>recorded %1, this run %2</source>
-            <translation>记录 %1，本次运行 %2</translation>
-        </message>
-        <message>
-            <source>Timeline of the recorded run</source>
-            <translation>实际运行记录的时间线</translation>
-        </message>
-        <message>
-            <source>Close the recorded run; View &gt; Recorded run shows it again</source>
-            <translation>关闭实际运行记录；“视图 &gt; 实际运行记录”可再次显示</translation>
-        </message>
-        <message>
-            <source>Recorded</source>
-            <translation>记录</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::Recovery</name>
-        <message>
-            <source>Unsaved changes cannot be kept for the next start: %1</source>
-            <translation>无法为下次启动保留未保存的修改：%1</translation>
-        </message>
-        <message>
-            <source>Unsaved work may still be open on %1. If that window is gone, it is offered here within a quarter of an hour.</source>
-            <translation>未保存的工作可能仍在 %1 上打开着。如果那个窗口已经不在了，一刻钟之内会在这里提示恢复。</translation>
-        </message>
-        <message>
-            <source>What was not saved is open in another window, or gone.</source>
-            <translation>未保存的工作已在另一个窗口中打开，或者已经不在了。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RequestForm</name>
-        <message>
-            <source>Undo my changes</source>
-            <translation>撤销我的改动</translation>
-        </message>
-        <message>
-            <source>Scheduler</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>Choose…</source>
-            <translation>请选择…</translation>
-        </message>
-        <message>
-            <source>Type a value and press Enter, or use Up and Down</source>
-            <translation>输入数值后按 Enter，也可以用上下方向键</translation>
-        </message>
-        <message>
-            <source>Time to finish</source>
-            <translation>完工时间</translation>
-        </message>
-        <message>
-            <source>Mean stay</source>
-            <translation>平均周转时间</translation>
-        </message>
-        <message>
-            <source>One in a hundred stays longer than</source>
-            <translation>最慢的 1% 周转时间超过</translation>
-        </message>
-        <message>
-            <source>Mean wait</source>
-            <translation>平均等待时间</translation>
-        </message>
-        <message>
-            <source>Data moved</source>
-            <translation>传输量</translation>
-        </message>
-        <message>
-            <source>Work lost</source>
-            <translation>白做的工作</translation>
-        </message>
-        <message>
-            <source>Nodes</source>
-            <translation>节点数</translation>
-        </message>
-        <message>
-            <source>Attempts</source>
-            <translation>尝试次数</translation>
-        </message>
-        <message>
-            <source>Speed-up</source>
-            <translation>加速比</translation>
-        </message>
-        <message>
-            <source>Rounds</source>
-            <translation>轮数</translation>
-        </message>
-        <message>
-            <source>Messages per member</source>
-            <translation>人均消息数</translation>
-        </message>
-        <message>
-            <source>Share never told</source>
-            <translation>始终不知道的比例</translation>
-        </message>
-        <message>
-            <source>Time without a leader</source>
-            <translation>没有领导者的时间</translation>
-        </message>
-        <message>
-            <source>Elections</source>
-            <translation>选举次数</translation>
-        </message>
-        <message>
-            <source>Utilisation</source>
-            <translation>利用率</translation>
-        </message>
-        <message>
-            <source>Mean of %1 runs</source>
-            <translation>%1 次运行的平均值</translation>
-        </message>
-        <message>
-            <source>✓ Done</source>
-            <translation>✓ 完成了</translation>
-        </message>
-        <message>
-            <source>○ Not done yet</source>
-            <translation>○ 还没完成</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RoleRing</name>
-        <message>
-            <source>Cluster with roles</source>
-            <translation>集群与角色</translation>
-        </message>
-        <message>
-            <source>What each process is at the cursor's time, and between which the network is cut</source>
-            <translation>光标时刻每个进程的角色，以及网络在哪些进程之间分区</translation>
-        </message>
-        <message>
-            <source>Node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Process</source>
-            <translation>进程</translation>
-        </message>
-        <message>
-            <source>State</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>Cut off from</source>
-            <translation>无法连通的节点</translation>
-        </message>
-        <message>
-            <source>Cut the line to %1</source>
-            <translation>切断与 %1 的连接</translation>
-        </message>
-        <message>
-            <source>Cluster</source>
-            <translation>集群</translation>
-        </message>
-        <message>
-            <source>drag across lines to cut them</source>
-            <translation>划过连线即可切断</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RunCanvas</name>
-        <message>
-            <source>%1 since %2</source>
-            <translation>%1（自 %2 起）</translation>
-        </message>
-        <message>
-            <source> on %1</source>
-            <translation>，在 %1 上</translation>
-        </message>
-        <message>
-            <source>attempt %L1</source>
-            <translation>第 %L1 次尝试</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n predecessor(s)</source>
-            <translation>
-                <numerusform>%n 个前驱</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n successor(s)</source>
-            <translation>
-                <numerusform>%n 个后继</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>There is no run yet.</source>
-            <translation>还没有运行结果。</translation>
-        </message>
-        <message>
-            <source>At %1</source>
-            <translation>%1 时</translation>
-        </message>
-        <message>
-            <source>%L1 running</source>
-            <translation>%L1 个运行中</translation>
-        </message>
-        <message>
-            <source>%L1 of %L2 done</source>
-            <translation>已完成 %L1/%L2</translation>
-        </message>
-        <message>
-            <source>%1 down</source>
-            <translation>%1 宕机</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n more node(s) down</source>
-            <translation>
-                <numerusform>另有 %n 个节点宕机</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Selected</source>
-            <translation>已选中</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RunChooser</name>
-        <message>
-            <source>Scheduler or run of pane %1</source>
-            <translation>窗格 %1 的调度器或运行</translation>
-        </message>
-        <message>
-            <source>A scheduler by family, one with parameters typed in, or a run of this sitting</source>
-            <translation>按类别选择调度器、键入带参数的调度器，或本次会话的一次运行</translation>
-        </message>
-        <message>
-            <source>Take pane %1 out</source>
-            <translation>移除窗格 %1</translation>
-        </message>
-        <message>
-            <source>runs of this sitting</source>
-            <translation>本次会话的运行</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RunPane</name>
-        <message>
-            <source>Details</source>
-            <translation>详情</translation>
-        </message>
-        <message>
-            <source>Show this run in the other views</source>
-            <translation>在其他视图中显示这次运行</translation>
-        </message>
-        <message>
-            <source>Processes and their messages over time</source>
-            <translation>各进程及其消息随时间的变化</translation>
-        </message>
-        <message>
-            <source>What will happen?</source>
-            <translation>结果会怎样？</translation>
-        </message>
-        <message>
-            <source>Your run</source>
-            <translation>你的运行</translation>
-        </message>
-        <message>
-            <source>Hidden until you have guessed.</source>
-            <translation>猜过之后才揭晓。</translation>
-        </message>
-        <message>
-            <source>Not measured yet.</source>
-            <translation>还没有实测。</translation>
-        </message>
-        <message>
-            <source>Measured on this computer.</source>
-            <translation>在这台电脑上实测。</translation>
-        </message>
-        <message>
-            <source>One of %1 runs. Their mean: %2</source>
-            <translation>%1 次运行中的一次。平均：%2</translation>
-        </message>
-        <message>
-            <source>One of %1 runs.</source>
-            <translation>%1 次运行中的一次。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RunTableModel</name>
-        <message>
-            <source>%1 %</source>
-            <translation>%1%</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::RunsPanel</name>
-        <message>
-            <source>Runs</source>
-            <translation>运行</translation>
-        </message>
-        <message>
-            <source>Run</source>
-            <translation>运行</translation>
-        </message>
-        <message>
-            <source>Name</source>
-            <translation>名称</translation>
-        </message>
-        <message>
-            <source>Makespan</source>
-            <translation>完工时间</translation>
-        </message>
-        <message>
-            <source>Pinned</source>
-            <translation>已固定</translation>
-        </message>
-        <message>
-            <source>Show this run</source>
-            <translation>显示这次运行</translation>
-        </message>
-        <message>
-            <source>Compare with it</source>
-            <translation>与它对比</translation>
-        </message>
-        <message>
-            <source>Name…</source>
-            <translation>命名…</translation>
-        </message>
-        <message>
-            <source>Pin or unpin</source>
-            <translation>固定或取消固定</translation>
-        </message>
-        <message>
-            <source>Name of run %1</source>
-            <translation>运行 %1 的名称</translation>
-        </message>
-        <message>
-            <source>A run with a name stays in the list.</source>
-            <translation>命名后的运行会一直留在列表中。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ScenarioPanel</name>
-        <message numerus="yes">
-            <source>%n task(s)</source>
-            <translation>
-                <numerusform>%n 个任务</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>showing %1 of %2</source>
-            <translation>共 %2 项，显示 %1 项</translation>
-        </message>
-        <message>
-            <source>at %1</source>
-            <translation>%1 时</translation>
-        </message>
-        <message>
-            <source>after %1</source>
-            <translation>%1 完成后</translation>
-        </message>
-        <message>
-            <source>scheduler %1</source>
-            <translation>调度器 %1</translation>
-        </message>
-        <message>
-            <source>lives on %1</source>
-            <translation>位于 %1</translation>
-        </message>
-        <message>
-            <source>if lost, all starts again</source>
-            <translation>宕机后全部重来</translation>
-        </message>
-        <message>
-            <source>takeover after %1</source>
-            <translation>%1 后故障切换</translation>
-        </message>
-        <message>
-            <source>%1 a decision</source>
-            <translation>每次决策 %1</translation>
-        </message>
-        <message>
-            <source>%1 an order</source>
-            <translation>每条指令 %1</translation>
-        </message>
-        <message>
-            <source>%1 a report</source>
-            <translation>每次汇报 %1</translation>
-        </message>
-        <message>
-            <source>%1 before a task</source>
-            <translation>任务启动 %1</translation>
-        </message>
-        <message>
-            <source>%1 before a transfer</source>
-            <translation>传输启动 %1</translation>
-        </message>
-        <message>
-            <source>second attempts at ×%1</source>
-            <translation>用时达 %1 倍时启动备份任务</translation>
-        </message>
-        <message>
-            <source>A task that has run %1 times as long as expected gets a backup copy; the first to finish wins.</source>
-            <translation>任务用时达到预计的 %1 倍时启动备份任务，以先完成的为准。</translation>
-        </message>
-        <message>
-            <source>submitted at %1</source>
-            <translation>%1 时提交</translation>
-        </message>
-        <message>
-            <source>priority %1</source>
-            <translation>优先级 %1</translation>
-        </message>
-        <message numerus="yes">
-            <source>at most %n core(s)</source>
-            <translation>
-                <numerusform>最多 %n 个核心</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Scenario</source>
-            <translation>场景</translation>
-        </message>
-        <message>
-            <source>Double-click to edit</source>
-            <translation>双击即可编辑</translation>
-        </message>
-        <message>
-            <source>Workload</source>
-            <translation>工作负载</translation>
-        </message>
-        <message>
-            <source>Cluster</source>
-            <translation>集群</translation>
-        </message>
-        <message>
-            <source>Policy</source>
-            <translation>策略</translation>
-        </message>
-        <message>
-            <source>Failures</source>
-            <translation>故障</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n edge(s)</source>
-            <translation>
-                <numerusform>%n 条边</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n 个节点</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n core(s)</source>
-            <translation>
-                <numerusform>%n 个核心</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>fair shares</source>
-            <translation>公平共享</translation>
-        </message>
-        <message>
-            <source>cores in list order</source>
-            <translation>按列表顺序分配核心</translation>
-        </message>
-        <message>
-            <source>How workloads of equal priority share free cores. A greater priority always goes first.</source>
-            <translation>优先级相同的工作负载如何分配空闲核心。优先级高的总是先得。</translation>
-        </message>
-        <message>
-            <source>network %1</source>
-            <translation>网络 %1</translation>
-        </message>
-        <message>
-            <source>compute model %1</source>
-            <translation>计算模型 %1</translation>
-        </message>
-        <message>
-            <source>seed %1</source>
-            <translation>种子 %1</translation>
-        </message>
-        <message>
-            <source>none</source>
-            <translation>无</translation>
-        </message>
-        <message>
-            <source>Right-click a node in the cluster to crash it at the cursor's time.</source>
-            <translation>右键单击集群中的节点，可使它在光标所在时刻崩溃。</translation>
-        </message>
-        <message>
-            <source>%1 down %2</source>
-            <translation>%1 宕机 %2</translation>
-        </message>
-        <message>
-            <source>%1 ×%2 slower from %3</source>
-            <translation>%1 自 %3 起速度降为 1/%2</translation>
-        </message>
-        <message>
-            <source>every node</source>
-            <translation>每个节点</translation>
-        </message>
-        <message>
-            <source>%1 fails every %2 on average</source>
-            <translation>%1 平均每 %2 故障一次</translation>
-        </message>
-        <message>
-            <source>%1 of messages lost</source>
-            <translation>%1 的消息丢失</translation>
-        </message>
-        <message>
-            <source>messages disturbed</source>
-            <translation>消息受到干扰</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ScheduleCanvas</name>
-        <message>
-            <source>Timeline</source>
-            <translation>时间线</translation>
-        </message>
-        <message>
-            <source>One row for each node, one lane for each core, one bar for each attempt of a task</source>
-            <translation>每行是一个节点，每个核心占一个槽位，每个色块是任务的一次尝试</translation>
-        </message>
-        <message>
-            <source>What each node does, and when, appears here once a run has begun.</source>
-            <translation>运行开始后，这里显示每个节点在何时做什么。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::SchedulerCatalogue</name>
-        <message>
-            <source>No scheduler matches.</source>
-            <translation>没有符合的调度器。</translation>
-        </message>
-        <message>
-            <source>Search by name, idea or author</source>
-            <translation>按名称、思路或作者搜索</translation>
-        </message>
-        <message>
-            <source>Schedulers</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>Scheduler</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>Description</source>
-            <translation>说明</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::SchedulerCombo</name>
-        <message>
-            <source>A script …</source>
-            <translation>脚本…</translation>
-        </message>
-        <message>
-            <source>Open a scheduler's script</source>
-            <translation>打开调度器脚本</translation>
-        </message>
-        <message>
-            <source>Lua scripts (*.lua)</source>
-            <translation>Lua 脚本 (*.lua)</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::SchedulerPage</name>
-        <message>
-            <source>Built in</source>
-            <translation>内置</translation>
-        </message>
-        <message>
-            <source>Your own, in Lua</source>
-            <translation>用 Lua 自己写</translation>
-        </message>
-        <message>
-            <source>Scheduler</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>How to write a scheduler…</source>
-            <translation>如何编写调度器…</translation>
-        </message>
-        <message>
-            <source>Which is best here?</source>
-            <translation>这里哪个最好？</translation>
-        </message>
-        <message>
-            <source>Workload</source>
-            <translation>工作负载</translation>
-        </message>
-        <message>
-            <source>As text</source>
-            <translation>文本形式</translation>
-        </message>
-        <message>
-            <source>Conditions</source>
-            <translation>运行条件</translation>
-        </message>
-        <message>
-            <source>All workloads</source>
-            <translation>所有工作负载</translation>
-        </message>
-        <message>
-            <source>The workloads have different schedulers. Choose a workload above, or one scheduler for all.</source>
-            <translation>各工作负载的调度器不同。请在上方选一个工作负载，或为它们选同一个调度器。</translation>
-        </message>
-        <message>
-            <source>The scenario runs this script.</source>
-            <translation>场景用这个脚本调度。</translation>
-        </message>
-        <message>
-            <source>There is no such scheduler.</source>
-            <translation>没有这个调度器。</translation>
-        </message>
-        <message>
-            <source>Source: %1</source>
-            <translation>出处：%1</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ScriptFile</name>
-        <message>
-            <source>%1 cannot be read: %2</source>
-            <translation>无法读取 %1：%2</translation>
-        </message>
-        <message>
-            <source>%1 is longer than a script may be (1 MB).</source>
-            <translation>%1 超过脚本允许的长度（1 MB）。</translation>
-        </message>
-        <message>
-            <source>%1 is not a text in UTF-8.</source>
-            <translation>%1 不是 UTF-8 文本。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ScriptPanel</name>
-        <message>
-            <source>&amp;Open…</source>
-            <translation>打开(&amp;O)…</translation>
-        </message>
-        <message>
-            <source>Save and &amp;run</source>
-            <translation>保存并运行(&amp;R)</translation>
-        </message>
-        <message>
-            <source>Save &amp;as…</source>
-            <translation>另存为(&amp;A)…</translation>
-        </message>
-        <message>
-            <source>&amp;Go there</source>
-            <translation>转到该行(&amp;G)</translation>
-        </message>
-        <message>
-            <source>The scheduler's script</source>
-            <translation>调度器的脚本</translation>
-        </message>
-        <message>
-            <source>Lua. Ctrl+S saves and runs it, Ctrl+Tab leaves the editor.</source>
-            <translation>Lua。Ctrl+S 保存并运行，Ctrl+Tab 离开编辑器。</translation>
-        </message>
-        <message>
-            <source>A scheduler is a page of Lua: react(ready) places tasks while the run goes on, plan() places all of them before.
+    </message>
+    <message>
+        <source>%L1 %2</source>
+        <extracomment>A number of tasks and their state: &quot;28 done&quot;</extracomment>
+        <translation>%L1 个%2</translation>
+    </message>
+    <message>
+        <source>%L1 of them again</source>
+        <translation>其中 %L1 个重做</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 done</source>
+        <translation>已完成 %L1/%L2</translation>
+    </message>
+</context>
+<context>
+    <name>loom::GuessForm</name>
+    <message>
+        <source>How sure?</source>
+        <translation>有多大把握？</translation>
+    </message>
+    <message>
+        <source>Clear all hands and start again…</source>
+        <translation>清除所有举手记录，从头开始…</translation>
+    </message>
+    <message>
+        <source>That is right. Now watch it happen.</source>
+        <translation>猜对了。来看看它是怎么发生的。</translation>
+    </message>
+    <message>
+        <source>Not yet. Try another number, or see what happens.</source>
+        <translation>还不对。换个数再试，或者直接揭晓。</translation>
+    </message>
+    <message>
+        <source>Your guess</source>
+        <translation>你猜是多少</translation>
+    </message>
+    <message>
+        <source>Am I close?</source>
+        <translation>接近了吗？</translation>
+    </message>
+    <message>
+        <source>Not at all</source>
+        <translation>没把握</translation>
+    </message>
+    <message>
+        <source>Fairly</source>
+        <translation>有一些</translation>
+    </message>
+    <message>
+        <source>Very</source>
+        <translation>很有把握</translation>
+    </message>
+    <message>
+        <source>In class: count hands (F4)</source>
+        <translation>课堂上：统计举手（F4）</translation>
+    </message>
+    <message>
+        <source>One less</source>
+        <translation>减一人</translation>
+    </message>
+    <message>
+        <source>Enter counts a hand; “12 x 5” counts five for 12.</source>
+        <translation>按 Enter 记一人；“12 x 5”表示五人猜 12。</translation>
+    </message>
+    <message>
+        <source>Each press of 1 to %1 counts a hand.</source>
+        <translation>按 1 到 %1，每按一次记一人。</translation>
+    </message>
+    <message>
+        <source>Backspace takes one back. So far: %1.</source>
+        <translation>按 Backspace 撤回一人。已记 %1 人。</translation>
+    </message>
+    <message>
+        <source>Type a number, such as %1.</source>
+        <translation>请输入一个数，例如 %1。</translation>
+    </message>
+    <message>
+        <source>Choose an answer first.</source>
+        <translation>先选一个答案。</translation>
+    </message>
+    <message>
+        <source>Say how sure you are (F3), or press again to go on without.</source>
+        <translation>选一下有多大把握（F3）；不想选就再按一次。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::HeatMap</name>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ImageWall</name>
+    <message>
+        <source>taken for %1</source>
+        <translation>认成了 %1</translation>
+    </message>
+    <message>
+        <source>really %1</source>
+        <translation>其实是 %1</translation>
+    </message>
+    <message>
+        <source>The first %1 wrong ones</source>
+        <translation>最先认错的 %1 张</translation>
+    </message>
+    <message>
+        <source>The wrong ones</source>
+        <translation>认错的图像</translation>
+    </message>
+    <message>
+        <source>The latest, with their answers</source>
+        <translation>最新的图像及识别结果</translation>
+    </message>
+    <message>
+        <source>No image recognised yet</source>
+        <translation>还没有识别任何图像</translation>
+    </message>
+    <message>
+        <source>%1 classified</source>
+        <translation>已分类 %1 张</translation>
+    </message>
+    <message>
+        <source>%1 right, %2 wrong</source>
+        <translation>认对 %1 张，认错 %2 张</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>图像</translation>
+    </message>
+    <message>
+        <source>Taken for</source>
+        <translation>识别结果</translation>
+    </message>
+    <message>
+        <source>True class</source>
+        <translation>真实类别</translation>
+    </message>
+    <message>
+        <source>Confidence</source>
+        <translation>置信度</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ImportDialog</name>
+    <message>
+        <source>Import report</source>
+        <translation>导入报告</translation>
+    </message>
+    <message>
+        <source>What was read, assumed and dropped</source>
+        <translation>读取、假设和舍弃的内容</translation>
+    </message>
+    <message>
+        <source>In place of what the file leaves out</source>
+        <translation>文件没有写明的内容按以下设置补上</translation>
+    </message>
+    <message>
+        <source>Co&amp;py the report</source>
+        <translation>复制报告(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Stop reading</source>
+        <translation>停止读取</translation>
+    </message>
+    <message>
+        <source>Read again with &amp;these</source>
+        <translation>按这些设置重新读取(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>The workload of this scenario does not stand in a file of its own: nothing was imported.</source>
+        <translation>这个场景的工作负载就写在场景文件里，没有导入别的文件。</translation>
+    </message>
+    <message>
+        <source>The tasks of this scenario come from several sources. Warnings about their files stand in the Scenario panel; open a file by itself for its report.</source>
+        <translation>这个场景的任务有多个来源。各文件的警告列在“场景”面板中；单独打开一个文件，可以查看它的导入报告。</translation>
+    </message>
+    <message>
+        <source>Reading the file …</source>
+        <translation>正在读取文件…</translation>
+    </message>
+</context>
+<context>
+    <name>loom::InputWatch</name>
+    <message>
+        <source>%1 has changed and cannot be used, so the results are out of date: %2</source>
+        <translation>%1 已更改且无法使用，因此结果已过时：%2</translation>
+    </message>
+    <message>
+        <source>changes in %1</source>
+        <translation>%1 中的更改</translation>
+    </message>
+    <message>
+        <source>%1 has changed and was read again.</source>
+        <translation>%1 已更改，已重新读取。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::InspectorPanel</name>
+    <message>
+        <source>began at %1, took %2</source>
+        <translation>始于 %1，用时 %2</translation>
+    </message>
+    <message>
+        <source>began at %1, took %2, on %3</source>
+        <translation>始于 %1，用时 %2，在 %3 上</translation>
+    </message>
+    <message>
+        <source>Selected task</source>
+        <translation>选中的任务</translation>
+    </message>
+    <message>
+        <source>Selected node</source>
+        <translation>选中的节点</translation>
+    </message>
+    <message>
+        <source>Selected link</source>
+        <translation>选中的链路</translation>
+    </message>
+    <message>
+        <source>Selected transfer</source>
+        <translation>选中的传输</translation>
+    </message>
+    <message>
+        <source>This run</source>
+        <translation>本次运行</translation>
+    </message>
+    <message>
+        <source>Nothing is open yet.</source>
+        <translation>尚未打开任何内容。</translation>
+    </message>
+    <message>
+        <source>First wait</source>
+        <translation>开始前等待</translation>
+    </message>
+    <message>
+        <source>Response time</source>
+        <translation>周转时间</translation>
+    </message>
+    <message>
+        <source>Core time</source>
+        <translation>核心时间</translation>
+    </message>
+    <message>
+        <source>showing %1 of %2 workloads</source>
+        <translation>共 %2 个工作负载，显示 %1 个</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Scheduler</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类别</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>起始时刻</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>尝试次数</translation>
+    </message>
+    <message>
+        <source>Work</source>
+        <translation>计算量</translation>
+    </message>
+    <message>
+        <source>Cores</source>
+        <translation>核心</translation>
+    </message>
+    <message>
+        <source>Parts</source>
+        <translation>份数</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>内存</translation>
+    </message>
+    <message>
+        <source>Recorded</source>
+        <translation>记录</translation>
+    </message>
+    <message>
+        <source>Inputs</source>
+        <translation>输入</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n task(s)</source>
+        <translation>
+            <numerusform>%n 个任务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Outputs</source>
+        <translation>输出</translation>
+    </message>
+    <message>
+        <source>up</source>
+        <translation>在线</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>速度</translation>
+    </message>
+    <message>
+        <source> a core</source>
+        <translation>/核心</translation>
+    </message>
+    <message>
+        <source>%1, shared by tasks that ask for %2; at most %3 at once</source>
+        <translation>%1 个，由共需 %2 个核心的任务共享；同时最多 %3 个</translation>
+    </message>
+    <message>
+        <source>%1 of %2 busy</source>
+        <translation>共 %2 个，%1 个忙碌</translation>
+    </message>
+    <message>
+        <source>Waiting here</source>
+        <translation>在此等待</translation>
+    </message>
+    <message>
+        <source>Done here</source>
+        <translation>在此完成</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>标签</translation>
+    </message>
+    <message>
+        <source>Received</source>
+        <translation>已接收</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>已发送</translation>
+    </message>
+    <message>
+        <source>Utilisation</source>
+        <translation>利用率</translation>
+    </message>
+    <message>
+        <source>%1 % over the run</source>
+        <translation>全程 %1%</translation>
+    </message>
+    <message>
+        <source>Crash %1 at %2</source>
+        <translation>在 %2 使 %1 崩溃</translation>
+    </message>
+    <message>
+        <source>Running …</source>
+        <translation>运行中…</translation>
+    </message>
+    <message>
+        <source>This run has no tasks.</source>
+        <translation>本次运行没有任务。</translation>
+    </message>
+    <message>
+        <source>Scheduler down</source>
+        <translation>调度器宕机</translation>
+    </message>
+    <message>
+        <source>Makespan</source>
+        <translation>完工时间</translation>
+    </message>
+    <message>
+        <source>Planned</source>
+        <translation>预计完工时间</translation>
+    </message>
+    <message>
+        <source>Mean response</source>
+        <translation>平均周转时间</translation>
+    </message>
+    <message>
+        <source>p99 response</source>
+        <translation>p99 周转时间</translation>
+    </message>
+    <message>
+        <source>Lower bound</source>
+        <translation>下界</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>Moved</source>
+        <translation>传输量</translation>
+    </message>
+    <message>
+        <source>Failed attempts</source>
+        <translation>失败的尝试</translation>
+    </message>
+    <message>
+        <source>Stopped attempts</source>
+        <translation>被停止的尝试</translation>
+    </message>
+    <message>
+        <source>%1, %2 of core time</source>
+        <translation>%1 次，核心时间 %2</translation>
+    </message>
+    <message>
+        <source>Saved states</source>
+        <translation>保存状态</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>恢复状态</translation>
+    </message>
+    <message>
+        <source>Lost messages</source>
+        <translation>丢失的消息</translation>
+    </message>
+    <message>
+        <source>Click a task to see why it runs where it does.</source>
+        <translation>点击任务，查看它为什么在那里运行。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::LawsModel</name>
+    <message>
+        <source>Law</source>
+        <translation>定律</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>What it leaves out</source>
+        <translation>它忽略了什么</translation>
+    </message>
+</context>
+<context>
+    <name>loom::LawsPanel</name>
+    <message>
+        <source>Closed forms</source>
+        <translation>闭式公式</translation>
+    </message>
+    <message>
+        <source>For the stated work on the scenario&apos;s cluster.</source>
+        <translation>针对场景中的集群和给定的计算量。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::LessonColumn</name>
+    <message>
+        <source>Read on ↓</source>
+        <translation>往下读 ↓</translation>
+    </message>
+    <message>
+        <source>▶ Play</source>
+        <translation>▶ 播放</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>演示给我看</translation>
+    </message>
+    <message>
+        <source>A hint</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>‹ Back</source>
+        <translation>‹ 上一步</translation>
+    </message>
+    <message>
+        <source>Text of the lesson</source>
+        <translation>课文</translation>
+    </message>
+    <message>
+        <source>Lesson %1 · %2</source>
+        <translation>第 %1 课 · %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>▶ Show what happens</source>
+        <translation>▶ 揭晓</translation>
+    </message>
+    <message>
+        <source>Guess first</source>
+        <translation>先猜一猜</translation>
+    </message>
+    <message>
+        <source>Finish</source>
+        <translation>结束本课</translation>
+    </message>
+    <message>
+        <source>Next ›</source>
+        <translation>下一步 ›</translation>
+    </message>
+</context>
+<context>
+    <name>loom::LessonDialog</name>
+    <message>
+        <source>Write your own scheduler</source>
+        <translation>编写自己的调度器</translation>
+    </message>
+    <message>
+        <source>A scheduler is a page of Lua: &lt;code&gt;plan()&lt;/code&gt; places all tasks before the run, &lt;code&gt;react(ready)&lt;/code&gt; places ready ones while it goes on. The example runs under &lt;code&gt;heft.lua&lt;/code&gt;, which is HEFT in twenty lines.</source>
+        <translation>调度器就是一页 Lua：&lt;code&gt;plan()&lt;/code&gt; 在运行前分配所有任务，&lt;code&gt;react(ready)&lt;/code&gt; 在运行中分配就绪的任务。示例使用 &lt;code&gt;heft.lua&lt;/code&gt;，它用二十行写出 HEFT。</translation>
+    </message>
+    <message>
+        <source>Open the &amp;example</source>
+        <translation>打开示例(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Start from a copy and change it: another priority, such as the number of children, or the node that &lt;i&gt;starts&lt;/i&gt; a task first. Ctrl+S in the editor saves it and runs the scenario under it.</source>
+        <translation>从副本开始修改：换一个优先级（例如后继的个数），或选择最早&lt;i&gt;开始&lt;/i&gt;任务的节点。在编辑器中按 Ctrl+S 保存并用它运行场景。</translation>
+    </message>
+    <message>
+        <source>A &amp;copy of heft.lua</source>
+        <translation>heft.lua 的副本(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&lt;code&gt;heft.lua&lt;/code&gt; makes the very plan of the built-in &lt;code&gt;heft&lt;/code&gt;. Where does yours part from it, and what did both compare there? N goes from one such decision to the next.</source>
+        <translation>&lt;code&gt;heft.lua&lt;/code&gt; 给出的调度方案与内置的 &lt;code&gt;heft&lt;/code&gt; 完全相同。你的脚本在哪里与它分歧，两者在那里各比较了什么？按 N 从一处分歧到下一处。</translation>
+    </message>
+    <message>
+        <source>&amp;Side by side with heft</source>
+        <translation>与 heft 并排(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Make a mistake on purpose, or a loop without an end: the run stops, the editor marks the line and says why, and the window stays as it is.</source>
+        <translation>故意写错，或写一个没有尽头的循环：运行停止，编辑器标出那一行并说明原因，窗口保持原样。</translation>
+    </message>
+    <message>
+        <source>What a script may call</source>
+        <translation>脚本可以调用什么</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>what the workload says of a task</source>
+        <translation>工作负载对任务的描述</translation>
+    </message>
+    <message>
+        <source>where, with whom and how it runs</source>
+        <translation>它在哪里、与谁一起、如何运行</translation>
+    </message>
+    <message>
+        <source>lists</source>
+        <translation>列表</translation>
+    </message>
+    <message>
+        <source>all tasks, largest key first, parents before children</source>
+        <translation>所有任务，键最大者在前，前驱先于后继</translation>
+    </message>
+    <message>
+        <source>as keys: each task&apos;s longest way to the end, in seconds</source>
+        <translation>可作键：每个任务到终点的最长路径，秒</translation>
+    </message>
+    <message>
+        <source>the nodes as they are now</source>
+        <translation>节点当前的状态</translation>
+    </message>
+    <message>
+        <source>cores it may still take beside other workloads</source>
+        <translation>与其他工作负载并存时还能占用的核心数</translation>
+    </message>
+    <message>
+        <source>seconds; math.huge where it is impossible</source>
+        <translation>秒；不可能时为 math.huge</translation>
+    </message>
+    <message>
+        <source>bytes; whether it is there; bytes and seconds to fetch</source>
+        <translation>字节；是否在那里；获取所需的字节与秒</translation>
+    </message>
+    <message>
+        <source>in plan(): start and finish, data ready, placing</source>
+        <translation>在 plan() 中：开始与完成、数据就绪、分配任务</translation>
+    </message>
+    <message>
+        <source>in react()</source>
+        <translation>在 react() 中</translation>
+    </message>
+    <message>
+        <source>the nodes where it can be placed, and when it would start and end there</source>
+        <translation>可以把任务分配到哪些节点，以及在那里何时开始、何时结束</translation>
+    </message>
+    <message>
+        <source>optional: tasks were added; the node for a backup copy</source>
+        <translation>可选：有任务加入时调用；为备份任务选节点</translation>
+    </message>
+    <message>
+        <source>append only; keys to show; what Why here? says</source>
+        <translation>只在末尾追加；要显示的键；“为何在此？”所说的内容</translation>
+    </message>
+    <message>
+        <source>Tasks, nodes and data are the numbers 1 to n. There are the libraries base, math, string and table; random numbers come from the scenario&apos;s seed. Limits: 256 MB, 4 G instructions a plan, 200 M a reaction.</source>
+        <translation>任务、节点与数据是 1 到 n 的数。可用的库有 base、math、string 与 table；随机数来自场景的种子。限制：256 MB，每次 plan() 40 亿条指令，每次 react() 2 亿条。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::LessonPage</name>
+    <message>
+        <source>Open lesson…</source>
+        <translation>打开课程…</translation>
+    </message>
+    <message>
+        <source>All lessons</source>
+        <translation>全部课程</translation>
+    </message>
+    <message>
+        <source>Go on</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Go back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>Show the answer, play, or go on</source>
+        <translation>揭晓、播放或继续</translation>
+    </message>
+    <message>
+        <source>A hint</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>How sure?</source>
+        <translation>有多大把握？</translation>
+    </message>
+    <message>
+        <source>Count hands</source>
+        <translation>统计举手</translation>
+    </message>
+    <message>
+        <source>Take back a hand or a change</source>
+        <translation>撤回一次举手或改动</translation>
+    </message>
+    <message>
+        <source>Redo the change</source>
+        <translation>重做改动</translation>
+    </message>
+    <message>
+        <source>Play or pause</source>
+        <translation>播放或暂停</translation>
+    </message>
+    <message>
+        <source>To the start</source>
+        <translation>回到开头</translation>
+    </message>
+    <message>
+        <source>To the end</source>
+        <translation>跳到结尾</translation>
+    </message>
+    <message>
+        <source>Event back</source>
+        <translation>上一个事件</translation>
+    </message>
+    <message>
+        <source>Event forward</source>
+        <translation>下一个事件</translation>
+    </message>
+    <message>
+        <source>To a time</source>
+        <translation>跳到某一时刻</translation>
+    </message>
+    <message>
+        <source>No lesson is open.</source>
+        <translation>还没有打开课程。</translation>
+    </message>
+    <message>
+        <source>This lesson cannot be played. It opens as soon as its file is mended.</source>
+        <translation>这一课无法播放。文件改好后会自动打开。</translation>
+    </message>
+    <message>
+        <source>Opening the lesson…</source>
+        <translation>正在打开课程…</translation>
+    </message>
+    <message>
+        <source>Enter shows the answer</source>
+        <translation>Enter 揭晓</translation>
+    </message>
+    <message>
+        <source>Space shows the answer</source>
+        <translation>空格键揭晓</translation>
+    </message>
+    <message>
+        <source>Space goes on</source>
+        <translation>空格键继续</translation>
+    </message>
+    <message>
+        <source>Space plays or pauses</source>
+        <translation>空格键播放或暂停</translation>
+    </message>
+    <message>
+        <source>F11 fills the screen</source>
+        <translation>F11 全屏</translation>
+    </message>
+    <message>
+        <source>Esc leaves the lesson</source>
+        <translation>Esc 退出本课</translation>
+    </message>
+</context>
+<context>
+    <name>loom::LessonPlayer</name>
+    <message>
+        <source>The run cannot be changed at this point of the lesson.</source>
+        <translation>课程的这一步不能改动运行。</translation>
+    </message>
+    <message>
+        <source>%1 has no step %2; its last is %3.</source>
+        <translation>%1 没有第 %2 步，最后一步是第 %3 步。</translation>
+    </message>
+    <message>
+        <source>your changes</source>
+        <translation>你的改动</translation>
+    </message>
+    <message>
+        <source>the solution</source>
+        <translation>解法</translation>
+    </message>
+</context>
+<context>
+    <name>loom::LessonProgress</name>
+    <message>
+        <source>Your progress is not kept after closing: %1</source>
+        <translation>关闭程序后无法保留你的进度：%1</translation>
+    </message>
+</context>
+<context>
+    <name>loom::LogModel</name>
+    <message>
+        <source>since term %1</source>
+        <translation>自第 %1 任期</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>not committed</source>
+        <translation>未提交</translation>
+    </message>
+    <message>
+        <source>entry %1</source>
+        <translation>条目 %1</translation>
+    </message>
+</context>
+<context>
+    <name>loom::LogPanel</name>
+    <message>
+        <source>Filter: task, node or event</source>
+        <translation>筛选：任务、节点或事件</translation>
+    </message>
+    <message>
+        <source>Filter of the event log</source>
+        <translation>事件日志筛选</translation>
+    </message>
+    <message>
+        <source>Event log</source>
+        <translation>事件日志</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>共 %2 项，显示 %1 项</translation>
+    </message>
+    <message>
+        <source>%1 …</source>
+        <translation>%1…</translation>
+    </message>
+</context>
+<context>
+    <name>loom::MainWindow</name>
+    <message>
+        <source>Close the message</source>
+        <translation>关闭提示</translation>
+    </message>
+    <message>
+        <source>The translation for %1 is not there.</source>
+        <translation>缺少 %1 的翻译。</translation>
+    </message>
+    <message>
+        <source>No figure is in sight.</source>
+        <translation>当前页面上没有插图。</translation>
+    </message>
+    <message>
+        <source>Copied the figure “%1”.</source>
+        <translation>已复制插图“%1”。</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>键盘快捷键</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>按键</translation>
+    </message>
+    <message>
+        <source>On the canvas</source>
+        <translation>在画布上</translation>
+    </message>
+    <message>
+        <source>Zoom and pan</source>
+        <translation>缩放与平移</translation>
+    </message>
+    <message>
+        <source>Predecessor, successor</source>
+        <translation>前驱、后继</translation>
+    </message>
+    <message>
+        <source>Walk the graph</source>
+        <translation>在图中移动</translation>
+    </message>
+    <message>
+        <source>Previous and next item, open it, go back</source>
+        <translation>上一项、下一项、打开、返回</translation>
+    </message>
+    <message>
+        <source>Show as a table</source>
+        <translation>以表格显示</translation>
+    </message>
+    <message>
+        <source>Its menu, with more keys</source>
+        <translation>打开菜单（内有更多快捷键）</translation>
+    </message>
+    <message>
+        <source>Begin and end an interval</source>
+        <translation>设定时段的起点和终点</translation>
+    </message>
+    <message>
+        <source>Add, connect, copy, delete</source>
+        <translation>添加、连接、复制、删除</translation>
+    </message>
+    <message>
+        <source>In the script&apos;s editor</source>
+        <translation>在脚本编辑器中</translation>
+    </message>
+    <message>
+        <source>Save and run</source>
+        <translation>保存并运行</translation>
+    </message>
+    <message>
+        <source>About Clusterloom</source>
+        <translation>关于 Clusterloom</translation>
+    </message>
+    <message>
+        <source>One scenario, three answers: the formula, a simulation of the cluster, and a real run on this machine&apos;s threads.&lt;br&gt;&lt;br&gt;Free software under the GNU General Public License, version 3 or later.</source>
+        <translation>一个场景，三个答案：公式、集群仿真，以及在本机线程上的实际运行。&lt;br&gt;&lt;br&gt;本软件是自由软件，遵循 GNU 通用公共许可证第 3 版或更高版本。</translation>
+    </message>
+    <message>
+        <source>Open lesson</source>
+        <translation>打开课程</translation>
+    </message>
+    <message>
+        <source>Lessons (*.md)</source>
+        <translation>课程 (*.md)</translation>
+    </message>
+    <message>
+        <source>&amp;Lesson</source>
+        <translation>课程(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;All lessons</source>
+        <translation>全部课程(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Back to the lesson</source>
+        <translation>回到本课(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Keys</source>
+        <translation>按键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Save my answers…</source>
+        <translation>保存我的答案(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Start a&amp;gain…</source>
+        <translation>重新开始(&amp;G)…</translation>
+    </message>
+    <message>
+        <source>Open a &amp;copy of the run</source>
+        <translation>打开这次运行的副本(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Page with solutions</source>
+        <translation>带答案的页面</translation>
+    </message>
+    <message>
+        <source>The page shows the answers to questions that you have not guessed yet. Write it anyway?</source>
+        <translation>页面里有你还没猜过的题目的答案。仍要生成吗？</translation>
+    </message>
+    <message>
+        <source>Page to &amp;print: questions only…</source>
+        <translation>打印用页面：只有题目(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Page to print: with s&amp;olutions…</source>
+        <translation>打印用页面：附答案(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>&amp;Export for a browser…</source>
+        <translation>导出为网页(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>&amp;Leave the lesson</source>
+        <translation>退出本课(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Lesson: %1</source>
+        <translation>课程：%1</translation>
+    </message>
+    <message>
+        <source>Start again</source>
+        <translation>重新开始</translation>
+    </message>
+    <message>
+        <source>Your guesses in this lesson will be forgotten. Start again?</source>
+        <translation>你在这一课猜过的答案都会清除。要重新开始吗？</translation>
+    </message>
+    <message>
+        <source>Guess first: a copy would show the answer.</source>
+        <translation>先猜一猜：打开副本就看到答案了。</translation>
+    </message>
+    <message>
+        <source>This is a copy. Lesson › Back to the lesson goes on where you were.</source>
+        <translation>这是副本。选择“课程 › 回到本课”可以接着学。</translation>
+    </message>
+    <message>
+        <source>Save my answers</source>
+        <translation>保存我的答案</translation>
+    </message>
+    <message>
+        <source>Your name, for your teacher. Nothing is sent anywhere.</source>
+        <translation>填上你的名字，方便老师辨认。程序不会发送任何内容。</translation>
+    </message>
+    <message>
+        <source>Save as</source>
+        <translation>另存为</translation>
+    </message>
+    <message>
+        <source>Saved as %1.</source>
+        <translation>已保存为 %1。</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>文件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Open…</source>
+        <translation>打开(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Open &amp;platform…</source>
+        <translation>打开平台(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Open &amp;lesson…</source>
+        <translation>打开课程(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Open &amp;recent</source>
+        <translation>最近打开(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Examples</source>
+        <translation>示例(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Unsaved work of before…</source>
+        <translation>上次未保存的工作(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>&amp;Import report…</source>
+        <translation>导入报告(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>&amp;Save scenario</source>
+        <translation>保存场景(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Save scenario &amp;as…</source>
+        <translation>场景另存为(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation>导出(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>Copy the &amp;figure</source>
+        <translation>复制插图(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>退出(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>&amp;Edit</source>
+        <translation>编辑(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>撤销(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Redo</source>
+        <translation>重做(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Paste tasks from a spreadsheet</source>
+        <translation>从电子表格粘贴任务(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Find a command, task or node…</source>
+        <translation>查找命令、任务或节点(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>&amp;Next seed</source>
+        <translation>下一个种子(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>视图(&amp;V)</translation>
+    </message>
+    <message>
+        <source>In %1</source>
+        <translation>“%1”中的视图</translation>
+    </message>
+    <message>
+        <source>Next &amp;pane</source>
+        <translation>下一个窗格(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Previous p&amp;ane</source>
+        <translation>上一个窗格(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Reset layout</source>
+        <translation>重置布局(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Less &amp;motion</source>
+        <translation>减少动画(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;Dark theme</source>
+        <translation>深色主题(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Language</source>
+        <translation>语言(&amp;L)</translation>
+    </message>
+    <message>
+        <source>F&amp;ull screen</source>
+        <translation>全屏(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Si&amp;ze of everything</source>
+        <translation>全部内容的大小(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>帮助(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Write your own scheduler…</source>
+        <translation>编写自己的调度器(&amp;W)…</translation>
+    </message>
+    <message>
+        <source>&amp;Keyboard shortcuts</source>
+        <translation>键盘快捷键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;About Clusterloom</source>
+        <translation>关于 Clusterloom(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Import report…</source>
+        <translation>导入报告…</translation>
+    </message>
+    <message>
+        <source>Workflow or cluster?</source>
+        <translation>工作流还是集群？</translation>
+    </message>
+    <message>
+        <source>%1 holds a workflow and the machines it ran on. Which do you want?</source>
+        <translation>%1 中既有工作流，也有运行它的机器。你要用哪一个？</translation>
+    </message>
+    <message>
+        <source>Open the workflow</source>
+        <translation>打开工作流</translation>
+    </message>
+    <message>
+        <source>Use the machines as the cluster</source>
+        <translation>把这些机器用作集群</translation>
+    </message>
+    <message>
+        <source>Not pasted, line %1</source>
+        <translation>未粘贴，第 %1 行</translation>
+    </message>
+    <message>
+        <source>Not pasted</source>
+        <translation>未粘贴</translation>
+    </message>
+    <message>
+        <source>paste tasks</source>
+        <translation>粘贴任务</translation>
+    </message>
+    <message>
+        <source>Open scenario, workload, saved run or platform</source>
+        <translation>打开场景、工作负载、运行记录或平台</translation>
+    </message>
+    <message>
+        <source>Open platform</source>
+        <translation>打开平台</translation>
+    </message>
+    <message>
+        <source>Nothing opened yet</source>
+        <translation>尚未打开过文件</translation>
+    </message>
+    <message>
+        <source>Discard unsaved work</source>
+        <translation>丢弃未保存的工作</translation>
+    </message>
+    <message>
+        <source>It cannot be brought back. Discard it?</source>
+        <translation>丢弃后无法恢复。确定要丢弃吗？</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run(s) could not be read.</source>
+        <translation>
+            <numerusform>有 %n 次运行无法读取。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Untitled</source>
+        <translation>未命名</translation>
+    </message>
+    <message>
+        <source>The program ended before “%1” was saved (%2).</source>
+        <translation>“%1”还没有保存，程序就结束了（%2）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run(s) are there too.</source>
+        <translation>
+            <numerusform>其中还有 %n 次运行。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>So is a script that was being written.</source>
+        <translation>还有一个正在编写的脚本。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more are waiting.</source>
+        <translation>
+            <numerusform>另有 %n 份等待处理。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>恢复(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Not now</source>
+        <translation>以后再说(&amp;N)</translation>
+    </message>
+    <message>
+        <source>It is offered again at the next start, and under File</source>
+        <translation>下次启动时会再次提示，也可以在“文件”菜单中找到</translation>
+    </message>
+    <message>
+        <source>D&amp;iscard…</source>
+        <translation>丢弃(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Nothing is left that was not saved.</source>
+        <translation>没有留下未保存的工作。</translation>
+    </message>
+    <message>
+        <source>The program cannot be started again.</source>
+        <translation>无法重新启动程序。</translation>
+    </message>
+    <message>
+        <source>%1 is write-protected.</source>
+        <translation>%1 受写保护。</translation>
+    </message>
+    <message>
+        <source>Save scenario</source>
+        <translation>保存场景</translation>
+    </message>
+    <message>
+        <source>Scenario (*.json)</source>
+        <translation>场景 (*.json)</translation>
+    </message>
+    <message>
+        <source>Unsaved changes</source>
+        <translation>未保存的更改</translation>
+    </message>
+    <message>
+        <source>%1 has changes that are not saved. Save them?</source>
+        <translation>%1 有未保存的更改。要保存吗？</translation>
+    </message>
+    <message>
+        <source>Lesson %1</source>
+        <translation>课程 %1</translation>
+    </message>
+    <message>
+        <source>Scheduler %1</source>
+        <translation>调度器 %1</translation>
+    </message>
+    <message>
+        <source>Run %1 · %2</source>
+        <translation>运行 %1 · %2</translation>
+    </message>
+    <message>
+        <source>&amp;Fit everything</source>
+        <translation>显示全部(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Select the &amp;busiest link</source>
+        <translation>选中最繁忙的链路(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Critical path</source>
+        <translation>关键路径(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Re&amp;corded run</source>
+        <translation>实际运行记录(&amp;C)</translation>
+    </message>
+    <message>
+        <source>The workload&apos;s file does not record what happened in reality.</source>
+        <translation>工作负载文件中没有实际运行记录。</translation>
+    </message>
+    <message>
+        <source>Colour tasks b&amp;y</source>
+        <translation>任务着色依据(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>&amp;State</source>
+        <translation>状态(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Kind of task</source>
+        <translation>任务类别(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Node it runs on</source>
+        <translation>所在节点(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Workload</source>
+        <translation>工作负载(&amp;W)</translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation>运行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Play or pause</source>
+        <translation>播放或暂停(&amp;P)</translation>
+    </message>
+    <message>
+        <source>S&amp;lower</source>
+        <translation>减速(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Fas&amp;ter</source>
+        <translation>加速(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Go</source>
+        <translation>跳转(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Set or remove a &amp;bookmark</source>
+        <translation>添加或删除书签(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Crash the selected node here</source>
+        <translation>在此使所选节点崩溃(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Crash or slow down a node…</source>
+        <translation>使节点崩溃或变慢…</translation>
+    </message>
+    <message>
+        <source>Move the last crash to the cursor</source>
+        <translation>把最后一次崩溃移到光标处</translation>
+    </message>
+    <message>
+        <source>C&amp;ompare</source>
+        <translation>对比(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Name the run on show…</source>
+        <translation>命名当前运行(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>P&amp;in the run on show</source>
+        <translation>固定当前运行(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Run for &amp;real on this machine</source>
+        <translation>在本机实际运行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>C&amp;ancel</source>
+        <translation>取消(&amp;A)</translation>
+    </message>
+    <message>
+        <source>To the &amp;start</source>
+        <translation>到开头(&amp;S)</translation>
+    </message>
+    <message>
+        <source>To the &amp;end</source>
+        <translation>到结尾(&amp;E)</translation>
+    </message>
+    <message>
+        <source>To a &amp;time</source>
+        <translation>到指定时刻(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Event &amp;back</source>
+        <translation>后退一个事件(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Event &amp;forward</source>
+        <translation>前进一个事件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Decision back</source>
+        <translation>后退一个决策</translation>
+    </message>
+    <message>
+        <source>Decision forward</source>
+        <translation>前进一个决策</translation>
+    </message>
+    <message>
+        <source>Failure back</source>
+        <translation>上一个故障</translation>
+    </message>
+    <message>
+        <source>Failure forward</source>
+        <translation>下一个故障</translation>
+    </message>
+    <message>
+        <source>Message back</source>
+        <translation>上一条消息</translation>
+    </message>
+    <message>
+        <source>Message forward</source>
+        <translation>下一条消息</translation>
+    </message>
+    <message>
+        <source>Change of state back</source>
+        <translation>上一次状态变化</translation>
+    </message>
+    <message>
+        <source>Change of state forward</source>
+        <translation>下一次状态变化</translation>
+    </message>
+    <message>
+        <source>Bookmark back</source>
+        <translation>上一个书签</translation>
+    </message>
+    <message>
+        <source>Bookmark forward</source>
+        <translation>下一个书签</translation>
+    </message>
+    <message>
+        <source>Schedulers &amp;side by side</source>
+        <translation>并排对比调度器(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Link the panes</source>
+        <translation>联动窗格(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Next divergent decision</source>
+        <translation>下一处分歧(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Previous divergent decision</source>
+        <translation>上一处分歧(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Ratios over many seeds</source>
+        <translation>多个种子的比值(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Worst instance for a scheduler…</source>
+        <translation>让调度器表现最差的算例(&amp;W)…</translation>
+    </message>
+    <message>
+        <source>Select a node first, or a task that is placed on one.</source>
+        <translation>请先选择一个节点，或一个已分配到节点的任务。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::NetworkSection</name>
+    <message>
+        <source>Transfers under way</source>
+        <translation>进行中的传输</translation>
+    </message>
+    <message>
+        <source>link</source>
+        <translation>链路</translation>
+    </message>
+    <message>
+        <source>Bandwidth</source>
+        <translation>带宽</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Load</source>
+        <translation>负载</translation>
+    </message>
+    <message>
+        <source>not modelled in a real run</source>
+        <translation>实际运行不含网络模型</translation>
+    </message>
+    <message>
+        <source>Bandwidth now</source>
+        <translation>当前带宽</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>已中断</translation>
+    </message>
+    <message>
+        <source>Load now</source>
+        <translation>当前负载</translation>
+    </message>
+    <message numerus="yes">
+        <source>and the way back of %n</source>
+        <translation>
+            <numerusform>另有 %n 个流的返程</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Flows now</source>
+        <translation>当前的流</translation>
+    </message>
+    <message>
+        <source>Bottleneck of</source>
+        <translation>限制了</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n flow(s)</source>
+        <translation>
+            <numerusform>%n 个流</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Mean over the run</source>
+        <translation>全程平均</translation>
+    </message>
+    <message>
+        <source>Peak</source>
+        <translation>峰值</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>Rate now</source>
+        <translation>当前速率</translation>
+    </message>
+    <message>
+        <source>none yet: it starts up</source>
+        <translation>尚无：正在启动</translation>
+    </message>
+    <message>
+        <source>Bottleneck</source>
+        <translation>瓶颈</translation>
+    </message>
+    <message>
+        <source>not under way</source>
+        <translation>不在传输</translation>
+    </message>
+    <message>
+        <source>Under way</source>
+        <translation>传输时段</translation>
+    </message>
+    <message>
+        <source>Start-up</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>Mean rate</source>
+        <translation>平均速率</translation>
+    </message>
+    <message>
+        <source>Way</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Rate over time</source>
+        <translation>速率随时间变化</translation>
+    </message>
+    <message>
+        <source>Load over time</source>
+        <translation>负载随时间变化</translation>
+    </message>
+    <message>
+        <source>sampled: %1 changes</source>
+        <translation>抽样：共 %1 次变化</translation>
+    </message>
+    <message>
+        <source>computing …</source>
+        <translation>正在计算…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n transfer(s) here now</source>
+        <translation>
+            <numerusform>此处当前有 %n 个传输</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the fastest %1 shown</source>
+        <translation>显示最快的 %1 个</translation>
+    </message>
+</context>
+<context>
+    <name>loom::NodeText</name>
+    <message>
+        <source>stores the workflow&apos;s inputs</source>
+        <translation>存放工作流的输入</translation>
+    </message>
+    <message>
+        <source>takes no tasks</source>
+        <translation>不接任务</translation>
+    </message>
+    <message>
+        <source>%L1 cores of %2</source>
+        <translation>%L1 个核心，%2</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>%L1 running, %L2 waiting, %L3 done</source>
+        <translation>%L1 个运行中，%L2 个等待，%L3 个已完成</translation>
+    </message>
+    <message>
+        <source>received %1, sent %2</source>
+        <translation>接收 %1，发送 %2</translation>
+    </message>
+    <message>
+        <source>busy</source>
+        <translation>忙碌</translation>
+    </message>
+    <message>
+        <source>free</source>
+        <translation>空闲</translation>
+    </message>
+</context>
+<context>
+    <name>loom::OpenColumn</name>
+    <message>
+        <source>or drop a file anywhere here</source>
+        <translation>或把文件拖到窗口任意位置</translation>
+    </message>
+    <message>
+        <source>Opening never changes your file.</source>
+        <translation>打开文件不会改动它。</translation>
+    </message>
+    <message>
+        <source>No cluster file? Draw one ›</source>
+        <translation>没有集群文件？画一个 ›</translation>
+    </message>
+    <message>
+        <source>Open your own</source>
+        <translation>打开你的文件</translation>
+    </message>
+    <message>
+        <source>Workflow or scenario…</source>
+        <translation>工作流或场景…</translation>
+    </message>
+    <message>
+        <source>WfFormat, DAX, DOT, STG, saved runs</source>
+        <translation>WfFormat、DAX、DOT、STG、运行记录</translation>
+    </message>
+    <message>
+        <source>Job log…</source>
+        <translation>作业日志…</translation>
+    </message>
+    <message>
+        <source>Spark, Dask, SWF, Alibaba, Chrome trace</source>
+        <translation>Spark、Dask、SWF、Alibaba、Chrome 跟踪文件</translation>
+    </message>
+    <message>
+        <source>Cluster…</source>
+        <translation>集群…</translation>
+    </message>
+    <message>
+        <source>SimGrid XML, Clusterloom JSON</source>
+        <translation>SimGrid XML、Clusterloom JSON</translation>
+    </message>
+    <message>
+        <source>Recent</source>
+        <translation>最近打开</translation>
+    </message>
+    <message>
+        <source>Look for %1</source>
+        <translation>查找 %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be opened</source>
+        <translation>无法打开 %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be opened (at %2)</source>
+        <translation>无法打开 %1（位置 %2）</translation>
+    </message>
+</context>
+<context>
+    <name>loom::OpenFailure</name>
+    <message>
+        <source>%1 cannot be opened</source>
+        <translation>无法打开 %1</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Place</source>
+        <translation>位置</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation>没有任何改动。</translation>
+    </message>
+    <message>
+        <source>Nothing was changed: %1 is still open.</source>
+        <translation>没有任何改动：%1 仍然打开着。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Co&amp;py</source>
+        <translation>复制(&amp;P)</translation>
+    </message>
+</context>
+<context>
+    <name>loom::Page</name>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+</context>
+<context>
+    <name>loom::PaneGrid</name>
+    <message>
+        <source>%1 busy</source>
+        <translation>利用率 %1</translation>
+    </message>
+    <message>
+        <source>%1 moved</source>
+        <translation>传输 %1</translation>
+    </message>
+    <message>
+        <source>Timeline of %1</source>
+        <translation>%1 的时间线</translation>
+    </message>
+</context>
+<context>
+    <name>loom::PaneOverlay</name>
+    <message numerus="yes">
+        <source>%n hand(s)</source>
+        <translation>
+            <numerusform>%n 人</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>answer %1</source>
+        <translation>选项 %1</translation>
+    </message>
+    <message>
+        <source>your guess: %1</source>
+        <translation>你猜：%1</translation>
+    </message>
+    <message>
+        <source>done at %1</source>
+        <translation>%1 完成</translation>
+    </message>
+    <message>
+        <source>stops at %1</source>
+        <translation>%1 停止</translation>
+    </message>
+</context>
+<context>
+    <name>loom::PartingPanel</name>
+    <message>
+        <source>Previous divergent decision (Shift+N)</source>
+        <translation>上一处分歧（Shift+N）</translation>
+    </message>
+    <message>
+        <source>Next divergent decision (N)</source>
+        <translation>下一处分歧（N）</translation>
+    </message>
+    <message>
+        <source>The nodes %1 compared</source>
+        <translation>%1 比较过的节点</translation>
+    </message>
+    <message>
+        <source>%1 has no whole run to compare: %2</source>
+        <translation>%1 没有可比较的完整运行：%2</translation>
+    </message>
+    <message>
+        <source>Which tasks the first two put on different nodes, and why, appears here once both have run.</source>
+        <translation>前两次运行都完成后，这里显示哪些任务放在了不同节点，以及为什么。</translation>
+    </message>
+    <message>
+        <source>A and B have no task of the same name.</source>
+        <translation>A 与 B 没有同名的任务。</translation>
+    </message>
+    <message>
+        <source>A and B put every task on the same node; if their lengths differ, they differ in the order.</source>
+        <translation>A 与 B 给每个任务选的节点都相同；如果完工时间不同，差别在执行次序。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n task(s) of %1 are on different nodes.</source>
+        <translation>
+            <numerusform>共 %1 个任务，%n 个放在不同节点。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>N goes to the next, Shift+N to the one before.</source>
+        <translation>按 N 到下一个，按 Shift+N 到上一个。</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;%1&lt;/b&gt; at %2, divergence %3 of %4. %5</source>
+        <translation>&lt;b&gt;%1&lt;/b&gt;，%2，第 %3 处分歧，共 %4 处。%5</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;%1&lt;/b&gt; %2: placed again on %3</source>
+        <translation>&lt;b&gt;%1&lt;/b&gt; %2：再次分配到 %3</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;%1&lt;/b&gt; %2: first placed on %3</source>
+        <translation>&lt;b&gt;%1&lt;/b&gt; %2：最初分配到 %3</translation>
+    </message>
+    <message>
+        <source>Asking the scheduler …</source>
+        <translation>正在询问调度器…</translation>
+    </message>
+    <message>
+        <source>The scheduler was not asked about this task in this run.</source>
+        <translation>本次运行中，调度器没有为这个任务做过决定。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::PlanForm</name>
+    <message>
+        <source>What you know</source>
+        <translation>已知条件</translation>
+    </message>
+    <message>
+        <source>Done within</source>
+        <translation>完成时限</translation>
+    </message>
+    <message>
+        <source>Nights in time</source>
+        <translation>按时完成的比例</translation>
+    </message>
+    <message>
+        <source>Vary</source>
+        <translation>变量</translation>
+    </message>
+    <message>
+        <source>And also</source>
+        <translation>第二变量</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点数</translation>
+    </message>
+    <message>
+        <source>Link</source>
+        <translation>链路</translation>
+    </message>
+    <message>
+        <source>A node fails every</source>
+        <translation>平均无故障时间</translation>
+    </message>
+    <message>
+        <source>Is back after</source>
+        <translation>修复时间</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>永不</translation>
+    </message>
+    <message>
+        <source>Nights, at most</source>
+        <translation>最多仿真几晚</translation>
+    </message>
+    <message>
+        <source>Cores of a node</source>
+        <translation>每个节点的核数</translation>
+    </message>
+    <message>
+        <source>At least as many as the widest task needs</source>
+        <translation>不能少于单个任务所需的最多核数</translation>
+    </message>
+    <message>
+        <source>Its memory</source>
+        <translation>每个节点的内存</translation>
+    </message>
+    <message>
+        <source>unlimited</source>
+        <translation>不限</translation>
+    </message>
+    <message>
+        <source>A node-hour costs</source>
+        <translation>每节点每小时费用</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>货币</translation>
+    </message>
+    <message>
+        <source>Scheduler</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>the scenario&apos;s</source>
+        <translation>沿用场景设置</translation>
+    </message>
+    <message>
+        <source>Schedulers, with commas between them</source>
+        <translation>调度器，用逗号分隔</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Numbers of the scenario</source>
+        <translation>场景中的数值</translation>
+    </message>
+    <message>
+        <source>from</source>
+        <translation>下限</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <translation>上限</translation>
+    </message>
+</context>
+<context>
+    <name>loom::PlanPage</name>
+    <message>
+        <source>Plan</source>
+        <translation>规划</translation>
+    </message>
+    <message>
+        <source>What if nodes fail more or less often?</source>
+        <translation>如果节点故障更多或更少呢？</translation>
+    </message>
+    <message>
+        <source>What if the links are faster or slower?</source>
+        <translation>如果链路更快或更慢呢？</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点数</translation>
+    </message>
+    <message>
+        <source>Links</source>
+        <translation>链路</translation>
+    </message>
+    <message>
+        <source>Schedulers</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>Other…</source>
+        <translation>其他…</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>Watch a bad night</source>
+        <translation>观看糟糕的一晚</translation>
+    </message>
+    <message>
+        <source>Watch a usual night</source>
+        <translation>观看平常的一晚</translation>
+    </message>
+    <message>
+        <source>Keep this answer</source>
+        <translation>保留这个答案</translation>
+    </message>
+    <message>
+        <source>One page for the boss…</source>
+        <translation>生成一页汇报…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Let nodes fail</source>
+        <translation>加入节点故障</translation>
+    </message>
+    <message>
+        <source>Open a workflow…</source>
+        <translation>打开工作流…</translation>
+    </message>
+    <message>
+        <source>Back to the chart</source>
+        <translation>返回图表</translation>
+    </message>
+    <message>
+        <source>Double-click a row to plan with it</source>
+        <translation>双击某一行，按它重新规划</translation>
+    </message>
+    <message>
+        <source>This command prints the same figures</source>
+        <translation>这条命令给出同样的数字</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>No night simulated yet</source>
+        <translation>尚未仿真</translation>
+    </message>
+    <message>
+        <source>Go on</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>⚠ The kept answer differs from the present one: %1 (seeds %2, Clusterloom %3)</source>
+        <translation>⚠ 保留的答案与当前答案不同：%1（种子 %2，Clusterloom %3）</translation>
+    </message>
+    <message>
+        <source>Kept in the scenario: %1 (seeds %2, Clusterloom %3)</source>
+        <translation>场景中保留的答案：%1（种子 %2，Clusterloom %3）</translation>
+    </message>
+    <message>
+        <source>Open a workflow first.</source>
+        <translation>请先打开一个工作流。</translation>
+    </message>
+    <message>
+        <source>A plan says how many nodes finish a job in time. A spreadsheet with the columns task, duration and depends on will do: open it, or paste its cells.</source>
+        <translation>规划告诉你按时完成作业需要多少节点。有“任务”“耗时”“前置任务”三列的电子表格就够了：打开它，或粘贴单元格。</translation>
+    </message>
+    <message>
+        <source>The scenario cannot run.</source>
+        <translation>这个场景无法运行。</translation>
+    </message>
+    <message>
+        <source>Stopped.</source>
+        <translation>已停止。</translation>
+    </message>
+    <message>
+        <source>Simulating the first nights…</source>
+        <translation>正在仿真最初几晚…</translation>
+    </message>
+    <message>
+        <source>The chart shows the previous answer.</source>
+        <translation>图中仍是上一次的结果。</translation>
+    </message>
+    <message>
+        <source>Use faster links</source>
+        <translation>改用更快的链路</translation>
+    </message>
+    <message>
+        <source>Try more nodes</source>
+        <translation>试试更多节点</translation>
+    </message>
+    <message>
+        <source>Try fewer nodes</source>
+        <translation>试试更少节点</translation>
+    </message>
+    <message>
+        <source>%1, a bad night</source>
+        <translation>%1，糟糕的一晚</translation>
+    </message>
+    <message>
+        <source>%1, a usual night</source>
+        <translation>%1，平常的一晚</translation>
+    </message>
+</context>
+<context>
+    <name>loom::PlanReport</name>
+    <message>
+        <source>Assumptions</source>
+        <translation>假设</translation>
+    </message>
+</context>
+<context>
+    <name>loom::Planner</name>
+    <message>
+        <source>the plan&apos;s question</source>
+        <translation>规划的条件</translation>
+    </message>
+    <message>
+        <source>keep the answer</source>
+        <translation>保留答案</translation>
+    </message>
+</context>
+<context>
+    <name>loom::PlayControls</name>
+    <message>
+        <source>To the start (Home)</source>
+        <translation>回到开头（Home）</translation>
+    </message>
+    <message>
+        <source>Event back (Left)</source>
+        <translation>上一个事件（←）</translation>
+    </message>
+    <message>
+        <source>Event forward (Right)</source>
+        <translation>下一个事件（→）</translation>
+    </message>
+    <message>
+        <source>To the end (End)</source>
+        <translation>跳到结尾（End）</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Type a time, for instance 12.5 s or 300 ms (G)</source>
+        <translation>输入时刻，例如 12.5 s 或 300 ms（G）</translation>
+    </message>
+    <message>
+        <source>Playback speed</source>
+        <translation>播放速度</translation>
+    </message>
+    <message>
+        <source>of %1</source>
+        <translation>共 %1</translation>
+    </message>
+    <message>
+        <source>Max</source>
+        <translation>最快</translation>
+    </message>
+    <message>
+        <source>Pause (Space)</source>
+        <translation>暂停（空格）</translation>
+    </message>
+    <message>
+        <source>Play (Space)</source>
+        <translation>播放（空格）</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ProgramRecords</name>
+    <message>
+        <source>message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>input</source>
+        <translation>输入</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>up</source>
+        <translation>运行中</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ProgramsView</name>
+    <message>
+        <source>&amp;Heartbeats and answers</source>
+        <translation>心跳与应答(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Processes and their messages over time</source>
+        <translation>各进程及其消息随时间的变化</translation>
+    </message>
+    <message>
+        <source>One row for each process, one bar for each state, one arrow for each message</source>
+        <translation>每个进程一行，每个状态一个色块，每条消息一个箭头</translation>
+    </message>
+    <message>
+        <source>No messages yet: press Play.</source>
+        <translation>还没有消息：请按播放。</translation>
+    </message>
+    <message>
+        <source>Message back (Shift+M)</source>
+        <translation>上一条消息（Shift+M）</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Message forward (M)</source>
+        <translation>下一条消息（M）</translation>
+    </message>
+    <message>
+        <source>Change of state back (Shift+E)</source>
+        <translation>上一次状态变化（Shift+E）</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Change of state forward (E)</source>
+        <translation>下一次状态变化（E）</translation>
+    </message>
+    <message>
+        <source>Logs of the servers</source>
+        <translation>各服务器的日志</translation>
+    </message>
+    <message>
+        <source>The logs at %1. Full frame: committed; dashed: not. Colours are terms.</source>
+        <translation>%1 时的日志。实线框：已提交；虚线框：未提交。颜色表示任期。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::PropertyForm</name>
+    <message>
+        <source>Selected node</source>
+        <translation>选中的节点</translation>
+    </message>
+    <message>
+        <source>Selected switch</source>
+        <translation>选中的交换机</translation>
+    </message>
+    <message>
+        <source>Selected rack, with the links of its nodes</source>
+        <translation>选中的机架及机架内的链路</translation>
+    </message>
+    <message>
+        <source>Selected link</source>
+        <translation>选中的链路</translation>
+    </message>
+    <message>
+        <source>Selected task</source>
+        <translation>选中的任务</translation>
+    </message>
+    <message>
+        <source>Selected edge</source>
+        <translation>选中的边</translation>
+    </message>
+    <message>
+        <source>Select something in the drawing or the table to change it.</source>
+        <translation>在图中或表格中选中一项，即可修改。</translation>
+    </message>
+    <message>
+        <source>Selected</source>
+        <translation>已选中</translation>
+    </message>
+    <message>
+        <source>different</source>
+        <translation>各不相同</translation>
+    </message>
+</context>
+<context>
+    <name>loom::QuantityEdit</name>
+    <message>
+        <source>different</source>
+        <translation>各不相同</translation>
+    </message>
+</context>
+<context>
+    <name>loom::Questions</name>
+    <message>
+        <source>Ask ›</source>
+        <translation>去看看 ›</translation>
+    </message>
+    <message>
+        <source>Answer a question</source>
+        <translation>解答问题</translation>
+    </message>
+    <message>
+        <source>How many nodes do I need?</source>
+        <translation>我需要多少节点？</translation>
+    </message>
+    <message>
+        <source>deadline, cost, failures</source>
+        <translation>截止时间、费用、故障</translation>
+    </message>
+    <message>
+        <source>Which scheduler is best here?</source>
+        <translation>这里哪个调度器最好？</translation>
+    </message>
+    <message>
+        <source>a tournament on your job</source>
+        <translation>用你的作业比一比</translation>
+    </message>
+    <message>
+        <source>Does theory match my computer?</source>
+        <translation>理论与我的电脑相符吗？</translation>
+    </message>
+    <message>
+        <source>formula, simulation, real run</source>
+        <translation>公式、仿真、实际运行</translation>
+    </message>
+</context>
+<context>
+    <name>loom::RatioPanel</name>
+    <message>
+        <source>&amp;Measure</source>
+        <translation>测量(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Number of seeds</source>
+        <translation>种子数</translation>
+    </message>
+    <message>
+        <source>Run every scheduler under every seed, in the background</source>
+        <translation>在后台用每个种子运行每个调度器</translation>
+    </message>
+    <message>
+        <source>Stop, and keep the seeds that are done</source>
+        <translation>停止，保留已完成的种子</translation>
+    </message>
+    <message>
+        <source>Ratios over the seeds</source>
+        <translation>各种子上的比值</translation>
+    </message>
+    <message>
+        <source>&amp;Seeds</source>
+        <translation>种子(&amp;S)</translation>
+    </message>
+    <message>
+        <source>One run says little: other seeds draw other costs, speeds and ties. Measure how far each scheduler is from the best, with 95 % intervals.</source>
+        <translation>单次运行说明不了问题：换一个随机种子，任务耗时、节点速度和并列时的取舍都会变。测一测每个调度器离最好的结果有多远，附 95% 置信区间。</translation>
+    </message>
+    <message>
+        <source>No seed was finished by every scheduler.</source>
+        <translation>没有哪个种子能让所有调度器都跑完。</translation>
+    </message>
+    <message>
+        <source>All seeds give the same makespans: nothing in this scenario is drawn.</source>
+        <translation>换种子结果也不变：这个场景里没有随机因素。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n seed(s), each under every scheduler.</source>
+        <translation>
+            <numerusform>%n 个种子，每个种子都让所有调度器运行一遍。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Measured before the scenario was changed.</source>
+        <translation>这是场景改动之前测得的。</translation>
+    </message>
+    <message>
+        <source>Measured before the panes were changed.</source>
+        <translation>这是窗格改动之前测得的。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::RatiosModel</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%2 个中的 %1 个</translation>
+    </message>
+    <message>
+        <source>The mean over the seeds</source>
+        <translation>各种子的平均值</translation>
+    </message>
+    <message>
+        <source>Makespan over the shortest of the same seed: the mean and half its 95 % interval</source>
+        <translation>完工时间与同一种子下最短完工时间之比：平均值，以及 95% 置信区间的一半</translation>
+    </message>
+    <message>
+        <source>The largest of those ratios</source>
+        <translation>这些比值中最大的一个</translation>
+    </message>
+    <message>
+        <source>1 is the best; equals share the mean of their ranks</source>
+        <translation>1 为最好；并列者取名次的平均值</translation>
+    </message>
+    <message>
+        <source>Seeds in which nobody was shorter</source>
+        <translation>在多少个种子上用时最短</translation>
+    </message>
+    <message>
+        <source>Longer or shorter than the first one on the same seed: the mean and half its 95 % interval</source>
+        <translation>同一种子下比第一个长或短多少：平均值，以及 95% 置信区间的一半</translation>
+    </message>
+    <message>
+        <source>Scheduler</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>Makespan</source>
+        <translation>完工时间</translation>
+    </message>
+    <message>
+        <source>To the best</source>
+        <translation>与最好之比</translation>
+    </message>
+    <message>
+        <source>Worst</source>
+        <translation>最差</translation>
+    </message>
+    <message>
+        <source>Rank</source>
+        <translation>名次</translation>
+    </message>
+    <message>
+        <source>Best in</source>
+        <translation>最好次数</translation>
+    </message>
+    <message>
+        <source>To the first</source>
+        <translation>与第一个相比</translation>
+    </message>
+</context>
+<context>
+    <name>loom::RealSchedule</name>
+    <message>
+        <source>Schedule of the real run</source>
+        <translation>实际运行的时间线</translation>
+    </message>
+</context>
+<context>
+    <name>loom::RecentList</name>
+    <message>
+        <source>today %1</source>
+        <translation>今天 %1</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>昨天</translation>
+    </message>
+    <message>
+        <source>Scenario</source>
+        <translation>场景</translation>
+    </message>
+    <message>
+        <source>Workload</source>
+        <translation>工作负载</translation>
+    </message>
+    <message>
+        <source>Saved run</source>
+        <translation>运行记录</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Tournament</source>
+        <translation>比赛</translation>
+    </message>
+    <message>
+        <source>Scheduler script</source>
+        <translation>调度器脚本</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln 个任务</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln node(s)</source>
+        <translation>
+            <numerusform>%Ln 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>What you open appears here.</source>
+        <translation>打开过的文件会显示在这里。</translation>
+    </message>
+    <message>
+        <source>Look for it…</source>
+        <translation>查找…</translation>
+    </message>
+    <message>
+        <source>Take it off the list</source>
+        <translation>从列表中移除</translation>
+    </message>
+    <message>
+        <source>%1 is not there any more.</source>
+        <translation>%1 已不在原处。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::RecordedPane</name>
+    <message>
+        <source>recorded %1, this run %2</source>
+        <translation>记录 %1，本次运行 %2</translation>
+    </message>
+    <message>
+        <source>Timeline of the recorded run</source>
+        <translation>实际运行记录的时间线</translation>
+    </message>
+    <message>
+        <source>Close the recorded run; View &gt; Recorded run shows it again</source>
+        <translation>关闭实际运行记录；“视图 &gt; 实际运行记录”可再次显示</translation>
+    </message>
+    <message>
+        <source>Recorded</source>
+        <translation>记录</translation>
+    </message>
+</context>
+<context>
+    <name>loom::Recovery</name>
+    <message>
+        <source>Unsaved changes cannot be kept for the next start: %1</source>
+        <translation>无法为下次启动保留未保存的修改：%1</translation>
+    </message>
+    <message>
+        <source>Unsaved work may still be open on %1. If that window is gone, it is offered here within a quarter of an hour.</source>
+        <translation>未保存的工作可能仍在 %1 上打开着。如果那个窗口已经不在了，一刻钟之内会在这里提示恢复。</translation>
+    </message>
+    <message>
+        <source>What was not saved is open in another window, or gone.</source>
+        <translation>未保存的工作已在另一个窗口中打开，或者已经不在了。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::RequestForm</name>
+    <message>
+        <source>Undo my changes</source>
+        <translation>撤销我的改动</translation>
+    </message>
+    <message>
+        <source>Scheduler</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>请选择…</translation>
+    </message>
+    <message>
+        <source>Type a value and press Enter, or use Up and Down</source>
+        <translation>输入数值后按 Enter，也可以用上下方向键</translation>
+    </message>
+    <message>
+        <source>Time to finish</source>
+        <translation>完工时间</translation>
+    </message>
+    <message>
+        <source>Mean stay</source>
+        <translation>平均周转时间</translation>
+    </message>
+    <message>
+        <source>One in a hundred stays longer than</source>
+        <translation>最慢的 1% 周转时间超过</translation>
+    </message>
+    <message>
+        <source>Mean wait</source>
+        <translation>平均等待时间</translation>
+    </message>
+    <message>
+        <source>Data moved</source>
+        <translation>传输量</translation>
+    </message>
+    <message>
+        <source>Work lost</source>
+        <translation>白做的工作</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点数</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>尝试次数</translation>
+    </message>
+    <message>
+        <source>Speed-up</source>
+        <translation>加速比</translation>
+    </message>
+    <message>
+        <source>Rounds</source>
+        <translation>轮数</translation>
+    </message>
+    <message>
+        <source>Messages per member</source>
+        <translation>人均消息数</translation>
+    </message>
+    <message>
+        <source>Share never told</source>
+        <translation>始终不知道的比例</translation>
+    </message>
+    <message>
+        <source>Time without a leader</source>
+        <translation>没有领导者的时间</translation>
+    </message>
+    <message>
+        <source>Elections</source>
+        <translation>选举次数</translation>
+    </message>
+    <message>
+        <source>Utilisation</source>
+        <translation>利用率</translation>
+    </message>
+    <message>
+        <source>This run cannot finish. Choose “Undo my changes” and try again.</source>
+        <translation>这次运行无法完成。请点“撤销我的改动”，再试一次。</translation>
+    </message>
+    <message>
+        <source>Mean of %1 runs</source>
+        <translation>%1 次运行的平均值</translation>
+    </message>
+    <message>
+        <source>✓ Done</source>
+        <translation>✓ 完成了</translation>
+    </message>
+    <message>
+        <source>○ Not done yet</source>
+        <translation>○ 还没完成</translation>
+    </message>
+</context>
+<context>
+    <name>loom::RoleRing</name>
+    <message>
+        <source>Cluster with roles</source>
+        <translation>集群与角色</translation>
+    </message>
+    <message>
+        <source>What each process is at the cursor&apos;s time, and between which the network is cut</source>
+        <translation>光标时刻每个进程的角色，以及网络在哪些进程之间分区</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Process</source>
+        <translation>进程</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Cut off from</source>
+        <translation>无法连通的节点</translation>
+    </message>
+    <message>
+        <source>Cut the line to %1</source>
+        <translation>切断与 %1 的连接</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>drag across lines to cut them</source>
+        <translation>划过连线即可切断</translation>
+    </message>
+</context>
+<context>
+    <name>loom::RunCanvas</name>
+    <message>
+        <source>%1 since %2</source>
+        <translation>%1（自 %2 起）</translation>
+    </message>
+    <message>
+        <source> on %1</source>
+        <translation>，在 %1 上</translation>
+    </message>
+    <message>
+        <source>attempt %L1</source>
+        <translation>第 %L1 次尝试</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n predecessor(s)</source>
+        <translation>
+            <numerusform>%n 个前驱</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n successor(s)</source>
+        <translation>
+            <numerusform>%n 个后继</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>There is no run yet.</source>
+        <translation>还没有运行结果。</translation>
+    </message>
+    <message>
+        <source>At %1</source>
+        <translation>%1 时</translation>
+    </message>
+    <message>
+        <source>%L1 running</source>
+        <translation>%L1 个运行中</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 done</source>
+        <translation>已完成 %L1/%L2</translation>
+    </message>
+    <message>
+        <source>%1 down</source>
+        <translation>%1 宕机</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more node(s) down</source>
+        <translation>
+            <numerusform>另有 %n 个节点宕机</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Selected</source>
+        <translation>已选中</translation>
+    </message>
+</context>
+<context>
+    <name>loom::RunChooser</name>
+    <message>
+        <source>Scheduler or run of pane %1</source>
+        <translation>窗格 %1 的调度器或运行</translation>
+    </message>
+    <message>
+        <source>A scheduler by family, one with parameters typed in, or a run of this sitting</source>
+        <translation>按类别选择调度器、键入带参数的调度器，或本次会话的一次运行</translation>
+    </message>
+    <message>
+        <source>Take pane %1 out</source>
+        <translation>移除窗格 %1</translation>
+    </message>
+    <message>
+        <source>runs of this sitting</source>
+        <translation>本次会话的运行</translation>
+    </message>
+</context>
+<context>
+    <name>loom::RunPane</name>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Show this run in the other views</source>
+        <translation>在其他视图中显示这次运行</translation>
+    </message>
+    <message>
+        <source>Processes and their messages over time</source>
+        <translation>各进程及其消息随时间的变化</translation>
+    </message>
+    <message>
+        <source>What will happen?</source>
+        <translation>结果会怎样？</translation>
+    </message>
+    <message>
+        <source>Your run</source>
+        <translation>你的运行</translation>
+    </message>
+    <message>
+        <source>Hidden until you have guessed.</source>
+        <translation>猜过之后才揭晓。</translation>
+    </message>
+    <message>
+        <source>Not measured yet.</source>
+        <translation>还没有实测。</translation>
+    </message>
+    <message>
+        <source>Measured on this computer.</source>
+        <translation>在这台电脑上实测。</translation>
+    </message>
+    <message>
+        <source>One of %1 runs. Their mean: %2</source>
+        <translation>%1 次运行中的一次。平均：%2</translation>
+    </message>
+    <message>
+        <source>One of %1 runs.</source>
+        <translation>%1 次运行中的一次。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::RunTableModel</name>
+    <message>
+        <source>%1 %</source>
+        <translation>%1%</translation>
+    </message>
+</context>
+<context>
+    <name>loom::RunsPanel</name>
+    <message>
+        <source>Runs</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Makespan</source>
+        <translation>完工时间</translation>
+    </message>
+    <message>
+        <source>Pinned</source>
+        <translation>已固定</translation>
+    </message>
+    <message>
+        <source>Show this run</source>
+        <translation>显示这次运行</translation>
+    </message>
+    <message>
+        <source>Compare with it</source>
+        <translation>与它对比</translation>
+    </message>
+    <message>
+        <source>Name…</source>
+        <translation>命名…</translation>
+    </message>
+    <message>
+        <source>Pin or unpin</source>
+        <translation>固定或取消固定</translation>
+    </message>
+    <message>
+        <source>Name of run %1</source>
+        <translation>运行 %1 的名称</translation>
+    </message>
+    <message>
+        <source>A run with a name stays in the list.</source>
+        <translation>命名后的运行会一直留在列表中。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ScenarioPanel</name>
+    <message numerus="yes">
+        <source>%n task(s)</source>
+        <translation>
+            <numerusform>%n 个任务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>showing %1 of %2</source>
+        <translation>共 %2 项，显示 %1 项</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation>%1 时</translation>
+    </message>
+    <message>
+        <source>after %1</source>
+        <translation>%1 完成后</translation>
+    </message>
+    <message>
+        <source>scheduler %1</source>
+        <translation>调度器 %1</translation>
+    </message>
+    <message>
+        <source>lives on %1</source>
+        <translation>位于 %1</translation>
+    </message>
+    <message>
+        <source>if lost, all starts again</source>
+        <translation>宕机后全部重来</translation>
+    </message>
+    <message>
+        <source>takeover after %1</source>
+        <translation>%1 后故障切换</translation>
+    </message>
+    <message>
+        <source>%1 a decision</source>
+        <translation>每次决策 %1</translation>
+    </message>
+    <message>
+        <source>%1 an order</source>
+        <translation>每条指令 %1</translation>
+    </message>
+    <message>
+        <source>%1 a report</source>
+        <translation>每次汇报 %1</translation>
+    </message>
+    <message>
+        <source>%1 before a task</source>
+        <translation>任务启动 %1</translation>
+    </message>
+    <message>
+        <source>%1 before a transfer</source>
+        <translation>传输启动 %1</translation>
+    </message>
+    <message>
+        <source>second attempts at ×%1</source>
+        <translation>用时达 %1 倍时启动备份任务</translation>
+    </message>
+    <message>
+        <source>A task that has run %1 times as long as expected gets a backup copy; the first to finish wins.</source>
+        <translation>任务用时达到预计的 %1 倍时启动备份任务，以先完成的为准。</translation>
+    </message>
+    <message>
+        <source>submitted at %1</source>
+        <translation>%1 时提交</translation>
+    </message>
+    <message>
+        <source>priority %1</source>
+        <translation>优先级 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>at most %n core(s)</source>
+        <translation>
+            <numerusform>最多 %n 个核心</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Scenario</source>
+        <translation>场景</translation>
+    </message>
+    <message>
+        <source>Double-click to edit</source>
+        <translation>双击即可编辑</translation>
+    </message>
+    <message>
+        <source>Workload</source>
+        <translation>工作负载</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Policy</source>
+        <translation>策略</translation>
+    </message>
+    <message>
+        <source>Failures</source>
+        <translation>故障</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n edge(s)</source>
+        <translation>
+            <numerusform>%n 条边</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n 个节点</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n core(s)</source>
+        <translation>
+            <numerusform>%n 个核心</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>fair shares</source>
+        <translation>公平共享</translation>
+    </message>
+    <message>
+        <source>cores in list order</source>
+        <translation>按列表顺序分配核心</translation>
+    </message>
+    <message>
+        <source>How workloads of equal priority share free cores. A greater priority always goes first.</source>
+        <translation>优先级相同的工作负载如何分配空闲核心。优先级高的总是先得。</translation>
+    </message>
+    <message>
+        <source>network %1</source>
+        <translation>网络 %1</translation>
+    </message>
+    <message>
+        <source>compute model %1</source>
+        <translation>计算模型 %1</translation>
+    </message>
+    <message>
+        <source>seed %1</source>
+        <translation>种子 %1</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Right-click a node in the cluster to crash it at the cursor&apos;s time.</source>
+        <translation>右键单击集群中的节点，可使它在光标所在时刻崩溃。</translation>
+    </message>
+    <message>
+        <source>%1 down %2</source>
+        <translation>%1 宕机 %2</translation>
+    </message>
+    <message>
+        <source>%1 ×%2 slower from %3</source>
+        <translation>%1 自 %3 起速度降为 1/%2</translation>
+    </message>
+    <message>
+        <source>every node</source>
+        <translation>每个节点</translation>
+    </message>
+    <message>
+        <source>%1 fails every %2 on average</source>
+        <translation>%1 平均每 %2 故障一次</translation>
+    </message>
+    <message>
+        <source>%1 of messages lost</source>
+        <translation>%1 的消息丢失</translation>
+    </message>
+    <message>
+        <source>messages disturbed</source>
+        <translation>消息受到干扰</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ScheduleCanvas</name>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>One row for each node, one lane for each core, one bar for each attempt of a task</source>
+        <translation>每行是一个节点，每个核心占一个槽位，每个色块是任务的一次尝试</translation>
+    </message>
+    <message>
+        <source>What each node does, and when, appears here once a run has begun.</source>
+        <translation>运行开始后，这里显示每个节点在何时做什么。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::SchedulerCatalogue</name>
+    <message>
+        <source>No scheduler matches.</source>
+        <translation>没有符合的调度器。</translation>
+    </message>
+    <message>
+        <source>Search by name, idea or author</source>
+        <translation>按名称、思路或作者搜索</translation>
+    </message>
+    <message>
+        <source>Schedulers</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>Scheduler</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>说明</translation>
+    </message>
+</context>
+<context>
+    <name>loom::SchedulerCombo</name>
+    <message>
+        <source>A script …</source>
+        <translation>脚本…</translation>
+    </message>
+    <message>
+        <source>Open a scheduler&apos;s script</source>
+        <translation>打开调度器脚本</translation>
+    </message>
+    <message>
+        <source>Lua scripts (*.lua)</source>
+        <translation>Lua 脚本 (*.lua)</translation>
+    </message>
+</context>
+<context>
+    <name>loom::SchedulerPage</name>
+    <message>
+        <source>Built in</source>
+        <translation>内置</translation>
+    </message>
+    <message>
+        <source>Your own, in Lua</source>
+        <translation>用 Lua 自己写</translation>
+    </message>
+    <message>
+        <source>Scheduler</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>How to write a scheduler…</source>
+        <translation>如何编写调度器…</translation>
+    </message>
+    <message>
+        <source>Which is best here?</source>
+        <translation>这里哪个最好？</translation>
+    </message>
+    <message>
+        <source>Workload</source>
+        <translation>工作负载</translation>
+    </message>
+    <message>
+        <source>As text</source>
+        <translation>文本形式</translation>
+    </message>
+    <message>
+        <source>Conditions</source>
+        <translation>运行条件</translation>
+    </message>
+    <message>
+        <source>All workloads</source>
+        <translation>所有工作负载</translation>
+    </message>
+    <message>
+        <source>The workloads have different schedulers. Choose a workload above, or one scheduler for all.</source>
+        <translation>各工作负载的调度器不同。请在上方选一个工作负载，或为它们选同一个调度器。</translation>
+    </message>
+    <message>
+        <source>The scenario runs this script.</source>
+        <translation>场景用这个脚本调度。</translation>
+    </message>
+    <message>
+        <source>There is no such scheduler.</source>
+        <translation>没有这个调度器。</translation>
+    </message>
+    <message>
+        <source>Source: %1</source>
+        <translation>出处：%1</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ScriptFile</name>
+    <message>
+        <source>%1 cannot be read: %2</source>
+        <translation>无法读取 %1：%2</translation>
+    </message>
+    <message>
+        <source>%1 is longer than a script may be (1 MB).</source>
+        <translation>%1 超过脚本允许的长度（1 MB）。</translation>
+    </message>
+    <message>
+        <source>%1 is not a text in UTF-8.</source>
+        <translation>%1 不是 UTF-8 文本。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ScriptPanel</name>
+    <message>
+        <source>&amp;Open…</source>
+        <translation>打开(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Save and &amp;run</source>
+        <translation>保存并运行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Save &amp;as…</source>
+        <translation>另存为(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>&amp;Go there</source>
+        <translation>转到该行(&amp;G)</translation>
+    </message>
+    <message>
+        <source>The scheduler&apos;s script</source>
+        <translation>调度器的脚本</translation>
+    </message>
+    <message>
+        <source>Lua. Ctrl+S saves and runs it, Ctrl+Tab leaves the editor.</source>
+        <translation>Lua。Ctrl+S 保存并运行，Ctrl+Tab 离开编辑器。</translation>
+    </message>
+    <message>
+        <source>A scheduler is a page of Lua: react(ready) places tasks while the run goes on, plan() places all of them before.
 New starts from an example, Open takes a script of yours. Ctrl+S saves it and runs it.</source>
-            <translation>调度器就是一页 Lua：react(ready) 在运行中分配任务，plan() 事先分配全部任务。
+        <translation>调度器就是一页 Lua：react(ready) 在运行中分配任务，plan() 事先分配全部任务。
 “新建”从示例开始，“打开”读取自己的脚本。Ctrl+S 保存并运行。</translation>
-        </message>
-        <message>
-            <source>New</source>
-            <translation>新建</translation>
-        </message>
-        <message>
-            <source>Start from an example, or from nothing</source>
-            <translation>从示例或空白开始</translation>
-        </message>
-        <message>
-            <source>Save the script and run the scenario under it (Ctrl+S in the editor)</source>
-            <translation>保存脚本，并用它运行场景（在编辑器中按 Ctrl+S）</translation>
-        </message>
-        <message>
-            <source>As %1</source>
-            <translation>按 %1</translation>
-        </message>
-        <message>
-            <source>Empty</source>
-            <translation>空白</translation>
-        </message>
-        <message>
-            <source>The new script</source>
-            <translation>新脚本</translation>
-        </message>
-        <message>
-            <source>Unsaved script</source>
-            <translation>未保存的脚本</translation>
-        </message>
-        <message>
-            <source>%1 has changes that are not saved. Save them?</source>
-            <translation>%1 有未保存的更改。要保存吗？</translation>
-        </message>
-        <message>
-            <source>Open a scheduler's script</source>
-            <translation>打开调度器脚本</translation>
-        </message>
-        <message>
-            <source>Lua scripts (*.lua)</source>
-            <translation>Lua 脚本 (*.lua)</translation>
-        </message>
-        <message>
-            <source>Save the script</source>
-            <translation>保存脚本</translation>
-        </message>
-        <message>
-            <source>No script yet</source>
-            <translation>尚无脚本</translation>
-        </message>
-        <message>
-            <source>New, not saved</source>
-            <translation>新建，未保存</translation>
-        </message>
-        <message>
-            <source>%1 · the scenario's scheduler</source>
-            <translation>%1 · 场景的调度器</translation>
-        </message>
-        <message>
-            <source>Line %1: %2</source>
-            <translation>第 %1 行：%2</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::SearchModel</name>
-        <message>
-            <source>Go to %1</source>
-            <translation>转到 %1</translation>
-        </message>
-        <message>
-            <source>time</source>
-            <translation>时间</translation>
-        </message>
-        <message>
-            <source>node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>task</source>
-            <translation>任务</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::SearchPopup</name>
-        <message>
-            <source>Search commands, tasks, nodes, or type a time</source>
-            <translation>搜索命令、任务、节点，或输入时刻</translation>
-        </message>
-        <message>
-            <source>Search</source>
-            <translation>搜索</translation>
-        </message>
-        <message>
-            <source>What was found</source>
-            <translation>查找结果</translation>
-        </message>
-        <message>
-            <source>t: tasks   n: nodes   &gt; commands   @ time</source>
-            <translation>t: 任务   n: 节点   &gt; 命令   @ 时刻</translation>
-        </message>
-        <message>
-            <source>Nothing is called that.</source>
-            <translation>没有找到这个名字。</translation>
-        </message>
-        <message>
-            <source>%1 of %2</source>
-            <translation>共 %2 项，显示 %1 项</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::SentenceList</name>
-        <message>
-            <source>Remove</source>
-            <translation>移除</translation>
-        </message>
-        <message>
-            <source>failure removed</source>
-            <translation>移除故障</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::SourcePanel</name>
-        <message>
-            <source>Start from</source>
-            <translation>从模板开始</translation>
-        </message>
-        <message>
-            <source>Use a file…</source>
-            <translation>使用文件…</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::SpecEditor</name>
-        <message>
-            <source>not set</source>
-            <translation>未设置</translation>
-        </message>
-        <message>
-            <source>Back to %1</source>
-            <translation>恢复为 %1</translation>
-        </message>
-        <message>
-            <source>%1 cannot stand in a list of parameters</source>
-            <translation>%1 不能写入参数列表</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::StageView</name>
-        <message>
-            <source>At the cursor:</source>
-            <translation>在光标处：</translation>
-        </message>
-        <message>
-            <source>Crash…</source>
-            <translation>制造故障…</translation>
-        </message>
-        <message>
-            <source>Cut…</source>
-            <translation>切断网络…</translation>
-        </message>
-        <message>
-            <source>Heal</source>
-            <translation>恢复网络</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::StartPage</name>
-        <message>
-            <source>Lessons</source>
-            <translation>课程</translation>
-        </message>
-        <message>
-            <source>Guess first, then watch what happens.</source>
-            <translation>先猜一猜，再看结果。</translation>
-        </message>
-        <message>
-            <source>All %1 lessons ›</source>
-            <translation>全部 %1 课 ›</translation>
-        </message>
-        <message>
-            <source>Examples</source>
-            <translation>示例</translation>
-        </message>
-        <message>
-            <source>Open, play, change anything: you work on a copy.</source>
-            <translation>打开、播放、随意修改：你用的是副本。</translation>
-        </message>
-        <message>
-            <source>All %1 examples ›</source>
-            <translation>全部 %1 个示例 ›</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::StatusLine</name>
-        <message>
-            <source>Cancel</source>
-            <translation>取消</translation>
-        </message>
-        <message>
-            <source>Progress</source>
-            <translation>进度</translation>
-        </message>
-        <message>
-            <source>Loading …</source>
-            <translation>正在加载…</translation>
-        </message>
-        <message>
-            <source>Ready</source>
-            <translation>就绪</translation>
-        </message>
-        <message>
-            <source>saved run</source>
-            <translation>运行记录</translation>
-        </message>
-        <message>
-            <source>example</source>
-            <translation>示例</translation>
-        </message>
-        <message>
-            <source>not saved</source>
-            <translation>未保存</translation>
-        </message>
-        <message>
-            <source>saved</source>
-            <translation>已保存</translation>
-        </message>
-        <message>
-            <source>seed %1</source>
-            <translation>种子 %1</translation>
-        </message>
-        <message>
-            <source>event %1 of %2</source>
-            <translation>第 %1 个事件，共 %2 个</translation>
-        </message>
-        <message>
-            <source>%1 events/s</source>
-            <translation>%1 个事件/秒</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::StepDots</name>
-        <message>
-            <source>Step %1 of %2</source>
-            <translation>第 %1 步，共 %2 步</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::StopText</name>
-        <message>
-            <source>Measuring on this computer…</source>
-            <translation>正在这台电脑上实测…</translation>
-        </message>
-        <message>
-            <source>Watch…</source>
-            <translation>请看…</translation>
-        </message>
-        <message>
-            <source>Your guess: %1</source>
-            <translation>你猜的是：%1</translation>
-        </message>
-        <message>
-            <source>The class guessed: %1</source>
-            <translation>全班猜的是：%1</translation>
-        </message>
-        <message>
-            <source>The work is really being done, so this takes a moment.</source>
-            <translation>这次是真的在计算，请稍等片刻。</translation>
-        </message>
-        <message>
-            <source>✓ Right</source>
-            <translation>✓ 猜对了</translation>
-        </message>
-        <message>
-            <source>✗ Not so, although you were sure</source>
-            <translation>✗ 很有把握，却没猜中</translation>
-        </message>
-        <message>
-            <source>✗ Not so</source>
-            <translation>✗ 没猜中</translation>
-        </message>
-        <message>
-            <source>Hands that were right: %1 of %2</source>
-            <translation>%2 人举手，%1 人猜对</translation>
-        </message>
-        <message>
-            <source>Try %1. The first guess: %2</source>
-            <translation>这是第 %1 次猜。第一次猜的是：%2</translation>
-        </message>
-        <message>
-            <source>What if?</source>
-            <translation>换个做法呢？</translation>
-        </message>
-        <message>
-            <source>Try something else on a copy…</source>
-            <translation>在副本上试试别的…</translation>
-        </message>
-        <message>
-            <source>Save my answers…</source>
-            <translation>保存我的答案…</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::Studio</name>
-        <message>
-            <source>%1: the network is cut</source>
-            <translation>%1：网络分区</translation>
-        </message>
-        <message>
-            <source>%1: the network heals</source>
-            <translation>%1：网络恢复</translation>
-        </message>
-        <message>
-            <source>Cancelled.</source>
-            <translation>已取消。</translation>
-        </message>
-        <message>
-            <source>real run</source>
-            <translation>实际运行</translation>
-        </message>
-        <message>
-            <source>scheduler %1</source>
-            <translation>调度器 %1</translation>
-        </message>
-        <message>
-            <source>changes in %1</source>
-            <translation>%1 中的更改</translation>
-        </message>
-        <message>
-            <source>network %1</source>
-            <translation>网络 %1</translation>
-        </message>
-        <message>
-            <source>seed %1</source>
-            <translation>种子 %1</translation>
-        </message>
-        <message>
-            <source>back to run %1</source>
-            <translation>回到运行 %1</translation>
-        </message>
-        <message>
-            <source>fork of %1 at %2</source>
-            <translation>%1 在 %2 时的分叉</translation>
-        </message>
-        <message>
-            <source>%1 is already down at %2.</source>
-            <translation>%1 在 %2 时已经宕机。</translation>
-        </message>
-        <message>
-            <source>%1: %2 is %3 times slower</source>
-            <translation>%1：%2 的速度降为 1/%3</translation>
-        </message>
-        <message>
-            <source>%1: %2 pauses for %3</source>
-            <translation>%1：%2 暂停 %3</translation>
-        </message>
-        <message>
-            <source>%1: %2 crashes</source>
-            <translation>%1：%2 崩溃</translation>
-        </message>
-        <message>
-            <source>without the crash of %1</source>
-            <translation>去掉 %1 的崩溃</translation>
-        </message>
-        <message>
-            <source>%1 is not a saved run.</source>
-            <translation>%1 不是运行记录。</translation>
-        </message>
-        <message>
-            <source>%1 without the failure</source>
-            <translation>%1 去掉故障</translation>
-        </message>
-        <message>
-            <source>Assumed: %1, network %2. The Build room changes it.</source>
-            <translation>假定集群为 %1，网络为 %2。可在“搭建”中修改。</translation>
-        </message>
-        <message>
-            <source>%1 cannot be read.</source>
-            <translation>无法读取 %1。</translation>
-        </message>
-        <message>
-            <source>Not opened: %1. A workload and a platform can be opened together, nothing else.</source>
-            <translation>未打开：%1。要一起打开两个文件，只能是一个工作负载加一个平台。</translation>
-        </message>
-        <message>
-            <source>platform %1</source>
-            <translation>平台 %1</translation>
-        </message>
-        <message>
-            <source>assumptions about %1</source>
-            <translation>对 %1 的假设</translation>
-        </message>
-        <message>
-            <source>The real run is over; choose the simulation to fork it.</source>
-            <translation>实际运行已结束；请选择仿真来分叉。</translation>
-        </message>
-        <message>
-            <source>In a real run a node can only crash for good.</source>
-            <translation>实际运行中只能使节点永久崩溃。</translation>
-        </message>
-        <message>
-            <source>%1 came with the program and stays as it is.</source>
-            <translation>%1 是随程序安装的文件，不会被改写。</translation>
-        </message>
-        <message>
-            <source>%1 is open in this window, and would be lost.</source>
-            <translation>%1 正在此窗口中打开，写入会使它丢失。</translation>
-        </message>
-        <message>
-            <source>%1 is what the scenario was made of, and would be lost.</source>
-            <translation>场景是由 %1 生成的，写入会使它丢失。</translation>
-        </message>
-        <message>
-            <source>%1 is the workload of this scenario or of one of its runs, and would be lost.</source>
-            <translation>%1 是此场景或其某次运行的工作负载，写入会使它丢失。</translation>
-        </message>
-        <message>
-            <source>%1 is the platform of this scenario or of one of its runs, and would be lost.</source>
-            <translation>%1 是此场景或其某次运行的平台，写入会使它丢失。</translation>
-        </message>
-        <message>
-            <source>%1 is a profile of the platform, and would be lost.</source>
-            <translation>%1 是平台的变化曲线文件，写入会使它丢失。</translation>
-        </message>
-        <message>
-            <source>%1 is the scheduler of this scenario or of one of its runs, and would be lost.</source>
-            <translation>%1 是此场景或其某次运行的调度器，写入会使它丢失。</translation>
-        </message>
-        <message>
-            <source>%1 is one of the images that real runs read, and would be lost.</source>
-            <translation>%1 是实际运行要读取的图像，写入会使它丢失。</translation>
-        </message>
-        <message>
-            <source>%1 belongs to the kernel of real runs, and would be lost.</source>
-            <translation>%1 属于实际运行的计算程序，写入会使它丢失。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TablesPanel</name>
-        <message>
-            <source>Table</source>
-            <translation>表格</translation>
-        </message>
-        <message>
-            <source>Tasks</source>
-            <translation>任务</translation>
-        </message>
-        <message>
-            <source>Attempts</source>
-            <translation>尝试</translation>
-        </message>
-        <message>
-            <source>Nodes</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Transfers</source>
-            <translation>传输</translation>
-        </message>
-        <message>
-            <source>Links</source>
-            <translation>链路</translation>
-        </message>
-        <message>
-            <source>Workloads</source>
-            <translation>工作负载</translation>
-        </message>
-        <message>
-            <source>Additions</source>
-            <translation>加入的任务</translation>
-        </message>
-        <message>
-            <source>Table of the run</source>
-            <translation>运行的表格</translation>
-        </message>
-        <message>
-            <source>Reading the run …</source>
-            <translation>正在读取运行…</translation>
-        </message>
-        <message>
-            <source>The tables are there once the run has ended.</source>
-            <translation>运行结束后，表格显示在这里。</translation>
-        </message>
-        <message>
-            <source>the first %1 rows</source>
-            <translation>前 %1 行</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n row(s)</source>
-            <translation>
-                <numerusform>%n 行</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>grey: %1 not added yet at the cursor</source>
-            <translation>灰色：光标处尚未加入的 %1 个任务</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TaskSection</name>
-        <message>
-            <source>All nodes compared…</source>
-            <translation>比较所有节点…</translation>
-        </message>
-        <message>
-            <source>The nodes compared</source>
-            <translation>参与比较的节点</translation>
-        </message>
-        <message>
-            <source>Details</source>
-            <translation>详情</translation>
-        </message>
-        <message>
-            <source>Its way</source>
-            <translation>它的经历</translation>
-        </message>
-        <message>
-            <source>A click or Enter moves the cursor to that moment</source>
-            <translation>点击或按 Enter，把光标移到该时刻</translation>
-        </message>
-        <message>
-            <source>Time</source>
-            <translation>时间</translation>
-        </message>
-        <message>
-            <source>Mark</source>
-            <translation>标记</translation>
-        </message>
-        <message>
-            <source>Event</source>
-            <translation>事件</translation>
-        </message>
-        <message>
-            <source>Try another rule</source>
-            <translation>换一条规则</translation>
-        </message>
-        <message>
-            <source>Runs the scenario under another scheduler and compares it with this run</source>
-            <translation>用另一个调度器运行这个场景，并与本次运行对比</translation>
-        </message>
-        <message>
-            <source>Asking the scheduler …</source>
-            <translation>正在询问调度器…</translation>
-        </message>
-        <message>
-            <source>The scheduler was not asked about this task in this run.</source>
-            <translation>本次运行中，调度器没有为这个任务做过决定。</translation>
-        </message>
-        <message>
-            <source>Its way: moments %1 to %2 of %3</source>
-            <translation>它的经历：第 %1 至 %2 项，共 %3 项</translation>
-        </message>
-        <message>
-            <source>%1: you are here</source>
-            <translation>%1（当前）</translation>
-        </message>
-        <message>
-            <source>Second attempt</source>
-            <translation>备份任务</translation>
-        </message>
-        <message>
-            <source>Recovery</source>
-            <translation>故障恢复</translation>
-        </message>
-        <message>
-            <source>Decision %1</source>
-            <translation>第 %1 个决策</translation>
-        </message>
-        <message>
-            <source>%1 at %2</source>
-            <translation>%1，%2 时</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TextPage</name>
-        <message>
-            <source>Go there</source>
-            <translation>转到该处</translation>
-        </message>
-        <message>
-            <source>Apply anyway</source>
-            <translation>仍然应用</translation>
-        </message>
-        <message>
-            <source>Discard what I typed</source>
-            <translation>放弃输入的内容</translation>
-        </message>
-        <message>
-            <source>Find</source>
-            <translation>查找</translation>
-        </message>
-        <message>
-            <source>“%1” is not in the text.</source>
-            <translation>文本中没有“%1”。</translation>
-        </message>
-        <message>
-            <source>Make a slider</source>
-            <translation>做成滑块</translation>
-        </message>
-        <message>
-            <source>That is too long for this editor. Save it as a file and open it.</source>
-            <translation>内容太长，这个编辑器放不下。请存为文件再打开。</translation>
-        </message>
-        <message>
-            <source>The scenario as JSON</source>
-            <translation>场景的 JSON 文本</translation>
-        </message>
-        <message>
-            <source>The scenario was changed elsewhere since you began to type. Both changes are kept; where they touch the same part, this text wins.</source>
-            <translation>你开始输入之后，场景在别处也有修改。两边的修改都会保留；改到同一部分时，以这里的文本为准。</translation>
-        </message>
-        <message>
-            <source>This scenario is too long to edit as text; this is its beginning. The other pages can edit it.</source>
-            <translation>这个场景太长，无法按文本编辑，这里只显示开头。可以在其他页面编辑。</translation>
-        </message>
-        <message>
-            <source>“not-shown” stands for a long list of tasks or nodes. It stays part of the scenario.</source>
-            <translation>“not-shown”代表一个很长的任务或节点列表，它仍是场景的一部分。</translation>
-        </message>
-        <message>
-            <source>Valid text is applied as you type. Right-click a number to make it a slider. Ctrl+Tab leaves the editor.</source>
-            <translation>文本无误时会自动应用。右键单击一个数可以把它做成滑块。按 Ctrl+Tab 离开编辑器。</translation>
-        </message>
-        <message>
-            <source>This text is not applied yet.</source>
-            <translation>这段文本尚未应用。</translation>
-        </message>
-        <message>
-            <source>text</source>
-            <translation>修改文本</translation>
-        </message>
-        <message>
-            <source>text, line %1</source>
-            <translation>修改文本第 %1 行</translation>
-        </message>
-        <message>
-            <source>Line %1, column %2: %3</source>
-            <translation>第 %1 行第 %2 列：%3</translation>
-        </message>
-        <message>
-            <source>Make a slider of “%1”</source>
-            <translation>把“%1”做成滑块</translation>
-        </message>
-        <message>
-            <source>Put the caret on a number first.</source>
-            <translation>请先把光标放在一个数上。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TimeCanvas</name>
-        <message>
-            <source>Rows</source>
-            <translation>行</translation>
-        </message>
-        <message>
-            <source>too many messages to draw each: zoom in</source>
-            <translation>消息太多，无法逐条画出：请放大</translation>
-        </message>
-        <message>
-            <source>rows are grouped: click a name to open it</source>
-            <translation>各行已分组：点击名称可展开</translation>
-        </message>
-        <message>
-            <source>narrow bars are merged: zoom in</source>
-            <translation>过窄的色块已合并：放大可看清</translation>
-        </message>
-        <message>
-            <source>Rename the bookmark</source>
-            <translation>重命名书签</translation>
-        </message>
-        <message>
-            <source>Name of the bookmark at %1</source>
-            <translation>%1 处书签的名称</translation>
-        </message>
-        <message>
-            <source>Rename the bookmark…</source>
-            <translation>重命名书签…</translation>
-        </message>
-        <message>
-            <source>Remove the bookmark</source>
-            <translation>删除书签</translation>
-        </message>
-        <message>
-            <source>Go to %1</source>
-            <translation>转到 %1</translation>
-        </message>
-        <message>
-            <source>Totals from %1</source>
-            <translation>从 %1 开始统计</translation>
-        </message>
-        <message>
-            <source>Totals until %1</source>
-            <translation>统计到 %1 为止</translation>
-        </message>
-        <message>
-            <source>Zoom to the interval</source>
-            <translation>放大到所选时段</translation>
-        </message>
-        <message>
-            <source>Clear the interval</source>
-            <translation>清除所选时段</translation>
-        </message>
-        <message>
-            <source>Taller rows</source>
-            <translation>增大行高</translation>
-        </message>
-        <message>
-            <source>Lower rows</source>
-            <translation>减小行高</translation>
-        </message>
-        <message>
-            <source>Show every row</source>
-            <translation>显示每一行</translation>
-        </message>
-        <message>
-            <source>Group the rows</source>
-            <translation>分组显示各行</translation>
-        </message>
-        <message>
-            <source>The whole run. Drag to move the visible part.</source>
-            <translation>整次运行。拖动可移动可见范围。</translation>
-        </message>
-        <message>
-            <source>Drag to move through time. Shift-drag marks an interval and shows its totals.</source>
-            <translation>拖动可改变当前时刻。按住 Shift 拖动可选择时段并查看统计。</translation>
-        </message>
-        <message>
-            <source>Drag to move it.</source>
-            <translation>拖动可改变它的时刻。</translation>
-        </message>
-        <message>
-            <source>%1 busy at %2</source>
-            <translation>%2 时利用率为 %1</translation>
-        </message>
-        <message>
-            <source>Name</source>
-            <translation>名称</translation>
-        </message>
-        <message>
-            <source>Row</source>
-            <translation>所在行</translation>
-        </message>
-        <message>
-            <source>What</source>
-            <translation>内容</translation>
-        </message>
-        <message>
-            <source>Begin</source>
-            <translation>开始</translation>
-        </message>
-        <message>
-            <source>End</source>
-            <translation>结束</translation>
-        </message>
-        <message>
-            <source>row</source>
-            <translation>行</translation>
-        </message>
-        <message>
-            <source>Bookmark</source>
-            <translation>书签</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TimelineView</name>
-        <message>
-            <source>Timeline</source>
-            <translation>时间线</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::ToolPalette</name>
-        <message>
-            <source>Draw</source>
-            <translation>绘制</translation>
-        </message>
-        <message>
-            <source>Start from</source>
-            <translation>从模板开始</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TopRow</name>
-        <message>
-            <source>Rooms</source>
-            <translation>工作区</translation>
-        </message>
-        <message>
-            <source>Search or run a command</source>
-            <translation>搜索或执行命令</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TopologyView</name>
-        <message>
-            <source>Select the busiest link</source>
-            <translation>选中最繁忙的链路</translation>
-        </message>
-        <message>
-            <source>%1, latency %2</source>
-            <translation>%1，延迟 %2</translation>
-        </message>
-        <message>
-            <source>every flow gets the full bandwidth</source>
-            <translation>每个流都得到全部带宽</translation>
-        </message>
-        <message>
-            <source>%1 in use: %2</source>
-            <translation>占用 %1：%2</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n flow(s)</source>
-            <translation>
-                <numerusform>%n 个流</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Node or link</source>
-            <translation>节点或链路</translation>
-        </message>
-        <message>
-            <source>State</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>Bandwidth</source>
-            <translation>带宽</translation>
-        </message>
-        <message>
-            <source>Latency</source>
-            <translation>延迟</translation>
-        </message>
-        <message>
-            <source>Utilisation</source>
-            <translation>利用率</translation>
-        </message>
-        <message>
-            <source>Flows</source>
-            <translation>传输数</translation>
-        </message>
-        <message>
-            <source>Network</source>
-            <translation>网络</translation>
-        </message>
-        <message>
-            <source>Nodes, switches and cables; each direction of a link is coloured by its utilisation</source>
-            <translation>节点、交换机与链路；链路的两个方向分别按利用率着色</translation>
-        </message>
-        <message>
-            <source>Network: %L1 of %L2 cables drawn</source>
-            <translation>网络：共 %L2 条链路，画出 %L1 条</translation>
-        </message>
-        <message>
-            <source>load of a link's direction</source>
-            <translation>链路单方向的负载</translation>
-        </message>
-        <message>
-            <source>The network appears here once a scenario is open.</source>
-            <translation>打开场景后，网络显示在这里。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TournamentForm</name>
-        <message>
-            <source>Schedulers</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>Workflows</source>
-            <translation>工作流</translation>
-        </message>
-        <message>
-            <source>Clusters</source>
-            <translation>集群</translation>
-        </message>
-        <message>
-            <source>Add</source>
-            <translation>添加</translation>
-        </message>
-        <message>
-            <source>Seeds</source>
-            <translation>种子数</translation>
-        </message>
-        <message>
-            <source>First seed</source>
-            <translation>起始种子</translation>
-        </message>
-        <message>
-            <source>Choose at least two schedulers.</source>
-            <translation>请至少选择两个调度器。</translation>
-        </message>
-        <message>
-            <source>Choose a workflow.</source>
-            <translation>请选择工作流。</translation>
-        </message>
-        <message>
-            <source>Choose a cluster.</source>
-            <translation>请选择集群。</translation>
-        </message>
-        <message>
-            <source>the open scenario</source>
-            <translation>当前场景</translation>
-        </message>
-        <message>
-            <source>Lua scripts…</source>
-            <translation>Lua 脚本…</translation>
-        </message>
-        <message>
-            <source>Files…</source>
-            <translation>文件…</translation>
-        </message>
-        <message>
-            <source>With parameters…</source>
-            <translation>带参数添加…</translation>
-        </message>
-        <message>
-            <source>Stock platforms</source>
-            <translation>内置平台</translation>
-        </message>
-        <message>
-            <source>All of these</source>
-            <translation>以上全部</translation>
-        </message>
-        <message>
-            <source>Lua scripts (*.lua)</source>
-            <translation>Lua 脚本 (*.lua)</translation>
-        </message>
-        <message>
-            <source>A name with parameters, as on the command line:</source>
-            <translation>名称和参数，写法与命令行相同：</translation>
-        </message>
-        <message>
-            <source>%1 runs, on all cores.</source>
-            <translation>共 %1 次运行，使用全部核心。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TournamentPage</name>
-        <message>
-            <source>Find the best scheduler</source>
-            <translation>找出最佳调度器</translation>
-        </message>
-        <message>
-            <source>Save the tournament as…</source>
-            <translation>将比赛另存为…</translation>
-        </message>
-        <message>
-            <source>Copy the citation</source>
-            <translation>复制引用信息</translation>
-        </message>
-        <message>
-            <source>Earlier</source>
-            <translation>以往的比赛</translation>
-        </message>
-        <message>
-            <source>Stop</source>
-            <translation>停止</translation>
-        </message>
-        <message>
-            <source>Go on</source>
-            <translation>继续</translation>
-        </message>
-        <message>
-            <source>Run it again</source>
-            <translation>重新运行</translation>
-        </message>
-        <message>
-            <source>Show that case</source>
-            <translation>查看该算例</translation>
-        </message>
-        <message>
-            <source>Watch one of its runs</source>
-            <translation>观看其中一次运行</translation>
-        </message>
-        <message>
-            <source>Ranks</source>
-            <translation>名次</translation>
-        </message>
-        <message>
-            <source>All runs</source>
-            <translation>全部运行</translation>
-        </message>
-        <message>
-            <source>Open…</source>
-            <translation>打开…</translation>
-        </message>
-        <message>
-            <source>Save the tournament</source>
-            <translation>保存比赛</translation>
-        </message>
-        <message>
-            <source>Tournament (*.json)</source>
-            <translation>比赛 (*.json)</translation>
-        </message>
-        <message>
-            <source>each scheduler's rank with its interval appears here</source>
-            <translation>这里将显示各调度器的名次及其区间</translation>
-        </message>
-        <message>
-            <source>Who wins where</source>
-            <translation>谁在哪里胜出</translation>
-        </message>
-        <message>
-            <source>a row for each workflow and cluster; every cell opens as a run</source>
-            <translation>每种工作流与集群的组合占一行；每一格都能打开观看</translation>
-        </message>
-        <message>
-            <source>The tournament is not saved.</source>
-            <translation>比赛未保存。</translation>
-        </message>
-        <message>
-            <source>Kept under Earlier for at least 30 days.</source>
-            <translation>在“以往的比赛”中至少保留 30 天。</translation>
-        </message>
-        <message>
-            <source>Saved in %1.</source>
-            <translation>已保存到 %1。</translation>
-        </message>
-        <message>
-            <source>That did not work.</source>
-            <translation>操作没有成功。</translation>
-        </message>
-        <message>
-            <source>Out of date: %1 has changed or is missing.</source>
-            <translation>结果已过时：%1 已改动或不存在。</translation>
-        </message>
-        <message>
-            <source>Which scheduler is best here?</source>
-            <translation>这里哪个调度器最好？</translation>
-        </message>
-        <message>
-            <source>Reading the inputs…</source>
-            <translation>正在读取输入…</translation>
-        </message>
-        <message>
-            <source>Every chosen scheduler runs every workflow on every cluster, under the same seeds.</source>
-            <translation>所选的每个调度器都用相同的随机种子，在每个集群上运行每个工作流。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TournamentStudy</name>
-        <message>
-            <source>The tournament is not saved: %1</source>
-            <translation>比赛未保存：%1</translation>
-        </message>
-        <message>
-            <source>%1, seed %2</source>
-            <translation>%1，种子 %2</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TransferEffect</name>
-        <message>
-            <source>Mean time of a transfer</source>
-            <translation>每次传输的平均用时</translation>
-        </message>
-        <message>
-            <source>now</source>
-            <translation>现在</translation>
-        </message>
-        <message>
-            <source>before</source>
-            <translation>之前</translation>
-        </message>
-        <message>
-            <source>The most loaded link is %1: what it carried takes %2 at its full bandwidth.</source>
-            <translation>负载最重的链路是 %1：经过它的数据按满带宽传输需要 %2。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::TwinWindow</name>
-        <message>
-            <source>Save as CSV…</source>
-            <translation>保存为 CSV…</translation>
-        </message>
-        <message>
-            <source>Close</source>
-            <translation>关闭</translation>
-        </message>
-        <message>
-            <source>Saved %1.</source>
-            <translation>已保存 %1。</translation>
-        </message>
-        <message>
-            <source>Save as CSV</source>
-            <translation>保存为 CSV</translation>
-        </message>
-        <message>
-            <source>The table is changing. It is saved once the run is paused.</source>
-            <translation>表格还在变化，暂停运行后即可保存。</translation>
-        </message>
-        <message>
-            <source>Writing %1 …</source>
-            <translation>正在写入 %1…</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::WatchPage</name>
-        <message>
-            <source>Schedule</source>
-            <translation>时间线</translation>
-        </message>
-        <message>
-            <source>Network</source>
-            <translation>网络</translation>
-        </message>
-        <message>
-            <source>Side by side</source>
-            <translation>并排对比</translation>
-        </message>
-        <message>
-            <source>Show</source>
-            <translation>显示</translation>
-        </message>
-        <message>
-            <source>Scheduler</source>
-            <translation>调度器</translation>
-        </message>
-        <message>
-            <source>Cut the network…</source>
-            <translation>切断网络…</translation>
-        </message>
-        <message>
-            <source>Crash…</source>
-            <translation>制造故障…</translation>
-        </message>
-        <message>
-            <source>Compare with…</source>
-            <translation>对比…</translation>
-        </message>
-        <message>
-            <source>Undo the crash</source>
-            <translation>撤销崩溃</translation>
-        </message>
-        <message>
-            <source>Move it to the cursor</source>
-            <translation>移到光标处</translation>
-        </message>
-        <message>
-            <source>Heal the network</source>
-            <translation>恢复网络</translation>
-        </message>
-        <message>
-            <source>Keep as a new scenario</source>
-            <translation>另存为新场景</translation>
-        </message>
-        <message>
-            <source>Why?</source>
-            <translation>为什么？</translation>
-        </message>
-        <message>
-            <source>Cluster</source>
-            <translation>集群</translation>
-        </message>
-        <message>
-            <source>Programs</source>
-            <translation>程序</translation>
-        </message>
-        <message>
-            <source>This scenario has no programs: nothing but tasks lives in its cluster.</source>
-            <translation>此场景没有程序：集群中只有任务。</translation>
-        </message>
-        <message>
-            <source>heartbeats and answers are hidden</source>
-            <translation>心跳和应答已隐藏</translation>
-        </message>
-        <message>
-            <source>nothing left out of the picture</source>
-            <translation>图中没有省略任何内容</translation>
-        </message>
-        <message>
-            <source>Nothing is on its way at this moment: no link is busy.</source>
-            <translation>此刻没有传输，没有繁忙的链路。</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::WhatIfPanel</name>
-        <message>
-            <source>Workflow…</source>
-            <translation>工作流…</translation>
-        </message>
-        <message>
-            <source>Reset</source>
-            <translation>重置</translation>
-        </message>
-        <message>
-            <source>Put every slider back to where it began</source>
-            <translation>让所有滑块回到起始位置</translation>
-        </message>
-        <message>
-            <source>sliders reset</source>
-            <translation>重置滑块</translation>
-        </message>
-        <message>
-            <source>Add a slider</source>
-            <translation>添加滑块</translation>
-        </message>
-        <message>
-            <source>Add a slider: search any number</source>
-            <translation>添加滑块：搜索场景里的任意数值</translation>
-        </message>
-        <message>
-            <source>Add a slider for a parameter of the workflow</source>
-            <translation>为工作流的参数添加滑块</translation>
-        </message>
-        <message>
-            <source>No number is called that.</source>
-            <translation>没有找到这个数值。</translation>
-        </message>
-        <message>
-            <source>Remove</source>
-            <translation>移除</translation>
-        </message>
-        <message>
-            <source>Removes the slider; the number stays as it is</source>
-            <translation>移除滑块，数值保持不变</translation>
-        </message>
-        <message>
-            <source>This cannot run: %1</source>
-            <translation>无法运行：%1</translation>
-        </message>
-        <message>
-            <source>The run stops before all tasks are done.</source>
-            <translation>任务还没有全部完成，运行就停止了。</translation>
-        </message>
-        <message>
-            <source>Makespan %1</source>
-            <translation>完工时间 %1</translation>
-        </message>
-        <message>
-            <source>Makespan %1, %2 against run %3 (%4)</source>
-            <translation>完工时间 %1，与运行 %3（%4）相比 %2</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::WorkflowDraft</name>
-        <message>
-            <source>Once the imported workflow is edited directly, it is no longer compared with its recorded run.</source>
-            <translation>直接编辑导入的工作流之后，就不再与它的实际运行记录对比。</translation>
-        </message>
-        <message>
-            <source>from level %1</source>
-            <translation>第 %1 层起</translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln task(s)</source>
-            <translation>
-                <numerusform>%Ln 个任务</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln edge(s)</source>
-            <translation>
-                <numerusform>%Ln 条边</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Tasks are folded by level and kind; all are in the table.</source>
-            <translation>任务已按层和类别折叠，全部任务见表格。</translation>
-        </message>
-        <message>
-            <source>%1 levels are folded into each column, without the edges among them; all tasks are in the table.</source>
-            <translation>每列折叠了 %1 层，列内的边未画出；全部任务见表格。</translation>
-        </message>
-        <message numerus="yes">
-            <source>no cycle; the longest chain has %n task(s)</source>
-            <translation>
-                <numerusform>无环；最长的链有 %n 个任务</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Work</source>
-            <translation>计算量</translation>
-        </message>
-        <message>
-            <source>Sum of mean runtimes</source>
-            <translation>平均运行时间之和</translation>
-        </message>
-        <message>
-            <source>Inputs</source>
-            <translation>输入</translation>
-        </message>
-        <message>
-            <source>Written by tasks</source>
-            <translation>任务写出的数据</translation>
-        </message>
-        <message>
-            <source>Duration</source>
-            <translation>耗时</translation>
-        </message>
-        <message>
-            <source>Mean runtime</source>
-            <translation>平均运行时间</translation>
-        </message>
-        <message>
-            <source>On %1</source>
-            <translation>在 %1 上</translation>
-        </message>
-        <message>
-            <source>Name</source>
-            <translation>名称</translation>
-        </message>
-        <message>
-            <source>Kind</source>
-            <translation>类别</translation>
-        </message>
-        <message>
-            <source>by name</source>
-            <translation>按名称</translation>
-        </message>
-        <message>
-            <source>Cores</source>
-            <translation>核心</translation>
-        </message>
-        <message>
-            <source>Memory</source>
-            <translation>内存</translation>
-        </message>
-        <message>
-            <source>not stated</source>
-            <translation>未指定</translation>
-        </message>
-        <message>
-            <source>Not before</source>
-            <translation>释放时间</translation>
-        </message>
-        <message>
-            <source>Data</source>
-            <translation>数据</translation>
-        </message>
-    </context>
-    <context>
-        <name>loom::WorkflowPage</name>
-        <message>
-            <source>Select</source>
-            <translation>选择</translation>
-        </message>
-        <message>
-            <source>Task</source>
-            <translation>任务</translation>
-        </message>
-        <message>
-            <source>Edge</source>
-            <translation>边</translation>
-        </message>
-        <message>
-            <source>Chain</source>
-            <translation>任务链</translation>
-        </message>
-        <message>
-            <source>Fork and join</source>
-            <translation>分叉-汇合</translation>
-        </message>
-        <message>
-            <source>Map and reduce</source>
-            <translation>Map 与 Reduce</translation>
-        </message>
-        <message>
-            <source>Random layers</source>
-            <translation>随机分层图</translation>
-        </message>
-        <message>
-            <source>Montage</source>
-            <translation>Montage 拼图</translation>
-        </message>
-        <message>
-            <source>Double-click empty space: a task. Drag from a task to another: an edge; to empty space: a task that waits for it.</source>
-            <translation>双击空白处添加任务；从一个任务拖到另一个任务添加边；拖到空白处添加后继任务。</translation>
-        </message>
-        <message>
-            <source>Workload</source>
-            <translation>工作负载</translation>
-        </message>
-        <message>
-            <source>Template</source>
-            <translation>模板</translation>
-        </message>
-        <message>
-            <source>workflow %1</source>
-            <translation>工作流 %1</translation>
-        </message>
-        <message>
-            <source>add a task</source>
-            <translation>添加任务</translation>
-        </message>
-        <message>
-            <source>connect %1 to %2</source>
-            <translation>连接 %1 与 %2</translation>
-        </message>
-        <message>
-            <source>add a task after %1</source>
-            <translation>为 %1 添加后继</translation>
-        </message>
-    </context>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>新建</translation>
+    </message>
+    <message>
+        <source>Start from an example, or from nothing</source>
+        <translation>从示例或空白开始</translation>
+    </message>
+    <message>
+        <source>Save the script and run the scenario under it (Ctrl+S in the editor)</source>
+        <translation>保存脚本，并用它运行场景（在编辑器中按 Ctrl+S）</translation>
+    </message>
+    <message>
+        <source>As %1</source>
+        <translation>按 %1</translation>
+    </message>
+    <message>
+        <source>Empty</source>
+        <translation>空白</translation>
+    </message>
+    <message>
+        <source>The new script</source>
+        <translation>新脚本</translation>
+    </message>
+    <message>
+        <source>Unsaved script</source>
+        <translation>未保存的脚本</translation>
+    </message>
+    <message>
+        <source>%1 has changes that are not saved. Save them?</source>
+        <translation>%1 有未保存的更改。要保存吗？</translation>
+    </message>
+    <message>
+        <source>Open a scheduler&apos;s script</source>
+        <translation>打开调度器脚本</translation>
+    </message>
+    <message>
+        <source>Lua scripts (*.lua)</source>
+        <translation>Lua 脚本 (*.lua)</translation>
+    </message>
+    <message>
+        <source>Save the script</source>
+        <translation>保存脚本</translation>
+    </message>
+    <message>
+        <source>No script yet</source>
+        <translation>尚无脚本</translation>
+    </message>
+    <message>
+        <source>New, not saved</source>
+        <translation>新建，未保存</translation>
+    </message>
+    <message>
+        <source>%1 · the scenario&apos;s scheduler</source>
+        <translation>%1 · 场景的调度器</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+</context>
+<context>
+    <name>loom::SearchModel</name>
+    <message>
+        <source>Go to %1</source>
+        <translation>转到 %1</translation>
+    </message>
+    <message>
+        <source>time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>task</source>
+        <translation>任务</translation>
+    </message>
+</context>
+<context>
+    <name>loom::SearchPopup</name>
+    <message>
+        <source>Search commands, tasks, nodes, or type a time</source>
+        <translation>搜索命令、任务、节点，或输入时刻</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>What was found</source>
+        <translation>查找结果</translation>
+    </message>
+    <message>
+        <source>t: tasks   n: nodes   &gt; commands   @ time</source>
+        <translation>t: 任务   n: 节点   &gt; 命令   @ 时刻</translation>
+    </message>
+    <message>
+        <source>Nothing is called that.</source>
+        <translation>没有找到这个名字。</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>共 %2 项，显示 %1 项</translation>
+    </message>
+</context>
+<context>
+    <name>loom::SentenceList</name>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>failure removed</source>
+        <translation>移除故障</translation>
+    </message>
+</context>
+<context>
+    <name>loom::SourcePanel</name>
+    <message>
+        <source>Start from</source>
+        <translation>从模板开始</translation>
+    </message>
+    <message>
+        <source>Use a file…</source>
+        <translation>使用文件…</translation>
+    </message>
+</context>
+<context>
+    <name>loom::SpecEditor</name>
+    <message>
+        <source>not set</source>
+        <translation>未设置</translation>
+    </message>
+    <message>
+        <source>Back to %1</source>
+        <translation>恢复为 %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot stand in a list of parameters</source>
+        <translation>%1 不能写入参数列表</translation>
+    </message>
+</context>
+<context>
+    <name>loom::StageView</name>
+    <message>
+        <source>At the cursor:</source>
+        <translation>在光标处：</translation>
+    </message>
+    <message>
+        <source>Crash…</source>
+        <translation>制造故障…</translation>
+    </message>
+    <message>
+        <source>Cut…</source>
+        <translation>切断网络…</translation>
+    </message>
+    <message>
+        <source>Heal</source>
+        <translation>恢复网络</translation>
+    </message>
+</context>
+<context>
+    <name>loom::StartPage</name>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Guess first, then watch what happens.</source>
+        <translation>先猜一猜，再看结果。</translation>
+    </message>
+    <message>
+        <source>All %1 lessons ›</source>
+        <translation>全部 %1 课 ›</translation>
+    </message>
+    <message>
+        <source>Examples</source>
+        <translation>示例</translation>
+    </message>
+    <message>
+        <source>Open, play, change anything: you work on a copy.</source>
+        <translation>打开、播放、随意修改：你用的是副本。</translation>
+    </message>
+    <message>
+        <source>All %1 examples ›</source>
+        <translation>全部 %1 个示例 ›</translation>
+    </message>
+</context>
+<context>
+    <name>loom::StatusLine</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>Loading …</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>就绪</translation>
+    </message>
+    <message>
+        <source>saved run</source>
+        <translation>运行记录</translation>
+    </message>
+    <message>
+        <source>example</source>
+        <translation>示例</translation>
+    </message>
+    <message>
+        <source>not saved</source>
+        <translation>未保存</translation>
+    </message>
+    <message>
+        <source>saved</source>
+        <translation>已保存</translation>
+    </message>
+    <message>
+        <source>script not saved</source>
+        <translation>脚本未保存</translation>
+    </message>
+    <message>
+        <source>seed %1</source>
+        <translation>种子 %1</translation>
+    </message>
+    <message>
+        <source>event %1 of %2</source>
+        <translation>第 %1 个事件，共 %2 个</translation>
+    </message>
+    <message>
+        <source>%1 events/s</source>
+        <translation>%1 个事件/秒</translation>
+    </message>
+</context>
+<context>
+    <name>loom::StepDots</name>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>第 %1 步，共 %2 步</translation>
+    </message>
+</context>
+<context>
+    <name>loom::StopText</name>
+    <message>
+        <source>Measuring on this computer…</source>
+        <translation>正在这台电脑上实测…</translation>
+    </message>
+    <message>
+        <source>Watch…</source>
+        <translation>请看…</translation>
+    </message>
+    <message>
+        <source>Your guess: %1</source>
+        <translation>你猜的是：%1</translation>
+    </message>
+    <message>
+        <source>Equally many hands for:</source>
+        <translation>以下答案举手的人一样多：</translation>
+    </message>
+    <message>
+        <source>The class guessed: %1</source>
+        <translation>全班猜的是：%1</translation>
+    </message>
+    <message>
+        <source>The work is really being done, so this takes a moment.</source>
+        <translation>这次是真的在计算，请稍等片刻。</translation>
+    </message>
+    <message>
+        <source>The class is split</source>
+        <translation>全班意见不一</translation>
+    </message>
+    <message>
+        <source>✓ Right</source>
+        <translation>✓ 猜对了</translation>
+    </message>
+    <message>
+        <source>✗ Not so, although you were sure</source>
+        <translation>✗ 很有把握，却没猜中</translation>
+    </message>
+    <message>
+        <source>✗ Not so</source>
+        <translation>✗ 没猜中</translation>
+    </message>
+    <message>
+        <source>Hands that were right: %1 of %2</source>
+        <translation>%2 人举手，%1 人猜对</translation>
+    </message>
+    <message>
+        <source>Try %1. The first guess: %2</source>
+        <translation>这是第 %1 次猜。第一次猜的是：%2</translation>
+    </message>
+    <message>
+        <source>What if?</source>
+        <translation>换个做法呢？</translation>
+    </message>
+    <message>
+        <source>Try something else on a copy…</source>
+        <translation>在副本上试试别的…</translation>
+    </message>
+    <message>
+        <source>Save my answers…</source>
+        <translation>保存我的答案…</translation>
+    </message>
+</context>
+<context>
+    <name>loom::Studio</name>
+    <message>
+        <source>%1: the network is cut</source>
+        <translation>%1：网络分区</translation>
+    </message>
+    <message>
+        <source>%1: the network heals</source>
+        <translation>%1：网络恢复</translation>
+    </message>
+    <message>
+        <source>Cancelled.</source>
+        <translation>已取消。</translation>
+    </message>
+    <message>
+        <source>real run</source>
+        <translation>实际运行</translation>
+    </message>
+    <message>
+        <source>scheduler %1</source>
+        <translation>调度器 %1</translation>
+    </message>
+    <message>
+        <source>changes in %1</source>
+        <translation>%1 中的更改</translation>
+    </message>
+    <message>
+        <source>network %1</source>
+        <translation>网络 %1</translation>
+    </message>
+    <message>
+        <source>seed %1</source>
+        <translation>种子 %1</translation>
+    </message>
+    <message>
+        <source>back to run %1</source>
+        <translation>回到运行 %1</translation>
+    </message>
+    <message>
+        <source>fork of %1 at %2</source>
+        <translation>%1 在 %2 时的分叉</translation>
+    </message>
+    <message>
+        <source>%1 is already down at %2.</source>
+        <translation>%1 在 %2 时已经宕机。</translation>
+    </message>
+    <message>
+        <source>%1: %2 is %3 times slower</source>
+        <translation>%1：%2 的速度降为 1/%3</translation>
+    </message>
+    <message>
+        <source>%1: %2 pauses for %3</source>
+        <translation>%1：%2 暂停 %3</translation>
+    </message>
+    <message>
+        <source>%1: %2 crashes</source>
+        <translation>%1：%2 崩溃</translation>
+    </message>
+    <message>
+        <source>without the crash of %1</source>
+        <translation>去掉 %1 的崩溃</translation>
+    </message>
+    <message>
+        <source>%1 is not a saved run.</source>
+        <translation>%1 不是运行记录。</translation>
+    </message>
+    <message>
+        <source>%1 without the failure</source>
+        <translation>%1 去掉故障</translation>
+    </message>
+    <message>
+        <source>Assumed: %1, network %2. The Build room changes it.</source>
+        <translation>假定集群为 %1，网络为 %2。可在“搭建”中修改。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read.</source>
+        <translation>无法读取 %1。</translation>
+    </message>
+    <message>
+        <source>Not opened: %1. A workload and a platform can be opened together, nothing else.</source>
+        <translation>未打开：%1。要一起打开两个文件，只能是一个工作负载加一个平台。</translation>
+    </message>
+    <message>
+        <source>platform %1</source>
+        <translation>平台 %1</translation>
+    </message>
+    <message>
+        <source>assumptions about %1</source>
+        <translation>对 %1 的假设</translation>
+    </message>
+    <message>
+        <source>The real run is over; choose the simulation to fork it.</source>
+        <translation>实际运行已结束；请选择仿真来分叉。</translation>
+    </message>
+    <message>
+        <source>In a real run a node can only crash for good.</source>
+        <translation>实际运行中只能使节点永久崩溃。</translation>
+    </message>
+    <message>
+        <source>%1 came with the program and stays as it is.</source>
+        <translation>%1 是随程序安装的文件，不会被改写。</translation>
+    </message>
+    <message>
+        <source>%1 is open in this window, and would be lost.</source>
+        <translation>%1 正在此窗口中打开，写入会使它丢失。</translation>
+    </message>
+    <message>
+        <source>%1 is what the scenario was made of, and would be lost.</source>
+        <translation>场景是由 %1 生成的，写入会使它丢失。</translation>
+    </message>
+    <message>
+        <source>%1 is the workload of this scenario or of one of its runs, and would be lost.</source>
+        <translation>%1 是此场景或其某次运行的工作负载，写入会使它丢失。</translation>
+    </message>
+    <message>
+        <source>%1 is the platform of this scenario or of one of its runs, and would be lost.</source>
+        <translation>%1 是此场景或其某次运行的平台，写入会使它丢失。</translation>
+    </message>
+    <message>
+        <source>%1 is a profile of the platform, and would be lost.</source>
+        <translation>%1 是平台的变化曲线文件，写入会使它丢失。</translation>
+    </message>
+    <message>
+        <source>%1 is the scheduler of this scenario or of one of its runs, and would be lost.</source>
+        <translation>%1 是此场景或其某次运行的调度器，写入会使它丢失。</translation>
+    </message>
+    <message>
+        <source>%1 is one of the images that real runs read, and would be lost.</source>
+        <translation>%1 是实际运行要读取的图像，写入会使它丢失。</translation>
+    </message>
+    <message>
+        <source>%1 belongs to the kernel of real runs, and would be lost.</source>
+        <translation>%1 属于实际运行的计算程序，写入会使它丢失。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::TablesPanel</name>
+    <message>
+        <source>Table</source>
+        <translation>表格</translation>
+    </message>
+    <message>
+        <source>Tasks</source>
+        <translation>任务</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>尝试</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Transfers</source>
+        <translation>传输</translation>
+    </message>
+    <message>
+        <source>Links</source>
+        <translation>链路</translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation>工作负载</translation>
+    </message>
+    <message>
+        <source>Additions</source>
+        <translation>加入的任务</translation>
+    </message>
+    <message>
+        <source>Table of the run</source>
+        <translation>运行的表格</translation>
+    </message>
+    <message>
+        <source>Reading the run …</source>
+        <translation>正在读取运行…</translation>
+    </message>
+    <message>
+        <source>The tables are there once the run has ended.</source>
+        <translation>运行结束后，表格显示在这里。</translation>
+    </message>
+    <message>
+        <source>the first %1 rows</source>
+        <translation>前 %1 行</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n row(s)</source>
+        <translation>
+            <numerusform>%n 行</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>grey: %1 not added yet at the cursor</source>
+        <translation>灰色：光标处尚未加入的 %1 个任务</translation>
+    </message>
+</context>
+<context>
+    <name>loom::TaskSection</name>
+    <message>
+        <source>All nodes compared…</source>
+        <translation>比较所有节点…</translation>
+    </message>
+    <message>
+        <source>The nodes compared</source>
+        <translation>参与比较的节点</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Its way</source>
+        <translation>它的经历</translation>
+    </message>
+    <message>
+        <source>A click or Enter moves the cursor to that moment</source>
+        <translation>点击或按 Enter，把光标移到该时刻</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Mark</source>
+        <translation>标记</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Try another rule</source>
+        <translation>换一条规则</translation>
+    </message>
+    <message>
+        <source>Runs the scenario under another scheduler and compares it with this run</source>
+        <translation>用另一个调度器运行这个场景，并与本次运行对比</translation>
+    </message>
+    <message>
+        <source>Asking the scheduler …</source>
+        <translation>正在询问调度器…</translation>
+    </message>
+    <message>
+        <source>The scheduler was not asked about this task in this run.</source>
+        <translation>本次运行中，调度器没有为这个任务做过决定。</translation>
+    </message>
+    <message>
+        <source>Its way: moments %1 to %2 of %3</source>
+        <translation>它的经历：第 %1 至 %2 项，共 %3 项</translation>
+    </message>
+    <message>
+        <source>%1: you are here</source>
+        <translation>%1（当前）</translation>
+    </message>
+    <message>
+        <source>Second attempt</source>
+        <translation>备份任务</translation>
+    </message>
+    <message>
+        <source>Recovery</source>
+        <translation>故障恢复</translation>
+    </message>
+    <message>
+        <source>Decision %1</source>
+        <translation>第 %1 个决策</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1，%2 时</translation>
+    </message>
+</context>
+<context>
+    <name>loom::TextPage</name>
+    <message>
+        <source>Go there</source>
+        <translation>转到该处</translation>
+    </message>
+    <message>
+        <source>Apply anyway</source>
+        <translation>仍然应用</translation>
+    </message>
+    <message>
+        <source>Discard what I typed</source>
+        <translation>放弃输入的内容</translation>
+    </message>
+    <message>
+        <source>Find</source>
+        <translation>查找</translation>
+    </message>
+    <message>
+        <source>“%1” is not in the text.</source>
+        <translation>文本中没有“%1”。</translation>
+    </message>
+    <message>
+        <source>Make a slider</source>
+        <translation>做成滑块</translation>
+    </message>
+    <message>
+        <source>That is too long for this editor. Save it as a file and open it.</source>
+        <translation>内容太长，这个编辑器放不下。请存为文件再打开。</translation>
+    </message>
+    <message>
+        <source>The scenario as JSON</source>
+        <translation>场景的 JSON 文本</translation>
+    </message>
+    <message>
+        <source>The scenario was changed elsewhere since you began to type. Both changes are kept; where they touch the same part, this text wins.</source>
+        <translation>你开始输入之后，场景在别处也有修改。两边的修改都会保留；改到同一部分时，以这里的文本为准。</translation>
+    </message>
+    <message>
+        <source>This scenario is too long to edit as text; this is its beginning. The other pages can edit it.</source>
+        <translation>这个场景太长，无法按文本编辑，这里只显示开头。可以在其他页面编辑。</translation>
+    </message>
+    <message>
+        <source>“not-shown” stands for a long list of tasks or nodes. It stays part of the scenario.</source>
+        <translation>“not-shown”代表一个很长的任务或节点列表，它仍是场景的一部分。</translation>
+    </message>
+    <message>
+        <source>Valid text is applied as you type. Right-click a number to make it a slider. Ctrl+Tab leaves the editor.</source>
+        <translation>文本无误时会自动应用。右键单击一个数可以把它做成滑块。按 Ctrl+Tab 离开编辑器。</translation>
+    </message>
+    <message>
+        <source>This text is not applied yet.</source>
+        <translation>这段文本尚未应用。</translation>
+    </message>
+    <message>
+        <source>text</source>
+        <translation>修改文本</translation>
+    </message>
+    <message>
+        <source>text, line %1</source>
+        <translation>修改文本第 %1 行</translation>
+    </message>
+    <message>
+        <source>Line %1, column %2: %3</source>
+        <translation>第 %1 行第 %2 列：%3</translation>
+    </message>
+    <message>
+        <source>Make a slider of “%1”</source>
+        <translation>把“%1”做成滑块</translation>
+    </message>
+    <message>
+        <source>Put the caret on a number first.</source>
+        <translation>请先把光标放在一个数上。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::TimeCanvas</name>
+    <message>
+        <source>Rows</source>
+        <translation>行</translation>
+    </message>
+    <message>
+        <source>too many messages to draw each: zoom in</source>
+        <translation>消息太多，无法逐条画出：请放大</translation>
+    </message>
+    <message>
+        <source>rows are grouped: click a name to open it</source>
+        <translation>各行已分组：点击名称可展开</translation>
+    </message>
+    <message>
+        <source>narrow bars are merged: zoom in</source>
+        <translation>过窄的色块已合并：放大可看清</translation>
+    </message>
+    <message>
+        <source>Rename the bookmark</source>
+        <translation>重命名书签</translation>
+    </message>
+    <message>
+        <source>Name of the bookmark at %1</source>
+        <translation>%1 处书签的名称</translation>
+    </message>
+    <message>
+        <source>Rename the bookmark…</source>
+        <translation>重命名书签…</translation>
+    </message>
+    <message>
+        <source>Remove the bookmark</source>
+        <translation>删除书签</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>转到 %1</translation>
+    </message>
+    <message>
+        <source>Totals from %1</source>
+        <translation>从 %1 开始统计</translation>
+    </message>
+    <message>
+        <source>Totals until %1</source>
+        <translation>统计到 %1 为止</translation>
+    </message>
+    <message>
+        <source>Zoom to the interval</source>
+        <translation>放大到所选时段</translation>
+    </message>
+    <message>
+        <source>Clear the interval</source>
+        <translation>清除所选时段</translation>
+    </message>
+    <message>
+        <source>Taller rows</source>
+        <translation>增大行高</translation>
+    </message>
+    <message>
+        <source>Lower rows</source>
+        <translation>减小行高</translation>
+    </message>
+    <message>
+        <source>Show every row</source>
+        <translation>显示每一行</translation>
+    </message>
+    <message>
+        <source>Group the rows</source>
+        <translation>分组显示各行</translation>
+    </message>
+    <message>
+        <source>The whole run. Drag to move the visible part.</source>
+        <translation>整次运行。拖动可移动可见范围。</translation>
+    </message>
+    <message>
+        <source>Drag to move through time. Shift-drag marks an interval and shows its totals.</source>
+        <translation>拖动可改变当前时刻。按住 Shift 拖动可选择时段并查看统计。</translation>
+    </message>
+    <message>
+        <source>Drag to move it.</source>
+        <translation>拖动可改变它的时刻。</translation>
+    </message>
+    <message>
+        <source>%1 busy at %2</source>
+        <translation>%2 时利用率为 %1</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Row</source>
+        <translation>所在行</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>Begin</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>End</source>
+        <translation>结束</translation>
+    </message>
+    <message>
+        <source>row</source>
+        <translation>行</translation>
+    </message>
+    <message>
+        <source>Bookmark</source>
+        <translation>书签</translation>
+    </message>
+</context>
+<context>
+    <name>loom::TimelineView</name>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ToolPalette</name>
+    <message>
+        <source>Draw</source>
+        <translation>绘制</translation>
+    </message>
+    <message>
+        <source>Start from</source>
+        <translation>从模板开始</translation>
+    </message>
+</context>
+<context>
+    <name>loom::TopRow</name>
+    <message>
+        <source>Rooms</source>
+        <translation>工作区</translation>
+    </message>
+    <message>
+        <source>Search or run a command</source>
+        <translation>搜索或执行命令</translation>
+    </message>
+</context>
+<context>
+    <name>loom::TopologyView</name>
+    <message>
+        <source>Select the busiest link</source>
+        <translation>选中最繁忙的链路</translation>
+    </message>
+    <message>
+        <source>%1, latency %2</source>
+        <translation>%1，延迟 %2</translation>
+    </message>
+    <message>
+        <source>every flow gets the full bandwidth</source>
+        <translation>每个流都得到全部带宽</translation>
+    </message>
+    <message>
+        <source>%1 in use: %2</source>
+        <translation>占用 %1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n flow(s)</source>
+        <translation>
+            <numerusform>%n 个流</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Node or link</source>
+        <translation>节点或链路</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Bandwidth</source>
+        <translation>带宽</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Utilisation</source>
+        <translation>利用率</translation>
+    </message>
+    <message>
+        <source>Flows</source>
+        <translation>传输数</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>网络</translation>
+    </message>
+    <message>
+        <source>Nodes, switches and cables; each direction of a link is coloured by its utilisation</source>
+        <translation>节点、交换机与链路；链路的两个方向分别按利用率着色</translation>
+    </message>
+    <message>
+        <source>Network: %L1 of %L2 cables drawn</source>
+        <translation>网络：共 %L2 条链路，画出 %L1 条</translation>
+    </message>
+    <message>
+        <source>load of a link&apos;s direction</source>
+        <translation>链路单方向的负载</translation>
+    </message>
+    <message>
+        <source>The network appears here once a scenario is open.</source>
+        <translation>打开场景后，网络显示在这里。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::TournamentForm</name>
+    <message>
+        <source>Schedulers</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>Workflows</source>
+        <translation>工作流</translation>
+    </message>
+    <message>
+        <source>Clusters</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>添加</translation>
+    </message>
+    <message>
+        <source>Seeds</source>
+        <translation>种子数</translation>
+    </message>
+    <message>
+        <source>First seed</source>
+        <translation>起始种子</translation>
+    </message>
+    <message>
+        <source>Choose at least two schedulers.</source>
+        <translation>请至少选择两个调度器。</translation>
+    </message>
+    <message>
+        <source>Choose a workflow.</source>
+        <translation>请选择工作流。</translation>
+    </message>
+    <message>
+        <source>Choose a cluster.</source>
+        <translation>请选择集群。</translation>
+    </message>
+    <message>
+        <source>the open scenario</source>
+        <translation>当前场景</translation>
+    </message>
+    <message>
+        <source>Lua scripts…</source>
+        <translation>Lua 脚本…</translation>
+    </message>
+    <message>
+        <source>Files…</source>
+        <translation>文件…</translation>
+    </message>
+    <message>
+        <source>With parameters…</source>
+        <translation>带参数添加…</translation>
+    </message>
+    <message>
+        <source>Stock platforms</source>
+        <translation>内置平台</translation>
+    </message>
+    <message>
+        <source>All of these</source>
+        <translation>以上全部</translation>
+    </message>
+    <message>
+        <source>Lua scripts (*.lua)</source>
+        <translation>Lua 脚本 (*.lua)</translation>
+    </message>
+    <message>
+        <source>Names with parameters, separated by commas as on the command line:</source>
+        <translation>带参数的名称，写法同命令行，用英文逗号分隔：</translation>
+    </message>
+    <message>
+        <source>%1 runs, on all cores.</source>
+        <translation>共 %1 次运行，使用全部核心。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::TournamentPage</name>
+    <message>
+        <source>Find the best scheduler</source>
+        <translation>找出最佳调度器</translation>
+    </message>
+    <message>
+        <source>Save the tournament as…</source>
+        <translation>将比赛另存为…</translation>
+    </message>
+    <message>
+        <source>Copy the citation</source>
+        <translation>复制引用信息</translation>
+    </message>
+    <message>
+        <source>Earlier</source>
+        <translation>以往的比赛</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Go on</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Run it again</source>
+        <translation>重新运行</translation>
+    </message>
+    <message>
+        <source>Update the file</source>
+        <translation>更新该文件</translation>
+    </message>
+    <message>
+        <source>Show that case</source>
+        <translation>查看该算例</translation>
+    </message>
+    <message>
+        <source>Watch one of its runs</source>
+        <translation>观看其中一次运行</translation>
+    </message>
+    <message>
+        <source>Ranks</source>
+        <translation>名次</translation>
+    </message>
+    <message>
+        <source>All runs</source>
+        <translation>全部运行</translation>
+    </message>
+    <message>
+        <source>Open…</source>
+        <translation>打开…</translation>
+    </message>
+    <message>
+        <source>Save the tournament</source>
+        <translation>保存比赛</translation>
+    </message>
+    <message>
+        <source>Tournament (*.json)</source>
+        <translation>比赛 (*.json)</translation>
+    </message>
+    <message>
+        <source>each scheduler&apos;s rank with its interval appears here</source>
+        <translation>这里将显示各调度器的名次及其区间</translation>
+    </message>
+    <message>
+        <source>Who wins where</source>
+        <translation>谁在哪里胜出</translation>
+    </message>
+    <message>
+        <source>a row for each workflow and cluster; every cell opens as a run</source>
+        <translation>每种工作流与集群的组合占一行；每一格都能打开观看</translation>
+    </message>
+    <message>
+        <source>The tournament is not saved.</source>
+        <translation>比赛未保存。</translation>
+    </message>
+    <message>
+        <source>Kept under Earlier for at least 30 days.</source>
+        <translation>在“以往的比赛”中至少保留 30 天。</translation>
+    </message>
+    <message>
+        <source>Saved in %1.</source>
+        <translation>已保存到 %1。</translation>
+    </message>
+    <message>
+        <source>That did not work.</source>
+        <translation>操作没有成功。</translation>
+    </message>
+    <message>
+        <source>Out of date: %1 has changed or is missing.</source>
+        <translation>结果已过时：%1 已改动或不存在。</translation>
+    </message>
+    <message>
+        <source>%1 still holds the former result.</source>
+        <translation>%1 中仍是先前的结果。</translation>
+    </message>
+    <message>
+        <source>Which scheduler is best here?</source>
+        <translation>这里哪个调度器最好？</translation>
+    </message>
+    <message>
+        <source>Reading the inputs…</source>
+        <translation>正在读取输入…</translation>
+    </message>
+    <message>
+        <source>Every chosen scheduler runs every workflow on every cluster, under the same seeds.</source>
+        <translation>所选的每个调度器都用相同的随机种子，在每个集群上运行每个工作流。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::TournamentStudy</name>
+    <message>
+        <source>there is no such file</source>
+        <translation>没有这个文件</translation>
+    </message>
+    <message>
+        <source>The tournament is not saved: %1</source>
+        <translation>比赛未保存：%1</translation>
+    </message>
+    <message>
+        <source>another program has changed it; save the tournament under a name of your choice</source>
+        <translation>该文件已被其他程序修改；请自选文件名另存比赛</translation>
+    </message>
+    <message>
+        <source>%1, seed %2</source>
+        <translation>%1，种子 %2</translation>
+    </message>
+</context>
+<context>
+    <name>loom::TransferEffect</name>
+    <message>
+        <source>Mean time of a transfer</source>
+        <translation>每次传输的平均用时</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>现在</translation>
+    </message>
+    <message>
+        <source>before</source>
+        <translation>之前</translation>
+    </message>
+    <message>
+        <source>The most loaded link is %1: what it carried takes %2 at its full bandwidth.</source>
+        <translation>负载最重的链路是 %1：经过它的数据按满带宽传输需要 %2。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::TwinWindow</name>
+    <message>
+        <source>Save as CSV…</source>
+        <translation>保存为 CSV…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>已保存 %1。</translation>
+    </message>
+    <message>
+        <source>Save as CSV</source>
+        <translation>保存为 CSV</translation>
+    </message>
+    <message>
+        <source>The table is changing. It is saved once the run is paused.</source>
+        <translation>表格还在变化，暂停运行后即可保存。</translation>
+    </message>
+    <message>
+        <source>Writing %1 …</source>
+        <translation>正在写入 %1…</translation>
+    </message>
+</context>
+<context>
+    <name>loom::WatchPage</name>
+    <message>
+        <source>Schedule</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>网络</translation>
+    </message>
+    <message>
+        <source>Side by side</source>
+        <translation>并排对比</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>Scheduler</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>Cut the network…</source>
+        <translation>切断网络…</translation>
+    </message>
+    <message>
+        <source>Crash…</source>
+        <translation>制造故障…</translation>
+    </message>
+    <message>
+        <source>Compare with…</source>
+        <translation>对比…</translation>
+    </message>
+    <message>
+        <source>Undo the crash</source>
+        <translation>撤销崩溃</translation>
+    </message>
+    <message>
+        <source>Move it to the cursor</source>
+        <translation>移到光标处</translation>
+    </message>
+    <message>
+        <source>Heal the network</source>
+        <translation>恢复网络</translation>
+    </message>
+    <message>
+        <source>Keep as a new scenario</source>
+        <translation>另存为新场景</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Programs</source>
+        <translation>程序</translation>
+    </message>
+    <message>
+        <source>This scenario has no programs: nothing but tasks lives in its cluster.</source>
+        <translation>此场景没有程序：集群中只有任务。</translation>
+    </message>
+    <message>
+        <source>heartbeats and answers are hidden</source>
+        <translation>心跳和应答已隐藏</translation>
+    </message>
+    <message>
+        <source>nothing left out of the picture</source>
+        <translation>图中没有省略任何内容</translation>
+    </message>
+    <message>
+        <source>Nothing is on its way at this moment: no link is busy.</source>
+        <translation>此刻没有传输，没有繁忙的链路。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::WhatIfPanel</name>
+    <message>
+        <source>Workflow…</source>
+        <translation>工作流…</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>重置</translation>
+    </message>
+    <message>
+        <source>Put every slider back to where it began</source>
+        <translation>让所有滑块回到起始位置</translation>
+    </message>
+    <message>
+        <source>sliders reset</source>
+        <translation>重置滑块</translation>
+    </message>
+    <message>
+        <source>Add a slider</source>
+        <translation>添加滑块</translation>
+    </message>
+    <message>
+        <source>Add a slider: search any number</source>
+        <translation>添加滑块：搜索场景里的任意数值</translation>
+    </message>
+    <message>
+        <source>Add a slider for a parameter of the workflow</source>
+        <translation>为工作流的参数添加滑块</translation>
+    </message>
+    <message>
+        <source>No number is called that.</source>
+        <translation>没有找到这个数值。</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>Removes the slider; the number stays as it is</source>
+        <translation>移除滑块，数值保持不变</translation>
+    </message>
+    <message>
+        <source>This cannot run: %1</source>
+        <translation>无法运行：%1</translation>
+    </message>
+    <message>
+        <source>The run stops before all tasks are done.</source>
+        <translation>任务还没有全部完成，运行就停止了。</translation>
+    </message>
+    <message>
+        <source>Makespan %1</source>
+        <translation>完工时间 %1</translation>
+    </message>
+    <message>
+        <source>Makespan %1, %2 against run %3 (%4)</source>
+        <translation>完工时间 %1，与运行 %3（%4）相比 %2</translation>
+    </message>
+</context>
+<context>
+    <name>loom::WorkflowDraft</name>
+    <message>
+        <source>Once the imported workflow is edited directly, it is no longer compared with its recorded run.</source>
+        <translation>直接编辑导入的工作流之后，就不再与它的实际运行记录对比。</translation>
+    </message>
+    <message>
+        <source>from level %1</source>
+        <translation>第 %1 层起</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln task(s)</source>
+        <translation>
+            <numerusform>%Ln 个任务</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln edge(s)</source>
+        <translation>
+            <numerusform>%Ln 条边</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Tasks are folded by level and kind; all are in the table.</source>
+        <translation>任务已按层和类别折叠，全部任务见表格。</translation>
+    </message>
+    <message>
+        <source>%1 levels are folded into each column, without the edges among them; all tasks are in the table.</source>
+        <translation>每列折叠了 %1 层，列内的边未画出；全部任务见表格。</translation>
+    </message>
+    <message numerus="yes">
+        <source>no cycle; the longest chain has %n task(s)</source>
+        <translation>
+            <numerusform>无环；最长的链有 %n 个任务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Work</source>
+        <translation>计算量</translation>
+    </message>
+    <message>
+        <source>Sum of mean runtimes</source>
+        <translation>平均运行时间之和</translation>
+    </message>
+    <message>
+        <source>Inputs</source>
+        <translation>输入</translation>
+    </message>
+    <message>
+        <source>Written by tasks</source>
+        <translation>任务写出的数据</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>耗时</translation>
+    </message>
+    <message>
+        <source>Mean runtime</source>
+        <translation>平均运行时间</translation>
+    </message>
+    <message>
+        <source>On %1</source>
+        <translation>在 %1 上</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类别</translation>
+    </message>
+    <message>
+        <source>by name</source>
+        <translation>按名称</translation>
+    </message>
+    <message>
+        <source>Cores</source>
+        <translation>核心</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>内存</translation>
+    </message>
+    <message>
+        <source>not stated</source>
+        <translation>未指定</translation>
+    </message>
+    <message>
+        <source>Not before</source>
+        <translation>释放时间</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>数据</translation>
+    </message>
+</context>
+<context>
+    <name>loom::WorkflowPage</name>
+    <message>
+        <source>Select</source>
+        <translation>选择</translation>
+    </message>
+    <message>
+        <source>Task</source>
+        <translation>任务</translation>
+    </message>
+    <message>
+        <source>Edge</source>
+        <translation>边</translation>
+    </message>
+    <message>
+        <source>Chain</source>
+        <translation>任务链</translation>
+    </message>
+    <message>
+        <source>Fork and join</source>
+        <translation>分叉-汇合</translation>
+    </message>
+    <message>
+        <source>Map and reduce</source>
+        <translation>Map 与 Reduce</translation>
+    </message>
+    <message>
+        <source>Random layers</source>
+        <translation>随机分层图</translation>
+    </message>
+    <message>
+        <source>Montage</source>
+        <translation>Montage 拼图</translation>
+    </message>
+    <message>
+        <source>Double-click empty space: a task. Drag from a task to another: an edge; to empty space: a task that waits for it.</source>
+        <translation>双击空白处添加任务；从一个任务拖到另一个任务添加边；拖到空白处添加后继任务。</translation>
+    </message>
+    <message>
+        <source>Workload</source>
+        <translation>工作负载</translation>
+    </message>
+    <message>
+        <source>Template</source>
+        <translation>模板</translation>
+    </message>
+    <message>
+        <source>workflow %1</source>
+        <translation>工作流 %1</translation>
+    </message>
+    <message>
+        <source>add a task</source>
+        <translation>添加任务</translation>
+    </message>
+    <message>
+        <source>connect %1 to %2</source>
+        <translation>连接 %1 与 %2</translation>
+    </message>
+    <message>
+        <source>add a task after %1</source>
+        <translation>为 %1 添加后继</translation>
+    </message>
+</context>
 </TS>

@@ -4,6 +4,18 @@
     <context>
         <name>import</name>
         <message>
+            <source>%1 lines are taken for totals, not tasks</source>
+            <translation>%1 行按合计行处理，不算任务</translation>
+        </message>
+        <message>
+            <source>line %1 counts as a task; if it is a total, call it %2</source>
+            <translation>第 %1 行按任务处理；如果它是合计行，请命名为 %2</translation>
+        </message>
+        <message>
+            <source>only the sheet %1 is read; left out with their tasks: %2</source>
+            <translation>只读取工作表 %1；以下工作表及其任务未读取：%2</translation>
+        </message>
+        <message>
             <source>this version reads the run's input files differently than the one that saved it: the run is shown as it was; run again from its file, it gives what this version reads</source>
             <translation>本版本对该运行的输入文件的读法与保存它的版本不同：运行按原样显示；从其文件重新运行时，采用本版本的读法</translation>
         </message>
