@@ -73,6 +73,9 @@ endif()
 target_include_directories(loom_options INTERFACE ${PROJECT_SOURCE_DIR})
 
 include(cmake/unity.cmake)
+if(LOOM_LARGE_UNITS)
+  target_compile_options(loom_options INTERFACE -Wno-shadow)  # a local name may hide a constant of another folder's file
+endif()
 
 add_subdirectory(core)
 add_subdirectory(sim)

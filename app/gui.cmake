@@ -8,9 +8,11 @@ file(GLOB LOOM_RESOURCE_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/
 
 add_library(loom_gui STATIC ${LOOM_GUI_SOURCES})
 target_link_libraries(loom_gui PUBLIC loom_course loom_options Qt6::Widgets Qt6::Svg Qt6::Concurrent QCustomPlotQt6::QCustomPlotQt6)
-target_precompile_headers(loom_gui PRIVATE <QtWidgets>)
 loom_unite(loom_gui)
-if(LOOM_UNITY)
+if(NOT LOOM_LARGE_UNITS)  # a few large units read the headers faster than they are precompiled
+  target_precompile_headers(loom_gui PRIVATE <QtWidgets>)
+endif()
+if(LOOM_UNITY AND NOT LOOM_LARGE_UNITS)
   target_precompile_headers(loom_gui PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/session/studio/studio.h)
 endif()
 

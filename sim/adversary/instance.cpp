@@ -9,7 +9,7 @@ namespace loom {
 
 namespace {
 
-constexpr double kStep = 0.5;        // of a changed weight's logarithm, standard deviation
+constexpr double kLogStep = 0.5;        // of a changed weight's logarithm, standard deviation
 constexpr double kEdgeChance = 0.4;  // of two tasks of a random instance
 
 std::string task(std::size_t index) { return "t" + std::to_string(index + 1); }
@@ -20,7 +20,7 @@ double drawn(Range range, RandomStream& stream) { return stream.uniform(range.lo
 // Half of the time a step from where it is, half of the time anything.
 std::string redraw(double& value, Range range, RandomStream& stream, const std::string& what) {
     const double before = value;
-    value = stream.uniform() < 0.5 ? drawn(range, stream) : std::clamp(value * stream.logNormal(0, kStep), range.low, range.high);
+    value = stream.uniform() < 0.5 ? drawn(range, stream) : std::clamp(value * stream.logNormal(0, kLogStep), range.low, range.high);
     return what + ": " + formatNumber(before, 3) + " to " + formatNumber(value, 3);
 }
 

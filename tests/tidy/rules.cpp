@@ -193,6 +193,17 @@ std::vector<std::string> typesDefined(const std::string& header) {
     return names;
 }
 
+std::vector<std::string> linkedPaths(const std::string& page) {
+    static const std::regex codeOrLink(R"(`[^`]*`|\]\(([^)#:]+)[)#])");
+    std::vector<std::string> paths;
+    for (const Line& line : linesOf(page)) {
+        if (startsWith(line.text, "    ")) continue;
+        for (std::sregex_iterator it(line.text.begin(), line.text.end(), codeOrLink), end; it != end; ++it)
+            if ((*it)[1].matched) paths.push_back((*it)[1]);
+    }
+    return paths;
+}
+
 std::vector<std::string> ownNames(const std::string& source) {
     static const std::regex constant(R"(^(?:constexpr|const) [^=({]*?\b(k[A-Z]\w*)\b)");
     static const std::regex type(R"(^(?:class|struct|enum class) (\w+)(?: |$))");

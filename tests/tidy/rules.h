@@ -20,8 +20,8 @@ Findings checkUnorderedIteration(const std::string& path, const std::string& tex
 // The types that a header defines, with their namespace: two headers must not define one name, even where no file includes
 // both (the linker would take either's functions for both).
 std::vector<std::string> typesDefined(const std::string& header);
-// The constants and types that a source file defines for itself. tests/run.sh compiles files of a folder together, so two of
-// them must not use one name.
+// The constants and types that a source file defines for itself. Files that are compiled together (cmake/unity.cmake) must not
+// use one name.
 std::vector<std::string> ownNames(const std::string& source);
 // For each folder, at any depth, the folders beside it that its files include: "core/trace" and "core/graph".
 using RoomUses = std::map<std::string, std::set<std::string>>;
@@ -29,6 +29,8 @@ using RoomUses = std::map<std::string, std::set<std::string>>;
 void addRoomUses(const std::string& path, const std::string& text, RoomUses& uses);
 // Every use that lies on a circle of folders.
 Findings checkRoomOrder(const RoomUses& uses);
+// The targets of a Markdown page's links that are paths, without their anchors. Code is skipped.
+std::vector<std::string> linkedPaths(const std::string& page);
 // All rules of one file.
 Findings checkFile(const std::string& path, const std::string& text);
 

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <regex>
 
 #include <gtest/gtest.h>
 
@@ -77,13 +78,19 @@ TEST(Tidy, EveryTypeIsDefinedOnce) {
     EXPECT_GT(headerOf.size(), 300u);
 }
 
-TEST(Tidy, FilesOfAFolderUseNamesOfTheirOwn) {
+// The release compiles the largest units, and only CI builds it.
+TEST(Tidy, FilesOfAUnitUseNamesOfTheirOwn) {
+    const std::string settings = readFile(sourceFolder() / "cmake/unity.cmake");
+    std::smatch match;
+    ASSERT_TRUE(std::regex_search(settings, match, std::regex(R"re(set\(LOOM_UNIT_FOLDERS "(.*)"\))re")));
+    const std::regex unitOrHouse(match[1].str() + "|^\\w+");
     std::map<std::string, std::string> fileOf;
     for (const fs::path& file : sources()) {
         const std::string path = fs::relative(file, sourceFolder()).generic_string();
         if (file.extension() != ".cpp" || path.starts_with("tests/")) continue;
+        ASSERT_TRUE(std::regex_search(path, match, unitOrHouse)) << path;
         for (const std::string& name : ownNames(readFile(file))) {
-            const auto [first, isNew] = fileOf.emplace(file.parent_path().generic_string() + "/" + name, path);
+            const auto [first, isNew] = fileOf.emplace(match[0].str() + "/" + name, path);
             EXPECT_TRUE(isNew || first->second == path) << name << " is defined in " << first->second << " and in " << path;
         }
     }
@@ -109,6 +116,25 @@ TEST(Tidy, EveryRoomSaysWhatItIs) {
             const std::string text = readFile(readme);
             EXPECT_LE(std::count(text.begin(), text.end(), '\n'), 40) << readme << " has more than 40 lines";
         }
+}
+
+TEST(Tidy, LinksOfTheDocsLeadSomewhere) {
+    std::size_t links = 0;
+    for (auto entry = fs::recursive_directory_iterator(sourceFolder()); entry != fs::recursive_directory_iterator(); ++entry) {
+        const fs::path& page = entry->path();
+        if (page == sourceFolder() / "build" || page.filename() == ".git" || page.filename() == "corpus") entry.disable_recursion_pending();
+        if (page.extension() != ".md") continue;
+        for (const std::string& target : linkedPaths(readFile(page))) {
+            EXPECT_TRUE(fs::exists(page.parent_path() / target)) << page << " links to " << target;
+            ++links;
+        }
+    }
+    EXPECT_GT(links, 100u);
+}
+
+TEST(Tidy, LinksArePathsOutsideCode) {
+    EXPECT_EQ(linkedPaths("[a](b.md), [c](../d#e), [f](#g), [h](https://example.org), `x[1](y)`\n    z[2](w)"),
+              (std::vector<std::string>{"b.md", "../d"}));
 }
 
 // Every rule, with a line that breaks it and a place where the same line is fine.

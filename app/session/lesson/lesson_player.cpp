@@ -16,7 +16,7 @@ namespace loom {
 namespace {
 
 constexpr int kHelpAfter = 60'000, kFileWatchPause = 500;  // ms
-constexpr qint64 kLongestPause = 300'000;                  // ms that count as work on the lesson
+constexpr qint64 kLongestCountedPause = 300'000;                  // ms that count as work on the lesson
 
 Result<PlayedLesson> readAndPlayLesson(const std::string& path, const Progress& progress) {
     Result<Lesson> lesson = readLesson(path);
@@ -212,7 +212,7 @@ void LessonPlayer::enter(const PreparedStopPtr& stop) {
 void LessonPlayer::store() {
     if (!stop_) return;
     if (sinceStored_.elapsed() >= 1000)
-        record_.seconds += static_cast<int>((std::min(sinceStored_.restart(), kLongestPause) + 500) / 1000);
+        record_.seconds += static_cast<int>((std::min(sinceStored_.restart(), kLongestCountedPause) + 500) / 1000);
     record_.finished = record_.finished || (atEnd() && settled());
     progress_.store(path_, record_);
     emit stateChanged();
