@@ -16,6 +16,7 @@
 #include "app/cli/usage.h"
 #include "app/common/version.h"
 #include "core/base/shell_text.h"
+#include "sim/real/aligned_new.h"
 
 namespace {
 
@@ -359,6 +360,7 @@ int parseAndRun(int argc, const char* const* argv) {
 }  // namespace
 
 int main(int argc, char** argv) {
+    loom::returnLargeBlocksWhenFreed();
     try {
         const int status = parseAndRun(argc, argv);
         if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0) return status;

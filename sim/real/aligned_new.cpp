@@ -5,6 +5,9 @@
 // malloc's and free's memory, so blocks of the standard library's own operator new may be released here and the other way round.
 #include "sim/real/aligned_new.h"
 
+#if __has_include(<malloc.h>)
+#include <malloc.h>
+#endif
 #if __has_include(<sys/mman.h>)
 #include <sys/mman.h>
 #endif
@@ -61,5 +64,13 @@ void operator delete(void* block, std::size_t) noexcept { std::free(block); }
 namespace loom {
 
 bool alignedNewActive() { return LOOM_SANITIZED == 0; }
+
+// By default glibc raises both thresholds to the size of the blocks that are freed, and keeps later ones (mallopt(3)).
+void returnLargeBlocksWhenFreed() {
+#if defined(M_MMAP_THRESHOLD) && !LOOM_SANITIZED
+    ::mallopt(M_MMAP_THRESHOLD, 1 << 20);
+    ::mallopt(M_TRIM_THRESHOLD, 4 << 20);
+#endif
+}
 
 }  // namespace loom
