@@ -16,7 +16,7 @@ namespace loom {
 namespace {
 
 constexpr int kHelpAfter = 60'000, kFileWatchPause = 500;  // ms
-constexpr qint64 kLongestCountedPause = 300'000;                  // ms that count as work on the lesson
+constexpr qint64 kLongestCountedPause = 300'000;           // ms that count as work on the lesson
 
 Result<PlayedLesson> readAndPlayLesson(const std::string& path, const Progress& progress) {
     Result<Lesson> lesson = readLesson(path);
