@@ -4,6 +4,8 @@
 #include <array>
 #include <cmath>
 
+#include "core/base/trim.h"
+
 namespace loom {
 namespace {
 
@@ -11,23 +13,27 @@ constexpr double kSumTolerance = 0.005;  // of the sum: a CSV holds the rounded 
 
 bool isJustTotal(const std::string& name) {
     constexpr std::string_view kTotalNames =
-        "|total|total:|totals|grand total|subtotal|sub-total|sum|summe|gesamt|zwischensumme|合计|总计|小计|";
+        "|total|total:|totals|grand total|subtotal|sub-total|summe|gesamt|zwischensumme|合计|总计|小计|";
     return kTotalNames.find("|" + name + "|") != std::string_view::npos;
 }
 
+// "Total runtime", or "Align total" as spreadsheets call their subtotals; not "Compute order totals".
 bool mentionsTotal(std::string name) {
     std::ranges::replace_if(
         name, [](char c) { return c == ':' || c == '-' || c == '_' || c == '(' || c == ')'; }, ' ');
-    name = " " + name + " ";
-    return std::ranges::any_of(std::array{"total ", "totals ", " sum ", "summe ", "gesamt", "合计", "小计", "总"},
-                               [&](const char* word) { return name.find(word) != std::string::npos; });
+    name = " " + std::string(trim(name)) + " ";
+    constexpr std::array kBeginnings{" total ", " subtotal ", " sum ", " summe ", " zwischensumme ", " gesamt",
+                                     " 合计",   " 小计",      " 总计", " 总共",   " 总时",           " 总耗时"};
+    constexpr std::array kEnds{" total ", " subtotal ", " 汇总 ", "合计 ", "小计 "};
+    return std::ranges::any_of(kBeginnings, [&](const char* word) { return name.starts_with(word); }) ||
+           std::ranges::any_of(kEnds, [&](const char* word) { return name.ends_with(word); });
 }
 
 }  // namespace
 
-bool TotalRows::isSumAbove(const Row& row, std::size_t leastRows) const {
+bool TotalRows::isSumAbove(const Row& row) const {
     return row.seconds > 0 && std::ranges::any_of(std::array{all_, section_}, [&](const Sum& sum) {
-               return sum.rows >= leastRows && std::abs(*row.seconds - sum.seconds) <= kSumTolerance * sum.seconds;
+               return sum.rows >= 2 && std::abs(*row.seconds - sum.seconds) <= kSumTolerance * sum.seconds;
            });
 }
 
@@ -37,23 +43,21 @@ void TotalRows::watch(const Row& row) {
 }
 
 void TotalRows::addRow(Row row) {
-    closing_.reset();
     doubtful_.reset();
-    const bool named = mentionsTotal(row.name), justTotal = named && isJustTotal(row.name);
+    const bool justTotal = isJustTotal(row.name), named = justTotal || mentionsTotal(row.name);
     if (named) watch(row);
     if (!row.hasParents && all_.rows > 0) {
-        if (named && isSumAbove(row, justTotal ? 1 : 2)) {
+        if (justTotal || (named && isSumAbove(row))) {
             totals_.push_back(std::move(row));
             section_ = {};
             return;
         }
-        if (named || isSumAbove(row, 2)) (justTotal ? closing_ : doubtful_) = row;
+        if (named || isSumAbove(row)) doubtful_ = row;
     }
     for (Sum* sum : {&all_, &section_}) *sum = {sum->seconds + row.seconds.value_or(0), sum->rows + 1};
 }
 
 void TotalRows::endRows() {
-    if (closing_) totals_.push_back(*closing_);
     if (doubtful_) watch(*doubtful_);
 }
 

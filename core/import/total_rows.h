@@ -10,7 +10,7 @@
 namespace loom {
 
 // A total has a name that says so, no dependencies either way, and the sum of the durations above it: of all, or of those since
-// the total before. A last row called just "Total" needs no such sum.
+// the total before. A row called just "Total" needs no such sum.
 class TotalRows {
 public:
     // Names and ids are in lower case.
@@ -39,13 +39,13 @@ private:
         double seconds = 0;
         std::size_t rows = 0;
     };
-    [[nodiscard]] bool isSumAbove(const Row& row, std::size_t leastRows) const;
+    [[nodiscard]] bool isSumAbove(const Row& row) const;
     [[nodiscard]] bool isNeeded(const Row& row) const;
     void watch(const Row& row);
 
     Sum all_, section_;
     std::vector<Row> totals_;
-    std::optional<Row> closing_, doubtful_;         // what the newest row is if it is the last
+    std::optional<Row> doubtful_;                   // the newest row, in case it is the last
     std::unordered_map<std::string, bool> needed_;  // by name and id: a row depends on it
 };
 

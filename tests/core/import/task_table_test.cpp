@@ -74,6 +74,11 @@ TEST(TaskTable, TotalsAreToldFromTasks) {
     };
     for (const auto& [rows, tasks, warning] :
          {Case{"Total runtime,35", "a->b", "line 4 is taken for a total"},
+          Case{"Stage 1 total,35", "a->b", "line 4 is taken for a total"},
+          Case{"Total,36\nc,1,b", "c=1 a->b b->c", "line 4 is taken for a total"},
+          Case{"Compute order totals,35\nc,1,b", "Compute order totals=35 c=1 a->b b->c", ""},
+          Case{"汇总报表,35\nc,1,b", "汇总报表=35 c=1 a->b b->c", ""},
+          Case{"总结报告,35\nc,1,b", "总结报告=35 c=1 a->b b->c", ""},
           Case{"Gesamtdauer,35", "a->b", "line 4 is taken for a total"},
           Case{"Subtotal,35\nc,5,b\nSubtotal,5\nTotal time,40", "c=5 a->b b->c", "line 6 is taken for a total"},
           Case{"Total sales,7\nc,1,b", "Total sales=7 c=1 a->b b->c", ""},
