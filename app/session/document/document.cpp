@@ -1,6 +1,8 @@
 #include "app/session/document/document.h"
 
 #include <algorithm>
+#include <array>
+#include <map>
 #include <utility>
 
 #include <QFileInfo>
@@ -22,6 +24,7 @@ public:
     void undo() override { moveTo(before_, {}); }
     void redo() override { moveTo(after_, text()); }
     [[nodiscard]] DocumentChange change(int index) const { return {index, text(), before_, after_}; }
+    [[nodiscard]] std::array<Model*, 2> models() { return {&before_, &after_}; }
     [[nodiscard]] int id() const override { return mergeKey_; }
     bool mergeWith(const QUndoCommand* other) override {
         const auto* next = dynamic_cast<const ModelCommand*>(other);
@@ -112,6 +115,21 @@ void Document::edit(Model after, const QString& text, int mergeKey) {
         emit editRefused();
     else
         undo_.push(new ModelCommand(this, std::move(after), text, mergeKey));
+}
+
+void Document::renewFiles(FilePtr copy) {
+    std::map<FilePtr, FilePtr> copies{{nullptr, nullptr}, {model_.file, std::move(copy)}};
+    const auto renew = [&](Model* model) {
+        const auto [known, isNew] = copies.try_emplace(model->file);
+        if (isNew) known->second = std::make_shared<const ScenarioFile>(*model->file);
+        model->file = known->second;
+    };
+    for (int i = 0; i < undo_.count(); ++i)
+        if (const auto* command = dynamic_cast<const ModelCommand*>(undo_.command(i)))
+            std::ranges::for_each(const_cast<ModelCommand*>(command)->models(), renew);  // the stack lends them as const only
+    renew(&saved_);
+    renew(&model_);
+    set(model_, {});
 }
 
 std::vector<DocumentChange> Document::changes() const {

@@ -101,6 +101,9 @@ public:
 
     // One undoable edit. Edits in a row with the same `mergeKey` (>= 0) are one step: a slider's drag.
     void edit(Model after, const QString& text, int mergeKey = -1);
+    // After a file that the scenario names has changed: replaces every scenario of the history by an equal copy, the present one by
+    // `copy`, so that no run of the former content is found again. This is no edit.
+    void renewFiles(FilePtr copy);
     // A locked document answers every edit with `editRefused`.
     void setLocked(bool locked) { locked_ = locked; }
     [[nodiscard]] bool locked() const { return locked_; }

@@ -42,21 +42,19 @@ InputWatch::InputWatch(Studio* studio) : studio_(studio) {
     });
 }
 
-// A run of a study that is being watched gives way to the scenario it was made of.
-Model InputWatch::ownModel() const {
-    return showsVariant(*studio_) ? Model{studio_->original(), {}} : studio_->document().model();
-}
+// While a run of a study is being watched, the scenario that it was made of.
+FilePtr InputWatch::ownFile() const { return showsVariant(*studio_) ? studio_->original() : studio_->document().model().file; }
 
 void InputWatch::look() {
     if (studio_->document().empty() || studio_->document().locked()) return;
-    job_.start([this, file = ownModel().file](Progress&, const StudyJob::Post& post) {
+    job_.start([this, file = ownFile()](Progress&, const StudyJob::Post& post) {
         Marks marks;
         for (const NamedFile& named : namedFiles(*file)) {
             if (named.role == FileRole::images || named.role == FileRole::kernel) continue;  // no simulation reads them
             const QString path = QFileInfo(toQString(named.path)).absoluteFilePath();
             marks[path] = inputMark(path);
         }
-        post([this, file, marks] { !studio_->document().empty() && file == ownModel().file ? compare(marks) : look(); });
+        post([this, file, marks] { !studio_->document().empty() && file == ownFile() ? compare(marks) : look(); });
     });
 }
 
@@ -65,8 +63,11 @@ void InputWatch::compare(Marks marks) {
     if (const ScriptFile& script = studio_->script(); script.state().mark == marks.value(script.path()))
         marks_.remove(script.path());
     QStringList names;
-    for (auto each = marks.cbegin(); each != marks.cend(); ++each)
-        if (marks_.value(each.key(), each.value()) != each.value()) names << QFileInfo(each.key()).fileName();
+    for (auto each = marks.cbegin(); each != marks.cend(); ++each) {
+        if (marks_.value(each.key(), each.value()) == each.value()) continue;
+        names << QFileInfo(each.key()).fileName();
+        marks_[each.key()] = "unread";  // also the former content is read again, which ends a notice of failure
+    }
     if (names.isEmpty()) {
         marks_ = std::move(marks);
         return;
@@ -74,18 +75,19 @@ void InputWatch::compare(Marks marks) {
     if (studio_->engine().loading()) return;  // a check would end what is being opened
     found_ = std::move(marks);
     changed_ = listed(names);
-    before_ = ownModel();
+    leaveVariant(*studio_);
+    before_ = ownFile();
     // Runs and answers belong to the object they were made of, so an equal copy makes them anew.
-    after_ = {std::make_shared<const ScenarioFile>(*before_.file), before_.whatIf};
-    request_ = studio_->engine().check(after_.file);
+    after_ = std::make_shared<const ScenarioFile>(*before_);
+    request_ = studio_->engine().check(after_);
 }
 
 void InputWatch::adoptChange() {
     request_ = 0;
-    if (ownModel() != before_) return look();
+    if (studio_->document().model().file != before_) return look();
     marks_ = found_;
-    const QString warnings = importWarningsText(studio_->engine().resolved(after_.file)->warnings);
-    studio_->document().edit(after_, tr("changes in %1").arg(changed_));
+    const QString warnings = importWarningsText(studio_->engine().resolved(after_)->warnings);
+    studio_->document().renewFiles(after_);
     const QString said = tr("%1 has changed and was read again.").arg(changed_);
     emit studio_->notice(warnings.isEmpty() ? said : said + QStringLiteral(" · ") + warnings);
 }

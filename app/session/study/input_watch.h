@@ -20,7 +20,7 @@ class InputWatch : public QObject {
 public:
     explicit InputWatch(Studio* studio);
 
-    // Compares the files with what they held at the look before, in the background. A change becomes one edit and a notice.
+    // Compares the files with what they held at the look before, in the background. A change makes new runs and a notice.
     void look();
     [[nodiscard]] bool looking() const { return job_.busy(); }
 
@@ -29,12 +29,12 @@ private:
 
     void compare(Marks marks);
     void adoptChange();
-    [[nodiscard]] Model ownModel() const;
+    [[nodiscard]] FilePtr ownFile() const;
 
     Studio* studio_;
     Marks marks_, found_;  // as the results know the files; as the check under way does
     QString changed_;      // names of files
-    Model before_, after_;
+    FilePtr before_, after_;
     quint64 request_ = 0;
     StudyJob job_;
 };

@@ -185,6 +185,11 @@ private slots:
         QVERIFY(child<QLabel>("planKept")->text().contains("differs from the present one"));
         QVERIFY(editElsewhere("task,hours\na,five\n"));
         QTRY_VERIFY(child<QLabel>("messageText")->text().startsWith("night.csv has changed and cannot be used"));
+        QVERIFY(editElsewhere("task,hours\na,5\nb,1\n"));
+        QTRY_VERIFY(child<QLabel>("messageText")->text().startsWith("night.csv has changed and was read again."));
+        while (document().undoStack().canUndo()) document().undoStack().undo();
+        QVERIFY(waitForRun() && !document().modified());
+        QCOMPARE(studio().simulated()->run->totals.lastCommit.seconds(), 5 * 3600.0);
     }
 
     void pastedTasksKeepTheQuestion() {
