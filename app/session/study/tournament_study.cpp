@@ -168,7 +168,12 @@ QString TournamentStudy::ownFolder() const {
 }
 
 QString TournamentStudy::formerFile() const {
-    return former_ && report_ && former_->digest != report_->digest ? former_->path : QString();
+    if (!former_ || !report_ || former_->digest == report_->digest) return {};
+    // The results of another question would replace runs that they do not repeat.
+    const TournamentQuestion &saved = former_->tournament.question, &now = report_->tournament.question;
+    const bool repeats = saved.schedulers == now.schedulers && saved.workflows == now.workflows &&
+                         saved.clusters == now.clusters && saved.seed == now.seed && saved.seeds <= now.seeds;
+    return repeats ? former_->path : QString();
 }
 
 Result<QStringList> TournamentStudy::typedSchedulers(const QString& list) const {

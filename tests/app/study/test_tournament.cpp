@@ -145,6 +145,10 @@ private slots:
         QCOMPARE(page_->notice(), "Saved in paper.json.");
         QVERIFY(!page_->sentence().detail.contains("paper.json"));
 
+        study().choice().seeds = 2;
+        press("startTournament");
+        QVERIFY(!page_->sentence().detail.contains("paper.json"));
+
         study().choice().seeds = 7;
         press("startTournament");
         QVERIFY(writeFileAtomically(path.toStdString(), "notes"));
