@@ -97,6 +97,7 @@ void MainWindow::askWhatItIs(const QString& path) {
 void MainWindow::pasteWorkflow() {
     const QMimeData* copied = QGuiApplication::clipboard()->mimeData();
     if (copied != nullptr && !localFiles(copied).isEmpty()) return openPaths(localFiles(copied));
+    if (QGuiApplication::clipboard()->text().isEmpty()) return showMessage(tr("Not pasted: the clipboard holds no text."));
     auto* job = findChild<StudyJob*>({}, Qt::FindDirectChildrenOnly);
     if (job == nullptr) (job = new StudyJob)->setParent(this);
     const auto take = [this](const Result<PastedWorkflow>& pasted) {

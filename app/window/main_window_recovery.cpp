@@ -81,7 +81,7 @@ void MainWindow::showRecovery() {
     if (const auto more = recovery_->found().size() - 1; more > 0)
         text += QLatin1Char(' ') + tr("%n more are waiting.", nullptr, static_cast<int>(more));
     recoveryText_->setText(text);
-    recover_->setText(tr("&Restore"));
+    recover_->setText(tr("Re&store"));
     notNow_->setText(tr("&Not now"));
     notNow_->setToolTip(tr("It is offered again at the next start, and under File"));
     discard_->setText(tr("D&iscard…"));

@@ -780,7 +780,7 @@
     </message>
     <message>
         <source>Write a percentage, such as 95 %.</source>
-        <translation>请输入百分比，例如 95 %。</translation>
+        <translation>请输入百分比，例如 95%。</translation>
     </message>
     <message>
         <source>Write a whole number.</source>
@@ -6359,10 +6359,6 @@ every %2</source>
         <translation>%1 已更改且无法使用，因此结果已过时：%2</translation>
     </message>
     <message>
-        <source>changes in %1</source>
-        <translation>%1 中的更改</translation>
-    </message>
-    <message>
         <source>%1 has changed and was read again.</source>
         <translation>%1 已更改，已重新读取。</translation>
     </message>
@@ -7286,6 +7282,10 @@ every %2</source>
         <translation>把这些机器用作集群</translation>
     </message>
     <message>
+        <source>Not pasted: the clipboard holds no text.</source>
+        <translation>未粘贴：剪贴板中没有文本。</translation>
+    </message>
+    <message>
         <source>Not pasted, line %1</source>
         <translation>未粘贴，第 %1 行</translation>
     </message>
@@ -7348,8 +7348,8 @@ every %2</source>
         </translation>
     </message>
     <message>
-        <source>&amp;Restore</source>
-        <translation>恢复(&amp;R)</translation>
+        <source>Re&amp;store</source>
+        <translation>恢复(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Not now</source>
