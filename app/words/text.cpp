@@ -31,13 +31,19 @@ QString nameOf(const ScenarioFile& file) { return toQString(wordsIn(file, QLocal
 
 QString momentText(Time time) { return time.isNever() ? QStringLiteral("–") : briefSeconds(time.seconds()); }
 
-QString secondsText(double seconds) {
-    QStringList parts = quantityText(seconds, Dimension::time).split(QLatin1Char(' '));
+QString secondsText(double seconds) { return secondsTextBeside(seconds, seconds); }
+
+QString secondsTextBeside(double seconds, double reference) {
+    if (const double ratio = seconds / reference; !(ratio > 0.01 && ratio < 100)) reference = seconds;
+    QStringList parts = quantityText(reference, Dimension::time).split(QLatin1Char(' '));
     const double shown = std::abs(parts[0].toDouble());
     // From the value itself: rounding the four digits again would turn 12.749 into 12.8.
-    for (const double unit : {1e-9, 1e-6, 1e-3, 1.0, 60.0, 3600.0, 86400.0})
-        if (shown < 999 && std::abs(std::abs(seconds) / unit - shown) < shown / 100) parts[0] = toQString(formatNumber(seconds / unit, 3));
-    return parts.join(QLatin1Char(' '));
+    for (const double unit : {1e-9, 1e-6, 1e-3, 1.0, 60.0, 3600.0, 86400.0}) {
+        if (std::abs(seconds) / unit >= 999 || !(std::abs(std::abs(reference) / unit - shown) < shown / 100)) continue;
+        parts[0] = toQString(formatNumber(seconds / unit, 3));
+        return parts.join(QLatin1Char(' '));
+    }
+    return quantityText(seconds, Dimension::time);
 }
 
 QString quantityText(double value, Dimension dimension) {

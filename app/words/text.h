@@ -22,6 +22,8 @@ QString nameOf(const ScenarioFile& file);
 // "27.4 s", "312 ms"; a dash for never().
 QString momentText(Time time);
 QString secondsText(double seconds);
+// In the unit that `reference` is written in, unless they differ a hundredfold: for the times of one row or column.
+QString secondsTextBeside(double seconds, double reference);
 // With a fitting prefix, "1.25 GB".
 QString quantityText(double value, Dimension dimension);
 // "-39.4 %", with its sign; the part of 1 that `value` is above `reference`.

@@ -22,15 +22,7 @@ public:
                 longest_ = std::max(longest_, time);
     }
 
-    [[nodiscard]] TwinCell cell(double seconds) const {
-        static constexpr std::pair<double, const char*> kUnits[]{
-            {3600, " h"}, {60, " min"}, {1, " s"}, {1e-3, " ms"}, {1e-6, " µs"}};
-        if (std::isfinite(seconds))
-            for (const auto& [length, unit] : kUnits)
-                if (longest_ >= (length == 60 ? 10 : 2) * length)
-                    return numberCell(toQString(formatNumber(seconds / length, 3)) + unit, seconds);
-        return numberCell(secondsText(seconds), seconds);
-    }
+    [[nodiscard]] TwinCell cell(double seconds) const { return numberCell(secondsTextBeside(seconds, longest_), seconds); }
 
 private:
     double longest_ = 0;  // s, of the medians

@@ -248,7 +248,7 @@ HeatFigure TournamentText::cases(const TournamentReportPtr& report) {
         const QString tip = said.text + '\n' + said.detail;
         const QString doubt = rank.ratio > 1 && rank.bestRank == 1 ? "*" : "";
         if (rank.ranked())
-            return HeatCell{{secondsText(rank.makespan), rank.makespan},
+            return HeatCell{{secondsTextBeside(rank.makespan, rank.makespan / rank.ratio), rank.makespan},
                             rank.ratio > 1 ? signedExcess(rank.ratio, 1) + doubt : tr("fastest"),
                             tip,
                             std::log2(rank.ratio),

@@ -69,6 +69,9 @@ private slots:
         QCOMPARE(quantityText(2e9, Dimension::speed), "2 Gflop/s");
         QCOMPARE(secondsText(5e-5), "50 µs");
         QCOMPARE(secondsText(1800), "30 min");
+        QCOMPARE(secondsTextBeside(7600, 7199), "127 min");
+        QCOMPARE(secondsTextBeside(1800, 7200), "0.5 h");
+        QCOMPARE(secondsTextBeside(5, 7200), "5 s");
         QCOMPARE(fieldText(259'200, kAnyTime), "3 days");
         QCOMPARE(*readField("３ 天", kAnyTime), 259'200.0);
         QCOMPARE(*readField("25", {Dimension::bandwidth}, "10 Gbit/s"), 3.125e9);
