@@ -17,7 +17,7 @@ namespace {
 
 // Folders and very large files have no mark of their content.
 QByteArray inputMark(const QString& path) {
-    const QByteArray mark = contentMark(path);
+    QByteArray mark = contentMark(path);
     const QFileInfo file(path);
     if (!mark.isEmpty() || !file.exists()) return mark;
     return QByteArray::number(file.size()) + ' ' + QByteArray::number(file.lastModified().toMSecsSinceEpoch());
