@@ -19,7 +19,7 @@ struct CourseUnit {
 };
 
 // Bits, as links are sold.
-CourseUnit unitFor(double top) {
+CourseUnit courseUnitFor(double top) {
     constexpr CourseUnit kUnits[] = {{1e12 / 8, "Tb/s"}, {1e9 / 8, "Gb/s"}, {1e6 / 8, "Mb/s"}, {1e3 / 8, "kb/s"}};
     for (const CourseUnit& unit : kUnits) {
         if (top >= unit.size) return unit;
@@ -57,7 +57,7 @@ CourseChart::CourseChart(QWidget* parent) : QWidget(parent), plot_(new QCustomPl
 void CourseChart::setCourse(const Series& series, double capacity) {
     double top = capacity;
     for (const double value : series.value) top = std::max(top, value);
-    const CourseUnit unit = unitFor(top);
+    const CourseUnit unit = courseUnitFor(top);
     QVector<double> keys(series.time.begin(), series.time.end()), values;
     values.reserve(keys.size());
     for (const double value : series.value) values.push_back(value / unit.size);
