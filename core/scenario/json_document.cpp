@@ -150,7 +150,8 @@ Result<Json> parseJson(std::string_view text, const JsonLimits& limits) {
 
 bool hasTopLevelKey(std::string_view text, std::string_view key) {
     if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
-    return firstTopLevelKey(text, {key}) == key;
+    // The search is several times faster than the scan, and most large texts lack the key.
+    return text.find(key) != std::string_view::npos && firstTopLevelKey(text, {key}) == key;
 }
 
 }  // namespace loom
