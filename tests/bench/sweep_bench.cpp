@@ -39,9 +39,9 @@ void sweepRuns(benchmark::State& state, const char* scheduler, const char* netwo
     state.SetItemsProcessed(state.iterations() * 50);
 }
 
-BENCHMARK_CAPTURE(sweepRuns, fifo_unshared, "fifo", "unshared")->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(sweepRuns, fifo_fair_share, "fifo", "fair-share")->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(sweepRuns, fifo_lv08, "fifo", "max-min[tcp=lv08]")->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(sweepRuns, heft_unshared, "heft", "unshared")->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(sweepRuns, fifo_unshared, "fifo", "unshared")->MeasureProcessCPUTime()->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(sweepRuns, fifo_fair_share, "fifo", "fair-share")->MeasureProcessCPUTime()->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(sweepRuns, fifo_lv08, "fifo", "max-min[tcp=lv08]")->MeasureProcessCPUTime()->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(sweepRuns, heft_unshared, "heft", "unshared")->MeasureProcessCPUTime()->Unit(benchmark::kMillisecond);
 
 }  // namespace
