@@ -94,6 +94,10 @@ QString RecordText::kind(RecordKind kind) {
             return tr("state restored");
         case RecordKind::stateUnreachable:
             return tr("state unreachable");
+        case RecordKind::limitReached:
+            return tr("time limit reached");
+        case RecordKind::nodeOrdered:
+            return tr("node ordered");
     }
     return tr("unknown");
 }
@@ -146,6 +150,12 @@ QString RecordText::reason(Reason reason) {
             return tr("its workload has all the cores it may have now");
         case Reason::farFromData:
             return tr("the node is not near its data");
+        case Reason::preempted:
+            return tr("its cores were taken for another job");
+        case Reason::scaledIn:
+            return tr("the autoscaler does not need it");
+        case Reason::reclaimed:
+            return tr("its provider took it back");
     }
     return {};
 }
@@ -224,6 +234,7 @@ QString RecordText::subject(const Record& record, const Scenario& scenario) {
         case RecordKind::dataInitial:
             return data(record.data(), *scenario.graph);
         case RecordKind::nodeDown:
+        case RecordKind::nodeOrdered:
         case RecordKind::nodeUp:
         case RecordKind::nodeSpeed:
             return node(record.node(), *scenario.platform);
@@ -290,6 +301,8 @@ QString RecordText::detail(const Record& record, const Scenario& scenario) {
             return listed({tr("on %1").arg(node(record.node(), platform)), tr("goes on from %1").arg(percentText(record.b / 1e4))});
         case RecordKind::stateUnreachable:
             return tr("on %1").arg(node(record.to(), platform));
+        case RecordKind::limitReached:
+            return tr("on %1").arg(node(record.node(), platform));
         case RecordKind::orderLost:
             return labelled(tr("to %1").arg(node(record.node(), platform)), reason(static_cast<Reason>(record.b)));
         case RecordKind::reportLost:

@@ -42,7 +42,7 @@ struct GraphBuilder::Draft {
     GraphColumns columns;
     EdgeDraft edges;
     std::vector<TaskDataPair> reads;
-    NameIndex kindIndex, acceleratorIndex;
+    NameIndex kindIndex, acceleratorIndex, userIndex, queueIndex;
     TermsIndex termsIndex;
     std::string lastKind;  // tasks of one kind come in runs
     std::uint32_t lastKindNumber = 0;
@@ -58,6 +58,7 @@ struct GraphBuilder::Draft {
     }
     void addName(const std::string& name);
     void addKind(std::string_view kind);
+    void addJob(const JobFacts& job);
     void addRuntimes(const TaskAttributes& task);
     void addScaling(const TaskAttributes& task);
     void check(const TaskAttributes& task);
@@ -98,6 +99,14 @@ void GraphBuilder::Draft::addScaling(const TaskAttributes& task) {
     columns.efficiencyStarts.push_back(columns.efficiencies.size());
 }
 
+void GraphBuilder::Draft::addJob(const JobFacts& job) {
+    const std::size_t id = taskCount();
+    setSparse(columns.estimates, id, job.estimate, 0.0);
+    setSparse(columns.deadlines, id, job.deadline, 0.0);
+    setSparse(columns.users, id, job.user.empty() ? 0 : 1 + userIndex.intern(columns.userNames, job.user), 0u);
+    setSparse(columns.queues, id, job.queue.empty() ? 0 : 1 + queueIndex.intern(columns.queueNames, job.queue), 0u);
+}
+
 void GraphBuilder::Draft::check(const TaskAttributes& task) {
     const auto complain = [&](const std::string& cause) {
         const std::string name = nameOf(static_cast<std::uint32_t>(taskCount() - 1));
@@ -106,6 +115,8 @@ void GraphBuilder::Draft::check(const TaskAttributes& task) {
     if (refused(task.work)) complain(complaint("work", task.work));
     if (refused(task.memory)) complain(complaint("memory", task.memory));
     if (refused(task.release)) complain(complaint("release time", task.release));
+    if (refused(task.job.estimate)) complain(complaint("estimate", task.job.estimate));
+    if (refused(task.job.deadline)) complain(complaint("deadline", task.job.deadline));
     if (!std::isfinite(task.priority)) complain("its priority is not a finite number");
     if (task.cores == 0) complain("needs 0 cores");
     if (!columns.terms.empty()) {
@@ -195,6 +206,7 @@ TaskId GraphBuilder::addTask(const TaskAttributes& task) {
     draft_->addKind(task.kind.empty() ? leadingLetters(columns.names[id]) : std::string_view(task.kind));
     draft_->addRuntimes(task);
     draft_->addScaling(task);
+    draft_->addJob(task.job);
     setSparse(columns.cores, id, task.cores, 1u);
     setSparse(columns.memory, id, task.memory, 0.0);
     const std::uint32_t accelerator =
@@ -255,6 +267,11 @@ Result<TaskGraph> GraphBuilder::build() {
     return graph;
 }
 
+JobFacts jobFactsOf(const TaskGraph& graph, TaskId task) {
+    return {graph.estimate(task), graph.deadline(task), std::string(graph.userName(graph.user(task))),
+            std::string(graph.queueName(graph.queue(task)))};
+}
+
 TaskAttributes attributesOf(const TaskGraph& graph, TaskId task) {
     TaskAttributes out;
     out.name = graph.name(task);
@@ -271,6 +288,7 @@ TaskAttributes attributesOf(const TaskGraph& graph, TaskId task) {
     out.release = graph.release(task);
     out.priority = graph.priority(task);
     out.terms = graph.terms(task);
+    out.job = jobFactsOf(graph, task);
     return out;
 }
 

@@ -10,6 +10,7 @@
 
 #include "core/base/id.h"
 #include "core/base/result.h"
+#include "core/graph/job_facts.h"
 #include "core/graph/task_graph.h"
 #include "core/graph/task_terms.h"
 
@@ -31,10 +32,12 @@ struct TaskAttributes {
     double release = 0;                    // s; the task may not start before it
     double priority = 0;                   // the user's; greater goes first
     TaskTerms terms = {};
+    JobFacts job = {};
 };
 
 // What a finished graph knows of a task, to build another graph with.
 TaskAttributes attributesOf(const TaskGraph& graph, TaskId task);
+JobFacts jobFactsOf(const TaskGraph& graph, TaskId task);
 
 // Not thread-safe; used once. Ids are handed out in the order of the calls.
 class GraphBuilder {

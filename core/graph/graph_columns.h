@@ -42,6 +42,10 @@ struct GraphColumns {
     std::vector<std::uint32_t> itemCounts;    // empty: all 0
     std::vector<double> releases;             // empty: all 0
     std::vector<double> priorities;           // empty: all 0
+    std::vector<double> estimates;            // empty: all 0
+    std::vector<double> deadlines;            // empty: all 0
+    StringPool userNames, queueNames;
+    std::vector<std::uint32_t> users, queues;  // 0 = none, else 1 + subscript; empty: none
     std::vector<TaskTerms> terms;             // distinct ones; the first is the plain one. Empty: all are plain
     std::vector<std::uint32_t> termsOf;       // subscript in `terms`; empty: all 0
     std::vector<Addition> additions;

@@ -39,6 +39,13 @@ void appendRenumbered(std::vector<std::uint32_t>& column, const std::vector<std:
     column.resize(range.first + range.count, usual);
 }
 
+// For columns of names where 0 is none and every other number 1 + a subscript.
+std::vector<std::uint32_t> numbersAmong(StringPool& all, NameIndex& index, const StringPool& more) {
+    std::vector<std::uint32_t> numbers{0};
+    for (std::size_t i = 0; i < more.size(); ++i) numbers.push_back(1 + index.intern(all, more[i]));
+    return numbers;
+}
+
 // For a row of numbers a task.
 void appendRows(std::vector<std::uint64_t>& starts, std::vector<double>& values, const std::vector<std::uint64_t>& moreStarts,
                 const std::vector<double>& more, TaskRange range) {
@@ -57,7 +64,7 @@ struct GraphJoiner::Draft {
     std::vector<std::pair<std::uint32_t, std::uint32_t>> crossEdges;  // from one piece to a later one
     std::vector<TaskDataPair> reads;                                  // ascending; empty while `dataPerEdge`
     bool dataPerEdge = true;
-    NameIndex kindIndex, acceleratorIndex, dataIndex;
+    NameIndex kindIndex, acceleratorIndex, userIndex, queueIndex, dataIndex;
     std::uint32_t indexedData = 0;  // files are indexed when one is looked for
     TermsIndex termsIndex;
 
@@ -115,6 +122,8 @@ void GraphJoiner::Draft::addNumbers(const GraphColumns& piece, double later, Tas
     appendSparse(columns.firstItems, piece.firstItems, range, 0u);
     appendSparse(columns.itemCounts, piece.itemCounts, range, 0u);
     appendSparse(columns.priorities, piece.priorities, range, 0.0);
+    appendSparse(columns.estimates, piece.estimates, range, 0.0);
+    appendSparse(columns.deadlines, piece.deadlines, range, 0.0);
     appendSparse(columns.releases, piece.releases, range, 0.0);
     if (later == 0) return;
     columns.releases.resize(range.first + range.count, 0);
@@ -122,18 +131,19 @@ void GraphJoiner::Draft::addNumbers(const GraphColumns& piece, double later, Tas
 }
 
 void GraphJoiner::Draft::addWords(const GraphColumns& piece, const std::string& prefix, TaskRange range) {
-    std::vector<std::uint32_t> kinds, accelerators{0}, terms;
+    std::vector<std::uint32_t> kinds, terms;
     for (std::size_t k = 0; k < piece.kindNames.size(); ++k)
         kinds.push_back(kindIndex.intern(columns.kindNames, piece.kindNames[k]));
-    for (std::size_t a = 0; a < piece.acceleratorNames.size(); ++a)
-        accelerators.push_back(1 + acceleratorIndex.intern(columns.acceleratorNames, piece.acceleratorNames[a]));
     for (TaskTerms each : piece.terms) {
         for (std::string* word : {&each.together, &each.apart, &each.near})
             if (!word->empty()) word->insert(0, prefix);
         terms.push_back(termsIndex.numberOf(columns.terms, each));
     }
     appendRenumbered(columns.kinds, piece.kinds, range, kinds);
-    appendRenumbered(columns.accelerators, piece.accelerators, range, accelerators);
+    appendRenumbered(columns.accelerators, piece.accelerators, range,
+                     numbersAmong(columns.acceleratorNames, acceleratorIndex, piece.acceleratorNames));
+    appendRenumbered(columns.users, piece.users, range, numbersAmong(columns.userNames, userIndex, piece.userNames));
+    appendRenumbered(columns.queues, piece.queues, range, numbersAmong(columns.queueNames, queueIndex, piece.queueNames));
     appendRenumbered(columns.termsOf, piece.termsOf, range, terms);
 }
 

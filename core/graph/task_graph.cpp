@@ -93,6 +93,15 @@ std::uint32_t TaskGraph::itemCount(TaskId task) const {
 double TaskGraph::release(TaskId task) const { return columns_->releases.empty() ? 0 : columns_->releases[task.index()]; }
 std::span<const double> TaskGraph::releases() const { return columns_->releases; }
 double TaskGraph::priority(TaskId task) const { return columns_->priorities.empty() ? 0 : columns_->priorities[task.index()]; }
+double TaskGraph::estimate(TaskId task) const { return columns_->estimates.empty() ? 0 : columns_->estimates[task.index()]; }
+double TaskGraph::deadline(TaskId task) const { return columns_->deadlines.empty() ? 0 : columns_->deadlines[task.index()]; }
+bool TaskGraph::hasDeadlines() const { return !columns_->deadlines.empty(); }
+std::uint32_t TaskGraph::user(TaskId task) const { return columns_->users.empty() ? 0 : columns_->users[task.index()]; }
+std::size_t TaskGraph::userCount() const { return columns_->userNames.size(); }
+std::string_view TaskGraph::userName(std::uint32_t user) const { return user == 0 ? std::string_view() : columns_->userNames[user - 1]; }
+std::uint32_t TaskGraph::queue(TaskId task) const { return columns_->queues.empty() ? 0 : columns_->queues[task.index()]; }
+std::size_t TaskGraph::queueCount() const { return columns_->queueNames.size(); }
+std::string_view TaskGraph::queueName(std::uint32_t queue) const { return queue == 0 ? std::string_view() : columns_->queueNames[queue - 1]; }
 
 double TaskGraph::plainWork(TaskId task) const {
     const GraphColumns& all = *columns_;

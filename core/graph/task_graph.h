@@ -112,6 +112,16 @@ public:
     [[nodiscard]] double release(TaskId task) const;
     [[nodiscard]] std::span<const double> releases() const;  // the same by task; empty: all 0
     [[nodiscard]] double priority(TaskId task) const;        // the user's, greater first; 0 = not stated
+    // See JobFacts. Users and queues are numbered from 1 in the order they first appear; 0 and "" stand for none.
+    [[nodiscard]] double estimate(TaskId task) const;
+    [[nodiscard]] double deadline(TaskId task) const;
+    [[nodiscard]] bool hasDeadlines() const;
+    [[nodiscard]] std::uint32_t user(TaskId task) const;
+    [[nodiscard]] std::size_t userCount() const;  // the greatest number
+    [[nodiscard]] std::string_view userName(std::uint32_t user) const;
+    [[nodiscard]] std::uint32_t queue(TaskId task) const;
+    [[nodiscard]] std::size_t queueCount() const;
+    [[nodiscard]] std::string_view queueName(std::uint32_t queue) const;
     // A short cut: work(task) in a graph without runtimes, accelerators, scaling and terms; else negative.
     [[nodiscard]] double plainWork(TaskId task) const;
     [[nodiscard]] const TaskTerms& terms(TaskId task) const;

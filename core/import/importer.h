@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/base/wall_time.h"
 #include "core/graph/task_graph.h"
 #include "core/import/assumptions.h"
 #include "core/import/import_report.h"
@@ -42,6 +43,7 @@ struct ImportedWorkload {
     UnknownValues unknown;
     std::shared_ptr<const RecordedRun> recorded;        // null: the file says nothing of a run
     std::vector<std::pair<std::string, double>> facts;  // what only this format has, under plain names: jobs, stages, wall
+    std::optional<WallTime> begins;                     // of time 0, the first submission, where the file says it
     bool spansNodes = false;                            // its tasks are jobs whose processors may be those of several nodes
     ImportReport report;
     std::vector<std::string> warnings;  // the lines of the report that change what is simulated

@@ -54,9 +54,11 @@ enum class RecordKind : std::uint8_t {
     stateRestored =
         42,  // subject task, a node, b how far the state had come, in millionths, extra attempt: it goes on from there
     stateUnreachable = 43,  // subject task, a node, b node that keeps its state, extra attempt: it goes on without writing or reading it
+    limitReached = 44,      // subject task, a node: its time limit ends it; the computeEnd that follows is early
+    nodeOrdered = 45,       // subject node, which is down: it starts, and is paid for, from now; nodeUp follows
 };
 
-inline constexpr RecordKind kLastRecordKind = RecordKind::stateUnreachable;
+inline constexpr RecordKind kLastRecordKind = RecordKind::nodeOrdered;
 
 // Why something was refused, retried, failed or went down.
 enum class Reason : std::uint8_t {
@@ -83,9 +85,12 @@ enum class Reason : std::uint8_t {
     anotherWon,      // an attempt: another one of the same task was first
     overLimit,       // refused: its workload has as many cores as it may have now
     farFromData,     // refused: the node is not near the data that the task asks to be near
+    preempted,       // an attempt: its scheduler took its cores for another task
+    scaledIn,        // a node: the autoscaler gave it back, or has not asked for it yet
+    reclaimed,       // a spot node: its provider took it back
 };
 
-inline constexpr Reason kLastReason = Reason::farFromData;
+inline constexpr Reason kLastReason = Reason::reclaimed;
 
 enum class Outcome : std::uint8_t {
     finished = 0,   // every task committed
@@ -115,8 +120,9 @@ struct Record {
     [[nodiscard]] ProcessId process() const { return ProcessId(subject); }
     // The node the record is about: `a` for tasks and lost data, `subject` for node records.
     [[nodiscard]] NodeId node() const {
-        return kind == RecordKind::nodeDown || kind == RecordKind::nodeUp || kind == RecordKind::nodeSpeed ? NodeId(subject)
-                                                                                                           : NodeId(a);
+        const bool ofNode = kind == RecordKind::nodeDown || kind == RecordKind::nodeUp || kind == RecordKind::nodeSpeed ||
+                            kind == RecordKind::nodeOrdered;
+        return NodeId(ofNode ? subject : a);
     }
     [[nodiscard]] NodeId from() const { return NodeId(a); }
     [[nodiscard]] NodeId to() const { return NodeId(b); }

@@ -69,6 +69,8 @@ inline constexpr std::array<KindRow, kRecordKinds> kKindRows = [] {
     row(RecordKind::reportLost, "reportLost", 1, Noun::number, Noun::node, Noun::reason);
     row(RecordKind::stateRestored, "stateRestored", 1, Noun::task, Noun::node);
     row(RecordKind::stateUnreachable, "stateUnreachable", 1, Noun::task, Noun::node, Noun::node);
+    row(RecordKind::limitReached, "limitReached", 1, Noun::task, Noun::node);
+    row(RecordKind::nodeOrdered, "nodeOrdered", 1, Noun::node);
     return rows;
 }();
 

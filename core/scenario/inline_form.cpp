@@ -4,6 +4,8 @@
 #include <map>
 #include <utility>
 
+#include "core/graph/graph_builder.h"
+
 namespace loom {
 
 namespace {
@@ -23,6 +25,7 @@ InlineTask inlineTask(const TaskGraph& graph, TaskId task, const Platform* platf
     out.release = graph.release(task);
     out.priority = graph.priority(task);
     out.terms = graph.terms(task);
+    out.job = jobFactsOf(graph, task);
     if (platform == nullptr) return out;
     const auto runtimes = graph.runtimes(task);
     for (std::size_t n = 0; n < std::min(runtimes.size(), platform->nodeCount()); ++n)

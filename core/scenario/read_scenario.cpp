@@ -5,6 +5,8 @@
 
 #include "core/base/typed_text.h"
 #include "core/platform/platform.h"
+#include "core/scenario/autoscaling_file.h"
+#include "core/scenario/billing_file.h"
 #include "core/scenario/object_reader.h"
 #include "core/scenario/scenario_parts.h"
 #include "core/scenario/scenario_words.h"
@@ -122,25 +124,12 @@ Status readTranslations(ObjectReader& outer, std::map<std::string, ScenarioWords
     return Done{};
 }
 
-// Values are checked, and kept as written.
-Result<std::map<std::string, std::string>> readCapacityQuestion(const Json& value, const std::string& path) {
-    ObjectReader reader(value, path, keys::plan);
-    double checked = 0;
-    reader.quantity("deadline", Dimension::time, checked, 1e-9);
-    reader.quantity("share", Dimension::number, checked, 0.001, 1);
-    reader.quantity("price", Dimension::number, checked);
-    reader.quantity("memory", Dimension::memory, checked);
-    reader.quantity("link", Dimension::bandwidth, checked);
-    for (const char* key : {"mttf", "mttr"}) reader.quantity(key, Dimension::time, checked);
-    for (const char* key : {"nodes", "cores", "nights"}) reader.quantity(key, Dimension::number, checked, 1);
-    std::map<std::string, std::string> plan;
-    for (const std::string& key : keys::plan) {
-        const Json* member = reader.find(key);
-        if (member != nullptr && member->is_number()) plan[key] = member->dump();
-        else if (member != nullptr) reader.text(key, plan[key]);
-    }
-    if (!reader.ok()) return reader.error();
-    return plan;
+Result<std::optional<WallTime>> readBegins(const Json& value, const std::string& path) {
+    const Result<std::string> text = readText(value, path);
+    if (!text) return text.error();
+    const Result<WallTime> time = parseWallTime(*text);
+    if (!time) return failureAt(path, time.error().cause);
+    return std::optional(*time);
 }
 
 // Moves a part into place, or notes its error.
@@ -186,6 +175,7 @@ Result<ScenarioFile> readScenario(const Json& root) {
         file.programs.push_back(std::move(*program));
         return Done{};
     });
+    readPart(reader, "begins", file.begins, readBegins);
     reader.time("until", file.until);
     if (file.until == Time::zero()) reader.fail("until", "must be later than the start");
     if (hasNoTasks(file.workload) && !file.programs.empty()) reader.fail("workload.tasks", "names no task");
@@ -197,6 +187,8 @@ Result<ScenarioFile> readScenario(const Json& root) {
     reader.choice("fetch", fetchWords(), fetch);
     if (const Status status = readDisks(reader, file.disks); !status) reader.fail(status.error());
     if (const Status status = readReal(reader, file.real); !status) reader.fail(status.error());
+    readAutoscaling(reader, file.autoscaling);
+    readBilling(reader, file.billing);
     readPart(reader, "plan", file.plan, readCapacityQuestion);
     if (!reader.ok()) return reader.error();
     file.fetchAhead = fetch == 1;

@@ -45,6 +45,10 @@ Result<InlineTask> readTask(const Json& value, const std::string& path) {
     reader.quantity("release", Dimension::time, task.release);
     reader.number("priority", task.priority, -kMostPriority, kMostPriority);
     readTerms(reader, task.terms);
+    reader.quantity("estimate", Dimension::time, task.job.estimate);
+    reader.quantity("deadline", Dimension::time, task.job.deadline);
+    reader.text("user", task.job.user);
+    reader.text("queue", task.job.queue);
     if (reader.ok() && task.id.empty()) reader.fail("id", "is empty");
     if (reader.ok() && task.serialFraction && !task.efficiency.empty())
         reader.fail(failureAt(path, "task '" + task.id + "' takes either 'serialFraction' or 'efficiency'"));

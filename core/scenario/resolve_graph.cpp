@@ -149,6 +149,7 @@ private:
     // A recording says nothing of a run that has other tasks, too.
     void keepRecording(ImportedWorkload& imported) {
         scenario_.recordedMakespan = imported.recordedMakespan();
+        scenario_.recordedBegin = imported.begins;
         scenario_.recorded = std::move(imported.recorded);
         scenario_.report = std::move(imported.report);
         // Which format the content was taken for is the first thing to doubt, and the scenario carries it nowhere else.

@@ -10,6 +10,8 @@
 #include "core/import/recorded_platform.h"
 #include "core/import/simgrid_xml.h"
 #include "core/platform/link_names.h"
+#include "core/scenario/autoscaling_file.h"
+#include "core/scenario/billing_file.h"
 #include "core/scenario/check_scenario.h"
 #include "core/scenario/check_terms.h"
 #include "core/scenario/compute_models.h"
@@ -198,7 +200,7 @@ bool sameGraph(const ScenarioFile& file, const ScenarioFile& like, bool platform
     };
     if (file.workload != like.workload || file.additions != like.additions || file.baseFolder != like.baseFolder) return false;
     if (!std::ranges::equal(file.workloads, like.workloads, sameTasks)) return false;
-    if (file.seed != like.seed && hasWorkloadSource<Spec>(file)) return false;
+    if ((file.seed != like.seed || file.begins != like.begins) && hasWorkloadSource<Spec>(file)) return false;
     return platformShared || !(hasWorkloadSource<FileReference>(file) || hasWorkloadSource<InlineWorkload>(file));
 }
 
@@ -239,6 +241,7 @@ Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario
         if (platformShared) scenario->warnings = like->warnings;
         scenario->recordedMakespan = like->recordedMakespan;
         scenario->recorded = like->recorded;
+        scenario->recordedBegin = like->recordedBegin;
         scenario->report = like->report;
     }
     const Result<std::uint32_t> mostCores = graphShared ? Result<std::uint32_t>(0u) : resolveGraph(*scenario);
@@ -270,6 +273,8 @@ Result<ScenarioPtr> resolve(ScenarioFile file, const Scenario* like) {
     Result<std::shared_ptr<Scenario>> scenario = resolveTasks(std::move(file), like);
     if (!scenario) return scenario.error();
     if (const Status status = checkWorkloads(**scenario); !status) return status.error();
+    if (const Status status = resolveAutoscaling(**scenario); !status) return status.error();
+    if (const Status status = resolveBilling(**scenario); !status) return status.error();
     Result<std::shared_ptr<const Population>> population = populate((*scenario)->file, *(*scenario)->platform);
     if (!population) return population.error();
     (*scenario)->population = std::move(*population);

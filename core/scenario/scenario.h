@@ -12,7 +12,9 @@
 #include "core/base/result.h"
 #include "core/base/spec.h"
 #include "core/base/time.h"
+#include "core/base/wall_time.h"
 #include "core/cost/estimator.h"
+#include "core/graph/job_facts.h"
 #include "core/graph/task_graph.h"
 #include "core/graph/united_graph.h"
 #include "core/import/assumptions.h"
@@ -20,6 +22,8 @@
 #include "core/import/recorded_run.h"
 #include "core/platform/platform.h"
 #include "core/programs/program.h"
+#include "core/scenario/autoscaling.h"
+#include "core/scenario/billing.h"
 #include "core/scenario/disk_model.h"
 #include "core/scenario/failure_plan.h"
 
@@ -40,6 +44,7 @@ struct InlineTask {
     double release = 0;                         // s from the start of the run; the task may not start before it
     double priority = 0;                        // the user's; greater goes first
     TaskTerms terms = {};
+    JobFacts job = {};
     friend bool operator==(const InlineTask&, const InlineTask&) = default;
 };
 struct InlineEdge {
@@ -229,6 +234,7 @@ struct ScenarioFile {
     SchedulerHost schedulerHost;
     SecondAttempts secondAttempts;
     std::vector<ProgramSpec> programs;
+    std::optional<WallTime> begins;  // what the clock shows at time 0; none: as the workload's file says
     Time until = Time::never();  // when the run ends, whatever is left to do; never(): when all is done
     FailurePlan failures;
     RetryPolicy retry;
@@ -237,6 +243,8 @@ struct ScenarioFile {
     bool fetchAhead = false;  // "fetch": "ahead": online schedulers' inputs are pulled when a task is ready
     DiskModel disks;
     RealSpec real;
+    Autoscaling autoscaling;
+    Billing billing;
     std::map<std::string, std::string> plan{};  // the capacity question (deadline, price ...) by key; no run depends on it
     std::string baseFolder;  // where file references start; not saved
     friend bool operator==(const ScenarioFile&, const ScenarioFile&) = default;
@@ -249,10 +257,14 @@ struct Scenario {
     std::vector<GraphMember> members;        // of several graphs: each; empty where there is one
     std::shared_ptr<const Platform> platform;
     std::shared_ptr<const Population> population;  // its processes; null without programs
+    std::shared_ptr<const Tariff> tariff;          // its prices and power, by node; null without both
+    std::optional<WallTime> recordedBegin;         // of an imported log that says when it began
     std::vector<std::string> warnings;       // from importers
     std::optional<double> recordedMakespan;  // s, of an imported trace; for comparison only
     std::shared_ptr<const RecordedRun> recorded;  // when and where its tasks ran; null = not known, also in saved runs
     ImportReport report;                          // what the importer did with the workload's file
+    // What the clock shows at time 0; none where neither scenario nor log says it.
+    [[nodiscard]] std::optional<WallTime> begins() const { return file.begins ? file.begins : recordedBegin; }
     // Estimates a scheduler may use, under the scenario's information mode and network model.
     [[nodiscard]] Estimator estimator() const { return estimatorOf(*graph); }
     // The same for one of its graphs.

@@ -1,18 +1,21 @@
 #include "core/scenario/scenario_keys.h"
 
+#include "core/scenario/autoscaling_file.h"
+#include "core/scenario/billing_file.h"
+
 namespace loom {
 
 namespace keys {
 const Keys scenario{"clusterloom", "name",     "description", "translations", "seed",      "scheduler", "network", "compute", "platform",
-                    "workload",    "additions", "workloads", "sharing", "secondAttempts", "programs", "until", "failures", "retry",       "information",  "viewDelay", "fetch",     "disks",   "real", "plan"};
-const Keys plan{"deadline", "share", "price", "nodes", "cores", "memory", "link", "mttf", "mttr", "nights", "currency", "scheduler", "schedulers", "axis", "second", "answer", "seeds", "version"};
+                    "workload",    "additions", "workloads", "sharing", "secondAttempts", "programs", "begins", "until", "failures", "retry",       "information",  "viewDelay", "fetch",     "disks",   "real",
+                    "autoscaler", "prices", "power", "plan"};
 const Keys translation{"name", "description"};
 const Keys file{"file"};
 const Keys workloadFile{"file", "assume"};
 const Keys assume{"runtime", "size", "cores", "sizeFactor"};
 const Keys workload{"tasks", "edges", "files"};
 const Keys task{"id", "kind", "work", "runtimes", "cores", "serialFraction", "efficiency", "memory", "accelerator", "firstItem", "itemCount", "release", "priority",
-                "parts", "wholeNodes", "on", "near", "apart", "together", "save"};
+                "parts", "wholeNodes", "on", "near", "apart", "together", "save", "estimate", "deadline", "user", "queue"};
 const Keys save{"every", "cost", "bytes", "to"};
 const Keys edge{"from", "to", "bytes"};
 const Keys dataFile{"id", "bytes", "producer", "consumers"};
@@ -48,7 +51,7 @@ const Keys real{"kernel", "workers", "images", "shaped"};
 }  // namespace keys
 
 std::vector<KeyTable> scenarioKeyTables() {
-    return {
+    std::vector<KeyTable> tables{
         {"", &keys::scenario},
         {"translation", &keys::translation},
         {"fileReference", &keys::file},
@@ -91,6 +94,8 @@ std::vector<KeyTable> scenarioKeyTables() {
         {"real", &keys::real},
         {"plan", &keys::plan},
     };
+    for (const std::vector<KeyTable>& more : {autoscalingKeyTables(), billingKeyTables()}) tables.insert(tables.end(), more.begin(), more.end());
+    return tables;
 }
 
 }  // namespace loom

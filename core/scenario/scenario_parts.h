@@ -30,6 +30,7 @@ Result<WorkloadSpec> readWorkloadSpec(const Json& value, const std::string& path
 void readScheduler(ObjectReader& outer, const char* key, Spec& scheduler, SchedulerHost& host);
 void readSecondAttempts(ObjectReader& outer, SecondAttempts& out);
 void readAdditions(ObjectReader& outer, std::vector<AdditionSpec>& out);
+Result<std::map<std::string, std::string>> readCapacityQuestion(const Json& value, const std::string& path);
 Result<ProgramSpec> readProgram(const Json& value, const std::string& path);
 
 // An inline workload gives a placeholder (a discarded value): formatScenario writes it row by row, without a tree of the whole.

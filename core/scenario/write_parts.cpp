@@ -208,6 +208,10 @@ Json inlineTaskJson(const InlineTask& task) {
     putQuantity(out, "release", task.release, 0, Dimension::time);
     if (task.priority != 0) out["priority"] = task.priority;
     putTerms(out, task.terms);
+    putQuantity(out, "estimate", task.job.estimate, 0, Dimension::time);
+    putQuantity(out, "deadline", task.job.deadline, 0, Dimension::time);
+    putText(out, "user", task.job.user);
+    putText(out, "queue", task.job.queue);
     return out;
 }
 

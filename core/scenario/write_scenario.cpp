@@ -3,6 +3,8 @@
 #include <deque>
 #include <nlohmann/json.hpp>
 
+#include "core/scenario/autoscaling_file.h"
+#include "core/scenario/billing_file.h"
 #include "core/scenario/scenario_parts.h"
 #include "core/scenario/scenario_words.h"
 
@@ -213,6 +215,7 @@ std::string formatScenario(const ScenarioFile& file) {
     if (file.sharing != absent.sharing) out["sharing"] = sharingWords()[static_cast<std::size_t>(file.sharing)];
     putPart(out, "secondAttempts", secondAttemptsJson(file.secondAttempts));
     for (const ProgramSpec& program : file.programs) out["programs"].push_back(programJson(program));
+    if (file.begins) out["begins"] = formatWallTime(*file.begins);
     if (!file.until.isNever()) out["until"] = timeJson(file.until);
     putPart(out, "failures", failuresJson(file.failures));
     putPart(out, "retry", retryJson(file.retry));
@@ -221,6 +224,8 @@ std::string formatScenario(const ScenarioFile& file) {
     if (file.fetchAhead) out["fetch"] = fetchWords()[1];
     putPart(out, "disks", disksJson(file.disks));
     putPart(out, "real", realJson(file.real));
+    putAutoscaling(out, file.autoscaling);
+    putBilling(out, file.billing);
     for (const auto& [key, value] : file.plan) out["plan"][key] = value;
     std::string text;
     write(out, 0, pending, text);

@@ -92,6 +92,12 @@ inline const char* reasonWord(Reason reason) {
             return "over limit";
         case Reason::farFromData:
             return "far from data";
+        case Reason::preempted:
+            return "preempted";
+        case Reason::scaledIn:
+            return "scaled in";
+        case Reason::reclaimed:
+            return "reclaimed";
     }
     return "unknown";
 }

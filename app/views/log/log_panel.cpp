@@ -115,6 +115,7 @@ void LogPanel::rowChosen(const QModelIndex& index) {
     switch (record.kind) {
         case RecordKind::nodeDown:
         case RecordKind::nodeUp:
+        case RecordKind::nodeOrdered:
         case RecordKind::nodeSpeed:
         case RecordKind::schedulerUp:
         case RecordKind::schedulerDown:
@@ -134,6 +135,7 @@ void LogPanel::rowChosen(const QModelIndex& index) {
         case RecordKind::stateSaved:
         case RecordKind::stateRestored:
         case RecordKind::stateUnreachable:
+        case RecordKind::limitReached:
         case RecordKind::workAdded:
         case RecordKind::taskRetry:
         case RecordKind::placementRefused:

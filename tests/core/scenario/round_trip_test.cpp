@@ -92,6 +92,7 @@ InlineTask anyTask() {
     task.release = anyQuantity();
     task.priority = *inRange(-100, 101);
     task.terms = anyTerms();
+    task.job = {anyQuantity(), anyQuantity(), anyText(), anyText()};
     return task;
 }
 
@@ -257,6 +258,7 @@ ScenarioFile anyScenario() {
         return ProgramSpec{anyText(), anySpec(anyWord()), several<std::string>([] { return anyText(); }),
                            several<ProgramInput>([] { return ProgramInput{anyTime(), anyText(), anyText()}; }), *inRange(0u, 9u)};
     });
+    if (*rc::gen::arbitrary<bool>()) file.begins = WallTime{static_cast<double>(*inRange(0, 2'000'000'000)), true};
     if (*rc::gen::arbitrary<bool>()) file.until = anyTime() + Time::fromNanoseconds(1);
     file.retry = {*inRange(1u, 1'000'001u), anyQuantity(), 1 + static_cast<double>(*inRange(0, 1000)) / 7};
     file.information = anySpec(anyWord());
