@@ -112,11 +112,37 @@ std::vector<std::string> accountOf(const Scenario& scenario, TaskId task, const 
     return said;
 }
 
+void printHolds(const Scenario& scenario, const TaskReasons& reasons) {
+    constexpr std::size_t kMostHolds = 12;
+    const std::vector<std::size_t> holds = reasons.mainHolds(kMostHolds);
+    if (holds.empty()) return;
+    std::printf("\nin the queue%s:\n", holds.size() < kMostHolds ? "" : " (what lasted longest; --json has all)");
+    for (const std::size_t i : holds) {
+        const Hold& hold = reasons.holds[i];
+        const std::string lasted = !hold.lasts() ? "" : reasons.heldFor(i).isNever() ? ", to the end" : ", for " + timeText(reasons.heldFor(i));
+        std::printf("  %s%s: %s\n", momentText(hold.at, scenario).c_str(), lasted.c_str(), sentenceOf(hold, scenario).filled().c_str());
+    }
+}
+
+Json holdsJson(const Scenario& scenario, const TaskReasons& reasons) {
+    Json all = Json::array();
+    for (std::size_t i = 0; i < reasons.holds.size(); ++i) {
+        const Hold& hold = reasons.holds[i];
+        Json json{{"at", hold.at.seconds()}, {"lasted", timeJson(reasons.heldFor(i))}, {"why", sentenceOf(hold, scenario).filled()},
+                  {"other", hold.other.valid() ? Json(scenario.graph->name(hold.other)) : Json()}, {"until", timeJson(hold.until)},
+                  {"nodes", Json::array()}};
+        for (const NodeId node : hold.nodes) json["nodes"].push_back(scenario.platform->node(node).name);
+        all.push_back(std::move(json));
+    }
+    return all;
+}
+
 void printReasons(const Scenario& scenario, const TaskReasons& reasons, const MadeDecision& last) {
     printDecision(scenario, last.decision, &last);
     const std::vector<std::string> account = accountOf(scenario, last.decision.task, reasons);
     if (!account.empty()) std::printf("\n");
     for (const std::string& text : account) std::printf("%s\n", text.c_str());
+    printHolds(scenario, reasons);
     for (const MadeDecision& made : reasons.decisions) {
         if (&made == &last) continue;
         std::printf("\nbefore that, ");
@@ -174,6 +200,7 @@ int explain(const ExplainOptions& options) {
         std::string why = schedulerOf(**scenario, *task).text() + " was not asked about task '" + options.task + "'";
         const std::vector<std::string> account = accountOf(**scenario, *task, reasons);
         for (std::size_t i = 0; i < account.size(); ++i) why += (i == 0 ? ". " : " ") + account[i];
+        if (!reasons.holds.empty()) why += " " + sentenceOf(reasons.holds.back(), **scenario).filled();
         return reportError(Error{options.input, {}, why}, kRunFailed);
     }
     // Where it was at the end of the run; what a lost node left without a place was last decided about before.
@@ -187,6 +214,7 @@ int explain(const ExplainOptions& options) {
     json["onlyOn"] = Json::array();
     for (const NodeId node : onlyNodes(**scenario, *task)) json["onlyOn"].push_back((*scenario)->platform->node(node).name);
     json["account"] = accountOf(**scenario, *task, reasons);
+    json["holds"] = holdsJson(**scenario, reasons);
     json["decisions"] = Json::array();
     for (const MadeDecision& made : reasons.decisions) json["decisions"].push_back(madeJson(**scenario, made));
     json["secondAttempts"] = Json::array();

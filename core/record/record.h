@@ -54,7 +54,7 @@ enum class RecordKind : std::uint8_t {
     stateRestored =
         42,  // subject task, a node, b how far the state had come, in millionths, extra attempt: it goes on from there
     stateUnreachable = 43,  // subject task, a node, b node that keeps its state, extra attempt: it goes on without writing or reading it
-    limitReached = 44,      // subject task, a node: its time limit ends it; the computeEnd that follows is early
+    limitReached = 44,      // subject task, a node: its time limit has ended it; follows its computeEnd
     nodeOrdered = 45,       // subject node, which is down: it starts, and is paid for, from now; nodeUp follows
 };
 

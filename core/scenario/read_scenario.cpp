@@ -6,6 +6,7 @@
 #include "core/base/typed_text.h"
 #include "core/platform/platform.h"
 #include "core/scenario/autoscaling_file.h"
+#include "core/scenario/batch_file.h"
 #include "core/scenario/billing_file.h"
 #include "core/scenario/object_reader.h"
 #include "core/scenario/scenario_parts.h"
@@ -152,6 +153,7 @@ Result<ScenarioFile> readScenario(const Json& root) {
     if (const Status status = readTranslations(reader, file.translations); !status) reader.fail(status.error());
     reader.whole64("seed", file.seed);
     readScheduler(reader, "scheduler", file.scheduler, file.schedulerHost);
+    readBatchRules(reader, file.batch);
     reader.spec("network", file.network);
     reader.spec("compute", file.compute);
     readPart(reader, "platform", file.platform, readPlatform);

@@ -26,6 +26,7 @@
 #include "core/scenario/billing.h"
 #include "core/scenario/disk_model.h"
 #include "core/scenario/failure_plan.h"
+#include "core/schedule/batch_rules.h"
 
 namespace loom {
 
@@ -232,6 +233,7 @@ struct ScenarioFile {
     std::vector<WorkloadSpec> workloads;  // several graphs, instead of `workload`
     GraphSharing sharing = GraphSharing::fair;
     SchedulerHost schedulerHost;
+    BatchRules batch;  // "queues" and "users"
     SecondAttempts secondAttempts;
     std::vector<ProgramSpec> programs;
     std::optional<WallTime> begins;  // what the clock shows at time 0; none: as the workload's file says

@@ -1,12 +1,13 @@
 #include "core/scenario/scenario_keys.h"
 
 #include "core/scenario/autoscaling_file.h"
+#include "core/scenario/batch_file.h"
 #include "core/scenario/billing_file.h"
 
 namespace loom {
 
 namespace keys {
-const Keys scenario{"clusterloom", "name",     "description", "translations", "seed",      "scheduler", "network", "compute", "platform",
+const Keys scenario{"clusterloom", "name",     "description", "translations", "seed",      "scheduler", "queues", "users", "network", "compute", "platform",
                     "workload",    "additions", "workloads", "sharing", "secondAttempts", "programs", "begins", "until", "failures", "retry",       "information",  "viewDelay", "fetch",     "disks",   "real",
                     "autoscaler", "prices", "power", "plan"};
 const Keys translation{"name", "description"};
@@ -94,7 +95,7 @@ std::vector<KeyTable> scenarioKeyTables() {
         {"real", &keys::real},
         {"plan", &keys::plan},
     };
-    for (const std::vector<KeyTable>& more : {autoscalingKeyTables(), billingKeyTables()}) tables.insert(tables.end(), more.begin(), more.end());
+    for (const std::vector<KeyTable>& more : {batchKeyTables(), autoscalingKeyTables(), billingKeyTables()}) tables.insert(tables.end(), more.begin(), more.end());
     return tables;
 }
 

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/scenario/autoscaling_file.h"
+#include "core/scenario/batch_file.h"
 #include "core/scenario/billing_file.h"
 #include "core/scenario/scenario_parts.h"
 #include "core/scenario/scenario_words.h"
@@ -193,6 +194,7 @@ std::string formatScenario(const ScenarioFile& file) {
     }
     out["seed"] = file.seed;
     out["scheduler"] = schedulerJson(file.scheduler, file.schedulerHost);
+    putBatchRules(out, file.batch);
     out["network"] = file.network.text();
     putUnless(out, "compute", file.compute.text(), absent.compute.text());
     out["platform"] = platformJson(file.platform);

@@ -25,6 +25,10 @@ public:
     // Takes `amount` during [start, end), where it must be free. A task of no duration leaves a step of no
     // width, so that no longer task is laid across the moment it needs its share.
     void occupy(Time start, Time end, std::uint64_t amount);
+    // Gives back what occupy() took during [start, end), which is not empty.
+    void vacate(Time start, Time end, std::uint64_t amount) { occupy(start, end, -amount); }  // modulo 2^64
+    // Nothing before `time` will be asked about.
+    void forgetBefore(Time time) { steps_.erase(steps_.begin(), steps_.begin() + static_cast<std::ptrdiff_t>(stepAt(time))); }
     // A copy that is asked about nothing before `time`.
     [[nodiscard]] CapacityProfile from(Time time) const;
 

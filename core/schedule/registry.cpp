@@ -107,6 +107,7 @@ const std::vector<SchedulerRow>& table() {
         addParametricRows(rows);
         addOnlineRows(rows);
         addNamedRows(rows);
+        addBatchRows(rows);
         return rows;
     }();
     return all;

@@ -14,6 +14,7 @@
 #include "core/base/spec.h"
 #include "core/base/time.h"
 #include "core/cost/estimator.h"
+#include "core/schedule/part_rule.h"
 
 namespace loom {
 
@@ -93,6 +94,8 @@ struct TaskNews {
 };
 
 class EarlierWork;
+struct BatchRules;
+struct Hold;
 
 // Everything a scheduler may look at. `plan` uses only `estimate`; `react` uses all.
 struct View {
@@ -110,6 +113,7 @@ struct View {
     std::uint32_t knownTasks = kUnlimited;  // tasks from this number on have not been added yet: nothing may depend on them
     std::uint32_t allowance = kUnlimited;   // beside other graphs: once placements take so many cores, further ones are refused
     const EarlierWork* earlier = nullptr;   // for `plan`: what earlier pieces take of the nodes; null: all are idle
+    const BatchRules* rules = nullptr;      // queues and users; null: none are stated
     [[nodiscard]] bool cancelled() const { return Progress::cancelled(progress); }
 };
 
@@ -137,6 +141,9 @@ public:
     virtual ~DecisionLog() = default;
     [[nodiscard]] virtual bool wants(TaskId task) const = 0;
     virtual void record(Decision decision) = 0;
+    // The one task of which it wants to hear why it waits, whenever the scheduler has been asked; batch policies tell.
+    [[nodiscard]] virtual TaskId follows() const { return {}; }
+    virtual void held(const Hold&) {}
 };
 
 // Stateless between runs: `reset` is called once before the first call of a run. Not thread-safe; one per run.
@@ -159,6 +166,15 @@ public:
     // Online, asked after react(): when to be asked again though nothing changes. never(), or not later than now: not. The
     // last answer alone counts.
     [[nodiscard]] virtual Time wakeAt() const { return Time::never(); }
+
+    // Online, asked after react() of a task that it placed: where its parts go, the placement's node first. Empty: spreadParts().
+    [[nodiscard]] virtual std::span<const NodeParts> partsOf(TaskId) const { return {}; }
+    // Online, asked once at the start of a run: whether the following two may be other than their defaults.
+    [[nodiscard]] virtual bool stopsTasks() const { return false; }
+    // Asked after react(): placed or running tasks that lose their cores now and become ready again.
+    [[nodiscard]] virtual std::span<const TaskId> preempted() const { return {}; }
+    // Asked when an attempt begins: after so much computing the task is ended, done or not.
+    [[nodiscard]] virtual Time timeLimit(TaskId) const { return Time::never(); }
 
     // A task has run on `running` for too long (SecondAttempts). `options` are the nodes with room for another attempt, the one
     // where it would finish first in front; there is at least one. Returns one of them, or none() to be asked at the next change.

@@ -6,6 +6,7 @@
 
 #include "core/base/units.h"
 #include "core/trace/bounds.h"
+#include "core/trace/job_times.h"
 #include "core/trace/judge.h"
 #include "core/trace/process_rules.h"
 #include "core/trace/record_fits.h"
@@ -367,7 +368,7 @@ void Judge::finish() {
     for (const auto& [key, attempt] : held_.attempts())
         if (!finished_ && attempt.cutOff < now_)
             blame("dead node", name(key.first) + " runs on although one of its nodes went down");
-    if (finished_ && run_.world == WorldKind::simulated && !spedUp_) checkBounds();
+    if (finished_ && run_.world == WorldKind::simulated && !spedUp_ && jobCounts(run_).killed == 0) checkBounds();
 }
 
 void Judge::checkBounds() {

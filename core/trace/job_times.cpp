@@ -27,6 +27,31 @@ std::vector<JobTime> jobTimes(const Run& run) {
     return jobs;
 }
 
+JobCounts jobCounts(const Run& run) {
+    JobCounts counts;
+    if (run.detail == RecordDetail::none || run.trace->size() == 0) return counts;
+    const TaskGraph& graph = *run.scenario->graph;
+    // A run that was stopped says nothing of deadlines that were still to come.
+    const bool stopped = run.outcome == Outcome::timeUp || run.outcome == Outcome::cancelled;
+    std::vector<Time> done(graph.hasDeadlines() ? graph.taskCount() : 0,
+                           stopped ? (*run.trace)[run.trace->size() - 1].time : Time::never());
+    for (std::size_t i = 0, count = run.trace->size(); i < count; ++i) {
+        const Record& record = (*run.trace)[i];
+        const bool killed = record.kind == RecordKind::limitReached;
+        counts.killed += killed ? 1 : 0;
+        counts.preemptions += record.kind == RecordKind::taskRetry && static_cast<Reason>(record.a) == Reason::preempted ? 1 : 0;
+        if ((killed || record.kind == RecordKind::computeEnd) && record.subject < done.size())
+            done[record.subject] = killed ? Time::never() : record.time;
+    }
+    for (std::size_t t = 0; t < done.size(); ++t) {
+        const TaskId task(t);
+        if (graph.deadline(task) == 0) continue;
+        ++counts.withDeadline;
+        counts.missed += done[t] > Time::fromSeconds(graph.release(task)) + Time::fromSeconds(graph.deadline(task)) ? 1 : 0;
+    }
+    return counts;
+}
+
 bool statesReleases(const TaskGraph& graph) {
     const std::span<const double> releases = graph.releases();
     const std::span<const Addition> additions = graph.additions();

@@ -56,6 +56,9 @@ public:
                 if (steps_.empty() || steps_.back().event != TaskEvent::stateUnreachable)
                     add(record.time, TaskEvent::stateUnreachable, record.to());
                 return;
+            case RecordKind::limitReached:
+                add(record.time, TaskEvent::killed, record.node());
+                return;
             case RecordKind::orderLost:
                 if (waitsOn(record.node()) && !steps_.empty() && steps_.back().event == TaskEvent::placed)
                     add(record.time, TaskEvent::orderLost, node_);
@@ -223,6 +226,8 @@ private:
             add(record.time, TaskEvent::givenUp, node_);
         } else if (reason == Reason::schedulerLost) {
             add(record.time, TaskEvent::schedulerLost, around_.workloads[workload_].schedulerNode);
+        } else if (reason == Reason::preempted) {
+            add(record.time, TaskEvent::preempted, node_);
         } else if (reason == Reason::notTogether) {
             TaskStep& step = add(record.time, TaskEvent::groupFailed, node_);
             if (failedAt_ == record.time) step.other = around_.failedBeside(task_, record.time);

@@ -35,6 +35,8 @@ enum class TaskEvent : std::uint8_t {
     orderLost,         // an order to `node` was lost while the task waited there; said once a placement
     restored,          // the attempt on `node` went on from the state saved at `since`, with `done`
     stateUnreachable,  // its state could not be written to `node`, or read there; said once in a row
+    preempted,         // its scheduler took it off `node`
+    killed,            // its time limit ended it on `node`
     givenUp,           // `at`: all attempts are used up
 };
 
@@ -78,6 +80,8 @@ struct Sentence {
     std::vector<std::string> parts;
     [[nodiscard]] std::string filled() const;
 };
+// A moment of the run: by the clock where the scenario says when it begins, else as the time since the start.
+std::string momentText(Time time, const Scenario& scenario);
 // Names with commas between them; of a long list the first few.
 std::string listedNames(const std::vector<std::string>& names);
 // Empty text for a step that says nothing a decision does not say: a first placement.

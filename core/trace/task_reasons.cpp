@@ -9,7 +9,7 @@ namespace {
 bool losesPlace(TaskEvent event) {
     return event == TaskEvent::attemptLost || event == TaskEvent::attemptFailed || event == TaskEvent::takenOff ||
            event == TaskEvent::outputLost || event == TaskEvent::inputLost || event == TaskEvent::givenUp ||
-           event == TaskEvent::groupFailed || event == TaskEvent::schedulerLost;
+           event == TaskEvent::groupFailed || event == TaskEvent::schedulerLost || event == TaskEvent::preempted;
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <memory>
 #include <vector>
 
+#include "core/schedule/hold.h"
 #include "core/trace/task_account.h"
 #include "core/trace/task_way.h"
 
@@ -21,6 +22,7 @@ struct TaskReasons {
     std::vector<MadeDecision> secondAttempts{};  // where attempts beside a slow one were put
     std::vector<TaskMoment> way{};
     std::vector<TaskMoment> otherWay{};  // in a run that this one is compared with, by that run's node numbers
+    std::vector<Hold> holds{};           // what a batch policy said of it, in the order of time
 
     // The decision by which the task is where it is at `now`, or will be where it has been nowhere yet; null while it has lost
     // its place and nobody has given it another, before it is added, and where nobody was asked.
@@ -29,7 +31,14 @@ struct TaskReasons {
     [[nodiscard]] const MadeDecision* behind(const TaskMoment& moment) const;
     // The last step until `now` by which the task lost its place, its attempt or its result; null if there is none.
     [[nodiscard]] const TaskStep* lastLoss(Time now) const;
+    // How long the hold of this number was in force; zero for one that does not last.
+    [[nodiscard]] Time heldFor(std::size_t hold) const;
+    // The numbers of at most `most` holds, ascending: those that do not last, and those that lasted longest.
+    [[nodiscard]] std::vector<std::size_t> mainHolds(std::size_t most) const;
 };
+
+// Without the time at which it was said.
+Sentence sentenceOf(const Hold& hold, const Scenario& scenario);
 
 using TaskReasonsPtr = std::shared_ptr<const TaskReasons>;
 

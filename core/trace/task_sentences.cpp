@@ -22,6 +22,16 @@ std::string Sentence::filled() const {
     return out;
 }
 
+std::string momentText(Time time, const Scenario& scenario) {
+    const std::optional<WallTime> begins = scenario.begins();
+    if (!begins || time.isNever()) return formatQuantity(time.seconds(), Dimension::time);
+    constexpr double kWeek = 7 * kSecondsInDay;
+    const WallTime then = begins->plus(time.seconds());
+    // Without a date the day of the week says which day is meant, but only in the first week.
+    if (!then.dated && time.seconds() >= kWeek) return formatQuantity(time.seconds(), Dimension::time);
+    return formatWallTime(then);
+}
+
 std::string listedNames(const std::vector<std::string>& names) {
     constexpr std::size_t kMostNamed = 8;
     std::string out;
@@ -141,7 +151,7 @@ Sentence lostDataSentence(const TaskStep& step, std::vector<std::string> parts, 
 }  // namespace
 
 Sentence sentenceOf(const TaskStep& step, const Scenario& scenario) {
-    const auto time = [](Time at) { return formatQuantity(at.seconds(), Dimension::time); };
+    const auto time = [&](Time at) { return momentText(at, scenario); };
     const auto node = [&](NodeId id) {
         return id.valid() && id.index() < scenario.platform->nodeCount() ? scenario.platform->node(id).name : std::string("?");
     };
@@ -197,6 +207,10 @@ Sentence sentenceOf(const TaskStep& step, const Scenario& scenario) {
         case TaskEvent::restored:
             return {"At %1 it went on from %4 % on %2, with the state saved at %3.",
                     {at, node(step.node), time(step.since), formatNumber(step.done / 1e4, 3)}};
+        case TaskEvent::preempted:
+            return {"At %1 it had to leave %2 for a job of higher priority, and was requeued.", {at, node(step.node)}};
+        case TaskEvent::killed:
+            return {"At %1 it had outlasted its estimate and was killed before it was done.", {at}};
         case TaskEvent::givenUp:
             return {"At %1 all its attempts were used up.", {at}};
     }

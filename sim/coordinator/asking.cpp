@@ -28,6 +28,7 @@ View Coordinator::viewAt(Time now) {
     View view{estimate_,         now,          view_->ready().tasks(), view_->nodes(), &data_, options_.seed, &view_->open(),
               options_.progress, view_->news()};
     view.knownTasks = static_cast<std::uint32_t>(knownTasks_);
+    view.rules = &options_.batch;
     if (share_ != nullptr && !lined_ && !queues_) view.allowance = share_->allowance(holdings_.owner());
     return view;
 }
@@ -60,7 +61,16 @@ bool Coordinator::askOnce(Context& context) {
         view_->refuse(placement);
     }
     view_->ready().remove(placements_, placedNow_, [this](TaskId task) { return row(task).stage == Stage::ready; });
+    if (!plain_) preempt(context);
     return placedNow_ > 0 && placedNow_ < placements_.size();
+}
+
+// The scheduler is asked again in this instant, once recovery has made the stopped tasks ready.
+void Coordinator::preempt(Context& context) {
+    if (scheduler_.preempted().empty()) return;
+    for (const TaskId task : scheduler_.preempted())
+        if (row(task).stage == Stage::running || row(task).stage == Stage::placed) takeBack(task, Reason::preempted, context);
+    context.request(Timer{kViewTimer, Time::zero()});
 }
 
 // Why a placement is refused whatever the nodes have free.
@@ -104,7 +114,10 @@ Reason Coordinator::follow(const Placement& placement, Context& context) {
         enqueue(task, placement.node, context);
         return Reason::none;
     }
-    const Seat seat = lined_ ? finder_.shortest(task, placement.node, kTasksInLane) : finder_.free(task, placement.node);
+    const std::span<const NodeParts> parts = plain_ ? std::span<const NodeParts>() : scheduler_.partsOf(task);
+    const Seat seat = lined_          ? finder_.shortest(task, placement.node, kTasksInLane)
+                      : parts.empty() ? finder_.free(task, placement.node)
+                                      : finder_.named(task, parts);
     if (seat.empty()) return holdings_.isBesideAnother(task, placement.node) ? Reason::besideAnother : Reason::nodeBusy;
     if (!lined_ && !mayTake(seat)) return Reason::overLimit;
     ++placedNow_;

@@ -31,7 +31,7 @@ Coordinator::Coordinator(const Estimator& estimate, Scheduler& scheduler, std::s
       lined_(static_ || (options.fetchAhead && !queues_)),
       contested_(share != nullptr || options.secondAttempts > 0),
       plain_(!contested_ && graph_.distinctTerms().empty() && graph_.additions().empty() && !options.host.needsLink() &&
-             options.host.start == Time::zero()),
+             options.host.start == Time::zero() && !scheduler.stopsTasks()),
       tasks_(taskCount_),
       data_(graph_, platform_, options.inputsOnDisk),
       attempt_(plain_ ? 0 : taskCount_),
@@ -79,6 +79,7 @@ void Coordinator::hear(const ComputeDone& done, Context& context) {
         if (!task.valid() || checkpointer_.pause(done.id, context)) return;  // not valid: it was stopped in this instant
         if (options_.secondAttempts > 0) stopLoser(task, done.id, context);
         data_.setOrigins(task, row(task).node);
+        if (cutShort_.erase(done.id) > 0) context.note(RecordKind::limitReached, task.value, row(task).node.value);
     }
     activities_.end(done.id);
     commit(task, context);

@@ -50,6 +50,7 @@ struct CoordinatorOptions {
     const Progress* progress = nullptr;  // for schedulers that take long; may be null
     HostOptions host = {};
     double secondAttempts = 0;  // a task that runs so many times as long as expected is tried again beside it; 0: never
+    BatchRules batch = {};
 };
 
 // Refers to everything it is given; all of it must outlive the run. `plan` is the static scheduler's, empty for an
@@ -142,6 +143,7 @@ private:
     bool askOnce(Context& context);
     [[nodiscard]] Reason check(const Placement& placement) const;
     Reason follow(const Placement& placement, Context& context);
+    void preempt(Context& context);
     [[nodiscard]] View viewAt(Time now);
     [[nodiscard]] NodeView viewOf(NodeId node) const;
     [[nodiscard]] std::vector<NodeView> nodesNow() const;
@@ -288,7 +290,7 @@ private:
     bool exact_;      // the estimates are the truth
     bool lined_;      // tasks wait in lanes before they take them: by a plan, or to fetch ahead
     bool contested_;  // others, or second attempts, may have the lanes that a task is first in line for
-    bool plain_;      // no terms, additions, second attempts, times of a host or other graphs: their steps are skipped
+    bool plain_;      // no terms, additions, second or stopped attempts, times of a host or other graphs: their steps are skipped
 
     std::vector<TaskRow> tasks_;
     DataTable data_;
@@ -340,6 +342,7 @@ private:
     std::vector<Time> begunAt_;          // by task, where the scheduler wants news
     Time wakeAt_ = Time::never();        // the timer that counts
     std::uint32_t idleWakes_ = 0;        // since a task was placed or committed
+    std::set<ActivityId> cutShort_;      // attempts that end at their time limit
 
     // Second attempts.
     Agenda<std::pair<TaskId, std::uint16_t>> deadlines_{kSlowTimer};  // with the count of its attempts

@@ -30,6 +30,15 @@ Seat SeatFinder::free(TaskId task, std::span<const NodeParts> nodes) {
     return seat_;
 }
 
+Seat SeatFinder::named(TaskId task, std::span<const NodeParts> nodes) {
+    const auto hasRoom = [&](const NodeParts& each) {
+        return bookings_->isUp(each.node) &&
+               bookings_->freeLanes(each.node) >= each.parts * holdings_->lanesOfPart(task, each.node) &&
+               holdings_->room(task, each.node) >= each.parts;
+    };
+    return std::ranges::all_of(nodes, hasRoom) ? free(task, nodes) : Seat();
+}
+
 Seat SeatFinder::freeLike(TaskId task, Seat wanted) {
     if (std::all_of(wanted.begin(), wanted.end(), [this](const LaneRun& run) { return bookings_->isFree(run); })) return wanted;
     spread_.clear();

@@ -27,6 +27,8 @@ public:
     }
     // Free lanes for so many parts on these nodes, which have them.
     Seat free(TaskId task, std::span<const NodeParts> nodes);
+    // The same for nodes that a scheduler has named, which may be down or have no room.
+    Seat named(TaskId task, std::span<const NodeParts> nodes);
     // `wanted` if it is free, else as many free lanes of the same nodes.
     Seat freeLike(TaskId task, Seat wanted);
     // Lanes in which fewer than `limit` tasks stand, with all else the task needs.

@@ -133,10 +133,14 @@ ActivityId Coordinator::launch(TaskId task, Seat seat, Context& context) {
     if (!plain_) {
         // A node that runs far shorter tasks one after another does not fall asleep between them.
         if (work + work >= options_.host.start) compute.duration += options_.host.start;
+        cutShort_.erase(compute.id);  // of a lost attempt that had this number
         if (graph_.terms(task).save.every > 0) {
             checkpointer_.begin(compute, work, context);
             return compute.id;
         }
+        const Time limit = scheduler_.timeLimit(task);
+        if (work > limit) cutShort_.insert(compute.id);
+        work = std::min(work, limit);
     }
     compute.duration += work;
     context.request(compute);

@@ -17,9 +17,16 @@ public:
     [[nodiscard]] bool wants(TaskId task) const override { return task == task_; }
     void record(Decision decision) override { add({std::move(decision), now_, false}); }
     void moment(Time now) override { now_ = now; }
+    [[nodiscard]] TaskId follows() const override { return task_; }
+    void held(const Hold& hold) override {
+        if (!holds_.empty() && hold.repeats(holds_.back()) && (made_.empty() || made_.back().at < holds_.back().at)) return;
+        holds_.push_back(hold);
+        holds_.back().at = now_;
+    }
     void recovered(Decision decision) override { add({std::move(decision), now_, true}); }
     void secondAttempt(const Decision& decision) override { seconds_.push_back({decision, now_, false}); }
     std::vector<MadeDecision> takeSecondAttempts() { return std::move(seconds_); }
+    std::vector<Hold> takeHolds() { return std::move(holds_); }
     std::vector<MadeDecision> take() { return std::move(made_); }
 
 private:
@@ -33,6 +40,7 @@ private:
     RunControl* control_;
     Time now_ = Time::zero();
     std::vector<MadeDecision> made_, seconds_;
+    std::vector<Hold> holds_;
 };
 
 }  // namespace
@@ -65,6 +73,7 @@ Result<TaskReasons> explainTask(const Run& run, TaskId task, RunControl& control
     }
     reasons.decisions = log.take();
     reasons.secondAttempts = log.takeSecondAttempts();
+    reasons.holds = log.takeHolds();
     return reasons;
 }
 
@@ -72,7 +81,8 @@ Result<ExplainedRun> explainScenario(const ScenarioPtr& scenario, TaskId task, R
     TaskLog log(task);
     const Result<RunPtr> run = simulateLogged(scenario, control, {}, RecordDetail::full, &log);
     if (!run) return run.error();
-    return ExplainedRun{*run, {log.take(), taskAccount(**run, task), log.takeSecondAttempts(), taskWay(**run, task)}};
+    return ExplainedRun{
+        *run, {log.take(), taskAccount(**run, task), log.takeSecondAttempts(), taskWay(**run, task), {}, log.takeHolds()}};
 }
 
 }  // namespace loom

@@ -34,6 +34,7 @@ CoordinatorOptions coordinatorOptions(const Scenario& scenario, std::size_t work
     const WorkloadSpec* own = file.workloads.empty() ? nullptr : &file.workloads[workload];
     CoordinatorOptions options{file.retry, Time::fromSeconds(file.viewDelay), file.fetchAhead, file.seed};
     options.inputsOnDisk = file.disks.inputsOnDisk;
+    options.batch = file.batch;
     options.secondAttempts =
         own != nullptr && own->secondAttempts.after > 0 ? own->secondAttempts.after : file.secondAttempts.after;
     options.host = hostOptions(own != nullptr && own->scheduler ? own->host : file.schedulerHost, *scenario.platform);

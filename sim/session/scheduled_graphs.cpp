@@ -1,4 +1,5 @@
 #include "sim/session/scheduled_graphs.h"
+#include "core/schedule/hold.h"
 
 #include <cstddef>
 #include <utility>
@@ -21,6 +22,15 @@ public:
     [[nodiscard]] bool wants(TaskId task) const override { return log_->wants(outside(task)); }
     void record(Decision decision) override { log_->record(renumbered(std::move(decision))); }
     void moment(Time now) override { log_->moment(now); }
+    [[nodiscard]] TaskId follows() const override {
+        const TaskId task = log_->follows();
+        return task.valid() && task.value >= firstTask_ ? TaskId(task.value - firstTask_) : TaskId::none();
+    }
+    void held(const Hold& hold) override {
+        Hold told = hold;
+        if (told.other.valid()) told.other = outside(told.other);
+        log_->held(told);
+    }
     void secondAttempt(const Decision& decision) override { log_->secondAttempt(renumbered(decision)); }
     void recovered(Decision decision) override { log_->recovered(renumbered(std::move(decision))); }
 

@@ -87,7 +87,8 @@ void mergeScenario(ScenarioFile& typed, const ScenarioFile& base, const Scenario
     mergeMembers(typed, base, current, &File::name, &File::description, &File::translations, &File::seed, &File::scheduler,
                  &File::network, &File::compute, &File::platform, &File::sharing, &File::schedulerHost, &File::secondAttempts,
                  &File::programs, &File::until, &File::retry, &File::information, &File::viewDelay, &File::fetchAhead,
-                 &File::disks, &File::real, &File::begins, &File::autoscaling, &File::billing, &File::plan, &File::baseFolder);
+                 &File::disks, &File::real, &File::begins, &File::batch, &File::autoscaling, &File::billing, &File::plan,
+                 &File::baseFolder);
     // A file has either `workload` or `workloads`.
     const bool tasksUntouched = typed.workload == base.workload && typed.workloads == base.workloads;
     if (tasksUntouched || typed.workloads.empty() == current.workloads.empty())

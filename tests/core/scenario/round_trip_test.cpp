@@ -258,6 +258,11 @@ ScenarioFile anyScenario() {
         return ProgramSpec{anyText(), anySpec(anyWord()), several<std::string>([] { return anyText(); }),
                            several<ProgramInput>([] { return ProgramInput{anyTime(), anyText(), anyText()}; }), *inRange(0u, 9u)};
     });
+    for (int i = *inRange(0, 3); i > 0; --i) {
+        const RunningLimit most{*inRange(0u, 100u), *inRange(0u, 100u)};
+        file.batch.queues.push_back({std::to_string(i) + anyText(), static_cast<double>(*inRange(-9, 10)), anyQuantity(), *inRange(0u, 100u), most});
+        file.batch.users.push_back({std::to_string(i) + anyText(), static_cast<double>(*inRange(1, 10)), most});
+    }
     if (*rc::gen::arbitrary<bool>()) file.begins = WallTime{static_cast<double>(*inRange(0, 2'000'000'000)), true};
     if (*rc::gen::arbitrary<bool>()) file.until = anyTime() + Time::fromNanoseconds(1);
     file.retry = {*inRange(1u, 1'000'001u), anyQuantity(), 1 + static_cast<double>(*inRange(0, 1000)) / 7};

@@ -1,0 +1,39 @@
+// The batch policies: rigid jobs wait in one queue and say beforehand how long they will take.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+
+#include "core/schedule/schedulers.h"
+
+namespace loom {
+
+// These three are in the order of the registry's words.
+enum class JobOrder : std::uint8_t { arrival, shortest, longest, narrowest, widest, deadline, priority, multifactor };
+enum class Estimates : std::uint8_t { stated, exact, rounded, random };
+enum class Backfill : std::uint8_t { none, easyCount, easyMachines, conservativeCount, conservativeMachines };
+
+// Slurm's multifactor plugin (priority_multifactor.c): a weighted sum of factors between 0 and 1.
+struct PriorityWeights {
+    double age = 0, size = 0, share = 0;
+    bool favourSmall = false;
+    double maxAge = 1;    // s after which the age counts in full
+    double halfLife = 1;  // s, of past use
+    double period = 1;    // s between two computations of all priorities
+};
+
+struct BatchOptions {
+    Backfill backfill = Backfill::none;
+    JobOrder order = JobOrder::arrival;
+    PriorityWeights weights = {};
+    Estimates estimates = Estimates::stated;
+    double factor = 1;  // of estimates
+    bool kills = true;  // a job that outlasts the estimate it states
+    bool preempts = false;
+    std::size_t depth = 0;  // conservative: the most reservations
+};
+
+SchedulerPtr makeEasy(const BatchOptions& options);  // also without backfilling
+SchedulerPtr makeConservative(const BatchOptions& options);
+
+}  // namespace loom

@@ -1,0 +1,40 @@
+// The queues and users of a batch system, as a scenario states them. Only batch policies read them.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace loom {
+
+// How much may run at once; 0: no limit.
+struct RunningLimit {
+    std::uint32_t cores = 0;
+    std::uint32_t jobs = 0;
+    friend bool operator==(const RunningLimit&, const RunningLimit&) = default;
+};
+
+// A job goes to the queue that it names; if that is not listed, to the first that admits it.
+struct QueueRule {
+    std::string name;
+    double priority = 0;       // the jobs of a greater one stand before all others
+    double longest = 0;        // s of estimate that it admits; 0: any
+    std::uint32_t widest = 0;  // cores that it admits; 0: any
+    RunningLimit most = {};
+    friend bool operator==(const QueueRule&, const QueueRule&) = default;
+};
+
+struct UserRule {
+    std::string name;  // "*": each user who is not listed
+    double share = 1;  // of the cluster, relative to those of the other users
+    RunningLimit most = {};
+    friend bool operator==(const UserRule&, const UserRule&) = default;
+};
+
+struct BatchRules {
+    std::vector<QueueRule> queues;
+    std::vector<UserRule> users;
+    friend bool operator==(const BatchRules&, const BatchRules&) = default;
+};
+
+}  // namespace loom

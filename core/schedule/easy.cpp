@@ -1,0 +1,206 @@
+// Jobs start in the order of the queue. Under EASY backfilling (Lifka, JSSPP 1995; Mu'alem, Feitelson, IEEE TPDS 12(6), 2001)
+// later ones may pass the first that has no room, unless they would delay it. By machines it is Batsim's easy_bf.
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "core/schedule/outlook.h"
+
+namespace loom {
+
+namespace {
+
+// Jobs that found no room in this instant: one that asks for no less finds none either.
+class Misfits {
+public:
+    explicit Misfits(const TaskGraph& graph) : graph_(graph) {}
+
+    void add(TaskId task) {
+        constexpr std::size_t kMostMisfits = 32;
+        if (tasks_.size() < kMostMisfits && graph_.runtimes(task).empty()) tasks_.push_back(task);
+    }
+    [[nodiscard]] bool covers(TaskId task) const {
+        return std::ranges::any_of(tasks_, [&](TaskId misfit) {
+            return graph_.cores(task) >= graph_.cores(misfit) && graph_.termsNumber(task) == graph_.termsNumber(misfit) &&
+                   graph_.memory(task) >= graph_.memory(misfit) && graph_.accelerator(task) == graph_.accelerator(misfit);
+        });
+    }
+
+private:
+    const TaskGraph& graph_;
+    std::vector<TaskId> tasks_;
+};
+
+class Easy final : public BatchScheduler {
+public:
+    using BatchScheduler::BatchScheduler;
+
+    [[nodiscard]] std::span<const TaskId> preempted() const override { return victims_; }
+
+private:
+    void serve() override {
+        victims_.clear();
+        head_ = TaskId::none();
+        foreseen_ = false;
+        queue().scan([&](const QueuedJob& next) { return startInTurn(next); });
+        if (!head_.valid() || (options().preempts && preempt())) return;
+        if (options().backfill != Backfill::none) backfill();
+    }
+
+    // False at the first job that has no room. Those that wait for a limit or a repair hold nobody up.
+    bool startInTurn(const QueuedJob& next) {
+        if (!waits(next.task) || isAtLimit(next)) return true;
+        if (JobSeat seat = findSeat(next.task); !seat.empty())
+            start(std::move(seat), "first job of the queue; the lowest nodes with room");
+        else if (couldRun(next.task))
+            head_ = next.task;
+        return !head_.valid();
+    }
+
+    void lookAhead() { outlook_.begin(left(), head_, widthOf(head_), isInGang(head_)); }
+
+    // Finds the shadow time, from which the head has room by the estimates. never() where it waits for more than these jobs.
+    void foresee() {
+        if (std::exchange(foreseen_, true)) return;
+        lookAhead();
+        shadow_ = outlook_.fits() ? view().now : Time::never();
+        lastToEnd_ = TaskId::none();
+        for (const auto& [key, each] : running()) {
+            if (each.end > shadow_) break;
+            outlook_.release(each.seat);
+            if (!shadow_.isNever() || !outlook_.fits()) continue;
+            shadow_ = each.end;
+            lastToEnd_ = each.seat.task;
+        }
+    }
+
+    [[nodiscard]] bool endsInTime(Time estimate) const { return view().now + estimate <= shadow_; }
+
+    void backfill() {
+        const TaskGraph& graph = view().estimate.graph();
+        Misfits anywhere(graph), beside(graph);
+        const auto hasChance = [&](std::uint32_t width, Time estimate) {
+            return width <= freeCores() && (!foreseen_ || endsInTime(estimate) || width <= outlook_.extraCores());
+        };
+        queue().scan(hasChance, [&](const QueuedJob& next) {
+            if (!waits(next.task) || !job(head_).before(next) || anywhere.covers(next.task) || isAtLimit(next)) return true;
+            foresee();
+            if (hasChance(next.width, next.estimate)) tryPassing(next, endsInTime(next.estimate) ? anywhere : beside);
+            return freeCores() > 0;
+        });
+    }
+
+    void tryPassing(const QueuedJob& next, Misfits& misfits) {
+        if (misfits.covers(next.task)) return;
+        const bool inTime = endsInTime(next.estimate);
+        JobSeat seat = inTime ? findSeat(next.task) : takeSpareRoom(next.task);
+        if (seat.empty()) return misfits.add(next.task);
+        tell(next.task, {.kind = inTime ? Hold::Kind::endsBefore : Hold::Kind::spareRoom,
+                         .other = head_,
+                         .until = shadow_,
+                         .estimate = next.estimate});
+        start(std::move(seat),
+              inTime ? "backfilled, as it ends before the first job of the queue can start; the lowest nodes with room"
+                     : "backfilled on cores that the first job of the queue does not need; the lowest nodes with room");
+    }
+
+    JobSeat takeSpareRoom(TaskId task) {
+        if (options().backfill == Backfill::easyCount) {
+            JobSeat seat = findSeat(task);
+            for (const TaskSeat& each : seat) outlook_.take(each);
+            if (outlook_.fits()) return seat;
+            // There are cores enough, but these would split the node, or take the kind of node, that the head needs.
+            for (const TaskSeat& each : seat) outlook_.release(each);
+        }
+        outlook_.reserve();
+        JobSeat seat = findSeat(task, [this](TaskId other, NodeId node) { return outlook_.spare(other, node); });
+        for (const TaskSeat& each : seat) outlook_.take(each);
+        return seat;
+    }
+
+    // Running jobs of a lower tier than the head: the lowest first, and of these the one that loses least.
+    [[nodiscard]] std::vector<const RunningJob*> preemptable() const {
+        constexpr std::uint32_t kMostPreemptions = 100;  // of one job, so that every run ends
+        std::vector<const RunningJob*> jobs;
+        for (const auto& [key, each] : running()) {
+            const TaskId task = each.seat.task;
+            if (job(task).tier >= job(head_).tier || isInGang(task)) continue;
+            const auto before = stopped_.find(task);
+            if (before == stopped_.end() || (before->second.times < kMostPreemptions && !before->second.leaving))
+                jobs.push_back(&each);
+        }
+        std::ranges::sort(jobs, {}, [&](const RunningJob* each) {
+            return std::tuple(job(each->seat.task).tier, Time::zero() - each->start, ~job(each->seat.task).arrival);
+        });
+        return jobs;
+    }
+
+    // True while the head waits for jobs that are stopped for it.
+    bool preempt() {
+        if (leaving_ > 0) return true;
+        const std::vector<const RunningJob*> jobs = preemptable();
+        if (jobs.empty()) return false;
+        lookAhead();
+        std::size_t needed = 0;
+        while (needed < jobs.size() && !outlook_.fits()) outlook_.release(jobs[needed++]->seat);
+        if (!outlook_.fits()) return false;
+        while (needed-- > 0) {
+            outlook_.take(jobs[needed]->seat);
+            if (outlook_.fits()) continue;  // the others leave room enough
+            outlook_.release(jobs[needed]->seat);
+            victims_.push_back(jobs[needed]->seat.task);
+        }
+        for (const TaskId victim : victims_) {
+            stopped_[victim] = {stopped_[victim].times + 1, true};
+            tell(victim, {.kind = Hold::Kind::preempted, .other = head_});
+        }
+        leaving_ = static_cast<std::uint32_t>(victims_.size());
+        if (leaving_ > 0) tell(head_, {.kind = Hold::Kind::preempts, .other = victims_.front(), .cores = leaving_});
+        return leaving_ > 0;
+    }
+
+    void ended(const RunningJob& ran) override {
+        if (const auto stopped = stopped_.find(ran.seat.task);
+            stopped != stopped_.end() && std::exchange(stopped->second.leaving, false))
+            --leaving_;
+    }
+
+    Hold holdOf(const QueuedJob& waiting) override {
+        Hold hold{.kind = Hold::Kind::noRoom,
+                  .other = head_,
+                  .cores = widthOf(waiting.task),
+                  .free = freeCores(),
+                  .estimate = waiting.estimate};
+        if (!head_.valid()) return hold;
+        const bool first = waiting.task == head_;
+        if (!first && (options().backfill == Backfill::none || leaving_ > 0)) return {.kind = Hold::Kind::behind, .other = head_};
+        if (!first && findSeat(waiting.task).empty()) return hold;
+        foresee();
+        hold.kind = first ? Hold::Kind::first : Hold::Kind::wouldDelay;
+        hold.other = first ? lastToEnd_ : head_;
+        hold.cores = widthOf(head_);
+        hold.until = shadow_;
+        if (options().backfill == Backfill::easyMachines && outlook_.fits()) hold.nodes = outlook_.reserve();
+        return hold;
+    }
+
+    struct Stopped {
+        std::uint32_t times = 0;
+        bool leaving = false;  // the news of its end is still to come
+    };
+
+    TaskId head_;  // the first job without room
+    Outlook outlook_;
+    bool foreseen_ = false;  // the outlook is that of the shadow time
+    Time shadow_ = {};
+    TaskId lastToEnd_;
+    std::vector<TaskId> victims_;
+    std::map<TaskId, Stopped> stopped_;
+    std::uint32_t leaving_ = 0;
+};
+
+}  // namespace
+
+SchedulerPtr makeEasy(const BatchOptions& options) { return std::make_unique<Easy>(options); }
+
+}  // namespace loom

@@ -1,0 +1,56 @@
+// The room that one waiting job will have once certain running jobs have ended.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "core/schedule/batch_scheduler.h"
+
+namespace loom {
+
+// Counts cores, memory and the devices that the job asks for. A gang counts as so many single cores; `near` and `apart` are left
+// out.
+class Outlook {
+public:
+    // Refers to `now` until the next begin().
+    void begin(const NodesLeft& now, TaskId task, std::uint32_t width, bool gang);
+
+    void release(const TaskSeat& seat) { add(seat, 1); }
+    void take(const TaskSeat& seat) { add(seat, -1); }
+    [[nodiscard]] bool fits() const { return room_ >= parts_; }
+    // Cores beyond those that the job needs.
+    [[nodiscard]] std::int64_t extraCores() const { return cores_ - width_; }
+
+    // Gives the job, which fits, the lowest nodes with room, and returns them. Holds until the next change.
+    const std::vector<NodeId>& reserve();
+    // The parts of another task that leave the reservation on the node intact.
+    [[nodiscard]] std::uint32_t spare(TaskId other, NodeId node) const;
+
+private:
+    struct Stock {
+        std::uint64_t looked = 0;  // the value of `looks_` that the following are of
+        std::int64_t cores = 0, devices = 0;
+        double memory = 0;
+        std::uint32_t room = 0, reserved = 0;  // parts
+
+        TaskId judged = {};      // the task that `part` is of
+        std::uint32_t part = 0;  // cores; 0: it cannot run here
+    };
+    Stock& stockOf(NodeId node);
+    void recount(Stock& stock);
+    void add(const TaskSeat& seat, int sign);
+
+    const NodesLeft* now_ = nullptr;
+    TaskId task_;
+    bool gang_ = false;
+    double memory_ = 0;  // of a part
+    std::string_view device_;
+    std::int64_t parts_ = 0, width_ = 0, room_ = 0, cores_ = 0;
+    std::uint64_t looks_ = 0;
+    std::vector<Stock> stocks_;  // by node
+    std::vector<NodeId> reserved_;
+    bool isReserved_ = false;
+};
+
+}  // namespace loom
