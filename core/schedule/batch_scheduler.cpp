@@ -152,7 +152,7 @@ JobSeat BatchScheduler::findGangSeat(TaskId task, std::span<const NodeView> node
 }
 
 JobSeat BatchScheduler::findSeat(TaskId task, const PartsAllowed& allowed) const {
-    if (widthOf(task) > std::min(free_, allowance_)) return {};
+    if (allowance_ == 0 || widthOf(task) > free_) return {};
     if (isInGang(task)) {
         std::vector<NodeView> nodes = left_.all();
         for (const NodeId node : view().estimate.workers())

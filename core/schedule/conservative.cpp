@@ -186,11 +186,12 @@ private:
     bool startDue() {
         wakeAt_ = Time::never();
         std::vector<TaskId> started;
+        bool blocked = false;
         forEachReserved([&](const QueuedJob& each, const Reservation& reservation) {
             if (reservation.start > view().now) {
                 wakeAt_ = std::min(wakeAt_, reservation.start);
             } else if (JobSeat seat = waits(each.task) && !isAtLimit(each) ? seatFor(reservation) : JobSeat(); seat.empty()) {
-                outdated_ = true;
+                blocked = true;
             } else {
                 const bool asReserved = byMachines() ? seat.front().nodes == reservation.seat.nodes
                                                      : !view().estimate.graph().terms(each.task).wholeNodes;
@@ -200,6 +201,9 @@ private:
             }
         });
         for (const TaskId task : started) reservations_.erase(task.value);
+        // A job that is due and cannot start waits for something to end. Waking before that would only push all reservations on.
+        if (blocked) wakeAt_ = Time::never();
+        outdated_ = outdated_ || blocked;
         return !started.empty();
     }
 

@@ -45,6 +45,13 @@ constexpr Row kRows[] = {
     {"dask", "place in Dask's order"},
     {"ray", "times passed on"},
     {"delay-scheduling", "chances passed over"},
+    {"fcfs", "priority"},
+    {"easy-count", "priority"},
+    {"easy-machines", "priority"},
+    {"conservative-count", "priority"},
+    {"conservative-machines", "priority"},
+    {"sjf", "priority"},
+    {"multifactor", "priority"},
 };
 
 }  // namespace

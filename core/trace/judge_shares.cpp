@@ -27,7 +27,9 @@ void Judge::checkShares(const Record& record) {
     // Ends are whole nanoseconds, speeds whole millionths, and what an attempt had is a difference of sums as old as the run.
     const double slack =
         1e-9 * std::max(1u, width) + 1e-9 * asked + 1e-14 * record.time.seconds() * platform_.node(record.node()).cores + (leastSpeed_ < 1 || spedUp_ ? 1e-6 / leastSpeed_ * asked : 0);
-    if (had.work < asked - slack)
+    // A job may be killed once it has had its estimate.
+    const bool killed = graph_.estimate(task) > 0 && had.work >= graph_.estimate(task) * std::max(1u, width) - slack;
+    if (had.work < asked - slack && !killed)
         return blame("shares", name(task) + " commits on " + name(record.node()) + " with " + formatNumber(had.work, 12) +
                                    " of " + formatNumber(asked, 12) + " core-seconds");
     // What else an accelerator needs is not in the records: it is set up for another kind of task first.

@@ -4,6 +4,7 @@
 
 #include "core/base/rng.h"
 #include "core/scenario/inline_form.h"
+#include "core/schedule/families.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom::test {
@@ -126,6 +127,15 @@ void drawRuntimes(Dice& dice, ScenarioFile& file) {
 
 }  // namespace
 
+const std::vector<RegistryEntry>& swarmSchedulers() {
+    static const std::vector<RegistryEntry> entries = [] {
+        std::vector<RegistryEntry> all = schedulerRegistry();
+        std::erase_if(all, [](const RegistryEntry& entry) { return familyOf(entry.name) == familyOf("fcfs"); });
+        return all;
+    }();
+    return entries;
+}
+
 ScenarioFile randomScenario(std::uint64_t seed) {
     Dice dice(seed);
     ScenarioFile file;
@@ -134,7 +144,7 @@ ScenarioFile randomScenario(std::uint64_t seed) {
     file.workload = drawWorkload(dice);
     const Spec platform = drawPlatform(dice);
     file.platform = platform;
-    file.scheduler.name = dice.pick(schedulerRegistry()).name;
+    file.scheduler.name = dice.pick(swarmSchedulers()).name;
     file.network = parseSpec(dice.pick<std::string>({"unshared", "fair-share", "max-min", "max-min[tcp=cm02]", "max-min[tcp=lv08]"})).value();
     file.information = {dice.pick<std::string>({"exact", "noisy", "mean", "blind"}), {}};
     file.fetchAhead = dice.chance(30);

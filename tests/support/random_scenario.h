@@ -13,4 +13,7 @@ ScenarioFile randomScenario(std::uint64_t seed);
 // equal cores and tasks, or one core, or tasks that a single one gathers.
 ScenarioFile plainerScenario(std::uint64_t seed);
 
+// The registry without the batch policies, which have a swarm of their own.
+const std::vector<RegistryEntry>& swarmSchedulers();
+
 }  // namespace loom::test

@@ -127,7 +127,7 @@ private:
         // Most schedulers plan; those that do not take more different ways through the coordinator.
         const bool online = chance(50);
         do {
-            spec.scheduler = Spec{schedulerRegistry()[upTo(schedulerRegistry().size() - 1)].name, {}};
+            spec.scheduler = Spec{swarmSchedulers()[upTo(swarmSchedulers().size() - 1)].name, {}};
         } while (makeScheduler(*spec.scheduler).value()->isStatic() == online);
         if (chance(40)) spec.secondAttempts.after = stream_.uniform(1, 2);
         if (chance(35))

@@ -7,10 +7,14 @@
 #include <set>
 #include <string>
 
+#include "core/base/rng.h"
 #include "core/record/record_kinds.h"
+#include "core/scenario/workload_sources.h"
+#include "core/trace/job_times.h"
 #include "sim/session/session.h"
 #include "tests/support/directed_run.h"
 #include "tests/support/environment.h"
+#include "tests/support/random_scenario.h"
 #include "tests/support/random_shapes.h"
 
 namespace loom::test {
@@ -39,6 +43,45 @@ TEST(ShapesSwarm, RareCasesEndWellToo) {
         RunControl control;
         EXPECT_EQ(faultsOfShapes(*simulate(randomShapes(seed).value(), control).value()), "") << seed;
     }
+}
+
+// The same work under a batch policy with drawn options, limits, priorities and estimates.
+ScenarioFile underBatchPolicy(ScenarioFile file) {
+    RandomStream draw(file.seed, Purpose::test, 23);
+    const auto oneOf = [&](const std::vector<std::string>& words) { return words[draw.below(words.size())]; };
+    file.scheduler =
+        parseSpec(oneOf({"fcfs", "sjf", "easy-count", "easy-machines[order=widest]", "easy-machines", "conservative-count",
+                         "conservative-machines", "conservative-machines[depth=2]", "conservative-count[depth=1,order=longest]",
+                         "easy-count[preempt=true]", "fcfs[preempt=true,order=priority]", "multifactor[period=1s,preempt=true]"}))
+            .value();
+    file.scheduler.arguments.emplace_back("estimates", oneOf({"stated", "stated", "rounded", "random"}));
+    file.scheduler.arguments.emplace_back("overrun", oneOf({"kill", "allow"}));
+    for (WorkloadSpec& workload : file.workloads)
+        if (workload.scheduler) workload.scheduler = file.scheduler;
+    if (draw.below(2) == 0) file.batch = {{{"short", 1, 2, 0, {4, 0}}, {"long", 0, 0, 0, {0, 3}}}, {{"a", 2, {0, 1}}}};
+    forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string&) {
+        if (auto* workload = std::get_if<InlineWorkload>(&source))
+            for (InlineTask& task : workload->tasks)
+                task.job = {static_cast<double>(draw.below(6)), 0, oneOf({"", "a", "b"}), ""};
+    });
+    return file;
+}
+
+TEST(ShapesSwarm, BatchPoliciesFinishWorkOfEveryShape) {
+    const std::uint64_t first = numberFrom("LOOM_SWARM_FIRST", 0);
+    std::size_t killed = 0, preemptions = 0;
+    for (std::uint64_t seed = first; seed < first + numberFrom("LOOM_SWARM_COUNT", 100); ++seed)
+        for (const ScenarioFile& drawn : {randomShapes(seed).value()->file, randomScenario(seed)}) {
+            const ScenarioFile file = underBatchPolicy(drawn);
+            RunControl control;
+            const RunPtr run = simulate(resolveScenario(file).value(), control).value();
+            EXPECT_EQ(faultsOfShapes(*run), "") << "seed " << seed << ", " << file.scheduler.text() << "\n"
+                                                << formatScenario(file);
+            killed += jobCounts(*run).killed;
+            preemptions += jobCounts(*run).preemptions;
+        }
+    EXPECT_GT(killed, 0u);
+    EXPECT_GT(preemptions, 0u);
 }
 
 TEST(ShapesSwarm, RunsEndSatisfyTheCheckerAndAreTheSameAgain) {
