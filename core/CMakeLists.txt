@@ -12,6 +12,7 @@ find_package(SQLite3 REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(pugixml REQUIRED)
 find_library(LOOM_ZSTD zstd REQUIRED)
+find_library(LOOM_YAML yaml REQUIRED)
 
 # Who links it gets the public headers alone. What only we include, or find by a path of this machine, is not exported.
 add_library(loom_core STATIC ${LOOM_CORE_SOURCES})
@@ -23,6 +24,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
 endif()
 target_link_libraries(loom_core PRIVATE $<BUILD_INTERFACE:loom_options> $<BUILD_INTERFACE:Boost::boost>
                       $<BUILD_INTERFACE:nlohmann_json::nlohmann_json> SQLite::SQLite3 ZLIB::ZLIB pugixml::pugixml
-                      $<BUILD_INTERFACE:${LOOM_ZSTD}> $<INSTALL_INTERFACE:clusterloom::zstd>)
+                      $<BUILD_INTERFACE:${LOOM_ZSTD}> $<INSTALL_INTERFACE:clusterloom::zstd>
+                      $<BUILD_INTERFACE:${LOOM_YAML}> $<INSTALL_INTERFACE:clusterloom::yaml>)
 loom_precompile(loom_core <nlohmann/json.hpp>)
 loom_unite(loom_core)

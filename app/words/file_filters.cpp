@@ -43,11 +43,15 @@ QString filters(const QString& all, const QList<Format>& formats) {
 
 QList<Format> platforms() {
     return {{FileFilters::tr("SimGrid platforms"), {QStringLiteral("*.xml")}},
+            {FileFilters::tr("Nodes from Slurm's scontrol or sinfo"), {QStringLiteral("*.txt")}},
             {FileFilters::tr("Clusterloom platforms"), {QStringLiteral("*.json")}}};
 }
 
 QList<Format> jobLogs() {
     return {{FileFilters::tr("Logs in the Standard Workload Format"), {QStringLiteral("*.swf")}},
+                                 {FileFilters::tr("Slurm sacct, Nextflow traces and tables of jobs"),
+                                  {QStringLiteral("*.txt"), QStringLiteral("*.csv"), QStringLiteral("*.tsv"), QStringLiteral("*.xlsx")}},
+                                 {FileFilters::tr("Batsim workloads"), {QStringLiteral("*.json")}},
                                  {FileFilters::tr("Alibaba batch tasks"), {QStringLiteral("*.csv")}},
                                  {FileFilters::tr("Spark event logs"),
                                   {QStringLiteral("*eventlog*"), QStringLiteral("app-*"), QStringLiteral("application_*"),

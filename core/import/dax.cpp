@@ -1,6 +1,7 @@
 // Pegasus DAX, versions 2.1 to 3.x: jobs that use files, and control dependencies as children with parents.
 #include "core/base/trim.h"
 #include "core/import/formats.h"
+#include "core/import/pegasus_profiles.h"
 #include "core/import/workload_draft.h"
 #include "core/text/lines.h"
 #include "core/text/recognise.h"
@@ -8,26 +9,6 @@
 
 namespace loom {
 namespace {
-
-// What profiles ask for. Pegasus' own are in seconds, cores and MB, as in HTCondor; "nodes" have "ppn" processors each (Pegasus
-// 4.9 manual, chapter Profiles).
-struct Profiles {
-    std::optional<double> runtime, cores, nodes, perNode, memory;
-
-    void fillFrom(const Profiles& other) {
-        for (std::optional<double> Profiles::*value : {&Profiles::runtime, &Profiles::cores, &Profiles::nodes, &Profiles::perNode, &Profiles::memory})
-            if (!(this->*value)) this->*value = other.*value;
-    }
-};
-
-struct ProfileKey {
-    std::string_view space, key;
-    std::optional<double> Profiles::*value;
-};
-constexpr ProfileKey kProfiles[] = {{"pegasus", "runtime", &Profiles::runtime},    {"pegasus", "cores", &Profiles::cores},
-                                    {"pegasus", "nodes", &Profiles::nodes},        {"pegasus", "ppn", &Profiles::perNode},
-                                    {"pegasus", "memory", &Profiles::memory},      {"condor", "request_cpus", &Profiles::cores},
-                                    {"condor", "request_memory", &Profiles::memory}};
 
 class DaxReader {
 public:
@@ -54,7 +35,7 @@ private:
     Status addParents(const XmlElement& child);
     Status addProgram(const XmlElement& program);
     Status connect();
-    Status readProfiles(const XmlElement& element, const std::string& whose, Profiles& profiles) const;
+    Status readProfiles(const XmlElement& element, const std::string& whose, PegasusProfiles& profiles) const;
 
     // The number a text states; unknown when it is absent or empty.
     static Status number(const XmlElement& element, const std::string& what, std::string_view text, const std::string& whose, std::optional<double>& value) {
@@ -70,17 +51,17 @@ private:
     WorkloadDraft& draft_;
     TextTable jobs_, files_;  // numbered as the draft numbers them
     TextTable programs_;      // with profiles
-    std::vector<Profiles> ofProgram_;
+    std::vector<PegasusProfiles> ofProgram_;
     TextTable refs_;  // jobs by the names that dependencies use: they may stand before the jobs
     std::vector<Edge> edges_;
     CaseTally otherLink_, programUses_, optional_, whole_;
 };
 
-Status DaxReader::readProfiles(const XmlElement& element, const std::string& whose, Profiles& profiles) const {
+Status DaxReader::readProfiles(const XmlElement& element, const std::string& whose, PegasusProfiles& profiles) const {
     for (const XmlElement& child : element.children()) {
         if (child.name() != "profile") continue;
         const std::string space = child.text("namespace"), key = child.text("key");
-        for (const ProfileKey& known : kProfiles)
+        for (const PegasusProfileKey& known : kPegasusProfiles)
             if (known.space == space && known.key == key && !(profiles.*known.value))
                 if (const Status read = number(child, key, trim(child.content()), whose, profiles.*known.value); !read) return read;
     }
@@ -89,7 +70,7 @@ Status DaxReader::readProfiles(const XmlElement& element, const std::string& who
 
 // Of a catalogue inside the file: what its profiles say holds for every job that runs the program and says nothing else.
 Status DaxReader::addProgram(const XmlElement& program) {
-    Profiles profiles;
+    PegasusProfiles profiles;
     if (const Status read = readProfiles(program, "program " + shown(program.text("name")), profiles); !read) return read;
     const std::size_t before = programs_.size();
     const std::uint32_t known = programs_.number(programOf(program));
@@ -105,7 +86,7 @@ Status DaxReader::addJob(const XmlElement& job) {
     jobs_.number(id);
     if (job.name() != "job") whole_.add(id);
     const std::string whose = "job " + shown(id);
-    Profiles profiles;
+    PegasusProfiles profiles;
     if (const Status runtime = number(job, "runtime", job.text("runtime"), whose, profiles.runtime); !runtime) return runtime;
     if (const Status cores = number(job, "cores", job.text("cores"), whose, profiles.cores); !cores) return cores;
     if (const Status read = readProfiles(job, whose, profiles); !read) return read;
@@ -114,10 +95,7 @@ Status DaxReader::addJob(const XmlElement& job) {
     task.name = id;
     const std::string kind = job.text("name");
     task.kind = kind;
-    task.runtime = profiles.runtime;
-    task.cores = profiles.cores;
-    if (!task.cores && profiles.perNode) task.cores = *profiles.perNode * profiles.nodes.value_or(1);
-    task.memory = profiles.memory.value_or(0) * 1048576;
+    profiles.applyTo(task);
     const std::uint32_t number = draft_.addTask(task);
     for (const XmlElement& use : job.children())
         if (use.name() == "uses")

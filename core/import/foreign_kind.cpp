@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/base/typed_text.h"
+#include "core/import/slurm_cluster.h"
 #include "core/text/recognise.h"
 
 namespace loom {
@@ -52,7 +53,6 @@ std::string foreignKind(std::string_view content) {
         if (!firstTopLevelKey(text, {"clusterloom-answers"}).empty())
             return "a student's answers to a lesson; 'clusterloom lesson results FOLDER' judges a folder of such files";
         if (!firstTopLevelKey(text, {"nodes", "builder"}).empty()) return "a platform; it is given with --platform";
-        if (!firstTopLevelKey(text, {"nb_res"}).empty()) return "a Batsim workload, which is not read; convert it to SWF";
         const std::string keys = keysOf(text);
         return keys.empty() ? "JSON without a key" : "JSON with the keys " + keys;
     }
@@ -60,10 +60,7 @@ std::string foreignKind(std::string_view content) {
     const std::string root = lowerCase(xmlRoot(content));
     if (root == "html" || lowerCase(text.substr(0, 14)) == "<!doctype html") return "a web page";
     if (!root.empty()) return "XML with the root element '" + root.substr(0, 40) + "'";
-    for (const std::string_view line : firstLines(text.substr(0, 65536), 20)) {
-        if (line.starts_with("pegasus:")) return "a Pegasus 5 workflow, which is not read; its DAX or WfFormat form is";
-        if (line.starts_with("apiVersion: argoproj.io/")) return "an Argo workflow, which is not read";
-    }
+    if (!slurmClusterKind(content).empty()) return "a platform; it is given with --platform";
     const bool calls =
         text.find("function react(") != std::string_view::npos || text.find("function plan(") != std::string_view::npos;
     return calls ? "a scheduler's script; it is given with --scheduler" : "";

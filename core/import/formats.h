@@ -27,6 +27,13 @@ const WorkloadImporter& alibabaImporter();
 const WorkloadImporter& sparkImporter();
 const WorkloadImporter& daskImporter();
 const WorkloadImporter& chromeImporter();
+const WorkloadImporter& batsimImporter();
+const WorkloadImporter& googleEventsImporter();
+const WorkloadImporter& pegasusImporter();
+const WorkloadImporter& argoImporter();
+const WorkloadImporter& sacctImporter();
+const WorkloadImporter& nextflowImporter();
+const WorkloadImporter& jobTableImporter();
 const WorkloadImporter& taskTableImporter();
 const WorkloadImporter& taskListImporter();
 // Formats that are told apart but not read: each gives one clear sentence instead of a parse error.

@@ -14,6 +14,7 @@
 #include "core/graph/task_graph.h"
 #include "core/import/assumptions.h"
 #include "core/import/import_report.h"
+#include "core/import/logged_cluster.h"
 #include "core/import/recorded_run.h"
 #include "core/platform/platform.h"
 
@@ -44,6 +45,7 @@ struct ImportedWorkload {
     std::shared_ptr<const RecordedRun> recorded;        // null: the file says nothing of a run
     std::vector<std::pair<std::string, double>> facts;  // what only this format has, under plain names: jobs, stages, wall
     std::optional<WallTime> begins;                     // of time 0, the first submission, where the file says it
+    std::optional<LoggedCluster> cluster;               // of a log of jobs
     bool spansNodes = false;                            // its tasks are jobs whose processors may be those of several nodes
     ImportReport report;
     std::vector<std::string> warnings;  // the lines of the report that change what is simulated

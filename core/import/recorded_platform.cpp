@@ -29,14 +29,31 @@ Result<Platform> recordedPlatform(const RecordedRun* run) {
         node.memory = machine.memory.value_or(0);
         nodes.push_back(std::move(node));
     }
-    const std::vector<PortInfo> ports(nodes.size(), kUsualPort);
     const std::string description = std::to_string(nodes.size()) + (nodes.size() == 1 ? " recorded machine" : " recorded machines");
-    Result<Platform> platform = starPlatform(std::move(nodes), ports, {}, NodeId::none(), description);
+    Result<Platform> platform = usualStar(std::move(nodes), description);
     if (!platform) return platform;
     std::vector<std::string> warnings{"the network of the recorded machines is not known: a star of 10 Gbps and 50 us stands in"};
     if (coreless.count() > 0) warnings.push_back(coreless.line("machine states no cores and has one", "machines state no cores and have one each"));
     platform->setWarnings(std::move(warnings));
     return platform;
+}
+
+Result<Platform> platformOfWorkload(const ImportedWorkload& workload) {
+    if (!workload.cluster) return recordedPlatform(workload.recorded.get());
+    const LoggedCluster& cluster = *workload.cluster;
+    const bool pooled = workload.recorded && !workload.recorded->machines.empty() && workload.recorded->machines[0].cores;
+    Result<Platform> platform = pooled ? recordedPlatform(workload.recorded.get()) : buildPlatform(cluster.spec(), 1);
+    if (!platform) return platform;
+    std::vector<std::string> warnings = platform->warnings();
+    if (pooled && cluster.nodes > 1) warnings.push_back("the machine of the log is one node with all processors; '" + cluster.spec().text() + "' has its nodes");
+    if (!cluster.stated) warnings.push_back("the log does not name its cluster; '" + cluster.spec().text() + "' is the least on which its jobs fit");
+    platform->setWarnings(std::move(warnings));
+    return platform;
+}
+
+Result<Platform> usualStar(std::vector<NodeInfo> nodes, std::string description) {
+    const std::vector<PortInfo> ports(nodes.size(), kUsualPort);
+    return starPlatform(std::move(nodes), ports, {}, NodeId::none(), std::move(description));
 }
 
 }  // namespace loom

@@ -1,7 +1,11 @@
 // The machines of a recorded run as a platform of its own.
 #pragma once
 
+#include <string>
+#include <vector>
+
 #include "core/base/result.h"
+#include "core/import/importer.h"
 #include "core/import/recorded_run.h"
 #include "core/platform/platform.h"
 
@@ -11,5 +15,9 @@ namespace loom {
 // core and 1 Gflop/s, the speed of the core on which imported runtimes are true; warnings say so. Without machines (or null)
 // this is an error.
 Result<Platform> recordedPlatform(const RecordedRun* run);
+// What "--platform FILE" makes of a workload: its machines if it states their cores, else the cluster of its jobs.
+Result<Platform> platformOfWorkload(const ImportedWorkload& workload);
+// The nodes on a star of the usual cables.
+Result<Platform> usualStar(std::vector<NodeInfo> nodes, std::string description);
 
 }  // namespace loom

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "core/base/trim.h"
 #include "core/base/typed_text.h"
+#include "core/text/lines.h"
 
 namespace loom {
 namespace {
@@ -47,7 +49,21 @@ std::string withTimeSymbol(std::string_view unit) {
 
 bool isBareNumber(std::string_view cell) { return plainTyped(cell).find_first_not_of("0123456789.,' +-eE") == std::string::npos; }
 
+bool statesNothing(std::string_view cell) {
+    constexpr std::string_view kWords = "||-|--|–|—|/|none|n/a|na|null|nan|无|";
+    return cell.size() < 20 && kWords.find("|" + lowerCase(trim(plainTyped(cell))) + "|") != std::string_view::npos;
+}
+
+std::optional<double> SheetNumbers::plain(std::string_view cell) const {
+    const bool pointIsDecimal = !comma_ && (point_ || separator_ != ';');
+    if (!std::ranges::all_of(cell, [&](char c) { return (c >= '0' && c <= '9') || (c == '.' && pointIsDecimal); })) return {};
+    return finiteNumber(cell);
+}
+
 void SheetNumbers::learn(std::string_view cell) {
+    if (std::ranges::all_of(cell, [&](char c) { return (c >= '0' && c <= '9') || (c == '.' && point_); }) &&
+        std::ranges::count(cell, '.') < 2)
+        return;
     const char mark = decimalMarkOf(plainTyped(cell));
     point_ = point_ || mark == '.';
     comma_ = comma_ || mark == ',';

@@ -1,6 +1,7 @@
 // Quantities in the cells of one table, whose decimal mark is told from all of them. Inside core/import only.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -17,6 +18,8 @@ public:
     void learn(std::string_view cell);
     // `unit` is the column's, for cells without one; "h:mm" and "mm:ss" say what "1:30" is.
     [[nodiscard]] Result<double> read(std::string_view cell, const std::string& unit, Dimension dimension) const;
+    // A short cut for long tables: digits, with a point that can only be decimal. Nothing for any other cell.
+    [[nodiscard]] std::optional<double> plain(std::string_view cell) const;
 
 private:
     [[nodiscard]] Result<std::string> withDecimalPoint(std::string text) const;
@@ -27,6 +30,8 @@ private:
 
 // "h" for "Std.", "min" for "Minuten": units of time in the languages of the headings. Any other text stays.
 std::string withTimeSymbol(std::string_view unit);
+// An empty cell, a dash, "n/a", "none" and the like.
+bool statesNothing(std::string_view cell);
 // A number without a unit.
 bool isBareNumber(std::string_view cell);
 

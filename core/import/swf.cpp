@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/import/cluster_use.h"
 #include "core/import/formats.h"
+#include "core/import/swf_header.h"
 #include "core/import/workload_draft.h"
 #include "core/text/lines.h"
 #include "core/text/recognise.h"
@@ -15,9 +17,11 @@ constexpr std::size_t kSwfFields = 18;
 constexpr double kUnknown = RecordedRun::kUnknown;
 
 // The fields by their numbers in the format's definition.
-enum SwfField : std::size_t {
-    jobNumber = 1, submit = 2, wait = 3, run = 4, processors = 5, usedMemory = 7, wantedProcessors = 8, wantedTime = 9, wantedMemory = 10, status = 11,
-    user = 12, queue = 15, precedingJob = 17, thinkTime = 18
+struct SwfFields {
+    enum Field : std::size_t {
+        jobNumber = 1, submit = 2, wait = 3, run = 4, processors = 5, usedMemory = 7, wantedProcessors = 8, wantedTime = 9, wantedMemory = 10,
+        status = 11, user = 12, queue = 15, partition = 16, precedingJob = 17, thinkTime = 18
+    };
 };
 
 // Of a line in field 11. Lines of one job that was stopped and resumed have the last three; the line that sums them up has one
@@ -26,7 +30,7 @@ constexpr double kFailed = 0, kCancelled = 5, kContinued = 2, kLastPart = 4;
 
 std::string idText(double number) { return std::to_string(std::llround(std::clamp(number, -1.0, 1e15))); }
 
-struct Job {
+struct Job : SwfFields {
     double field[kSwfFields + 1];
     std::string_view id;
 
@@ -52,7 +56,7 @@ struct Turn {
     enum class State : std::uint8_t { unknown, open, known } state = State::unknown;
 };
 
-class SwfReader {
+class SwfReader : SwfFields {
 public:
     SwfReader(std::string_view content, WorkloadDraft& draft) : content_(content), draft_(draft) {}
 
@@ -61,7 +65,7 @@ public:
         std::vector<std::string_view> words;
         for (std::string_view line; lines.next(line) && !draft_.failed();) {
             if (withoutLeadingBlanks(line).starts_with(";")) {
-                header(line);
+                header_.read(line);
                 continue;
             }
             splitWords(line, words);
@@ -83,7 +87,6 @@ public:
     }
 
 private:
-    void header(std::string_view line);
     Status addLine(const Lines& lines, const std::vector<std::string_view>& words);
     void addPart(const Job& part);
     void addResumed();
@@ -97,9 +100,7 @@ private:
 
     std::string_view content_;
     WorkloadDraft& draft_;
-    std::string computer_;
-    double nodes_ = kUnknown, processors_ = kUnknown;  // of the machine
-    std::optional<double> declaredJobs_;
+    SwfHeader header_;
     UniqueNames names_;
     std::vector<Turn> turns_;
     TextTable ids_;                       // of jobs
@@ -108,28 +109,11 @@ private:
     std::vector<Job> resumed_;  // by number in `partIds_`: the parts of a job as one
     std::vector<std::uint32_t> open_;
     std::vector<TaskRecord> records_;
-    double coreSeconds_ = 0, widest_ = 0;
+    ClusterUse use_;
+    double coreSeconds_ = 0, widest_ = 0, firstSubmit_ = kUnknown;
     bool anyWait_ = false;
     CaseTally short_, long_, timeless_, bounded_, wanted_, negative_, parts_, joined_, ended_, paused_, unbegun_;
 };
-
-// "; MaxProcs: 128"
-void SwfReader::header(std::string_view line) {
-    line.remove_prefix(line.find(';') + 1);
-    const std::size_t colon = line.find(':');
-    if (colon == std::string_view::npos) return;
-    const std::vector<std::string_view> key = words(line.substr(0, colon), 2);
-    const std::vector<std::string_view> value = words(line.substr(colon + 1), 1);
-    if (key.size() != 1 || value.empty()) return;
-    if (key[0] == "Computer") {
-        const std::string_view name = withoutLeadingBlanks(line.substr(colon + 1)).substr(0, 100);
-        computer_ = name.substr(0, name.find_last_not_of(" \t") + 1);
-    }
-    const double number = finiteNumber(value[0]).value_or(kUnknown);
-    if (key[0] == "MaxNodes") nodes_ = number;
-    if (key[0] == "MaxProcs") processors_ = number;
-    if (key[0] == "MaxJobs" && number >= 0) declaredJobs_ = number;
-}
 
 Status SwfReader::addLine(const Lines& lines, const std::vector<std::string_view>& words) {
     Job job{};
@@ -208,6 +192,11 @@ std::uint32_t SwfReader::addTask(const Job& job, double runtime) {
     const double kilobytes = job.field[usedMemory] > 0 ? job.field[usedMemory] : job.field[wantedMemory];
     if (kilobytes > 0 && !std::isnan(width)) task.memory = kilobytes * 1024 * width;
     task.release = job.known(submit);
+    task.estimate = std::max(job.field[wantedTime], 0.0);
+    const auto nameIn = [&](Field field) { return job.field[field] >= 0 ? idText(job.field[field]) : std::string(); };
+    const std::string owner = nameIn(user), waitedIn = nameIn(job.field[queue] >= 0 ? queue : partition);
+    task.user = owner;
+    task.queue = waitedIn;
     const std::uint32_t number = draft_.addTask(task);
     if (!std::isnan(width)) {
         coreSeconds_ += runtime * width;
@@ -219,6 +208,8 @@ std::uint32_t SwfReader::addTask(const Job& job, double runtime) {
     anyWait_ = anyWait_ || !std::isnan(record.start);
     record.finish = runtime + job.stopped;  // until it is known from when it counts
     records_.push_back(record);
+    if (!header_.namesMachine()) use_.add({.submit = record.submit, .start = record.start, .runtime = runtime, .cores = std::isnan(width) ? 1 : width});
+    firstSubmit_ = std::fmin(firstSubmit_, record.submit);
     return number;
 }
 
@@ -273,8 +264,9 @@ void SwfReader::connect() {
 
 void SwfReader::addRecords() {
     if (!anyWait_) draft_.tellRead("no job states how long it waited: the submission times are the recorded starts");
-    const bool machine = processors_ > 0 || nodes_ > 0;
-    if (machine) draft_.machine(computer_.empty() ? "machine" : computer_).cores = processors_ > 0 ? processors_ : nodes_;
+    const bool machine = header_.namesMachine();
+    header_.describe(draft_, firstSubmit_);
+    if (!machine) draft_.setCluster(use_.least());
     for (std::uint32_t t = 0; t < records_.size(); ++t) {
         TaskRecord& record = records_[t];
         if (!anyWait_) record.start = record.submit;
@@ -287,28 +279,24 @@ void SwfReader::addRecords() {
 void SwfReader::say() {
     // Jobs without a task are in the header's number.
     const auto jobs = static_cast<double>(turns_.size());
-    if (declaredJobs_ && (*declaredJobs_ != jobs || turns_.size() == draft_.taskCount())) draft_.declared.tasks = declaredJobs_;
+    const std::optional<double> declared = header_.jobs();
+    if (declared && (*declared != jobs || turns_.size() == draft_.taskCount())) draft_.declared.tasks = declared;
     draft_.fact("jobs", jobs);
     draft_.fact("coreSeconds", coreSeconds_);
     draft_.fact("widest", widest_);
-    const auto drop = [&](const CaseTally& tally, const char* one, const char* many) {
-        if (tally.count() > 0) draft_.tellDropped(tally.line(one, many));
-    };
-    const auto assume = [&](const CaseTally& tally, const char* one, const char* many) {
-        if (tally.count() > 0) draft_.tellAssumed(tally.line(one, many));
-    };
-    drop(short_, "line has fewer than 18 fields and is ignored", "lines have fewer than 18 fields and are ignored");
-    drop(long_, "line has more than 18 fields; those behind are ignored", "lines have more than 18 fields; those behind are ignored");
-    drop(timeless_, "job has neither run time nor requested time and is ignored",
+    draft_.tellRead("left out: groups, programs and CPU time; SWF says nothing of data");
+    draft_.tellDropped(short_, "line has fewer than 18 fields and is ignored", "lines have fewer than 18 fields and are ignored");
+    draft_.tellDropped(long_, "line has more than 18 fields; those behind are ignored", "lines have more than 18 fields; those behind are ignored");
+    draft_.tellDropped(timeless_, "job has neither run time nor requested time and is ignored",
          "jobs have neither run time nor requested time and are ignored");
-    assume(bounded_, "job has no run time; its requested time counts, an upper bound",
+    draft_.tellAssumed(bounded_, "job has no run time; its requested time counts, an upper bound",
            "jobs have no run time; their requested times count, upper bounds");
-    assume(wanted_, "job states no allocated processors; the requested ones count",
+    draft_.tellAssumed(wanted_, "job states no allocated processors; the requested ones count",
            "jobs state no allocated processors; the requested ones count");
-    assume(ended_, "job failed or was cancelled and counts as any other", "jobs failed or were cancelled and count as any other");
-    drop(unbegun_, "job was cancelled before it began and is no task", "jobs were cancelled before they began and are no tasks");
+    draft_.tellAssumed(ended_, "job failed or was cancelled and counts as any other", "jobs failed or were cancelled and count as any other");
+    draft_.tellDropped(unbegun_, "job was cancelled before it began and is no task", "jobs were cancelled before they began and are no tasks");
     // A release is a fixed moment, so that field 18 cannot count from when the job before really ends.
-    assume(paused_,
+    draft_.tellAssumed(paused_,
            "job has a think time: it is submitted that long after the earliest possible end of the job before it, not after its end in the run; "
            "if that one waits for processors, the pause is shorter or none",
            "jobs have a think time: each is submitted that long after the earliest possible end of the job before it, not after its end in the "
@@ -316,10 +304,10 @@ void SwfReader::say() {
     if (parts_.count() > 0)
         draft_.tellRead(parts_.line("line is a part of a job that was stopped and resumed, which counts once",
                                     "lines are parts of jobs that were stopped and resumed, which count once"));
-    assume(joined_, "job that was stopped and resumed has no line of its own; its parts count as one",
+    draft_.tellAssumed(joined_, "job that was stopped and resumed has no line of its own; its parts count as one",
            "jobs that were stopped and resumed have no lines of their own; their parts count as one each");
-    assume(negative_, "negative number other than -1 counts as unknown", "negative numbers other than -1 count as unknown");
-    assume(names_.repeated(), "job id is used again; the job is kept under another name",
+    draft_.tellAssumed(negative_, "negative number other than -1 counts as unknown", "negative numbers other than -1 count as unknown");
+    draft_.tellAssumed(names_.repeated(), "job id is used again; the job is kept under another name",
            "job ids are used again; the jobs are kept under other names");
 }
 

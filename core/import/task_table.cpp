@@ -8,25 +8,17 @@
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/import/formats.h"
+#include "core/import/log_table.h"
 #include "core/import/sheet_numbers.h"
 #include "core/import/task_heading.h"
 #include "core/import/total_rows.h"
-#include "core/import/workbook.h"
 #include "core/import/workload_draft.h"
 #include "core/text/lines.h"
-#include "core/text/text_encoding.h"
-#include "core/text/text_escape.h"
 
 namespace loom {
 namespace {
 
 std::string comparableName(std::string_view name) { return lowerCase(trim(plainTyped(name))); }
-
-// `list` has a '|' around each word.
-bool isAmongWords(std::string_view cell, std::string_view list) {
-    return cell.size() < 20 && list.find("|" + comparableName(cell) + "|") != std::string_view::npos;
-}
-bool statesNothing(std::string_view cell) { return isAmongWords(cell, "||-|--|–|—|/|none|n/a|na|null|nan|无|"); }
 
 std::vector<std::string_view> piecesOfList(std::string_view list, std::string_view marks) {
     std::vector<std::string_view> pieces;
@@ -36,16 +28,6 @@ std::vector<std::string_view> piecesOfList(std::string_view list, std::string_vi
         at = end + 1;
     }
     return pieces;
-}
-
-// Logs have rows for steps, retries and jobs that never ran, and submission times: as a table of tasks they give wrong sums.
-bool isJobLog(const TaskHeading& heading) {
-    const auto has = [&](std::string_view words) {
-        return std::ranges::any_of(heading.titles, [&](const std::string& title) { return isAmongWords(title, words); });
-    };
-    return !heading.has(TaskHeading::parents) &&
-           (has("|submit|submit_s|submit_time|submission_time|native_id|realtime|alloccpus|") ||
-            (has("|jobid|") && has("|elapsed|")));
 }
 
 // With the untitled columns at its end, which spreadsheets write when a note stands beside the table.
@@ -260,37 +242,20 @@ private:
     std::array<bool, Field::kFields> withoutUnit_{};
 };
 
-Result<std::string> sheetAsUtf8(std::string_view content, const std::string& encoding) {
-    if (isPlainEncoding(encoding)) return std::string(content);
-    Result<std::string> text = decodeText(content, encoding);
-    if (!text) return failure("the encoding of the text is not known; save it as UTF-8");
-    return text;
-}
-
 class TaskTableImporter final : public WorkloadImporter {
 public:
     [[nodiscard]] std::string name() const override { return "table of tasks (CSV, .xlsx)"; }
     [[nodiscard]] bool recognises(std::string_view content) const override {
-        const std::string_view start = content.substr(0, 1 << 16), lines = start.substr(0, start.rfind('\n'));
-        const Result<std::string> text = sheetAsUtf8(lines, guessEncoding(lines));
-        return findTaskHeading(text ? std::string_view(*text) : lines).has_value();
+        return findTaskHeading(startOfSheet(content)).has_value();
     }
 
 private:
     Status fill(std::string_view content, WorkloadDraft& draft) const override {
-        if (const std::string_view warning = takeWorkbookWarning(content); !warning.empty())
-            draft.tellDropped(validUtf8(warning));
-        const std::string encoding = guessEncoding(content);
-        const Result<std::string> text = sheetAsUtf8(content, encoding);
-        if (!text) return text.error();
-        const std::optional<TaskHeading> heading = findTaskHeading(*text);
-        if (!heading) return failure(kNoTaskHeading);
-        if (isJobLog(*heading))
-            return failure(
-                "a log of jobs (from sacct or Nextflow) is not read; convert it to SWF, or keep a row a task with name, duration "
-                "and cores");
-        if (!isPlainEncoding(encoding)) draft.tellRead("the text is read as '" + encoding + "'");
-        return TaskTableReader(*heading, widthOfHeading(*heading, *text), draft).read();
+        return withSheetText(content, draft, [&](std::string_view text) -> Status {
+            const std::optional<TaskHeading> heading = findTaskHeading(text);
+            if (!heading) return failure(kNoTaskHeading);
+            return TaskTableReader(*heading, widthOfHeading(*heading, text), draft).read();
+        });
     }
 };
 

@@ -11,7 +11,10 @@
 #include "core/base/join.h"
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
+#include "core/base/wall_time.h"
 #include "core/import/importer.h"
+#include "core/import/job_heading.h"
+#include "core/import/log_table.h"
 #include "core/import/task_heading.h"
 #include "core/import/zip_member.h"
 #include "core/text/lines.h"
@@ -56,8 +59,11 @@ std::string textOfRuns(const XmlElement& item) {
     return text;
 }
 
-// "h:mm", "[h]:mm:ss", "mm:ss", "[m]": the cell holds days.
-bool isTimeFormat(const std::string& code) {
+// What a number stands for, by its format. A time or a date is a number of days.
+enum class CellStyle : std::uint8_t { number, time, date };
+
+// "h:mm", "[h]:mm:ss", "mm:ss" and "[m]" are times; what shows a year or a month's name is a date.
+CellStyle styleOfFormat(const std::string& code) {
     std::string symbols;
     bool literal = false;
     for (const char c : lowerCase(code)) {
@@ -66,8 +72,29 @@ bool isTimeFormat(const std::string& code) {
         else if (!literal)
             symbols += c;
     }
-    return std::ranges::any_of(std::array{"h:m", "m:s", "hmm", "mss", "h]", "m]", "s]"},
-                               [&](const char* part) { return symbols.find(part) != std::string::npos; });
+    const auto has = [&](const char* part) { return symbols.find(part) != std::string::npos; };
+    if (has("yy") || has("mmm")) return CellStyle::date;
+    return std::ranges::any_of(std::array{"h:m", "m:s", "hmm", "mss", "h]", "m]", "s]"}, has) ? CellStyle::time : CellStyle::number;
+}
+
+// The formats that need no declaration (ECMA-376 part 1, 18.8.30).
+CellStyle builtInStyle(std::size_t format) {
+    if ((format >= 14 && format <= 17) || format == 22 || format == 31) return CellStyle::date;
+    return (format >= 18 && format <= 21) || format == 32 || format == 33 || (format >= 45 && format <= 47) ? CellStyle::time : CellStyle::number;
+}
+
+// A sheet is read if it has the heading of any kind of table.
+struct SheetHeading {
+    char separator;
+    std::size_t line, width;
+};
+
+std::optional<SheetHeading> headingOfSheet(std::string_view csv) {
+    if (const std::optional<TaskHeading> tasks = findTaskHeading(csv))
+        return SheetHeading{tasks->rows.separator(), tasks->rows.line(), tasks->titles.size()};
+    if (const std::optional<SheetRows> jobs = findHeadingRow(csv, &isJobHeading))
+        return SheetHeading{jobs->separator(), jobs->line(), jobs->cells().size()};
+    return std::nullopt;
 }
 
 class WorkbookReader {
@@ -82,13 +109,13 @@ public:
         for (auto sheet = sheets_.begin(); sheet != sheets_.end(); ++sheet) {
             const std::uint64_t allowed = left_;
             readSheet(*sheet);
-            const std::optional<TaskHeading> heading = status_ ? findTaskHeading(csv_) : std::nullopt;
+            const std::optional<SheetHeading> heading = status_ ? headingOfSheet(csv_) : std::nullopt;
             if (!heading) continue;
             // Notes beside the table are left out.
-            const bool hasNotes = heading->rows.separator() == ',' && widest_ > heading->titles.size();
-            if (hasNotes) lastColumn_ = heading->titles.size();
+            const bool hasNotes = heading->separator == ',' && widest_ > heading->width;
+            if (hasNotes) lastColumn_ = heading->width;
             // Merged titles and headings stay single cells.
-            const std::size_t headingRow = rowOfLine_[heading->rows.line()];
+            const std::size_t headingRow = rowOfLine_[heading->line];
             std::erase_if(merges_, [&](const auto& merge) { return merge.first.row <= headingRow; });
             if (hasNotes || !merges_.empty()) {
                 left_ = allowed;
@@ -131,7 +158,7 @@ private:
         for (auto sheet = read + 1; sheet != sheets_.end(); ++sheet) {
             status_ = Done{};
             readSheet(*sheet);
-            if (findTaskHeading(csv_)) names.push_back(sheet->name);
+            if (headingOfSheet(csv_)) names.push_back(sheet->name);
         }
         if (names.empty()) return {};
         std::string warning = "only the sheet '" + read->name + "' is read; left out with their tasks: '" +
@@ -167,6 +194,7 @@ private:
     }
 
     void takeSheet(const XmlElement& sheet) {
+        if (sheet.name() == "workbookPr" && (sheet.text("date1904") == "1" || sheet.text("date1904") == "true")) dayOf1970_ = 24'107;
         if (sheet.name() == "sheet" && sheet.text("state", "visible") == "visible")
             sheets_.push_back({sheet.text("name").substr(0, 128), targets_[sheet.text("r:id")].substr(0, 256)});
     }
@@ -178,8 +206,8 @@ private:
     void takeStyles(const XmlElement& list) {
         for (const XmlElement& style : list.children()) {
             const std::size_t format = sheetIndex(style.text("numFmtId"));
-            if (list.name() == "numFmts") timeFormats_[format] = isTimeFormat(style.text("formatCode"));
-            if (list.name() == "cellXfs") timeStyles_.push_back(timeFormats_[format]);
+            if (list.name() == "numFmts") formats_[format] = styleOfFormat(style.text("formatCode"));
+            if (list.name() == "cellXfs") styles_.push_back(formats_.contains(format) ? formats_[format] : builtInStyle(format));
         }
     }
 
@@ -196,7 +224,9 @@ private:
         const std::optional<double> number = finiteNumber(std::string_view(value));
         if (type != "n" || !number) return value;
         const std::size_t style = sheetIndex(cell.text("s"));
-        if (style < timeStyles_.size() && timeStyles_[style]) return formatNumber(std::round(*number * 86'400'000), 15) + " ms";
+        const CellStyle shows = style < styles_.size() ? styles_[style] : CellStyle::number;
+        if (shows == CellStyle::date) return formatWallTime({std::round((*number - dayOf1970_) * kSecondsInDay), true});
+        if (shows == CellStyle::time) return formatNumber(std::round(*number * 86'400'000), 15) + " ms";
         return formatNumber(*number, 15);
     }
 
@@ -261,9 +291,9 @@ private:
     std::vector<VisibleSheet> sheets_;
     std::vector<std::string> strings_;
     // By number; at first the built-in ones.
-    std::map<std::size_t, bool> timeFormats_{{18, true}, {19, true}, {20, true}, {21, true}, {32, true},
-                                             {33, true}, {45, true}, {46, true}, {47, true}};
-    std::vector<bool> timeStyles_;
+    std::map<std::size_t, CellStyle> formats_;  // declared ones
+    std::vector<CellStyle> styles_;
+    double dayOf1970_ = 25'569;  // the number of its first day, unless the workbook counts from 1904
     std::string csv_;
     std::size_t rows_ = 0, lines_ = 0, widest_ = 0, lastColumn_ = kMostSheetColumns;
     std::map<std::size_t, std::size_t> rowOfLine_;  // at the start of the sheet; a cell may hold several lines

@@ -89,6 +89,7 @@ void WorkloadDraft::addTasks() {
     // Time 0 is the first submission.
     double first = std::numeric_limits<double>::infinity();
     for (const double release : releases_) first = release < first ? release : first;
+    if (clock_ && std::isfinite(first)) result_.begins = clock_->plus(first);
     for (std::uint32_t t = 0; t < taskCount(); ++t) {
         TaskAttributes attributes;
         attributes.name = names_[t];
@@ -98,6 +99,12 @@ void WorkloadDraft::addTasks() {
         attributes.memory = memory_.empty() ? 0 : memory_[t];
         if (t < deviceOf_.size()) attributes.accelerator = devices_.text(deviceOf_[t]);
         if (!releases_.empty() && !std::isnan(releases_[t])) attributes.release = releases_[t] - first;
+        if (t < jobs_.size()) {
+            const JobColumns& job = jobs_[t];
+            attributes.priority = job.priority;
+            attributes.terms.parts = job.parts;
+            attributes.job = {job.estimate, job.deadline, owners_.text(job.user), owners_.text(job.queue)};
+        }
         builder_.addTask(attributes);
     }
 }

@@ -34,6 +34,19 @@ void WorkloadDraft::tellDropped(std::string line) {
     result_.report.dropped.push_back(std::move(line));
 }
 
+void WorkloadDraft::tellAssumed(const CaseTally& tally, const char* one, const char* many) {
+    if (tally.count() > 0) tellAssumed(tally.line(one, many));
+}
+
+void WorkloadDraft::tellDropped(const CaseTally& tally, const char* one, const char* many) {
+    if (tally.count() > 0) tellDropped(tally.line(one, many));
+}
+
+void WorkloadDraft::setCluster(const LoggedCluster& cluster) {
+    result_.cluster = cluster;
+    tellRead(cluster.sentence());
+}
+
 std::string WorkloadDraft::nameOf(std::uint32_t task) const {
     const std::string_view name = task < names_.size() ? names_[task] : std::string_view();  // a refused task has none
     return name.empty() ? "t" + std::to_string(task) : std::string(name);
@@ -70,7 +83,15 @@ std::uint32_t WorkloadDraft::addTask(const DraftTask& task) {
         deviceOf_.resize(id, TextTable::kNone);
         deviceOf_.push_back(devices_.number(task.accelerator));
     }
+    addJobColumns(id, task);
     return id;
+}
+
+void WorkloadDraft::addJobColumns(std::uint32_t id, const DraftTask& task) {
+    if (task.parts == 1 && task.priority == 0 && task.estimate == 0 && task.deadline == 0 && task.user.empty() && task.queue.empty()) return;
+    const auto owner = [&](std::string_view name) { return name.empty() ? TextTable::kNone : owners_.number(name); };
+    jobs_.resize(id);
+    jobs_.push_back({task.priority, task.estimate, task.deadline, task.parts, owner(task.user), owner(task.queue)});
 }
 
 void WorkloadDraft::releaseAt(std::uint32_t task, double seconds) {

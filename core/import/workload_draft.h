@@ -26,6 +26,10 @@ struct DraftTask {
     double memory = 0;              // B
     double release = RecordedRun::kUnknown;  // s on the file's own clock: when it was submitted; NaN = not stated
     std::string_view accelerator = {};       // kind of device it needs
+    std::uint32_t parts = 1;                 // so many times its cores, memory and device: one part a node, or a device
+    double priority = 0;                     // greater goes first
+    double estimate = 0, deadline = 0;       // see JobFacts
+    std::string_view user = {}, queue = {};
 };
 
 // Of one task, in seconds on the file's own clock; NaN = not stated.
@@ -82,15 +86,22 @@ public:
     // Tasks are jobs whose processors may be those of several nodes.
     void spanNodes() { result_.spansNodes = true; }
 
+    // What a clock beside the cluster shows at second 0 of releases and records.
+    void setClock(WallTime zero) { clock_ = zero; }
+    void setCluster(const LoggedCluster& cluster);
+
     // A file without any is worth a warning: some programs write workflows whose dependencies are lost.
     void expectDependencies() { dependent_ = true; }
 
     DeclaredCounts declared;
     void fact(std::string name, double value) { result_.facts.emplace_back(std::move(name), value); }
     void tellRead(std::string line) { result_.report.read.push_back(std::move(line)); }
-    // These two are warnings as well.
+    // These are warnings as well.
     void tellAssumed(std::string line);
     void tellDropped(std::string line);
+    // Nothing where the tally is empty.
+    void tellAssumed(const CaseTally& tally, const char* one, const char* many);
+    void tellDropped(const CaseTally& tally, const char* one, const char* many);
 
     Result<ImportedWorkload> build();
 
@@ -101,6 +112,13 @@ private:
         bool writes;
     };
 
+    // What only jobs have.
+    struct JobColumns {
+        double priority = 0, estimate = 0, deadline = 0;
+        std::uint32_t parts = 1, user = TextTable::kNone, queue = TextTable::kNone;  // into `owners_`
+    };
+
+    void addJobColumns(std::uint32_t id, const DraftTask& task);
     void access(std::uint32_t task, std::uint32_t file, bool writes);
     bool countEdge();
     void fillRuntimes();
@@ -133,6 +151,9 @@ private:
     std::vector<double> releases_;        // s on the file's clock; empty: none stated
     TextTable devices_;
     std::vector<std::uint32_t> deviceOf_;  // task -> devices_; empty: none needs one
+    std::vector<JobColumns> jobs_;         // ends with the last task that states any
+    TextTable owners_;                     // users and queues
+    std::optional<WallTime> clock_;
     std::vector<std::uint32_t> selfLoops_;
 
     StringPool fileNames_;

@@ -1,6 +1,7 @@
 #include "core/scenario/fold_cores.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "core/graph/graph_builder.h"
@@ -11,12 +12,69 @@ namespace {
 
 constexpr const char* kAnyNodeHas = "any node has; ";
 
-// One core a part; memory is that of all cores together.
-void takeOneByOne(TaskAttributes& task, std::uint32_t cores) {
-    task.terms.parts = std::min(task.cores, cores);
-    task.memory /= task.cores;
-    task.cores = 1;
-}
+// What recorded tasks can ask of a platform.
+class RoomForTasks {
+public:
+    RoomForTasks(const Platform& platform, bool spansNodes)
+        : logged_(spansNodes), inParts_(spansNodes && !platform.sharesCores()), widest_(widestNode(platform)), all_(platform.totalCores()) {
+        for (std::size_t i = 0; i < platform.nodeCount(); ++i) {
+            const NodeInfo& node = platform.node(NodeId(i));
+            const auto gpu = std::ranges::find(node.accelerators, "gpu", &AcceleratorInfo::kind);
+            const bool hasGpus = gpu != node.accelerators.end();
+            ++nodes_[{node.cores, hasGpus ? gpu->count : 0}];
+            if (hasGpus && (gpuSpeed_ == 0 || gpu->speed < gpuSpeed_)) gpuSpeed_ = gpu->speed;
+        }
+    }
+
+    [[nodiscard]] bool takesAsItIs(const TaskGraph& graph, TaskId task) const {
+        if (logged_ && !graph.accelerator(task).empty()) return false;
+        return graph.cores(task) <= widest_ && holds(graph.terms(task).parts, graph.cores(task), false);
+    }
+
+    void fit(TaskAttributes& task) {
+        const bool onGpus = logged_ && !task.accelerator.empty();
+        if (onGpus && holds(task.terms.parts, task.cores, true)) {
+            task.work *= gpuSpeed_ / kRecordedSpeed;  // the recorded time is that on the slowest GPU
+            return;
+        }
+        if (onGpus) {
+            task.accelerator.clear();
+            ++withoutGpus;
+        } else if (task.cores <= widest_ && holds(task.terms.parts, task.cores, false)) {
+            return;
+        }
+        const std::uint64_t cores = std::uint64_t{task.cores} * task.terms.parts;
+        folded += cores > (inParts_ ? all_ : widest_) ? 1 : 0;
+        task.memory *= task.terms.parts;
+        task.terms.parts = 1;
+        task.cores = static_cast<std::uint32_t>(std::min<std::uint64_t>(cores, widest_));
+        if (!inParts_ || cores <= widest_) return;
+        // One core a part, with its share of the memory.
+        task.terms.parts = static_cast<std::uint32_t>(std::min<std::uint64_t>(cores, all_));
+        task.memory /= static_cast<double>(cores);
+        task.cores = 1;
+    }
+
+    [[nodiscard]] bool inParts() const { return inParts_; }
+
+    std::size_t folded = 0, withoutGpus = 0;
+
+private:
+    static constexpr double kRecordedSpeed = 1e9;  // flop/s at which imported runtimes are true
+
+    [[nodiscard]] bool holds(std::uint32_t parts, std::uint32_t cores, bool withGpus) const {
+        if (parts == 1 && !withGpus) return true;
+        if (parts > 1 && !inParts_) return false;
+        std::uint64_t room = 0;
+        for (const auto& [shape, count] : nodes_) room += count * std::min(shape.first / cores, withGpus ? shape.second : shape.first);
+        return room >= parts;
+    }
+
+    bool logged_, inParts_;
+    std::uint32_t widest_, all_;
+    std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint64_t> nodes_;  // how many have so many cores and GPUs
+    double gpuSpeed_ = 0;
+};
 
 std::string foldedWarning(std::size_t folded, bool spansNodes) {
     return std::to_string(folded) + (folded == 1 ? " task asks" : " tasks ask") + " for more cores than " +
@@ -36,23 +94,16 @@ std::uint32_t widestNode(const Platform& platform) {
 
 std::shared_ptr<const TaskGraph> foldCores(const TaskGraph& graph, const Platform& platform, bool spansNodes,
                                            std::vector<std::string>& warnings) {
-    const std::uint32_t widest = widestNode(platform);
-    const std::uint32_t most = spansNodes ? platform.totalCores() : widest;
-    std::size_t wide = 0, folded = 0;
-    for (std::size_t i = 0; i < graph.taskCount(); ++i) {
-        wide += graph.cores(TaskId(i)) > widest ? 1 : 0;
-        folded += graph.cores(TaskId(i)) > most ? 1 : 0;
-    }
-    if (wide == 0) return nullptr;
+    RoomForTasks room(platform, spansNodes);
+    bool fits = true;
+    for (std::size_t i = 0; i < graph.taskCount() && fits; ++i) fits = room.takesAsItIs(graph, TaskId(i));
+    if (fits) return nullptr;
 
     GraphBuilder builder;
     builder.reserve(graph.taskCount(), graph.edgeCount());
     for (std::size_t i = 0; i < graph.taskCount(); ++i) {
         TaskAttributes attributes = attributesOf(graph, TaskId(i));
-        if (spansNodes && attributes.cores > widest)
-            takeOneByOne(attributes, most);
-        else
-            attributes.cores = std::min(attributes.cores, widest);
+        room.fit(attributes);
         builder.addTask(attributes);
     }
     for (std::size_t i = 0; i < graph.dataCount(); ++i) {
@@ -64,7 +115,10 @@ std::shared_ptr<const TaskGraph> foldCores(const TaskGraph& graph, const Platfor
         if (graph.edgeData(EdgeId(i)).empty()) builder.addEdge(graph.source(EdgeId(i)), graph.target(EdgeId(i)));
     Result<TaskGraph> built = builder.build();
     if (!built) return nullptr;  // the same structure was built before; were it refused, the checks that follow say so
-    if (folded > 0) warnings.push_back(foldedWarning(folded, spansNodes));
+    if (room.folded > 0) warnings.push_back(foldedWarning(room.folded, room.inParts()));
+    if (room.withoutGpus > 0)
+        warnings.push_back(std::to_string(room.withoutGpus) + (room.withoutGpus == 1 ? " job asks for more GPUs than fit; it runs" : " jobs ask for more GPUs than fit; they run") +
+                           " without any for the recorded time");
     return std::make_shared<const TaskGraph>(std::move(*built));
 }
 

@@ -3,7 +3,9 @@
 #include <filesystem>
 #include <system_error>
 
+#include "core/import/importer.h"
 #include "core/import/simgrid_xml.h"
+#include "core/import/slurm_cluster.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/platform_preset.h"
 
@@ -12,6 +14,7 @@ namespace loom {
 std::string platformKind(std::string_view content) {
     if (isSimgridPlatform(content)) return "SimGrid platform XML";
     if (isPlatformPreset(content)) return "clusterloom platform preset";
+    if (std::string slurm = slurmClusterKind(content); !slurm.empty() && importerOf(content) == nullptr) return slurm;
     const auto has = [&](const char* key) { return hasTopLevelKey(content, key); };
     return has("nodes") && !has("clusterloom") && !has("workflow") && !has("tasks") ? "clusterloom platform" : "";
 }

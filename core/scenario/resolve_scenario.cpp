@@ -9,6 +9,7 @@
 #include "core/import/importer.h"
 #include "core/import/recorded_platform.h"
 #include "core/import/simgrid_xml.h"
+#include "core/import/slurm_cluster.h"
 #include "core/platform/link_names.h"
 #include "core/scenario/autoscaling_file.h"
 #include "core/scenario/billing_file.h"
@@ -45,7 +46,7 @@ std::string pathFrom(const std::string& baseFolder, const std::string& path) {
 Result<Platform> platformOfTrace(const WorkloadImporter& importer, std::string_view content, const std::string& path) {
     const Result<ImportedWorkload> workload = importer.read(content, kPlatformLimits);
     if (!workload) return workload.error().in(path);
-    Result<Platform> platform = recordedPlatform(workload->recorded.get());
+    Result<Platform> platform = platformOfWorkload(*workload);
     if (!platform) return platform.error().in(path);
     return platform;
 }
@@ -66,9 +67,14 @@ Result<Platform> platformOf(std::string_view text, const std::string& path, std:
     }
     if (!hasTopLevelKey(text, "nodes"))
         if (const WorkloadImporter* importer = importerOf(text)) return platformOfTrace(*importer, text, path);
+    if (!slurmClusterKind(text).empty()) {
+        Result<Platform> platform = readSlurmCluster(text);
+        if (!platform) return platform.error().in(path);
+        return platform;
+    }
     if (!meansJson(text)) {
         const std::string kind = foreignKind(text);
-        return Error{path, {}, (kind.empty() ? "unknown format" : "no platform: this is " + kind) + "; known: SimGrid XML, JSON with 'nodes' or 'builder'"};
+        return Error{path, {}, (kind.empty() ? "unknown format" : "no platform: this is " + kind) + "; known: SimGrid XML, JSON with 'nodes' or 'builder', Slurm's scontrol show node and sinfo"};
     }
     const Result<InlinePlatform> platform = parsePlatformFile(text, path);
     if (!platform) return platform.error();
@@ -204,6 +210,15 @@ bool sameGraph(const ScenarioFile& file, const ScenarioFile& like, bool platform
     return platformShared || !(hasWorkloadSource<FileReference>(file) || hasWorkloadSource<InlineWorkload>(file));
 }
 
+// A log that is opened alone gets the default platform, on which its waits mean nothing.
+void warnOfDefaultCluster(Scenario& scenario) {
+    const PlatformSource usual = ScenarioFile{}.platform;
+    if (scenario.file.platform != usual) return;
+    for (const std::string& line : scenario.report.read)
+        if (const std::string_view cluster = loggedClusterIn(line); !cluster.empty() && cluster != std::get<Spec>(usual).text())
+            scenario.warnings.push_back(line + "; this run is on '" + std::get<Spec>(usual).text() + "', the default platform");
+}
+
 // A platform with all its cores, and who may not use them.
 struct WholePlatform {
     std::shared_ptr<const Platform> platform;
@@ -265,6 +280,7 @@ Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario
     if (scenario->platform != fitted && *mostCores > std::min(widestNode(*fitted), widestNode(*scenario->platform)))
         if (const Result<std::uint32_t> again = resolveGraph(*scenario); !again) return again.error();
     scenario->warnings.insert(scenario->warnings.begin(), scenario->platform->warnings().begin(), scenario->platform->warnings().end());
+    warnOfDefaultCluster(*scenario);
     if (const Status status = checkTasks(*scenario->graph, *scenario->platform); !status) return status.error();
     return scenario;
 }

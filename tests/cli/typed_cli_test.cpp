@@ -67,14 +67,15 @@ TEST_F(Typed, BrokenJsonIsNamedWithItsPlace) {
     EXPECT_NE(error("run s.json --platform picture.json").find("no platform: this is a PNG picture"), std::string::npos);
 }
 
-TEST_F(Typed, FormatsThatAreNotReadAreNamedAndNotListedAsKnown) {
+TEST_F(Typed, EmptyWorkloadsAreToldByTheirFormat) {
     folder_.write("batsim.json", R"({"nb_res": 4, "jobs": [], "profiles": {}})");
     folder_.write("pegasus.yml", "name: flow\npegasus: '5.0'\njobs: []\n");
     folder_.write("argo.yml", "apiVersion: argoproj.io/v1alpha1\nkind: Workflow\n");
-    EXPECT_NE(error("run batsim.json").find("a Batsim workload, which is not read"), std::string::npos);
-    EXPECT_NE(error("run pegasus.yml").find("a Pegasus 5 workflow, which is not read"), std::string::npos);
-    EXPECT_NE(error("run argo.yml").find("an Argo workflow, which is not read"), std::string::npos);
-    EXPECT_EQ(error("run argo.yml").find("DAGMan"), std::string::npos);
+    EXPECT_NE(error("run batsim.json").find("there is no job in the file"), std::string::npos);
+    EXPECT_NE(error("run pegasus.yml").find("there is no job in the file"), std::string::npos);
+    EXPECT_NE(error("run argo.yml").find("holds no Workflow"), std::string::npos);
+    folder_.write("prose.txt", "no workload at all\n");
+    EXPECT_EQ(error("run prose.txt").find("DAGMan"), std::string::npos);
 }
 
 TEST_F(Typed, HelpAndVersionAreCommandsToo) {

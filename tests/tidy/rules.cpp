@@ -53,6 +53,7 @@ const std::vector<IncludeRule>& includeRules() {
         {"boost/", {"core/graph/", "tests/"}},
         {"nlohmann/", {"core/import/", "core/runfile/", "core/scenario/", "core/tournament/", "app/cli/", "tests/"}},
         {"pugixml", {"core/text/"}},
+        {"yaml", {"core/import/"}},
         {"sqlite3", {"core/archive/", "tests/core/runfile/"}},
         {"zlib", {"core/import/", "course/pages/", "tests/"}},
         {"zstd", {"core/archive/", "core/import/", "tests/"}},

@@ -56,7 +56,7 @@ OpenColumn::OpenColumn(Studio* studio) : studio_(studio), failure_(warningLabel(
     column->addWidget(
         openTile("openWorkflow", "open", tr("Workflow or scenario…"), tr("WfFormat, DAX, DOT, STG, saved runs"), openFilters));
     column->addWidget(
-        openTile("openJobLog", "parameters", tr("Job log…"), tr("Spark, Dask, SWF, Alibaba, Chrome trace"), jobLogFilters));
+        openTile("openJobLog", "parameters", tr("Job log…"), tr("Slurm, SWF, CSV, Nextflow, Spark, Dask"), jobLogFilters));
     column->addWidget(openTile("openCluster", "real", tr("Cluster…"), tr("SimGrid XML, Clusterloom JSON"), platformFilters));
     column->addWidget(failure_);
     column->addWidget(draw);

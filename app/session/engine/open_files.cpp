@@ -59,11 +59,13 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
         opened.platform = platform;
     }
     Result<ScenarioPtr> scenario = resolveScenario(*read);
-    // The assumed nodes fit the widest task; else the first edit would write tasks of one core into the scenario.
-    if (scenario && opened.workload && platform.isEmpty() && std::ranges::any_of((*scenario)->warnings, tellsOfNarrowNodes)) {
+    // A log of jobs gets its own cluster. Other assumed nodes fit the widest task; else the first edit would write tasks of one
+    // core into the scenario.
+    const auto asksForOther = [](const std::string& warning) { return tellsOfNarrowNodes(warning) || !loggedClusterIn(warning).empty(); };
+    if (scenario && opened.workload && platform.isEmpty() && std::ranges::any_of((*scenario)->warnings, asksForOther)) {
         const Result<ImportedWorkload> tasks = importWorkload(path);
         if (!tasks) return tasks.error();
-        read->platform = assumedPlatform(*tasks->graph);
+        read->platform = tasks->cluster ? PlatformSource(tasks->cluster->spec()) : assumedPlatform(*tasks->graph);
         scenario = resolveScenario(*read);
     }
     if (!scenario && opened.workload) return scenario.error().in(path);

@@ -1,0 +1,161 @@
+#include "core/import/argo_workflow.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "core/base/trim.h"
+#include "core/import/formats.h"
+#include "core/text/lines.h"
+#include "core/text/recognise.h"
+
+namespace loom {
+namespace {
+
+constexpr std::size_t kLongestArgoValue = 1 << 20;  // B; values may be made of values
+
+// Kubernetes' quantities: "500m", "2", "1.5Gi", "129M".
+double kubernetesQuantity(std::string_view text) {
+    const bool binary = text.ends_with('i');
+    if (binary) text.remove_suffix(1);
+    const std::size_t power =
+        text.empty() ? std::string_view::npos : std::string_view(binary ? "m KMGTPE" : "m kMGTPE").find(text.back());
+    if (power != std::string_view::npos) text.remove_suffix(1);
+    const double number = std::max(finiteNumber(text).value_or(0), 0.0);
+    if (power == 0) return number / 1000;
+    return power == std::string_view::npos ? number : number * std::pow(binary ? 1024.0 : 1000.0, static_cast<double>(power - 1));
+}
+
+std::vector<TreeValue> argoObjects(const DocumentTree& tree) {
+    std::vector<TreeValue> objects;
+    for (const TreeValue& document : tree.documents()) {
+        const TreeValue list = document.isList() ? document : document["items"];
+        for (const TreeValue& object : list ? list.items() : std::vector{document})
+            if (object["kind"].text().find("Workflow") != std::string_view::npos || (!object["kind"] && object["spec"]))
+                objects.push_back(object);
+    }
+    return objects;
+}
+
+class ArgoImporter final : public WorkloadImporter {
+public:
+    [[nodiscard]] std::string name() const override { return "Argo workflow"; }
+    // "argo get" leaves out apiVersion and kind.
+    [[nodiscard]] bool recognises(std::string_view content) const override {
+        const std::string_view start = content.substr(0, 1 << 20);
+        const auto has = [&](const char* part) { return start.find(part) != std::string_view::npos; };
+        return (has("argoproj.io/") && hasKeyAtTop(start, "apiVersion")) ||
+               (has("entrypoint") && hasKeyAtTop(start, "spec") && hasKeyAtTop(start, "metadata"));
+    }
+
+private:
+    Status fill(std::string_view content, WorkloadDraft& draft) const override {
+        const Result<DocumentTree> tree = DocumentTree::read(content, draft.limits());
+        if (!tree) return tree.error();
+        const ArgoWorkflow workflow(*tree);
+        if (!workflow.spec()) return failure("the file holds no Workflow, WorkflowTemplate or CronWorkflow with a 'spec'");
+        if (workflow.others() > 0)
+            draft.tellDropped("the file holds " + std::to_string(workflow.others() + 1) + " workflows; only the first is read");
+        draft.tellRead("left out: artifacts, GPUs, limits of parallelism, and the time that a pod takes to start");
+        const std::string_view phase = workflow.status()["phase"].text();
+        const bool over = phase != "Running" && phase != "Pending";
+        const bool recorded = !workflow.status()["nodes"].items().empty();
+        if (recorded && over) return readArgoStatus(workflow, draft);
+        if (workflow.status() && !phase.empty())
+            draft.tellDropped("the status holds no finished run and is ignored; the tasks are those of the templates");
+        return expandArgoSpec(workflow, draft);
+    }
+};
+
+}  // namespace
+
+ArgoWorkflow::ArgoWorkflow(const DocumentTree& tree) {
+    const std::vector<TreeValue> objects = argoObjects(tree);
+    const auto lends = [](const TreeValue& object) { return object["kind"].text().ends_with("Template"); };
+    auto chosen = std::ranges::find_if_not(objects, lends);
+    if (chosen != objects.end()) others_ = static_cast<std::size_t>(std::count_if(chosen + 1, objects.end(), std::not_fn(lends)));
+    if (chosen == objects.end())
+        chosen = std::ranges::find_if(objects, [](const TreeValue& object) { return !!object["spec"]["entrypoint"]; });
+    if (chosen == objects.end()) chosen = objects.begin();
+    if (objects.empty()) return;
+    spec_ = (*chosen)["spec"]["workflowSpec"] ? (*chosen)["spec"]["workflowSpec"] : (*chosen)["spec"];
+    status_ = (*chosen)["status"];
+    referred_ = status_["storedWorkflowTemplateSpec"];
+    for (const TreeValue& object : objects) {
+        const std::string_view name = object["metadata"]["name"].text();
+        if (!lends(object) || name.empty()) continue;
+        addTemplates(std::string(name), object["spec"]);
+        if (name == spec_["workflowTemplateRef"]["name"].text()) referred_ = object["spec"];
+    }
+    // "namespaced/OWNER/NAME"
+    for (const TreeValue& stored : status_["storedTemplates"].items()) {
+        const std::string_view path = stored.key().substr(stored.key().find('/') + 1);
+        templates_.emplace(std::pair(std::string(path.substr(0, path.find('/'))), std::string(stored["name"].text())), stored);
+    }
+    for (const TreeValue& spec : {spec_, referred_}) {
+        addTemplates("", spec);
+        for (const TreeValue& parameter : spec["arguments"]["parameters"].items())
+            parameters_.emplace("workflow.parameters." + std::string(parameter["name"].text()), parameter["value"].text());
+    }
+}
+
+void ArgoWorkflow::addTemplates(const std::string& owner, TreeValue spec) {
+    for (const TreeValue& written : spec["templates"].items())
+        templates_.emplace(std::pair(owner, std::string(written["name"].text())), written);
+}
+
+ArgoTemplate ArgoWorkflow::entrypoint() const {
+    return named("", (spec_["entrypoint"] ? spec_ : referred_)["entrypoint"].text());
+}
+
+ArgoTemplate ArgoWorkflow::named(std::string_view owner, std::string_view name) const {
+    ArgoTemplate found{{}, std::string(owner), std::string(name)};
+    if (const auto known = templates_.find({found.owner, found.name}); known != templates_.end()) found.written = known->second;
+    return found;
+}
+
+ArgoTemplate ArgoWorkflow::calledBy(TreeValue call, std::string_view owner) const {
+    if (call["inline"]) return {call["inline"], std::string(owner), std::string(call["name"].text())};
+    if (const TreeValue reference = call["templateRef"]) return named(reference["name"].text(), reference["template"].text());
+    return named(owner, call[call["template"] ? "template" : "templateName"].text());
+}
+
+std::string ArgoWorkflow::filled(std::string_view text, const ArgoValues& values) const {
+    std::string result;
+    for (std::size_t open = text.find("{{"); open != std::string_view::npos && result.size() < kLongestArgoValue;
+         open = text.find("{{")) {
+        const std::size_t close = text.find("}}", open);
+        if (close == std::string_view::npos) break;
+        const std::string_view tag = trim(text.substr(open + 2, close - open - 2));
+        const ArgoValues& source = tag.starts_with("workflow.") ? parameters_ : values;
+        const auto value = source.find(tag);
+        result += text.substr(0, value == source.end() ? close + 2 : open);
+        if (value != source.end()) result += value->second;
+        text.remove_prefix(close + 2);
+    }
+    return result.append(text);
+}
+
+// A container without requests is given its limits.
+void ArgoWorkflow::addRequests(TreeValue written, const ArgoValues& values, DraftTask& task) const {
+    std::vector<TreeValue> containers = written["containerSet"]["containers"].items();
+    for (const TreeValue& sidecar : written["sidecars"].items()) containers.push_back(sidecar);
+    containers.push_back(written[written["script"] ? "script" : "container"]);
+    const auto sum = [&](std::string_view key) {
+        double amount = 0;
+        for (const TreeValue& container : containers) {
+            const TreeValue resources = container["resources"];
+            amount +=
+                kubernetesQuantity(filled(resources[resources["requests"][key] ? "requests" : "limits"][key].text(), values));
+        }
+        return amount;
+    };
+    if (const double cores = sum("cpu"); cores > 0) task.cores = cores;
+    task.memory = sum("memory");
+}
+
+const WorkloadImporter& argoImporter() {
+    static const ArgoImporter importer;
+    return importer;
+}
+
+}  // namespace loom

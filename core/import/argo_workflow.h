@@ -1,0 +1,55 @@
+// An Argo workflow (argoproj.io/v1alpha1, docs/fields.md of argoproj/argo-workflows) and its templates. Inside core/import only.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "core/import/document_tree.h"
+#include "core/import/workload_draft.h"
+
+namespace loom {
+
+// What "{{inputs.parameters.size}}" and "{{item}}" stand for, by the words between the braces.
+using ArgoValues = std::map<std::string, std::string, std::less<>>;
+
+struct ArgoTemplate {
+    TreeValue written;  // none: it is not in the file
+    std::string owner;  // the WorkflowTemplate in which the templates that it calls are found; empty: the workflow
+    std::string name;
+};
+
+class ArgoWorkflow {
+public:
+    // Of several objects in a file, the first that runs; the others lend their templates.
+    explicit ArgoWorkflow(const DocumentTree& tree);
+
+    [[nodiscard]] TreeValue spec() const { return spec_; }
+    [[nodiscard]] TreeValue status() const { return status_; }
+    [[nodiscard]] std::size_t others() const { return others_; }
+    [[nodiscard]] ArgoTemplate entrypoint() const;
+    [[nodiscard]] ArgoTemplate named(std::string_view owner, std::string_view name) const;
+    // What a task, a step or a recorded node runs.
+    [[nodiscard]] ArgoTemplate calledBy(TreeValue call, std::string_view owner) const;
+
+    // With the workflow's parameters and these values in place of their tags; unknown tags stay.
+    [[nodiscard]] std::string filled(std::string_view text, const ArgoValues& values) const;
+    // Puts in the cores and the memory that a template's containers ask for.
+    void addRequests(TreeValue written, const ArgoValues& values, DraftTask& task) const;
+
+private:
+    void addTemplates(const std::string& owner, TreeValue spec);
+
+    TreeValue spec_, status_, referred_;  // the last: the spec of the template that the workflow refers to
+    std::size_t others_ = 0;
+    std::map<std::pair<std::string, std::string>, TreeValue> templates_;  // by owner and name
+    ArgoValues parameters_;
+};
+
+// The tasks that the templates would make.
+Status expandArgoSpec(const ArgoWorkflow& workflow, WorkloadDraft& draft);
+// The pods that ran, from status.nodes.
+Status readArgoStatus(const ArgoWorkflow& workflow, WorkloadDraft& draft);
+
+}  // namespace loom

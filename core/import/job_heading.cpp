@@ -1,0 +1,168 @@
+#include "core/import/job_heading.h"
+
+#include <algorithm>
+#include <optional>
+
+#include "core/base/join.h"
+#include "core/base/typed_text.h"
+#include "core/import/task_heading.h"
+#include "core/text/recognise.h"
+
+namespace loom {
+namespace {
+
+constexpr std::size_t kLongestJobTitle = 80;
+
+// By field, in lower case without blanks and punctuation. Of two columns, the one whose word comes first here counts. Among them
+// are the names of SWF's definition, of Batsim's out_jobs.csv and of the accounting of PBS, LSF and Grid Engine.
+constexpr std::string_view kJobWords[JobHeading::kFields]{
+    " submit submittime submissiontime submission submitted submittedat submittedtime submitdate submissiondate timesubmit "
+    "subtime"
+    " arrival arrivaltime arrived arrive release releasetime releasedate queued queuedat qtime created createdat ctime"
+    " 提交时间 提交 到达时间 eingereicht einreichung ankunft ankunftszeit soumission ",
+    " start starttime startingtime started startedat startdate timestart begin begintime 开始时间 开始 beginn startzeit début ",
+    " end endtime finish finishtime finished finishedat ended endedat enddate timeend completiontime completion completed"
+    " completedat stop stoptime 结束时间 结束 完成时间 ende endzeit fin ",
+    " deadline due duedate duetime dueat dueby 截止时间 截止 期限 frist termin échéance ",
+    " relativedeadline deadlineaftersubmit duein duewithin within ",
+    " wait waittime waitingtime waited queuewait queuetime 等待时间 排队时间 wartezeit ",
+    " runtime run actualruntime executiontime exectime elapsed elapsedtime duration actualduration ruwallclock wallclock"
+    " usedwalltime walltimeused resourcesusedwalltime servicetime processingtime bursttime length seconds minutes hours"
+    " 运行时间 运行时长 执行时间 耗时 时长 laufzeit dauer durée duración ",
+    " estimate requestedtime reqtime timereq timerequested timelimit estimatedruntime runtimeestimate userestimate estimatedtime"
+    " estimatedduration estruntime estimated est requestedwalltime reqwalltime walltimereq walltimerequested walltimelimit"
+    " resourcelistwalltime requestedruntime wallclocklimit runlimit limit maxtime 预计时间 预估时间 申请时间 时限 schätzung"
+    " zeitlimit ",
+    " walltime ",
+    " memory mem ram reqmem memreq requestedmemory usedmemory maxrss 内存 speicher arbeitsspeicher mémoire memoria ",
+    " procs processors nprocs nproc numprocs numprocessors numberofprocessors allocatedprocessors numberofallocatedprocessors"
+    " cores ncores numcores numberofcores cpucores corecount cpus ncpus numcpus alloccpus cpu vcpus slots"
+    " requestednumberofresources requestednumberofprocessors requestedprocessors reqprocs reqcpus res ntasks threads width"
+    " 核数 核心数 cpu核数 处理器数 kerne prozessoren cpukerne ",
+    " nodes nnodes numnodes nodecount numberofnodes allocnodes nodesalloc reqnodes nodect 节点数 knoten nœuds nodos ",
+    " gpus gpu ngpus numgpus numgpu gpunum gpucount gpu数 ",
+    " priority prio 优先级 priorität priorité prioridad ",
+    " jobid jobnumber jobno jobnr id job taskid no nr 作业号 作业编号 作业id 编号 作业 ",
+    " jobname name task taskname 作业名 作业名称 名称 任务 ",
+    " kind type jobtype category application app program executable profile 类别 类型 ",
+    " user username userid uid owner 用户 用户名 benutzer nutzer utilisateur usuario ",
+    " queue queuename qname queuenumber queueid partition class 队列 分区 warteschlange ",
+    " state status finalstate jobstate 状态 "};
+
+// Lower case; split at punctuation and where a capital follows a small letter.
+std::vector<std::string> wordsOfTitle(std::string_view title) {
+    std::string spaced;
+    for (std::size_t i = 0; i < title.size(); ++i) {
+        const char c = title[i];
+        if (i > 0 && c >= 'A' && c <= 'Z' && title[i - 1] >= 'a' && title[i - 1] <= 'z') spaced += ' ';
+        spaced += std::string_view("\r\n_-.:*#/,").find(c) == std::string_view::npos ? c : ' ';
+    }
+    spaced = lowerCase(spaced);
+    const std::vector<std::string_view> found = words(spaced, kLongestJobTitle);
+    return {found.begin(), found.end()};
+}
+
+struct JobTitle {
+    JobHeading::Field field;
+    std::size_t rank;
+    std::string unit{};
+};
+
+// A recorded time may carry the name of what recorded it: "easy start", "actual end".
+std::optional<JobTitle> jobTitleOfWords(const std::vector<std::string>& words) {
+    constexpr std::string_view kNotRecorded = " planned expected estimated est earliest latest requested req max min mean avg ";
+    for (std::size_t first = 0; first < std::min<std::size_t>(words.size(), 2); ++first) {
+        std::string key = " ";
+        for (std::size_t i = first; i < words.size(); ++i) key += words[i];
+        key += ' ';
+        for (std::size_t index = 0; index < JobHeading::kFields; ++index) {
+            const auto field = static_cast<JobHeading::Field>(index);
+            const std::size_t rank = kJobWords[field].find(key);
+            if (rank == std::string_view::npos) continue;
+            const bool recorded = field <= JobHeading::finish || field == JobHeading::wait;
+            if (first == 0 || words[0] == "job" ||
+                (recorded && kNotRecorded.find(" " + words[0] + " ") == std::string_view::npos))
+                return JobTitle{field, rank + first * kJobWords[field].size()};
+        }
+    }
+    return std::nullopt;
+}
+
+bool isUnitInTitle(const std::string& word) {
+    const std::string one = "1 " + withTimeSymbol(word);
+    return word == "utc" || word == "unix" || word == "epoch" || word == "ts" || word == "timestamp" ||
+           parseQuantity(one, Dimension::time).ok() || parseQuantity(one, Dimension::memory).ok();
+}
+
+// "Runtime", "Runtime (min)", "runtime_s", "Runtime in minutes".
+std::optional<JobTitle> jobTitleOf(const std::string& written) {
+    if (written.size() > kLongestJobTitle) return std::nullopt;
+    const std::string title = plainTyped(written);
+    const std::size_t open = std::min(title.find_first_of("(["), title.size());
+    std::string unit = open < title.size() ? title.substr(open + 1, title.find_first_of(")]", open) - open - 1) : "";
+    std::vector<std::string> words = wordsOfTitle(std::string_view(title).substr(0, open));
+    std::optional<JobTitle> meaning = jobTitleOfWords(words);
+    if (meaning && words.size() == 1 && isUnitInTitle(words[0])) unit = words[0];
+    if (!meaning && words.size() > 1 && isUnitInTitle(words.back())) {
+        unit = words.back();
+        words.pop_back();
+        if (words.back() == "in") words.pop_back();
+        meaning = jobTitleOfWords(words);
+    }
+    if (meaning) meaning->unit = unit.starts_with("in ") ? unit.substr(3) : unit;
+    return meaning;
+}
+
+}  // namespace
+
+JobHeading::JobHeading(const std::vector<std::string>& titles) {
+    std::array<std::size_t, kFields> ranks{};
+    ranks.fill(std::string::npos);
+    for (std::size_t index = 0; index < titles.size(); ++index) {
+        const std::optional<JobTitle> title = jobTitleOf(titles[index]);
+        if (!title || title->rank >= ranks[title->field]) continue;
+        ranks[title->field] = title->rank;
+        columns[title->field] = {index};
+        setUnit(title->field, title->unit);
+    }
+    // "walltime" is the time asked for where the time taken is known otherwise.
+    const bool timed = has(runtime) || (has(start) && has(finish));
+    if (const Field meant = timed ? estimate : runtime; !has(meant)) columns[meant] = columns[walltime];
+    columns[walltime] = {};
+    for (std::size_t index = 0; index < titles.size(); ++index)
+        if (!titles[index].empty() && std::ranges::find(columns, index, &LogTable::Column::index) == columns.end())
+            ignored.push_back(titles[index]);
+}
+
+bool JobHeading::setUnit(Field field, std::string_view unit) {
+    if (field > memory || unit.empty()) return false;
+    LogTable::Column& column = columns[field];
+    const std::string symbol = withTimeSymbol(unit);
+    const Result<double> factor = parseQuantity("1 " + symbol, field == memory ? Dimension::memory : Dimension::time);
+    if (!factor && (field <= deadline || unit.find(':') == std::string_view::npos)) return false;
+    column.unit = symbol;
+    column.factor = factor ? *factor : 0;
+    return true;
+}
+
+bool isJobHeading(const std::vector<std::string>& titles) {
+    const JobHeading jobs(titles);
+    const bool timed = jobs.has(JobHeading::runtime) || (jobs.has(JobHeading::start) && jobs.has(JobHeading::finish));
+    if (!timed && !jobs.has(JobHeading::estimate)) return false;
+    const std::string line = joinTexts(titles, "\t");
+    const std::optional<TaskHeading> tasks = findTaskHeading(line);
+    if (tasks && tasks->has(TaskHeading::parents)) return false;
+    if (jobs.has(JobHeading::submit)) return true;
+    if (!tasks) return timed && (jobs.has(JobHeading::start) || jobs.has(JobHeading::cores) || jobs.has(JobHeading::nodes));
+    const auto namesJobs = [](const std::string& title) {
+        return lowerCase(title).starts_with("job") || title.starts_with("作业");
+    };
+    const auto has = [&](JobHeading::Field field) { return jobs.has(field); };
+    const bool wide = jobs.has(JobHeading::cores) && !tasks->has(TaskHeading::cores);
+    return timed && std::ranges::any_of(titles, namesJobs) && !tasks->has(TaskHeading::output) &&
+           (wide || std::ranges::any_of(std::array{JobHeading::start, JobHeading::estimate, JobHeading::deadline,
+                                                   JobHeading::nodes, JobHeading::user, JobHeading::queue},
+                                        has));
+}
+
+}  // namespace loom

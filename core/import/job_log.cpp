@@ -1,0 +1,91 @@
+#include "core/import/job_log.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace loom {
+namespace {
+
+constexpr double kMostLoggedParts = 1e6;
+
+double positiveOrNone(double value) { return value > 0 && std::isfinite(value) ? value : 0; }
+
+}  // namespace
+
+std::string nameOfJob(std::string_view id) {
+    return (!id.empty() && id[0] >= '0' && id[0] <= '9' ? "job" : "") + std::string(id);
+}
+
+// A part has one device, so a job with GPUs has a part for each; any other has a part for each node, where these are alike.
+void JobLog::shape(const LoggedJob& job, DraftTask& task) {
+    const double nodes = std::ceil(positiveOrNone(job.nodes)), gpus = std::ceil(positiveOrNone(job.gpus));
+    const double cores = job.cores > 0 ? std::ceil(job.cores) : std::max(nodes, gpus);
+    task.memory = positiveOrNone(job.memory);
+    if (cores == 0) return;
+    const double parts = gpus > 0 ? gpus : nodes > 1 && std::fmod(cores, nodes) == 0 ? nodes : 1;
+    if (cores > kMostLoggedParts || parts > kMostLoggedParts) {
+        task.cores = std::max(cores, parts);  // the draft refuses it
+        return;
+    }
+    if (gpus > 0) task.accelerator = "gpu";
+    if (std::fmod(cores, parts) != 0) uneven_.add(task.name);
+    task.parts = static_cast<std::uint32_t>(parts);
+    task.cores = std::max(1.0, std::floor(cores / parts));
+    task.memory /= parts;
+}
+
+std::uint32_t JobLog::add(const LoggedJob& job) {
+    const std::string name = names_.take(job.name);
+    const double runtime = std::isnan(job.runtime) ? job.finish - job.start : job.runtime;
+    TaskRecord record{
+        .submit = job.submit, .start = std::isnan(job.start) ? job.finish - runtime : job.start, .finish = job.finish};
+    if (std::isnan(record.finish)) record.finish = record.start + runtime;
+    if (std::isnan(record.submit) && !std::isnan(record.start)) unsubmitted_.add(name);
+    if (job.start < job.submit) early_.add(name);
+    record.submit = std::fmin(record.submit, record.start);
+
+    DraftTask task{name, job.kind, {}, {}, {}};
+    if (!std::isnan(runtime)) task.runtime = runtime;
+    shape(job, task);
+    task.release = record.submit;
+    task.priority = std::isfinite(job.priority) ? job.priority : 0;
+    task.estimate = positiveOrNone(job.estimate);
+    task.deadline = positiveOrNone(job.deadline);
+    task.user = job.user;
+    task.queue = job.queue;
+    const std::uint32_t number = draft_.addTask(task);
+    if (!job.machine.empty()) {
+        draft_.machine(job.machine);
+        record.machine = draft_.machineNumber(job.machine);
+        nameNode(job.machine);
+    }
+    draft_.record(number, record);
+
+    const double cores = job.cores > 0 ? std::ceil(job.cores) : task.cores.value_or(1) * task.parts;
+    coreSeconds_ += cores * positiveOrNone(runtime);
+    widest_ = std::max(widest_, cores);
+    use_.add({record.submit, record.start, runtime, cores, width_ == Width::oneNode ? 1 : positiveOrNone(job.nodes),
+              positiveOrNone(job.gpus)});
+    return number;
+}
+
+Status JobLog::finish(const std::optional<LoggedCluster>& stated) {
+    if (draft_.failed()) return Done{};
+    if (draft_.taskCount() == 0) return failure("there is no job in the file that ran to its end");
+    if (width_ == Width::manyNodes) draft_.spanNodes();
+    draft_.fact("jobs", static_cast<double>(draft_.taskCount()));
+    draft_.fact("coreSeconds", coreSeconds_);
+    draft_.fact("widest", widest_);
+    draft_.setCluster(stated ? *stated : use_.least(nodes_.size()));
+    draft_.tellAssumed(unsubmitted_, "job has no submission time; its start counts",
+                       "jobs have no submission time; their starts count");
+    draft_.tellAssumed(early_, "job started before it was submitted; its start counts",
+                       "jobs started before they were submitted; their starts count");
+    draft_.tellAssumed(uneven_, "job has cores that do not divide among its GPUs; each GPU gets the whole share, at least one",
+                       "jobs have cores that do not divide among their GPUs; each GPU gets the whole share, at least one");
+    draft_.tellAssumed(names_.repeated(), "job id is used again; the job is kept under another name",
+                       "job ids are used again; the jobs are kept under other names");
+    return Done{};
+}
+
+}  // namespace loom

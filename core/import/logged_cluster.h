@@ -1,0 +1,30 @@
+// The size of the cluster on which a log of jobs was written.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "core/base/spec.h"
+
+namespace loom {
+
+// Nodes that are all alike: logs say no more.
+struct LoggedCluster {
+    std::uint32_t nodes = 1;
+    std::uint32_t cores = 1;  // of a node
+    std::uint32_t gpus = 0;   // of a node
+    bool stated = false;      // false: the least on which the recorded jobs fit
+
+    // At least so many cores in all and nodes. Where a platform cannot have that many nodes, each has more cores.
+    static LoggedCluster holding(double allCores, double nodes, bool stated);
+    // star[nodes=N,cores=C]
+    [[nodiscard]] Spec spec() const;
+    // For the import report.
+    [[nodiscard]] std::string sentence() const;
+};
+
+// The platform that a line of an import report names, if the line is such a sentence; else empty.
+std::string_view loggedClusterIn(std::string_view line);
+
+}  // namespace loom

@@ -1,0 +1,18 @@
+// A cluster as Slurm describes it: the output of "scontrol show node" (also -o) and of sinfo.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "core/base/result.h"
+#include "core/platform/platform.h"
+
+namespace loom {
+
+// "Slurm scontrol show node" or "Slurm sinfo"; empty if the content is neither.
+std::string slurmClusterKind(std::string_view content);
+// A star of the nodes with their cores, memory and GPUs. Partitions, features and "down" become labels, the first partition
+// also the group. Warnings say what was assumed.
+Result<Platform> readSlurmCluster(std::string_view content);
+
+}  // namespace loom
