@@ -83,11 +83,11 @@ private:
 
     Result<SharedGraph> grown(const WorkloadSource& source, Joint first, const std::vector<AdditionSpec>& additions,
                               const std::string& place) {
-        if (additions.empty() && first.at == 0) return load(source, file_.seed, place);
+        if (additions.empty() && first.at == 0) return load(source, file_.seed, 0, place);
         GraphJoiner joiner;
         double at = first.at;
         first.countsOn = true;
-        if (const Status joined = join(joiner, load(source, file_.seed, place), std::move(first), place); !joined)
+        if (const Status joined = join(joiner, load(source, file_.seed, at, place), std::move(first), place); !joined)
             return joined.error();
         std::set<std::string> names;
         for (std::size_t i = 0; i < additions.size(); ++i) {
@@ -121,29 +121,36 @@ private:
         }
         joint.prefix = joint.addition + "/";
         joint.countsOn = spec.name.empty();
-        return load(spec.workload, seed, place);
+        return load(spec.workload, seed, joint.at, place);
     }
 
-    Result<SharedGraph> load(const WorkloadSource& source, std::uint64_t seed, const std::string& place) {
+    // `at`: when the tasks join the run, in s.
+    Result<SharedGraph> load(const WorkloadSource& source, std::uint64_t seed, double at, const std::string& place) {
         if (const auto* reference = std::get_if<FileReference>(&source)) return loadFile(*reference);
         if (const auto* tasks = std::get_if<InlineWorkload>(&source))
             return sharedOrPlaced(buildInlineWorkload(*tasks, *scenario_.platform), place);
-        Result<TaskGraph> graph = buildWorkload(std::get<Spec>(source), seed);
+        const Spec& spec = std::get<Spec>(source);
+        Result<TaskGraph> graph = buildWorkload(spec, seed, file_.begins.value_or(WallTime{}).plus(at));
         if (!graph) return failureAt(place + "workload", graph.error().text());
-        return std::make_shared<const TaskGraph>(std::move(*graph));
+        SharedGraph drawn = std::make_shared<const TaskGraph>(std::move(*graph));
+        return drawsBatchJobs(spec) ? fitted(std::move(drawn), true, scenario_.warnings) : drawn;
+    }
+
+    SharedGraph fitted(SharedGraph graph, bool spansNodes, std::vector<std::string>& warnings) {
+        for (const std::uint32_t cores : graph->coreCounts()) mostCores_ = std::max(mostCores_, cores);
+        SharedGraph folded = foldCores(*graph, *scenario_.platform, spansNodes && !scenario_.platform->sharesCores(), warnings);
+        return folded ? std::move(folded) : std::move(graph);
     }
 
     Result<SharedGraph> loadFile(const FileReference& reference) {
         Result<ImportedWorkload> imported =
             importWorkload((std::filesystem::path(file_.baseFolder) / reference.path).string(), reference.assume);
         if (!imported) return imported.error();
-        for (const std::uint32_t cores : imported->graph->coreCounts()) mostCores_ = std::max(mostCores_, cores);
-        const bool inParts = imported->spansNodes && !scenario_.platform->sharesCores();
-        const SharedGraph folded = foldCores(*imported->graph, *scenario_.platform, inParts, imported->warnings);
+        SharedGraph graph = fitted(imported->graph, imported->spansNodes, imported->warnings);
         for (const std::string& warning : imported->warnings)
             scenario_.warnings.push_back(hasOneSource(file_) ? warning : reference.path + ": " + warning);
         if (hasOneSource(file_)) keepRecording(*imported);
-        return folded ? folded : SharedGraph(imported->graph);
+        return graph;
     }
 
     // A recording says nothing of a run that has other tasks, too.
@@ -162,6 +169,15 @@ private:
 };
 
 }  // namespace
+
+bool graphFollowsPlatform(const ScenarioFile& file) {
+    bool follows = false;
+    forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string&) {
+        const auto* spec = std::get_if<Spec>(&source);
+        follows = follows || spec == nullptr || drawsBatchJobs(*spec);
+    });
+    return follows;
+}
 
 Result<std::uint32_t> resolveGraph(Scenario& scenario) {
     scenario.members.clear();

@@ -11,5 +11,7 @@ namespace loom {
 // Sets graph, members, warnings and what importers report, from the scenario's file and platform. Gives the most cores that an
 // imported task asked for before it was fitted to that platform (foldCores).
 Result<std::uint32_t> resolveGraph(Scenario& scenario);
+// Whether another platform may give other tasks: runtimes go by its nodes, and wide jobs are fitted to them.
+bool graphFollowsPlatform(const ScenarioFile& file);
 
 }  // namespace loom

@@ -1,32 +1,14 @@
 // Independent jobs that arrive one after another: the input of a queue.
-#include <cmath>
 #include <string>
 #include <vector>
 
 #include "core/base/rng.h"
 #include "core/base/time.h"
 #include "core/workloads/generator.h"
+#include "core/workloads/unit_distribution.h"
 
 namespace loom {
 namespace {
-
-// Values of mean 1.
-class UnitDistribution {
-public:
-    static std::vector<std::string> words() { return {"exponential", "fixed", "uniform", "lognormal"}; }
-
-    UnitDistribution(const std::string& word, double spread) : word_(word), sigma_(std::sqrt(std::log1p(spread * spread))) {}
-
-    [[nodiscard]] double draw(RandomStream stream) const {
-        if (word_ == "exponential") return portable(stream.exponential(1));
-        if (word_ == "lognormal") return portable(stream.logNormal(-sigma_ * sigma_ / 2, sigma_));
-        return word_ == "uniform" ? stream.uniform(0, 2) : 1;
-    }
-
-private:
-    std::string word_;
-    double sigma_;
-};
 
 // Gap and size of every job have a stream each, so no parameter changes another's draws.
 Result<TaskGraph> buildArrivals(const Params& params, std::uint64_t seed) {
@@ -77,7 +59,8 @@ Generator arrivalsGenerator() {
               timeParam("gap", "", "mean time between two arrivals, s; replaces the load"),
               choiceParam("gaps", UnitDistribution::words(), "distribution of the time between two arrivals"),
               choiceParam("sizes", UnitDistribution::words(), "distribution of the work of a job"),
-              numberParam("spread", "2", 0, 100, "standard deviation over mean of a lognormal distribution"),
+              numberParam("spread", "2", 0, 100,
+                          "standard deviation over mean of a lognormal, Weibull, Pareto or log-uniform distribution"),
               integerParam("cores", "1", 1, 1e6, "cores that a job takes")}},
             buildArrivals};
 }

@@ -7,6 +7,7 @@
 
 #include "core/base/param_defs.h"
 #include "core/base/spec.h"
+#include "core/base/wall_time.h"
 #include "core/graph/graph_builder.h"
 
 namespace loom {
@@ -14,7 +15,9 @@ namespace loom {
 // One row of the registry with the function behind it, which gets checked parameters.
 struct Generator {
     RegistryEntry entry;
-    Result<TaskGraph> (*build)(const Params& params, std::uint64_t seed);
+    Result<TaskGraph> (*build)(const Params& params, std::uint64_t seed) = nullptr;
+    // In its place for the jobs of a batch system: they follow the clock on the wall, and may span nodes.
+    Result<TaskGraph> (*buildJobs)(const Params& params, std::uint64_t seed, WallTime begins) = nullptr;
 };
 
 Generator chainGenerator();
@@ -25,6 +28,7 @@ Generator montageGenerator();
 Generator mapReduceGenerator();
 Generator imageRecognitionGenerator();
 Generator arrivalsGenerator();
+Generator jobsGenerator();
 Generator broadcastGenerator();
 Generator floodGenerator();
 
@@ -45,6 +49,16 @@ ParamDef timeParam(std::string name, std::string defaultValue, std::string help)
 
 // Rounded to 24 bits, which hides the last bit in which log, exp and pow differ between maths libraries.
 inline double portable(double value) { return static_cast<double>(static_cast<float>(value)); }
+
+// The x in [low, high] at which a rising function has the value `wanted`, by bisection; portable.
+template <class Function>
+double whereRisingMeets(Function function, double wanted, double low, double high) {
+    for (int step = 0; step < 50; ++step) {
+        const double middle = (low + high) / 2;
+        (function(middle) < wanted ? low : high) = middle;
+    }
+    return portable(high);
+}
 
 // A task with these columns and no others.
 TaskId addTask(GraphBuilder& builder, std::string name, std::string kind, double work);

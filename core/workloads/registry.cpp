@@ -9,7 +9,8 @@ namespace {
 const std::vector<Generator>& generators() {
     static const std::vector<Generator> all{chainGenerator(),           forkJoinGenerator(), layeredGenerator(),
                                             choleskyGenerator(),        montageGenerator(),  mapReduceGenerator(),
-                                            imageRecognitionGenerator(), arrivalsGenerator(), broadcastGenerator(), floodGenerator()};
+                                            imageRecognitionGenerator(), arrivalsGenerator(), jobsGenerator(),
+                                            broadcastGenerator(),       floodGenerator()};
     return all;
 }
 
@@ -24,13 +25,19 @@ const std::vector<RegistryEntry>& workloadRegistry() {
     return entries;
 }
 
-Result<TaskGraph> buildWorkload(const Spec& spec, std::uint64_t seed) {
+bool drawsBatchJobs(const Spec& spec) {
+    const Result<const RegistryEntry*> entry = findEntry(workloadRegistry(), spec.name, "workload");
+    return entry && generators()[static_cast<std::size_t>(*entry - workloadRegistry().data())].buildJobs != nullptr;
+}
+
+Result<TaskGraph> buildWorkload(const Spec& spec, std::uint64_t seed, WallTime begins) {
     const Result<const RegistryEntry*> entry = findEntry(workloadRegistry(), spec.name, "workload");
     if (!entry) return entry.error();
     const Result<Params> params = checkParams(spec, **entry);
     if (!params) return params.error();
     const auto index = static_cast<std::size_t>(*entry - workloadRegistry().data());
-    Result<TaskGraph> graph = generators()[index].build(*params, seed);
+    const Generator& generator = generators()[index];
+    Result<TaskGraph> graph = generator.build != nullptr ? generator.build(*params, seed) : generator.buildJobs(*params, seed, begins);
     if (!graph) return failure(spec.name + ": " + graph.error().cause);
     return graph;
 }

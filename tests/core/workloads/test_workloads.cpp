@@ -39,7 +39,7 @@ TEST(Workloads, TasksMayRunInParts) {
 }
 
 TEST(Workloads, EveryRowBuildsWithItsDefaultsAndExplainsItself) {
-    ASSERT_EQ(workloadRegistry().size(), 10u);
+    ASSERT_EQ(workloadRegistry().size(), 11u);
     for (const RegistryEntry& entry : workloadRegistry()) {
         const TaskGraph graph = made(entry.name);
         EXPECT_GT(graph.taskCount(), 0u) << entry.name;

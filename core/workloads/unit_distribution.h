@@ -1,0 +1,44 @@
+// Distributions of mean 1, drawn by inversion: one uniform number gives one value, whatever the distribution.
+#pragma once
+
+#include <cmath>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "core/base/rng.h"
+
+namespace loom {
+
+class UnitDistribution {
+public:
+    // exponential, fixed, uniform, lognormal, weibull, pareto, log-uniform.
+    static std::vector<std::string> words();
+
+    // `spread` is standard deviation over mean; it decides the last four. A `shape` above 0 is Weibull's k or Pareto's alpha
+    // (above 1) in its place.
+    UnitDistribution(const std::string& word, double spread, double shape = 0);
+
+    [[nodiscard]] double draw(RandomStream stream) const { return at(stream.uniform()); }
+
+    // Calls visit(value, probability) for a grid over the distribution, which is finest in both tails.
+    template <class Visit>
+    void forEachOnGrid(Visit visit) const {
+        constexpr int kHalf = 4000;
+        constexpr double kStep = 30.0 / kHalf;  // of the logit
+        for (int i = -kHalf; i < kHalf; ++i) {
+            const double u = 1 / (1 + std::exp(-(i + 0.5) * kStep));
+            visit(at(u), u * (1 - u) * kStep);
+        }
+    }
+
+private:
+    enum class Family : std::uint8_t { exponential, fixed, uniform, lognormal, weibull, pareto, logUniform };
+
+    [[nodiscard]] double at(double uniform) const;
+
+    Family family_;
+    double shape_ = 0, scale_ = 1;
+};
+
+}  // namespace loom
