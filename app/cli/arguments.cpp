@@ -18,6 +18,7 @@
 #include "app/cli/output.h"
 #include "core/base/nearest.h"
 #include "core/base/units.h"
+#include "core/base/wall_time.h"
 
 namespace loom::cli {
 
@@ -122,6 +123,18 @@ void addAssume(CLI::App& command, std::vector<std::string>& assume) {
 void addSettings(CLI::App& command, Overrides& overrides) {
     command.add_option("--set", overrides.settings, "PATH=VALUE changes the scenario, e.g. platform.nodes=5; VALUE may be JSON; repeatable")
         ->take_all()->allow_extra_args(false);
+    // Short for two settings. Options are worked off in this order, so they join those of --set.
+    addBegins(command, [&overrides](const std::string& word) { overrides.settings.push_back("begins=" + word); });
+}
+
+void addBegins(CLI::App& command, const std::function<void(const std::string&)>& take) {
+    const auto check = [](std::string& word) {
+        const Result<WallTime> time = parseWallTime(word);
+        if (time) word = formatWallTime(*time);
+        return time ? std::string() : time.error().cause;
+    };
+    command.add_option_function<std::string>("--begins", take, "what the clock shows at time 0: '2026-03-02 22:00', 'Fri 22:00' or 22:00")
+        ->transform(CLI::Validator(check, ""));
 }
 
 void addLanguage(CLI::App& command, std::string& language, const char* help) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -26,7 +27,10 @@ CLI::Validator wholeNumber(std::uint64_t low, std::uint64_t high);
 
 // Options that several commands have.
 void addAssume(CLI::App& command, std::vector<std::string>& assume);
+// --set, --begins and --anonymise.
 void addSettings(CLI::App& command, Overrides& overrides);
+// `take` gets a text that parseWallTime reads.
+void addBegins(CLI::App& command, const std::function<void(const std::string&)>& take);
 void addLanguage(CLI::App& command, std::string& language, const char* help = "of the HTML pages");
 // In every command of `app` that takes lists, "--scheduler a --scheduler b" becomes "--schedulers a,b"; platforms and networks too.
 void joinRepeatedLists(CLI::App& app);

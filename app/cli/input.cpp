@@ -136,16 +136,6 @@ Status placeScripts(std::vector<Spec>& schedulers, ScenarioFile& file) {
     return Done{};
 }
 
-// A file, or else a generator's text.
-Result<ScenarioFile> scenarioOfWord(const std::string& word) {
-    const Result<Spec> spec = parseSpec(word);
-    if (isFile(word) || !spec || !findEntry(workloadRegistry(), spec->name, "workload")) return loadScenarioFile(word);
-    ScenarioFile file;
-    file.name = spec->text();
-    file.workload = *spec;
-    return file;
-}
-
 // Each under the name of the file that it is about.
 void tellWarnings(const Scenario& scenario, const std::string& input, const Overrides& overrides) {
     const std::string& platform = overrides.platform;
@@ -160,6 +150,15 @@ void tellWarnings(const Scenario& scenario, const std::string& input, const Over
 }
 
 }  // namespace
+
+Result<ScenarioFile> scenarioOfWord(const std::string& word) {
+    const Result<Spec> spec = parseSpec(word);
+    if (isFile(word) || !spec || !findEntry(workloadRegistry(), spec->name, "workload")) return loadScenarioFile(word);
+    ScenarioFile file;
+    file.name = spec->text();
+    file.workload = *spec;
+    return file;
+}
 
 Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides) {
     std::vector<Spec> none;
@@ -227,7 +226,7 @@ std::string platformFormat(const std::string& word) {
     if (!std::filesystem::exists(word, failed) && !isKeptInRun(word)) {
         const Result<PlatformSource> source = sourceOfWord(word);
         const auto* spec = source ? std::get_if<Spec>(&*source) : nullptr;
-        if (spec == nullptr) return "";
+        if (spec == nullptr || findEntry(workloadRegistry(), spec->name, "workload")) return "";
         return namesStock(*spec) ? "stock platform" : "registry text";
     }
     ImportLimits limits;

@@ -29,6 +29,9 @@ struct Overrides {
 // A link that leads nowhere counts: it is a file that cannot be opened.
 bool isFile(const std::string& word);
 
+// A file, or else a generator's text.
+Result<ScenarioFile> scenarioOfWord(const std::string& word);
+
 // Loads a scenario or workload file, applies the overrides and resolves it; warnings go to standard error. A scheduler's script on
 // the command line is looked for from the current folder first, then from the scenario's.
 Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides);

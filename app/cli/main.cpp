@@ -6,6 +6,7 @@
 #include <CLI/CLI.hpp>
 
 #include "app/cli/arguments.h"
+#include "app/cli/cmd_generate.h"
 #include "app/cli/cmd_lesson.h"
 #include "app/cli/cmd_measures.h"
 #include "app/cli/commands.h"
@@ -244,16 +245,17 @@ void addFileCommands(CLI::App& app, int& status) {
     addExample(*validateCommand, "*.json");
     validateCommand->callback([&status] { status = validate(validatePaths, overrides, validateJson); });
 
-    static std::string workload, output;
+    static std::string workload, output, begins;
     static std::uint64_t seed = 1;
     static bool generateJson = false;
-    CLI::App* generateCommand = app.add_subcommand("generate", "Write a generated workload as a scenario file, or as .txt, .dot or .graphml");
+    CLI::App* generateCommand = app.add_subcommand("generate", "Write a generated workload as a scenario file, or as .swf, .txt, .dot or .graphml");
     generateCommand->add_option("WORKLOAD", workload, "e.g. cholesky[tiles=7]; see 'clusterloom workloads'")->required();
     generateCommand->add_option("OUT", output, "file to write; - is standard output")->required()->transform(outputFile());
     generateCommand->add_option("--seed", seed, "seed of random generators")->transform(wholeNumber(0, UINT64_MAX));
+    addBegins(*generateCommand, [](const std::string& word) { begins = word; });
     generateCommand->add_flag("--json", generateJson, "one JSON object");
     addExample(*generateCommand, "'cholesky[tiles=7]' cholesky.json");
-    generateCommand->callback([&status] { status = generate(workload, output, seed, generateJson); });
+    generateCommand->callback([&status] { status = generate(workload, output, seed, begins, generateJson); });
 }
 
 void addConvertCommand(CLI::App& app, int& status) {

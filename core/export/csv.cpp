@@ -1,18 +1,22 @@
 #include "core/export/csv.h"
 
 #include <filesystem>
+#include <optional>
+#include <string_view>
 #include <system_error>
 #include <vector>
 
 #include "core/base/file.h"
 #include "core/base/units.h"
 #include "core/text/text_escape.h"
+#include "core/trace/committed_spans.h"
+#include "core/trace/job_times.h"
 
 namespace loom {
 
 namespace {
 
-class CsvSink final : public RowSink {
+class CsvSink : public RowSink {
 public:
     explicit CsvSink(std::string& out) : out_(out) {}
     void integer(std::int64_t value) override { cell(std::to_string(value)); }
@@ -35,11 +39,49 @@ private:
     bool first_ = true;
 };
 
+// Puts what a batch system knows behind the columns of each task.
+class JobColumnsSink final : public CsvSink {
+public:
+    JobColumnsSink(std::string& out, const Run& run) : CsvSink(out), graph_(*run.scenario->graph), spans_(committedSpans(run)) {}
+
+    Status endRow() override {
+        if (rows_++ == 0) {
+            for (const char* heading : {"submit [s]", "wait [s]", "width", "estimate [s]", "deadline [s]", "user", "queue"}) text(heading);
+            return CsvSink::endRow();
+        }
+        const TaskId task(rows_ - 2);
+        const Time start = spans_[task.index()].start;
+        real(graph_.release(task));
+        realIf(!start.isNever(), start.isNever() ? 0 : (start - Time::fromSeconds(graph_.release(task))).seconds());
+        integer(std::int64_t{graph_.cores(task)} * graph_.terms(task).parts);
+        for (const double seconds : {graph_.estimate(task), graph_.deadline(task)}) realIf(seconds > 0, seconds);
+        text(graph_.userName(graph_.user(task)));
+        text(graph_.queueName(graph_.queue(task)));
+        return CsvSink::endRow();
+    }
+
+private:
+    void realIf(bool known, double value) { known ? real(value) : null(); }
+
+    const TaskGraph& graph_;
+    std::vector<CommittedSpan> spans_;
+    std::size_t rows_ = 0;
+};
+
+bool isGraphOfJobs(const TaskGraph& graph) {
+    for (std::size_t t = 0; t < graph.taskCount(); ++t)
+        if (graph.estimate(TaskId(t)) > 0) return true;
+    return graph.userCount() + graph.queueCount() > 0 || graph.hasDeadlines() || statesReleases(graph);
+}
+
 }  // namespace
 
 Result<std::string> csvTable(const Run& run, const RunTableDef& table) {
     std::string out;
-    CsvSink sink(out);
+    CsvSink plain(out);
+    std::optional<JobColumnsSink> ofJobs;
+    if (std::string_view(table.name) == "tasks" && isGraphOfJobs(*run.scenario->graph)) ofJobs.emplace(out, run);
+    CsvSink& sink = ofJobs ? *ofJobs : plain;
     for (const RunColumn& column : table.columns) {
         const std::string unit = column.unit;
         sink.text(unit.empty() ? column.name : std::string(column.name) + " [" + unit + "]");

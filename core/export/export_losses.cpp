@@ -75,6 +75,14 @@ constexpr Row kRows[] = {
      [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return !g.terms(t).isPlain(); }); }},
     {WorkloadFeature::additions, "additions", "task is added during the run", "tasks are added during the run",
      [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return g.additionOf(t) != nullptr; }); }},
+    {WorkloadFeature::estimates, "estimates", "job has an estimate of its time", "jobs have estimates of their time",
+     [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return g.estimate(t) > 0; }); }},
+    {WorkloadFeature::deadlines, "deadlines", "job has a deadline", "jobs have deadlines",
+     [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return g.deadline(t) > 0; }); }},
+    {WorkloadFeature::users, "users", "job belongs to a user", "jobs belong to users",
+     [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return g.user(t) > 0; }); }},
+    {WorkloadFeature::queues, "queues", "job belongs to a queue", "jobs belong to queues",
+     [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return g.queue(t) > 0; }); }},
 };
 
 struct PlatformRow {
@@ -113,17 +121,17 @@ constexpr PlatformRow kPlatformRows[] = {
      }},
 };
 
-std::string sentence(std::size_t count, const char* one, const char* many, const std::string& format) {
+}  // namespace
+
+std::string lossSentence(std::size_t count, const char* one, const char* many, const std::string& format) {
     return std::to_string(count) + " " + (count == 1 ? one : many) + ": " + format + " does not carry that";
 }
-
-}  // namespace
 
 std::vector<std::string> workloadLosses(const TaskGraph& graph, const std::string& format, WorkloadFeatures carried) {
     std::vector<std::string> out;
     for (const Row& row : kRows) {
         if ((carried & static_cast<WorkloadFeatures>(row.feature)) != 0) continue;
-        if (const std::size_t count = row.count(graph); count > 0) out.push_back(sentence(count, row.one, row.many, format));
+        if (const std::size_t count = row.count(graph); count > 0) out.push_back(lossSentence(count, row.one, row.many, format));
     }
     return out;
 }
@@ -131,7 +139,7 @@ std::vector<std::string> workloadLosses(const TaskGraph& graph, const std::strin
 std::vector<std::string> platformLosses(const Platform& platform, const std::string& format) {
     std::vector<std::string> out;
     for (const PlatformRow& row : kPlatformRows)
-        if (const std::size_t count = row.count(platform); count > 0) out.push_back(sentence(count, row.one, row.many, format));
+        if (const std::size_t count = row.count(platform); count > 0) out.push_back(lossSentence(count, row.one, row.many, format));
     return out;
 }
 

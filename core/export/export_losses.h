@@ -28,6 +28,10 @@ enum class WorkloadFeature : std::uint32_t {
     priorities = 1u << 13,  // the user's
     terms = 1u << 14,       // parts, and where and with whom a task runs
     additions = 1u << 15,   // tasks that join while the run goes on
+    estimates = 1u << 16,
+    deadlines = 1u << 17,
+    users = 1u << 18,
+    queues = 1u << 19,
 };
 using WorkloadFeatures = std::uint32_t;
 constexpr WorkloadFeatures operator|(WorkloadFeature a, WorkloadFeature b) {
@@ -35,7 +39,9 @@ constexpr WorkloadFeatures operator|(WorkloadFeature a, WorkloadFeature b) {
 }
 constexpr WorkloadFeatures operator|(WorkloadFeatures a, WorkloadFeature b) { return a | static_cast<WorkloadFeatures>(b); }
 
-// A sentence for each feature the graph has and the format does not carry: "3 tasks take several cores: DOT does not carry that".
+// "3 tasks take several cores: DOT does not carry that", of `one` or `many`.
+std::string lossSentence(std::size_t count, const char* one, const char* many, const std::string& format);
+// A sentence for each feature the graph has and the format does not carry.
 std::vector<std::string> workloadLosses(const TaskGraph& graph, const std::string& format, WorkloadFeatures carried);
 // The same for what SimGrid's platform files have no place for.
 std::vector<std::string> platformLosses(const Platform& platform, const std::string& format);

@@ -10,6 +10,7 @@
 #include "core/export/csv.h"
 #include "core/export/export_losses.h"
 #include "core/export/player/player.h"
+#include "core/export/write_swf.h"
 #include "core/export/writers.h"
 #include "core/runfile/run_file.h"
 #include "core/trace/metrics.h"
@@ -23,11 +24,18 @@ constexpr WorkloadFeatures kWfFormat = names | kinds | cores | memory | sharedFi
 constexpr WorkloadFeatures kDot = names | byteFractions;
 constexpr WorkloadFeatures kGraphMl = names | kinds | cores | memory | accelerators | byteFractions;
 constexpr WorkloadFeatures kTaskList = static_cast<WorkloadFeatures>(byteFractions);
+// Parts are written as cores; lossesOfSwf tells of the other terms.
+constexpr WorkloadFeatures kSwf = cores | memory | releases | terms | estimates | users | queues;
 
 std::vector<std::string> wfformatLosses(const ExportSource& s) { return workloadLosses(*s.graph, "WfFormat", kWfFormat); }
 std::vector<std::string> dotLosses(const ExportSource& s) { return workloadLosses(*s.graph, "DOT", kDot); }
 std::vector<std::string> graphmlLosses(const ExportSource& s) { return workloadLosses(*s.graph, "GraphML", kGraphMl); }
 std::vector<std::string> taskListLosses(const ExportSource& s) { return workloadLosses(*s.graph, "the task list", kTaskList); }
+std::vector<std::string> swfLosses(const ExportSource& s) {
+    std::vector<std::string> losses = lossesOfSwf(*s.graph);
+    for (std::string& loss : workloadLosses(*s.graph, "SWF", kSwf)) losses.push_back(std::move(loss));
+    return losses;
+}
 std::vector<std::string> platformXmlLosses(const ExportSource& s) { return platformLosses(*s.platform, "SimGrid XML"); }
 
 Result<Exported> wfformat(const ExportSource& source) {
@@ -38,6 +46,7 @@ Result<Exported> graphml(const ExportSource& source) {
     return Exported{writeGraphMl(*source.graph, source.name), graphmlLosses(source)};
 }
 Result<Exported> taskList(const ExportSource& source) { return Exported{writeTaskList(*source.graph), taskListLosses(source)}; }
+Result<Exported> swf(const ExportSource& source) { return Exported{writeSwf(source), swfLosses(source)}; }
 Result<Exported> platformXml(const ExportSource& source) {
     Result<std::string> text = writePlatformXml(*source.platform);
     if (!text) return text.error();
@@ -101,6 +110,7 @@ bool ExportSource::has(ExportSubject subject) const {
 
 std::span<const Exporter> exporters() {
     using enum ExportSubject;
+    static const std::string swfLoses = "names, data, all dependencies of a task but one, places, priorities, deadlines";
     static const std::vector<Exporter> all{
         {"loom", "saved run of Clusterloom, to be opened again", {"loom"}, run, "", nullptr, nullptr, savedRun},
         {"html", "self-contained HTML report", {"html", "htm"}, run, "single events, long tables beyond their first rows", html},
@@ -123,10 +133,12 @@ std::span<const Exporter> exporters() {
         {"paje", "Paje trace, for ViTE and pj_dump", {"trace", "paje"}, run, "decisions, links, lanes beyond 256", paje},
         {"csv", "CSV, one table a file (" + runTableNames() + ")", {"csv"}, run, "the other tables, the scenario", csv},
         {"tables", "CSV, all tables in a folder", {}, run, "the scenario", nullptr, nullptr, tables, true},
+        {"swf-log", "SWF log of the run, with waits", {"swf"}, run, swfLoses, swf, swfLosses},
         {"wfformat", "WfFormat 1.5 (WfCommons JSON)", {"json"}, workload, notCarried(kWfFormat), wfformat, wfformatLosses},
         {"dot", "DOT with SimGrid's size attributes", {"dot", "gv"}, workload, notCarried(kDot), dot, dotLosses},
         {"graphml", "GraphML", {"graphml"}, workload, notCarried(kGraphMl), graphml, graphmlLosses},
         {"tasklist", "plain task list", {"txt"}, workload, notCarried(kTaskList), taskList, taskListLosses},
+        {"swf", "Standard Workload Format (SWF)", {"swf"}, workload, swfLoses, swf, swfLosses},
         {"simgrid", "SimGrid platform XML", {"xml"}, platform, notCarriedOfPlatforms(), platformXml, platformXmlLosses},
     };
     return all;
@@ -145,6 +157,8 @@ ExportSource exportSource(const Scenario& scenario) {
     source.graph = scenario.graph;
     source.platform = scenario.platform;
     source.recordedMakespan = scenario.recordedMakespan.value_or(0);
+    source.recorded = scenario.recorded;
+    source.begins = scenario.begins();
     return source;
 }
 

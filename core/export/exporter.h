@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -26,6 +27,8 @@ struct ExportSource {
     std::shared_ptr<const Platform> platform;
     RunPtr run;
     double recordedMakespan = 0;  // s, of the run or of an imported trace; 0: none
+    std::shared_ptr<const RecordedRun> recorded;  // of an imported log; may be null
+    std::optional<WallTime> begins;
     std::string table;            // of a run, for `csv`
     ReportOptions report;
     // For `player`; it simulates, which core cannot. Null: the page has no decisions.

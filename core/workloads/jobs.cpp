@@ -108,6 +108,7 @@ Result<TaskGraph> buildDrawnJobs(const Params& params, std::uint64_t seed, WallT
     const double expected = params.has("tasks") || !spanEnds ? std::min(count, span / pace->gap) : span / pace->gap;
     if (const Status fits = withinLimits(std::floor(expected), 0); !fits) return fits.error();
     const double speed = params.number("speed"), deadline = params.number("deadline"), slack = params.number("deadline-factor");
+    const auto inLog = [whole = params.boolean("whole-seconds")](double seconds) { return whole ? std::ceil(seconds) : seconds; };
 
     GraphBuilder builder;
     builder.reserve(expected >= 1 ? static_cast<std::size_t>(expected) : 1, 0);
@@ -116,12 +117,12 @@ Result<TaskGraph> buildDrawnJobs(const Params& params, std::uint64_t seed, WallT
         const Time release = arrivals->next(seed, i);
         if (release.seconds() > span) break;
         if (release.isNever()) return failure("job " + std::to_string(i + 1) + " would arrive after more than 292 years");
-        const double time = times->draw(streamOfJob(seed, i, DrawnProperty::time), pace->scale);
+        const double time = inLog(times->draw(streamOfJob(seed, i, DrawnProperty::time), pace->scale));
         task.name = "job" + std::to_string(i + 1);
-        task.release = release.seconds();
+        task.release = inLog(release.seconds());
         task.work = time * speed;
         task.cores = widths->draw(streamOfJob(seed, i, DrawnProperty::width));
-        task.job.estimate = estimates.draw(streamOfJob(seed, i, DrawnProperty::estimate), time);
+        task.job.estimate = inLog(estimates.draw(streamOfJob(seed, i, DrawnProperty::estimate), time));
         task.job.deadline = deadline + slack * time;
         task.job.user = users.draw(streamOfJob(seed, arrivals->firstOfBurst(), DrawnProperty::user));
         task.job.queue = queues->draw(streamOfJob(seed, i, DrawnProperty::queue), std::max(time, task.job.estimate));
@@ -167,7 +168,9 @@ std::vector<ParamDef> paramsOfDrawnJobs() {
                         "time that users ask for; too-long is 1 to factor times the run time, scaled always factor times"),
             numberParam("factor", "5", 1, 1000, "by how much estimates are too long"),
             timeParam("deadline", "0", "time after its submission by which a job should have finished, s; 0 is none"),
-            numberParam("deadline-factor", "0", 0, 1e6, "run times of the job that are added to its deadline")};
+            numberParam("deadline-factor", "0", 0, 1e6, "run times of the job that are added to its deadline"),
+            booleanParam("whole-seconds", false,
+                         "round submissions, run times and estimates up to whole seconds, as logs have them")};
 }
 
 }  // namespace

@@ -183,7 +183,7 @@ private slots:
             const QString path = file(QString::fromStdString(each.name) + QStringLiteral(".out"));
             QVERIFY2(write(path), qPrintable(title));
             QVERIFY2(said().startsWith(QStringLiteral("Saved")), qPrintable(said()));
-            if (each.subject != ExportSubject::run) source.recordedMakespan = 0;
+            if (each.subject != ExportSubject::run) source.recordedMakespan = 0, source.run = nullptr;
             if (each.write != nullptr) QCOMPARE(bytesOf(path).toStdString(), each.write(source)->text);
             if (each.name == "loom") QVERIFY(loadRun(path.toStdString()).ok());
             if (each.folder) QVERIFY(bytesOf(path + QStringLiteral("/tasks.csv")).startsWith("id,name,"));

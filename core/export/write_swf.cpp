@@ -1,0 +1,165 @@
+#include "core/export/write_swf.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+#include <string_view>
+
+#include "core/base/join.h"
+#include "core/base/units.h"
+#include "core/export/export_losses.h"
+#include "core/platform/computing_nodes.h"
+#include "core/trace/committed_spans.h"
+
+namespace loom {
+namespace {
+
+constexpr const char* kSwfUnknown = "-1";
+
+// Whole nanoseconds without an exponent, which not every reader takes.
+std::string swfSeconds(Time time) {
+    if (time.isNever()) return kSwfUnknown;
+    constexpr std::int64_t kSecond = 1'000'000'000;
+    std::string fraction = std::to_string(kSecond + time.nanoseconds() % kSecond).substr(1);
+    fraction.erase(fraction.find_last_not_of('0') + 1);
+    return std::to_string(time.nanoseconds() / kSecond) + (fraction.empty() ? "" : "." + fraction);
+}
+
+// A comment is one line.
+std::string swfComment(std::string_view key, std::string text) {
+    std::ranges::replace_if(
+        text, [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
+    return "; " + std::string(key) + ": " + text + "\n";
+}
+
+// What the job waited and how long it ran; never(): not known.
+struct SwfOutcome {
+    Time wait = Time::never(), run = Time::never();
+    const char* status = kSwfUnknown;  // 1 completed, 0 failed, 5 cancelled
+};
+
+class SwfWriter {
+public:
+    explicit SwfWriter(const ExportSource& source)
+        : source_(source), graph_(*source.graph), order_(graph_.taskCount()), numbers_(order_.size()) {
+        if (source.run != nullptr) spans_ = committedSpans(*source.run);
+        // A job names an earlier one, so none is submitted before those that it waits for.
+        submits_.resize(order_.size());
+        std::size_t next = 0;
+        for (const TaskId task : graph_.topologicalOrder()) {
+            Time& submit = submits_[task.index()] = Time::fromSeconds(graph_.release(task));
+            for (const TaskId before : graph_.predecessors(task)) submit = std::max(submit, submits_[before.index()]);
+            order_[next++] = task;
+        }
+        std::ranges::stable_sort(order_, {}, [this](TaskId task) { return submits_[task.index()]; });
+        for (std::size_t i = 0; i < order_.size(); ++i) numbers_[order_[i].index()] = i + 1;
+    }
+
+    [[nodiscard]] std::string text() const {
+        std::string out = header();
+        for (const TaskId task : order_) out += line(task);
+        return out;
+    }
+
+private:
+    [[nodiscard]] std::string header() const {
+        const std::string jobs = std::to_string(order_.size());
+        std::string out = swfComment("Version", "2.2");
+        if (!source_.name.empty()) out += swfComment("Note", source_.name);
+        if (source_.run != nullptr && source_.run->world == WorldKind::simulated)
+            out += swfComment("Note", "simulated by Clusterloom");
+        out += swfComment("MaxJobs", jobs) + swfComment("MaxRecords", jobs) + swfComment("Preemption", "No");
+        if (source_.begins && source_.begins->dated)
+            out += swfComment("UnixStartTime", std::to_string(std::llround(source_.begins->seconds))) +
+                   swfComment("TimeZoneString", "UTC");
+        if (source_.run != nullptr) {
+            out += swfComment("MaxNodes", std::to_string(computingNodeCount(*source_.platform)));
+            out += swfComment("MaxProcs", std::to_string(source_.platform->totalCores()));
+        } else if (source_.recorded != nullptr && source_.recorded->machines.size() == 1) {
+            if (const std::optional<double> cores = source_.recorded->machines[0].cores)
+                out += swfComment("MaxProcs", formatNumber(*cores));
+        }
+        if (graph_.queueCount() > 0) out += swfComment("MaxQueues", std::to_string(graph_.queueCount()));
+        for (std::uint32_t queue = 1; queue <= graph_.queueCount(); ++queue)
+            out += swfComment("Queue", std::to_string(queue) + " " + std::string(graph_.queueName(queue)));
+        return out;
+    }
+
+    [[nodiscard]] SwfOutcome outcomeOfJob(TaskId task) const {
+        const std::size_t t = task.index();
+        if (source_.run != nullptr) {
+            const CommittedSpan& span = spans_[t];
+            if (span.finish.isNever()) return {.status = "5"};
+            return {std::max(span.start, submits_[t]) - submits_[t], span.finish - span.start, span.cutShort ? "0" : "1"};
+        }
+        const std::span<const double> byNode = graph_.runtimes(task);
+        const double seconds = byNode.empty()
+                                   ? graph_.work(task) / 1e9
+                                   : std::accumulate(byNode.begin(), byNode.end(), 0.0) / static_cast<double>(byNode.size());
+        SwfOutcome outcome{.run = Time::fromSeconds(seconds * graph_.scaling(task))};
+        if (const RecordedRun* log = source_.recorded.get(); log != nullptr && log->timed(t) && t < log->submit.size())
+            outcome.wait = Time::fromSeconds(log->start[t] - log->submit[t]);
+        return outcome;
+    }
+
+    [[nodiscard]] std::string line(TaskId task) const {
+        const auto counted = [](std::uint64_t number) { return number > 0 ? std::to_string(number) : kSwfUnknown; };
+        const SwfOutcome outcome = outcomeOfJob(task);
+        const std::string cores = counted(std::uint64_t{graph_.cores(task)} * graph_.terms(task).parts);
+        const double kilobytes = std::ceil(std::min(graph_.memory(task) / graph_.cores(task) / 1024, 1e18));  // of one processor
+        std::size_t before = 0;
+        for (const TaskId other : graph_.predecessors(task)) before = std::max(before, numbers_[other.index()]);
+        const std::vector<std::string> fields{
+            counted(numbers_[task.index()]),
+            swfSeconds(submits_[task.index()]),
+            swfSeconds(outcome.wait),
+            swfSeconds(outcome.run),
+            outcome.run.isNever() ? kSwfUnknown : cores,
+            kSwfUnknown,  // processor time used
+            kSwfUnknown,  // memory used
+            cores,
+            swfSeconds(graph_.estimate(task) > 0 ? Time::fromSeconds(graph_.estimate(task)) : Time::never()),
+            counted(static_cast<std::uint64_t>(kilobytes)),
+            outcome.status,
+            counted(graph_.user(task)),
+            kSwfUnknown,  // group
+            kSwfUnknown,  // program
+            counted(graph_.queue(task)),
+            kSwfUnknown,  // partition
+            counted(before),
+            kSwfUnknown};  // think time
+        return joinTexts(fields, " ") + "\n";
+    }
+
+    const ExportSource& source_;
+    const TaskGraph& graph_;
+    std::vector<TaskId> order_;
+    std::vector<std::size_t> numbers_;  // by task
+    std::vector<Time> submits_;
+    std::vector<CommittedSpan> spans_;
+};
+
+}  // namespace
+
+std::string writeSwf(const ExportSource& source) { return SwfWriter(source).text(); }
+
+std::vector<std::string> lossesOfSwf(const TaskGraph& graph) {
+    std::size_t joins = 0, placed = 0, carrying = 0;
+    for (std::size_t t = 0; t < graph.taskCount(); ++t) {
+        joins += graph.predecessors(TaskId(t)).size() > 1 ? 1 : 0;
+        TaskTerms terms = graph.terms(TaskId(t));
+        terms.parts = 1;
+        placed += terms.isPlain() ? 0 : 1;
+    }
+    for (std::size_t e = 0; e < graph.edgeCount(); ++e) carrying += graph.edgeBytes(EdgeId(e)) > 0 ? 1 : 0;
+    std::vector<std::string> losses;
+    const auto tell = [&](std::size_t count, const char* one, const char* many) {
+        if (count > 0) losses.push_back(lossSentence(count, one, many, "SWF"));
+    };
+    tell(joins, "task waits for several others; one of them is written", "tasks wait for several others; one of them is written");
+    tell(carrying, "dependency carries data", "dependencies carry data");
+    tell(placed, "task says where or with whom it runs", "tasks say where or with whom they run");
+    return losses;
+}
+
+}  // namespace loom
