@@ -4,11 +4,14 @@
 #include <cmath>
 #include <limits>
 
+#include "core/base/draw_count.h"
 #include "core/base/hash.h"
 
 namespace loom {
 
 namespace {
+
+thread_local std::uint64_t wordsDrawn = 0;
 
 template <std::size_t N>
 double polynomial(const double (&c)[N], double x) {
@@ -23,7 +26,12 @@ RandomStream::RandomStream(std::uint64_t seed, Purpose purpose, std::uint64_t en
     : key_(mix64(mix64(seed + 0x9E3779B97F4A7C15ull) ^ (static_cast<std::uint64_t>(purpose) << 56) ^
                  mix64(entity + 0xD1B54A32D192ED03ull))) {}
 
-std::uint64_t RandomStream::next() { return mix64(key_ + 0x9E3779B97F4A7C15ull * ++draw_); }
+std::uint64_t drawsOfThisThread() { return wordsDrawn; }
+
+std::uint64_t RandomStream::next() {
+    ++wordsDrawn;
+    return mix64(key_ + 0x9E3779B97F4A7C15ull * ++draw_);
+}
 
 double RandomStream::uniform() {
     // Above 2^52 the half is rounded away, and the last value would become 1.

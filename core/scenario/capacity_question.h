@@ -1,4 +1,4 @@
-// The key "plan" of a scenario: what the Plan room was asked, and the answer that was kept.
+// The key "plan" of a scenario: what the planner was asked, and the answer that was kept.
 #pragma once
 
 #include "core/scenario/scenario.h"

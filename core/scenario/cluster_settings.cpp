@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <sstream>
 
 #include "core/base/nearest.h"
 #include "core/platform/computing_nodes.h"
@@ -74,6 +75,23 @@ void scaleLinks(PlatformSource& source, double from, double to) {
         cable.bandwidth = scaled(cable.bandwidth);
         cable.backBandwidth = scaled(cable.backBandwidth);
     }
+}
+
+void scaleSpeeds(PlatformSource& source, double factor) {
+    if (const std::optional<SizedBuilder> builder = sizedBuilder(source)) {
+        Spec& spec = std::get<Spec>(source);
+        spec.set("speed", exactNumber(builder->params.number("speed") * factor));
+        const std::string* listed = spec.find("speeds");
+        if (listed == nullptr) return;
+        std::istringstream each(*listed);
+        std::string scaled;
+        for (std::string word; std::getline(each, word, ';');)
+            if (const Result<double> speed = parseQuantity(word, Dimension::speed))
+                scaled += (scaled.empty() ? "" : ";") + exactNumber(*speed * factor);
+        spec.set("speeds", scaled);
+        return;
+    }
+    for (InlineNode& node : std::get<InlinePlatform>(source).nodes) node.speed *= factor;
 }
 
 // One value a node or a pair of `before` nodes, for the nodes that copy `origins`.
@@ -257,10 +275,10 @@ bool isClusterSetting(const Setting& setting) { return setting.path.starts_with(
 
 Status applyClusterSettings(ScenarioFile& file, std::span<const Setting> settings) {
     const std::vector<std::string> paths{kClusterNodes, kClusterBandwidth, kClusterMttf,
-                                         kClusterMttr,  kClusterCores,     kClusterMemory};
+                                         kClusterMttr,  kClusterCores,     kClusterMemory, kClusterSpeed};
     constexpr Dimension kDimensions[]{Dimension::number, Dimension::bandwidth, Dimension::time,
-                                      Dimension::time,   Dimension::number,    Dimension::memory};
-    std::optional<double> values[6];
+                                      Dimension::time,   Dimension::number,    Dimension::memory, Dimension::speed};
+    std::optional<double> values[7];
     for (const Setting& setting : settings) {
         if (!isClusterSetting(setting)) continue;
         const auto known = std::ranges::find(paths, setting.path);
@@ -269,16 +287,18 @@ Status applyClusterSettings(ScenarioFile& file, std::span<const Setting> setting
         if (!value) return value.error();
         values[known - paths.begin()] = *value;
     }
-    const auto& [nodes, bandwidth, mttf, mttr, cores, memory] = values;
+    const auto& [nodes, bandwidth, mttf, mttr, cores, memory, speed] = values;
     if (mttf || mttr) setFailureRate(file.failures.random, mttf, mttr);
-    if (!nodes && !bandwidth && !cores && !memory) return Done{};
+    if (!nodes && !bandwidth && !cores && !memory && !speed) return Done{};
     if (cores && (*cores < 1 || *cores > kMostClusterCores || *cores != std::floor(*cores)))
         return failure("the number of cores must be a whole number from 1 to " + formatNumber(kMostClusterCores));
     if (bandwidth == 0.0) return failure("the bandwidth must be positive");
+    if (speed == 0.0) return failure("the speed must be positive");
     const Result<Platform> before = resolvePlatform(file.platform, file.baseFolder, file.seed);
     if (!before) return before.error();
     const ClusterMeasures measures = measuresOf(file, *before);
     setNodeSize(file.platform, cores, memory);
+    if (speed) scaleSpeeds(file.platform, *speed / measures.speed);
     if (bandwidth) scaleLinks(file.platform, measures.bandwidth, *bandwidth);
     if (nodes)
         if (Status resized = resizePlatform(file.platform, *nodes, measures.nodeStep, before->nodeCount()); !resized)

@@ -13,6 +13,7 @@
 #include "core/graph/graph_joiner.h"
 #include "core/import/importer.h"
 #include "core/scenario/fold_cores.h"
+#include "core/scenario/import_cache.h"
 #include "core/scenario/resolve_inline.h"
 #include "core/scenario/workload_sources.h"
 #include "core/workloads/registry.h"
@@ -44,7 +45,7 @@ Result<SharedGraph> sharedOrPlaced(Result<TaskGraph> graph, const std::string& p
 // `place` is what stands before the key "workload": "", "workloads[0].", "additions[1].".
 class GraphResolver {
 public:
-    explicit GraphResolver(Scenario& scenario) : scenario_(scenario), file_(scenario.file) {}
+    GraphResolver(Scenario& scenario, ImportCache* imports) : scenario_(scenario), file_(scenario.file), imports_(imports) {}
 
     Result<SharedGraph> all() {
         if (file_.workloads.empty()) return grown(file_.workload, {}, file_.additions, "");
@@ -134,8 +135,9 @@ private:
     }
 
     Result<SharedGraph> loadFile(const FileReference& reference) {
+        const std::string path = (std::filesystem::path(file_.baseFolder) / reference.path).string();
         Result<ImportedWorkload> imported =
-            importWorkload((std::filesystem::path(file_.baseFolder) / reference.path).string(), reference.assume);
+            imports_ != nullptr ? imports_->read(path, reference.assume) : importWorkload(path, reference.assume);
         if (!imported) return imported.error();
         for (const std::uint32_t cores : imported->graph->coreCounts()) mostCores_ = std::max(mostCores_, cores);
         const bool inParts = imported->spansNodes && !scenario_.platform->sharesCores();
@@ -158,15 +160,16 @@ private:
 
     Scenario& scenario_;
     const ScenarioFile& file_;
+    ImportCache* imports_;
     std::uint32_t mostCores_ = 0;
 };
 
 }  // namespace
 
-Result<std::uint32_t> resolveGraph(Scenario& scenario) {
+Result<std::uint32_t> resolveGraph(Scenario& scenario, ImportCache* imports) {
     scenario.members.clear();
     scenario.warnings.clear();
-    GraphResolver resolver(scenario);
+    GraphResolver resolver(scenario, imports);
     Result<SharedGraph> graph = resolver.all();
     if (!graph) return graph.error();
     scenario.graph = std::move(*graph);

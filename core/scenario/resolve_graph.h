@@ -8,8 +8,10 @@
 
 namespace loom {
 
+class ImportCache;
+
 // Sets graph, members, warnings and what importers report, from the scenario's file and platform. Gives the most cores that an
-// imported task asked for before it was fitted to that platform (foldCores).
-Result<std::uint32_t> resolveGraph(Scenario& scenario);
+// imported task asked for before it was fitted to that platform (foldCores). Without `imports` files are read anew.
+Result<std::uint32_t> resolveGraph(Scenario& scenario, ImportCache* imports = nullptr);
 
 }  // namespace loom

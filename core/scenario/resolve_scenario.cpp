@@ -16,6 +16,7 @@
 #include "core/scenario/check_terms.h"
 #include "core/scenario/compute_models.h"
 #include "core/scenario/fold_cores.h"
+#include "core/scenario/import_cache.h"
 #include "core/scenario/information_modes.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/leave_out.h"
@@ -220,7 +221,7 @@ Result<WholePlatform> wholePlatform(const ScenarioFile& file) {
     return whole;
 }
 
-Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario* like) {
+Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario* like, ImportCache* imports) {
     if (const Status texts = settleRegistryTexts(file); !texts) return texts.error();
     auto scenario = std::make_shared<Scenario>();
     scenario->file = std::move(file);
@@ -244,7 +245,7 @@ Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario
         scenario->recordedBegin = like->recordedBegin;
         scenario->report = like->report;
     }
-    const Result<std::uint32_t> mostCores = graphShared ? Result<std::uint32_t>(0u) : resolveGraph(*scenario);
+    const Result<std::uint32_t> mostCores = graphShared ? Result<std::uint32_t>(0u) : resolveGraph(*scenario, imports);
     if (!mostCores) return mostCores.error();
     const std::shared_ptr<const Platform> fitted = scenario->platform;
     if (const Status status = checkFailures(scenario->file.failures, *scenario->platform); !status) return status.error();
@@ -263,14 +264,14 @@ Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario
     scenario->platform = std::move(*platform);
     // Which nodes take part follows from the graph, and wide imported tasks are fitted to those that do.
     if (scenario->platform != fitted && *mostCores > std::min(widestNode(*fitted), widestNode(*scenario->platform)))
-        if (const Result<std::uint32_t> again = resolveGraph(*scenario); !again) return again.error();
+        if (const Result<std::uint32_t> again = resolveGraph(*scenario, imports); !again) return again.error();
     scenario->warnings.insert(scenario->warnings.begin(), scenario->platform->warnings().begin(), scenario->platform->warnings().end());
     if (const Status status = checkTasks(*scenario->graph, *scenario->platform); !status) return status.error();
     return scenario;
 }
 
-Result<ScenarioPtr> resolve(ScenarioFile file, const Scenario* like) {
-    Result<std::shared_ptr<Scenario>> scenario = resolveTasks(std::move(file), like);
+Result<ScenarioPtr> resolve(ScenarioFile file, const Scenario* like, ImportCache* imports) {
+    Result<std::shared_ptr<Scenario>> scenario = resolveTasks(std::move(file), like, imports);
     if (!scenario) return scenario.error();
     if (const Status status = checkWorkloads(**scenario); !status) return status.error();
     if (const Status status = resolveAutoscaling(**scenario); !status) return status.error();
@@ -325,9 +326,13 @@ Status checkScenario(const Scenario& scenario) {
     return checkTasks(*scenario.graph, *scenario.platform);
 }
 
-Result<ScenarioPtr> resolveScenario(ScenarioFile file) { return resolve(std::move(file), nullptr); }
+Result<ScenarioPtr> resolveScenario(ScenarioFile file) { return resolve(std::move(file), nullptr, nullptr); }
 
-Result<ScenarioPtr> resolveScenario(ScenarioFile file, const Scenario& like) { return resolve(std::move(file), &like); }
+Result<ScenarioPtr> resolveScenario(ScenarioFile file, const Scenario& like) { return resolve(std::move(file), &like, nullptr); }
+
+Result<ScenarioPtr> resolveScenario(ScenarioFile file, const Scenario* like, ImportCache& imports) {
+    return resolve(std::move(file), like, &imports);
+}
 
 Estimator Scenario::estimatorOf(const TaskGraph& one) const {
     const bool alone = file.network.name == "unshared";

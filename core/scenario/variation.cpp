@@ -314,7 +314,7 @@ Result<std::string> ScenarioVariation::valueAt(std::string_view path) const {
     if (topKeyOf(path) == "cluster") {
         const Result<ClusterMeasures> cluster = measureCluster(base_);
         if (!cluster) return cluster.error();
-        for (const auto& [name, value] : {std::pair(kClusterMttf, cluster->mttf), {kClusterMttr, cluster->mttr}, {kClusterBandwidth, cluster->bandwidth}, {kClusterNodes, cluster->nodes}})
+        for (const auto& [name, value] : {std::pair(kClusterMttf, cluster->mttf), {kClusterMttr, cluster->mttr}, {kClusterBandwidth, cluster->bandwidth}, {kClusterNodes, cluster->nodes}, {kClusterSpeed, cluster->speed}})
             if (path == name) return exactNumber(value);
     }
     if (tree_->problem) return *tree_->problem;

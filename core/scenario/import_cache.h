@@ -1,0 +1,32 @@
+// Workload files that many scenarios name, read once.
+#pragma once
+
+#include <mutex>
+#include <string>
+#include <vector>
+
+#include "core/import/importer.h"
+#include "core/scenario/scenario.h"
+
+namespace loom {
+
+// Thread-safe. It does not notice a file that changes.
+class ImportCache {
+public:
+    // As importWorkload. Copies share graph and recording.
+    Result<ImportedWorkload> read(const std::string& path, const Assumptions& assume);
+
+private:
+    struct Entry {
+        std::string path;
+        Assumptions assume;
+        Result<ImportedWorkload> workload;
+    };
+    std::mutex mutex_;
+    std::vector<Entry> entries_;
+};
+
+// As resolveScenario, with workload files from `imports`. `like` may be null.
+Result<ScenarioPtr> resolveScenario(ScenarioFile file, const Scenario* like, ImportCache& imports);
+
+}  // namespace loom
