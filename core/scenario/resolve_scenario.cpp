@@ -9,6 +9,7 @@
 #include "core/import/importer.h"
 #include "core/import/recorded_platform.h"
 #include "core/import/simgrid_xml.h"
+#include "core/import/slurm_cluster.h"
 #include "core/platform/link_names.h"
 #include "core/scenario/autoscaling_file.h"
 #include "core/scenario/billing_file.h"
@@ -16,6 +17,7 @@
 #include "core/scenario/check_terms.h"
 #include "core/scenario/compute_models.h"
 #include "core/scenario/fold_cores.h"
+#include "core/scenario/import_cache.h"
 #include "core/scenario/information_modes.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/leave_out.h"
@@ -45,7 +47,7 @@ std::string pathFrom(const std::string& baseFolder, const std::string& path) {
 Result<Platform> platformOfTrace(const WorkloadImporter& importer, std::string_view content, const std::string& path) {
     const Result<ImportedWorkload> workload = importer.read(content, kPlatformLimits);
     if (!workload) return workload.error().in(path);
-    Result<Platform> platform = recordedPlatform(workload->recorded.get());
+    Result<Platform> platform = platformOfWorkload(*workload);
     if (!platform) return platform.error().in(path);
     return platform;
 }
@@ -66,9 +68,14 @@ Result<Platform> platformOf(std::string_view text, const std::string& path, std:
     }
     if (!hasTopLevelKey(text, "nodes"))
         if (const WorkloadImporter* importer = importerOf(text)) return platformOfTrace(*importer, text, path);
+    if (!slurmClusterKind(text).empty()) {
+        Result<Platform> platform = readSlurmCluster(text);
+        if (!platform) return platform.error().in(path);
+        return platform;
+    }
     if (!meansJson(text)) {
         const std::string kind = foreignKind(text);
-        return Error{path, {}, (kind.empty() ? "unknown format" : "no platform: this is " + kind) + "; known: SimGrid XML, JSON with 'nodes' or 'builder'"};
+        return Error{path, {}, (kind.empty() ? "unknown format" : "no platform: this is " + kind) + "; known: SimGrid XML, JSON with 'nodes' or 'builder', Slurm's scontrol show node and sinfo"};
     }
     const Result<InlinePlatform> platform = parsePlatformFile(text, path);
     if (!platform) return platform.error();
@@ -204,6 +211,15 @@ bool sameGraph(const ScenarioFile& file, const ScenarioFile& like, bool platform
     return platformShared || !(hasWorkloadSource<FileReference>(file) || hasWorkloadSource<InlineWorkload>(file));
 }
 
+// A log that is opened alone gets the default platform, on which its waits mean nothing.
+void warnOfDefaultCluster(Scenario& scenario) {
+    const PlatformSource usual = ScenarioFile{}.platform;
+    if (scenario.file.platform != usual) return;
+    for (const std::string& line : scenario.report.read)
+        if (const std::string_view cluster = loggedClusterIn(line); !cluster.empty() && cluster != std::get<Spec>(usual).text())
+            scenario.warnings.push_back(line + "; this run is on '" + std::get<Spec>(usual).text() + "', the default platform");
+}
+
 // A platform with all its cores, and who may not use them.
 struct WholePlatform {
     std::shared_ptr<const Platform> platform;
@@ -220,7 +236,7 @@ Result<WholePlatform> wholePlatform(const ScenarioFile& file) {
     return whole;
 }
 
-Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario* like) {
+Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario* like, ImportCache* imports) {
     if (const Status texts = settleRegistryTexts(file); !texts) return texts.error();
     auto scenario = std::make_shared<Scenario>();
     scenario->file = std::move(file);
@@ -244,7 +260,7 @@ Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario
         scenario->recordedBegin = like->recordedBegin;
         scenario->report = like->report;
     }
-    const Result<std::uint32_t> mostCores = graphShared ? Result<std::uint32_t>(0u) : resolveGraph(*scenario);
+    const Result<std::uint32_t> mostCores = graphShared ? Result<std::uint32_t>(0u) : resolveGraph(*scenario, imports);
     if (!mostCores) return mostCores.error();
     const std::shared_ptr<const Platform> fitted = scenario->platform;
     if (const Status status = checkFailures(scenario->file.failures, *scenario->platform); !status) return status.error();
@@ -263,14 +279,15 @@ Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario
     scenario->platform = std::move(*platform);
     // Which nodes take part follows from the graph, and wide imported tasks are fitted to those that do.
     if (scenario->platform != fitted && *mostCores > std::min(widestNode(*fitted), widestNode(*scenario->platform)))
-        if (const Result<std::uint32_t> again = resolveGraph(*scenario); !again) return again.error();
+        if (const Result<std::uint32_t> again = resolveGraph(*scenario, imports); !again) return again.error();
     scenario->warnings.insert(scenario->warnings.begin(), scenario->platform->warnings().begin(), scenario->platform->warnings().end());
+    warnOfDefaultCluster(*scenario);
     if (const Status status = checkTasks(*scenario->graph, *scenario->platform); !status) return status.error();
     return scenario;
 }
 
-Result<ScenarioPtr> resolve(ScenarioFile file, const Scenario* like) {
-    Result<std::shared_ptr<Scenario>> scenario = resolveTasks(std::move(file), like);
+Result<ScenarioPtr> resolve(ScenarioFile file, const Scenario* like, ImportCache* imports) {
+    Result<std::shared_ptr<Scenario>> scenario = resolveTasks(std::move(file), like, imports);
     if (!scenario) return scenario.error();
     if (const Status status = checkWorkloads(**scenario); !status) return status.error();
     if (const Status status = resolveAutoscaling(**scenario); !status) return status.error();
@@ -325,9 +342,13 @@ Status checkScenario(const Scenario& scenario) {
     return checkTasks(*scenario.graph, *scenario.platform);
 }
 
-Result<ScenarioPtr> resolveScenario(ScenarioFile file) { return resolve(std::move(file), nullptr); }
+Result<ScenarioPtr> resolveScenario(ScenarioFile file) { return resolve(std::move(file), nullptr, nullptr); }
 
-Result<ScenarioPtr> resolveScenario(ScenarioFile file, const Scenario& like) { return resolve(std::move(file), &like); }
+Result<ScenarioPtr> resolveScenario(ScenarioFile file, const Scenario& like) { return resolve(std::move(file), &like, nullptr); }
+
+Result<ScenarioPtr> resolveScenario(ScenarioFile file, const Scenario* like, ImportCache& imports) {
+    return resolve(std::move(file), like, &imports);
+}
 
 Estimator Scenario::estimatorOf(const TaskGraph& one) const {
     const bool alone = file.network.name == "unshared";
