@@ -12,7 +12,7 @@ namespace loom {
 void BatchScheduler::open(const View& view) {
     const TaskGraph& graph = view.estimate.graph();
     const double halfLife = options_.order == JobOrder::multifactor ? options_.weights.halfLife : 0;
-    books_.emplace(Books{JobEstimates(view.estimate, options_, view.seed),
+    books_.emplace(Books{ExpectedRuntimes(view.estimate, options_, view.seed),
                          JobAccounts(graph, view.rules != nullptr ? *view.rules : BatchRules(), halfLife), GangIndex(graph),
                          View::kUnlimited, 0});
     for (const NodeId node : view.estimate.workers()) {

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "core/schedule/batch_options.h"
+#include "core/schedule/expected_runtimes.h"
 #include "core/schedule/gang_index.h"
 #include "core/schedule/job_accounts.h"
-#include "core/schedule/job_estimates.h"
 #include "core/schedule/nodes_left.h"
 #include "core/schedule/ready_book.h"
 
@@ -79,7 +79,7 @@ protected:
 
 private:
     struct Books {
-        JobEstimates estimates;
+        ExpectedRuntimes estimates;
         JobAccounts accounts;
         GangIndex gangs;
         std::uint32_t fewestLanes = 0, cores = 0;  // of a worker, and of all

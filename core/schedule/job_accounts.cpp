@@ -77,8 +77,10 @@ void JobAccounts::reckon(Time now) {
         shares += users_[number].share;
     }
     if (use == 0) return;
+    // 24 bits hide the last one, in which maths libraries differ.
     for (const std::uint32_t number : knownUsers_)
-        users_[number].factor = laws::fairShareFactor(users_[number].use / use, users_[number].share / shares);
+        users_[number].factor =
+            static_cast<float>(laws::fairShareFactor(users_[number].use / use, users_[number].share / shares));
 }
 
 }  // namespace loom

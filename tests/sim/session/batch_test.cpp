@@ -1,5 +1,5 @@
 // Orders, estimates, limits, preemption and explanations of batch policies, on cases worked out by hand.
-#include "core/schedule/job_estimates.h"
+#include "core/schedule/expected_runtimes.h"
 #include "core/trace/job_times.h"
 #include "sim/explain/reasons.h"
 #include "tests/support/batch_jobs.h"
@@ -36,7 +36,7 @@ TEST(Batch, EstimatesDecideWhoMayPass) {
 TEST(Batch, RandomEstimatesLieBetweenTheRunTimeAndFiveTimesThat) {
     const ScenarioPtr scenario = resolveScenario(jobsOn(std::vector<RigidJob>(1000, {0, 1, 10}), 1, "fcfs")).value();
     const Estimator estimator = scenario->estimator();
-    const JobEstimates estimates(estimator, {.estimates = Estimates::random, .factor = 5}, 1);
+    const ExpectedRuntimes estimates(estimator, {.estimates = Estimates::random, .factor = 5}, 1);
     double sum = 0;
     for (std::size_t t = 0; t < 1000; ++t) {
         const double seconds = estimates.of(TaskId(t)).seconds();

@@ -12,9 +12,9 @@ namespace loom {
 Time roundedEstimate(Time runtime);
 
 // Refers to the estimator.
-class JobEstimates {
+class ExpectedRuntimes {
 public:
-    JobEstimates(const Estimator& estimate, const BatchOptions& options, std::uint64_t seed);
+    ExpectedRuntimes(const Estimator& estimate, const BatchOptions& options, std::uint64_t seed);
 
     // At least a nanosecond.
     [[nodiscard]] Time of(TaskId task) const;

@@ -1,4 +1,4 @@
-#include "core/schedule/job_estimates.h"
+#include "core/schedule/expected_runtimes.h"
 
 #include <algorithm>
 #include <cmath>
@@ -14,13 +14,13 @@ Time roundedEstimate(Time runtime) {
     return Time::fromSeconds(std::ceil(secondsOf(runtime) / kSecondsInDay) * kSecondsInDay);
 }
 
-JobEstimates::JobEstimates(const Estimator& estimate, const BatchOptions& options, std::uint64_t seed)
+ExpectedRuntimes::ExpectedRuntimes(const Estimator& estimate, const BatchOptions& options, std::uint64_t seed)
     : estimate_(&estimate), kind_(options.estimates), factor_(options.factor), seed_(seed), slowestFirst_(estimate.workers()) {
     std::ranges::stable_sort(slowestFirst_, {}, [&](NodeId node) { return estimate.platform().node(node).speed; });
 }
 
 // The job is not placed yet, so its time is that on the slowest node that could run it.
-Time JobEstimates::longestRuntime(TaskId task) const {
+Time ExpectedRuntimes::longestRuntime(TaskId task) const {
     const TaskGraph& graph = estimate_->graph();
     const bool bySpeed = graph.runtimes(task).empty() && graph.accelerator(task).empty();
     Time longest = Time::zero();
@@ -33,7 +33,7 @@ Time JobEstimates::longestRuntime(TaskId task) const {
     return longest;
 }
 
-Time JobEstimates::of(TaskId task) const {
+Time ExpectedRuntimes::of(TaskId task) const {
     constexpr double kLongestEstimate = 1e8;                          // s, three years; longer ones stand for "unlimited"
     constexpr std::uint64_t kStreamsOfJobs = std::uint64_t{1} << 40;  // apart from those of noisy information
     Time time =
