@@ -1,6 +1,7 @@
 #include "core/trace/bounds.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <set>
 #include <string>
@@ -92,15 +93,31 @@ std::uint64_t turnsOn(const TaskGraph& graph, const Platform& platform, TaskId t
     return (std::uint64_t{terms.parts} + atOnce - 1) / atOnce;
 }
 
-Time serialOn(const TaskGraph& graph, const Platform& platform, NodeId node) {
+// s; infinite where the node cannot run some task.
+double serialOn(const TaskGraph& graph, const Platform& platform, NodeId node) {
     const bool plain = graph.distinctTerms().empty();
     Time sum = Time::zero();
-    for (std::size_t i = 0; i < graph.taskCount() && !sum.isNever(); ++i) {
+    double beyond = 0;  // s; a year of a large cluster is more than a Time holds
+    for (std::size_t i = 0; i < graph.taskCount(); ++i) {
         const Time once = trueComputeTime(graph, platform, TaskId(i), node);
-        const std::uint64_t turns = plain || once.isNever() ? 1 : turnsOn(graph, platform, TaskId(i), node);
-        sum += turns == 1 ? once : Time::fromSeconds(once.seconds() * static_cast<double>(turns));
+        if (once.isNever()) return secondsOf(once);
+        const std::uint64_t turns = plain ? 1 : turnsOn(graph, platform, TaskId(i), node);
+        const double seconds = once.seconds() * static_cast<double>(turns);
+        if (const Time more = sum + (turns == 1 ? once : Time::fromSeconds(seconds)); more.isNever()) beyond += seconds;
+        else sum = more;
     }
-    return sum;
+    return sum.seconds() + beyond;
+}
+
+// Every task takes the same time on both, unless it names nodes or states its time on each.
+bool computeAlike(const NodeInfo& a, const NodeInfo& b) {
+    return a.speed == b.speed && a.cores == b.cores && a.memory == b.memory && a.accelerators == b.accelerators;
+}
+
+bool tellsNodesApart(const TaskGraph& graph) {
+    for (std::size_t i = 0; i < graph.taskCount(); ++i)
+        if (!graph.runtimes(TaskId(i)).empty() || !graph.terms(TaskId(i)).on.empty()) return true;
+    return false;
 }
 
 // Time is work / speed for every task, so that the fastest node that can run them all is the best.
@@ -183,16 +200,20 @@ double serialSeconds(const TaskGraph& graph, const Platform& platform) {
     const FastestNode nodes(graph, platform, Pace::nominal);
     const bool bySpeed = fasterIsBetter(graph);
     const bool firstWins = bySpeed && graph.distinctTerms().empty();
-    Time best = Time::never();
+    const bool apart = tellsNodesApart(graph);
+    double best = secondsOf(Time::never());
+    const NodeInfo* tried = nullptr;
     std::uint32_t widest = 0;  // of the faster nodes that can run all: a slower one needs more cores to be better
     for (NodeId node : nodes.byFallingSpeed()) {
         if (bySpeed && platform.node(node).cores <= widest) continue;
-        const Time alone = serialOn(graph, platform, node);
-        if (!alone.isNever()) widest = platform.node(node).cores;
+        if (!apart && tried != nullptr && computeAlike(*tried, platform.node(node))) continue;
+        tried = &platform.node(node);
+        const double alone = serialOn(graph, platform, node);
+        if (std::isfinite(alone)) widest = platform.node(node).cores;
         best = std::min(best, alone);
-        if (firstWins && !best.isNever()) break;
+        if (firstWins && std::isfinite(best)) break;
     }
-    return secondsOf(best);
+    return best;
 }
 
 }  // namespace loom
