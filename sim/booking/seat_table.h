@@ -25,6 +25,10 @@ public:
         several_[task].assign(runs.begin(), runs.end());
         rows_[task.index()] = LaneRun{runs[0].node, runs[0].lane, kSeveral};
     }
+    // Frees what a seat of several runs costs; of() then gives its first run.
+    void shrink(TaskId task) {
+        if (rows_[task.index()].lanes == kSeveral) rows_[task.index()] = several_.extract(task).mapped().front();
+    }
 
 private:
     static constexpr std::uint32_t kSeveral = 0;

@@ -122,6 +122,7 @@ void Coordinator::hear(const TimerFired& timer, Context& context) {
 
 void Coordinator::commit(TaskId task, Context& context) {
     leaveNode(task);
+    if (!static_) seats_.shrink(task);  // a plan may send the task back to its lanes
     row(task).stage = Stage::committed;
     ++committed_;
     changed_ = true;
