@@ -115,7 +115,8 @@ CLI::Validator wholeNumber(std::uint64_t low, std::uint64_t high) {
 }
 
 void addAssume(CLI::App& command, std::vector<std::string>& assume) {
-    command.add_option("--assume", assume, "what stands in for what a workload's file leaves out: runtime=10s|mean|median, size=1MB, cores=4; "
+    command.add_option("--assume", assume, "what stands in for what a workload's file leaves out: runtime=10s|mean|median, size=1MB, cores=4, "
+                       "deadline=4h (after submission); "
                        "sizeFactor=1000 multiplies the sizes it states")
         ->take_all()->allow_extra_args(false);
 }

@@ -5,13 +5,13 @@
 #include <nlohmann/json.hpp>
 
 #include "app/cli/commands.h"
+#include "app/cli/input.h"
 #include "app/cli/output.h"
 #include "app/cli/recorded_report.h"
 #include "app/cli/workloads_report.h"
 #include "core/graph/graph_measures.h"
 #include "core/graph/graph_summary.h"
 #include "core/import/importer.h"
-#include "core/runfile/load_scenario.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/models_in_use.h"
 #include "core/scenario/scheduler_choice.h"
@@ -30,6 +30,7 @@ struct WorkloadFacts {
     std::uint64_t files = 0, bytes = 0;
     std::optional<double> recordedMakespan;
     std::shared_ptr<const RecordedRun> recorded;
+    std::optional<WallTime> begins;
     ImportReport report;
     std::vector<std::string> warnings;
     UnknownValues unknown;                                // of workload files
@@ -48,6 +49,7 @@ Result<WorkloadFacts> gatherWorkload(const std::string& path, const Assumptions&
     facts.files = imported->fileCount;
     facts.bytes = imported->fileBytes;
     facts.recordedMakespan = imported->recordedMakespan();
+    facts.begins = imported->begins;
     facts.unknown = imported->unknown;
     facts.recorded = std::move(imported->recorded);
     facts.report = std::move(imported->report);
@@ -57,7 +59,7 @@ Result<WorkloadFacts> gatherWorkload(const std::string& path, const Assumptions&
 }
 
 Result<WorkloadFacts> gather(const std::string& path, const Overrides& overrides) {
-    Result<ScenarioFile> file = loadScenarioFile(path);
+    Result<ScenarioFile> file = scenarioOfWord(path);
     if (!file) return file.error().in(path);
     if (const Status assumed = applyAssumptions(overrides.assume, *file); !assumed) return assumed.error();
     if (const Status set = applySettings(overrides, *file); !set) return set.error();
@@ -72,6 +74,7 @@ Result<WorkloadFacts> gather(const std::string& path, const Overrides& overrides
     facts.files = facts.summary.files;
     facts.bytes = static_cast<std::uint64_t>(facts.summary.bytes);
     facts.recordedMakespan = (*scenario)->recordedMakespan;
+    facts.begins = (*scenario)->file.begins ? (*scenario)->file.begins : (*scenario)->recordedBegin;
     facts.scenario = *scenario;
     facts.recorded = (*scenario)->recorded;
     facts.report = (*scenario)->report;
@@ -106,6 +109,7 @@ nlohmann::ordered_json factsJson(const WorkloadFacts& facts) {
     json["maxLevelWidth"] = facts.summary.maxLevelWidth;
     if (facts.antichain > 0) json["antichain"] = facts.antichain;
     for (const auto& [name, value] : facts.special) json[name] = plainNumber(value);
+    if (facts.begins) json["begins"] = formatWallTime(*facts.begins);
     if (facts.recordedMakespan) json["recordedMakespan"] = *facts.recordedMakespan;
     if (facts.recorded) json["recorded"] = recordedJson(*facts.recorded, {});
     if (!facts.scenario)
@@ -187,6 +191,7 @@ int info(const std::string& path, const Overrides& overrides, bool json) {
     table.add({"widest level", std::to_string(facts->summary.maxLevelWidth)});
     if (facts->antichain > 0) table.add({"tasks that can run at once", std::to_string(facts->antichain)});
     for (const auto& [name, value] : facts->special) table.add({inWords(name), formatNumber(value, 9)});
+    if (facts->begins) table.add({"begins", formatWallTime(*facts->begins)});
     if (facts->recordedMakespan) addRecordedRows(table, facts->recorded.get(), *facts->recordedMakespan, {});
     if (facts->scenario) {
         table.add({"platform", facts->scenario->platform->description()});

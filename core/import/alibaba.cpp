@@ -8,6 +8,7 @@
 #include "core/base/units.h"
 #include "core/import/alibaba_table.h"
 #include "core/import/formats.h"
+#include "core/import/job_heading.h"
 #include "core/import/task_heading.h"
 #include "core/import/workload_draft.h"
 #include "core/text/lines.h"
@@ -241,6 +242,8 @@ public:
     [[nodiscard]] std::string name() const override { return "Alibaba batch_task"; }
     [[nodiscard]] bool recognises(std::string_view content) const override {
         if (!AlibabaTable::find(content, 20)) return false;
+        // A table of jobs says when they were submitted, which the trace does not.
+        if (const std::optional<SheetRows> jobs = findHeadingRow(content, &isJobHeading); jobs && JobHeading(jobs->cells()).has(JobHeading::submit)) return false;
         // A spreadsheet may have columns for status, start and end, too; the trace has none for predecessors.
         const std::optional<TaskHeading> heading = findTaskHeading(content);
         return !heading || !heading->has(TaskHeading::parents) || !heading->has(TaskHeading::duration);

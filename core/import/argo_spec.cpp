@@ -241,7 +241,8 @@ private:
             const double count = sequence["count"] ? number("count") : std::abs(end - start) + 1;
             if (std::isfinite(count + start)) {
                 std::vector<ArgoValues> items;
-                for (std::size_t i = 0; static_cast<double>(i) < count && spend(kEffortOfArgoCall); ++i)
+                for (std::size_t i = 0; static_cast<double>(i) < count && i <= draft_.limits().tasks && spend(kEffortOfArgoCall);
+                     ++i)
                     items.push_back({{"item", formatNumber(start + static_cast<double>(i) * (end < start ? -1 : 1), 15)}});
                 return items;
             }

@@ -9,7 +9,7 @@
 namespace loom {
 
 const std::vector<std::string>& assumptionKeys() {
-    static const std::vector<std::string> keys{"runtime", "size", "cores", "sizeFactor"};
+    static const std::vector<std::string> keys{"runtime", "size", "cores", "sizeFactor", "deadline"};
     return keys;
 }
 
@@ -45,6 +45,12 @@ Status readAssumption(std::string_view text, Assumptions& assumptions) {
         const Result<double> bytes = parseQuantity(value, Dimension::bytes);
         if (!bytes) return failure("size: " + bytes.error().cause);
         assumptions.size = *bytes;
+        return Done{};
+    }
+    if (key == "deadline") {
+        const Result<double> seconds = parseQuantity(value, Dimension::time);
+        if (!seconds || *seconds == 0) return failure("deadline: " + (seconds ? "must be above 0" : seconds.error().cause));
+        assumptions.deadline = *seconds;
         return Done{};
     }
     if (key != "cores" && key != "sizeFactor") return failure(unknownWord("assumption", key, assumptionKeys()));

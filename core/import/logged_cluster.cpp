@@ -14,8 +14,9 @@ constexpr double kMostLoggedCores = 1e9;
 }  // namespace
 
 LoggedCluster LoggedCluster::holding(double allCores, double nodes, bool stated) {
-    allCores = std::clamp(allCores, 1.0, kMostLoggedCores);
-    nodes = std::clamp(std::ceil(nodes), 1.0, static_cast<double>(kMostNodes));
+    allCores = std::clamp(std::ceil(allCores), 1.0, kMostLoggedCores);
+    nodes = std::clamp(std::ceil(nodes), 1.0, allCores);
+    if (nodes > kMostNodes) nodes = std::ceil(allCores / std::ceil(allCores / kMostNodes));
     return {static_cast<std::uint32_t>(nodes), static_cast<std::uint32_t>(std::ceil(allCores / nodes)), 0, stated};
 }
 

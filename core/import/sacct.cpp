@@ -7,6 +7,7 @@
 
 #include "core/base/trim.h"
 #include "core/import/formats.h"
+#include "core/import/job_heading.h"
 #include "core/import/job_log.h"
 #include "core/import/log_table.h"
 #include "core/import/slurm_words.h"
@@ -26,6 +27,7 @@ bool isSacctHeading(const std::vector<std::string>& titles) {
         return placeOfTitle(titles, names) != std::string::npos;
     };
     if (has({"runtime", "duration", "procs", "cores", "cpus", "depends on"})) return false;
+    if (!has({"Submit"}) && JobHeading(titles).has(JobHeading::submit)) return false;
     if (has({"JobIDRaw", "AllocCPUS", "AllocTRES", "ElapsedRaw", "TimelimitRaw", "ReqTRES"})) return true;
     if (has({"Elapsed"}) && has({"JobID", "NNodes", "NCPUS"})) return true;
     return has({"JobID"}) &&

@@ -89,6 +89,7 @@ void WorkloadDraft::addTasks() {
     // Time 0 is the first submission.
     double first = std::numeric_limits<double>::infinity();
     for (const double release : releases_) first = release < first ? release : first;
+    CaseTally undated;
     if (clock_ && std::isfinite(first)) result_.begins = clock_->plus(first);
     for (std::uint32_t t = 0; t < taskCount(); ++t) {
         TaskAttributes attributes;
@@ -105,8 +106,14 @@ void WorkloadDraft::addTasks() {
             attributes.terms.parts = job.parts;
             attributes.job = {job.estimate, job.deadline, owners_.text(job.user), owners_.text(job.queue)};
         }
+        if (assume_.deadline && attributes.job.deadline == 0) {
+            attributes.job.deadline = *assume_.deadline;
+            undated.add(nameOf(t));
+        }
         builder_.addTask(attributes);
     }
+    const std::string due = "due " + formatQuantity(assume_.deadline.value_or(0), Dimension::time) + " after submission";
+    if (undated.count() > 0) tellAssumed(undated.line("task has no deadline and is " + due, "tasks have no deadline and are " + due));
 }
 
 std::uint64_t WorkloadDraft::scaled(std::uint64_t bytes) {

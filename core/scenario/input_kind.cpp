@@ -27,4 +27,11 @@ bool isWorkloadAlone(const ScenarioFile& file, const std::string& path) {
     return named == path || std::filesystem::equivalent(named, path, failed);
 }
 
+std::optional<Spec> clusterOfLog(const Scenario& scenario) {
+    for (const std::string& line : scenario.report.read)
+        if (const std::string_view text = loggedClusterIn(line); !text.empty())
+            if (const Result<Spec> cluster = parseSpec(text)) return *cluster;
+    return std::nullopt;
+}
+
 }  // namespace loom

@@ -139,7 +139,7 @@ private:
 
     SharedGraph fitted(SharedGraph graph, bool spansNodes, std::vector<std::string>& warnings) {
         for (const std::uint32_t cores : graph->coreCounts()) mostCores_ = std::max(mostCores_, cores);
-        SharedGraph folded = foldCores(*graph, *scenario_.platform, spansNodes && !scenario_.platform->sharesCores(), warnings);
+        SharedGraph folded = foldCores(*graph, *scenario_.platform, spansNodes, warnings);
         return folded ? std::move(folded) : std::move(graph);
     }
 

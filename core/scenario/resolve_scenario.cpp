@@ -19,6 +19,7 @@
 #include "core/scenario/fold_cores.h"
 #include "core/scenario/import_cache.h"
 #include "core/scenario/information_modes.h"
+#include "core/scenario/input_kind.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/leave_out.h"
 #include "core/scenario/network_models.h"
@@ -208,16 +209,16 @@ bool sameGraph(const ScenarioFile& file, const ScenarioFile& like, bool platform
     if (file.workload != like.workload || file.additions != like.additions || file.baseFolder != like.baseFolder) return false;
     if (!std::ranges::equal(file.workloads, like.workloads, sameTasks)) return false;
     if ((file.seed != like.seed || file.begins != like.begins) && hasWorkloadSource<Spec>(file)) return false;
-    return platformShared || !(hasWorkloadSource<FileReference>(file) || hasWorkloadSource<InlineWorkload>(file));
+    return platformShared || !graphFollowsPlatform(file);
 }
 
 // A log that is opened alone gets the default platform, on which its waits mean nothing.
 void warnOfDefaultCluster(Scenario& scenario) {
     const PlatformSource usual = ScenarioFile{}.platform;
-    if (scenario.file.platform != usual) return;
-    for (const std::string& line : scenario.report.read)
-        if (const std::string_view cluster = loggedClusterIn(line); !cluster.empty() && cluster != std::get<Spec>(usual).text())
-            scenario.warnings.push_back(line + "; this run is on '" + std::get<Spec>(usual).text() + "', the default platform");
+    const std::optional<Spec> cluster = clusterOfLog(scenario);
+    if (!cluster || scenario.file.platform != usual || *cluster == std::get<Spec>(usual)) return;
+    scenario.warnings.push_back("the platform is the default, '" + std::get<Spec>(usual).text() + "'; --platform '" + cluster->text() +
+                                "' has the size of the log's cluster");
 }
 
 // A platform with all its cores, and who may not use them.

@@ -13,7 +13,7 @@ const Keys scenario{"clusterloom", "name",     "description", "translations", "s
 const Keys translation{"name", "description"};
 const Keys file{"file"};
 const Keys workloadFile{"file", "assume"};
-const Keys assume{"runtime", "size", "cores", "sizeFactor"};
+const Keys assume{"runtime", "size", "cores", "sizeFactor", "deadline"};
 const Keys workload{"tasks", "edges", "files"};
 const Keys task{"id", "kind", "work", "runtimes", "cores", "serialFraction", "efficiency", "memory", "accelerator", "firstItem", "itemCount", "release", "priority",
                 "parts", "wholeNodes", "on", "near", "apart", "together", "save", "estimate", "deadline", "user", "queue"};

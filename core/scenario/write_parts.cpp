@@ -141,6 +141,7 @@ Json assumptionsJson(const Assumptions& assume) {
     if (assume.size) out["size"] = quantityJson(*assume.size, Dimension::bytes);
     if (assume.cores) out["cores"] = *assume.cores;
     putQuantity(out, "sizeFactor", assume.sizeFactor, 1, Dimension::number);
+    if (assume.deadline) out["deadline"] = quantityJson(*assume.deadline, Dimension::time);
     return out;
 }
 

@@ -35,6 +35,11 @@ foreach(format wfformat dax simulatorDag dot graphml stg swf alibaba spark dask 
   loom_fuzzer(${format} import_fuzz.cpp)
   target_compile_definitions(${format}_fuzz PRIVATE LOOM_FUZZED=${format}Importer)
 endforeach()
+loom_fuzzer(jobLog import_fuzz.cpp)
+target_compile_definitions(jobLog_fuzz PRIVATE LOOM_FUZZED=jobTableImporter,sacctImporter,nextflowImporter,googleEventsImporter)
+loom_fuzzer(document import_fuzz.cpp)
+target_compile_definitions(document_fuzz PRIVATE LOOM_FUZZED=batsimImporter,pegasusImporter,argoImporter)
+loom_fuzzer(slurmCluster slurm_cluster_fuzz.cpp)
 loom_fuzzer(workload import_fuzz.cpp)  # unpacked (.xlsx, gzip), then whatever the content is taken for
 if(LOOM_FUZZ)
   loom_fuzzer(run run_file_fuzz.cpp)

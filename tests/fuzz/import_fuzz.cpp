@@ -1,8 +1,9 @@
 // Any bytes as a workload: an error that says something, or a graph that holds together and a record that fits it. Built once a
-// format: LOOM_FUZZED names its importer. Without it the bytes go the whole way: unpacked, recognised, read.
+// format: LOOM_FUZZED names its importers. Without it the bytes go the whole way: unpacked, recognised, read.
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
+#include <initializer_list>
 #include <string>
 
 #include "core/graph/graph_summary.h"
@@ -41,6 +42,7 @@ void check(const Result<ImportedWorkload>& workload) {
         for (const TaskId reader : graph.consumers(DataId(d)))
             if (reader == graph.producer(DataId(d))) std::abort();
     if (workload->recorded != nullptr) checkRecord(*workload->recorded, graph.taskCount());
+    if (workload->cluster && (workload->cluster->nodes == 0 || workload->cluster->cores == 0)) std::abort();
     if (workload->unknown.runtimes > graph.taskCount() || workload->unknown.cores > graph.taskCount()) std::abort();
 }
 
@@ -50,6 +52,7 @@ Assumptions someAssumptions() {
     assume.size = 1e6;
     assume.cores = 2;
     assume.sizeFactor = 1000;
+    assume.deadline = 3600;
     return assume;
 }
 
@@ -58,11 +61,13 @@ Assumptions someAssumptions() {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string text(reinterpret_cast<const char*>(data), size);
 #ifdef LOOM_FUZZED
-    const WorkloadImporter& importer = LOOM_FUZZED();
-    (void)importer.recognises(text);
-    // Also when it is not recognised: no reader may rely on that.
-    check(importer.read(text, smallLimits()));
-    check(importer.read(text, smallLimits(), someAssumptions()));
+    for (const auto format : {LOOM_FUZZED}) {
+        const WorkloadImporter& importer = format();
+        (void)importer.recognises(text);
+        // Also when it is not recognised: no reader may rely on that.
+        check(importer.read(text, smallLimits()));
+        check(importer.read(text, smallLimits(), someAssumptions()));
+    }
 #else
     const Result<std::string> content = unpackContent(text, smallLimits());
     if (!content.ok()) return 0;

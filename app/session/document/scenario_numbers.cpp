@@ -165,6 +165,7 @@ class NumberNames {
             assumed.number("sizeFactor", tr("factor of all sizes"), kAboveZero, assume.sizeFactor);
             assumed.number("size", tr("size where none is stated"), kSize, assume.size);
             assumed.number("cores", tr("cores where none are stated"), kCountRange, assume.cores);
+            assumed.number("deadline", tr("deadline where none is stated"), kPositiveTime, assume.deadline);
             if (assume.runtime && wordOf(*assume.runtime).empty())
                 assumed.number("runtime", tr("runtime where none is stated"), kAnyTime, assume.runtime->seconds);
             return;

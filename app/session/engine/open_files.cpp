@@ -1,6 +1,7 @@
 #include "app/session/engine/open_files.h"
 
 #include <algorithm>
+#include <optional>
 
 #include <QFileInfo>
 
@@ -59,13 +60,16 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
         opened.platform = platform;
     }
     Result<ScenarioPtr> scenario = resolveScenario(*read);
-    // A log of jobs gets its own cluster. Other assumed nodes fit the widest task; else the first edit would write tasks of one
-    // core into the scenario.
-    const auto asksForOther = [](const std::string& warning) { return tellsOfNarrowNodes(warning) || !loggedClusterIn(warning).empty(); };
-    if (scenario && opened.workload && platform.isEmpty() && std::ranges::any_of((*scenario)->warnings, asksForOther)) {
+    if (const std::optional<Spec> cluster = scenario && opened.workload ? clusterOfLog(**scenario) : std::nullopt) {
+        // A log of jobs is replayed as most batch systems would, on a cluster of its own size.
+        if (platform.isEmpty()) read->platform = *cluster;
+        read->scheduler = Spec{"easy-count", {}};
+        scenario = resolveScenario(*read);
+    } else if (scenario && opened.workload && platform.isEmpty() && std::ranges::any_of((*scenario)->warnings, tellsOfNarrowNodes)) {
+        // The assumed nodes fit the widest task; else the first edit would write tasks of one core into the scenario.
         const Result<ImportedWorkload> tasks = importWorkload(path);
         if (!tasks) return tasks.error();
-        read->platform = tasks->cluster ? PlatformSource(tasks->cluster->spec()) : assumedPlatform(*tasks->graph);
+        read->platform = assumedPlatform(*tasks->graph);
         scenario = resolveScenario(*read);
     }
     if (!scenario && opened.workload) return scenario.error().in(path);

@@ -33,6 +33,8 @@ AssumptionsForm::AssumptionsForm(QWidget* parent) : QWidget(parent), rule_(new Q
     rows->addRow(tr("Missing si&zes:"), size_);
     cores_ = addField("assumeCores", tr("Missing core counts"), tr("1 core"), tr("A whole number of cores"));
     rows->addRow(tr("Missing core &counts:"), cores_);
+    deadline_ = addField("assumeDeadline", tr("Missing deadlines"), tr("no deadline"), tr("A time after each job's submission, such as 4 h"));
+    rows->addRow(tr("Missing &deadlines:"), deadline_);
     sizeFactor_ = addField("assumeSizeFactor", tr("Factor of stated sizes"), tr("1"),
                            tr("Every size the file states times this: 1000 for sizes in kB"));
     rows->addRow(tr("Stated sizes &times:"), sizeFactor_);
@@ -58,6 +60,7 @@ void AssumptionsForm::setAssumptions(const Assumptions& assumptions) {
     runtime_->setText(assumptions.runtime && !ruled ? number(assumptions.runtime->seconds, " s") : QString());
     size_->setText(assumptions.size ? number(*assumptions.size, " B") : QString());
     cores_->setText(assumptions.cores ? QString::number(*assumptions.cores) : QString());
+    deadline_->setText(assumptions.deadline ? number(*assumptions.deadline, " s") : QString());
     sizeFactor_->setText(assumptions.sizeFactor == 1 ? QString() : number(assumptions.sizeFactor, ""));
 }
 
@@ -66,6 +69,7 @@ Status AssumptionsForm::read(Assumptions& assumptions) const {
     const std::pair<const char*, QString> words[] = {{"runtime", stated ? runtime_->text() : rule_->currentData().toString()},
                                                      {"size", size_->text()},
                                                      {"cores", cores_->text()},
+                                                     {"deadline", deadline_->text()},
                                                      {"sizeFactor", sizeFactor_->text()}};
     Status first = Done{};
     for (const auto& [key, word] : words) {

@@ -33,7 +33,7 @@ private:
     void edited();
 
     QComboBox* rule_;  // of runtimes
-    QLineEdit *runtime_, *size_, *cores_, *sizeFactor_;
+    QLineEdit *runtime_, *size_, *cores_, *deadline_, *sizeFactor_;
 };
 
 }  // namespace loom

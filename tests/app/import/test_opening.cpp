@@ -70,6 +70,19 @@ private slots:
         QCOMPARE(studio().view().run(), run);
     }
 
+    void aDroppedLogRunsOnAClusterOfItsOwnSize() {
+        drop({write(QStringLiteral("sacct.txt"), "JobID|Elapsed|AllocCPUS|NNodes\n1|00:10:00|48|6\n2|00:05:00|8|1\n")});
+        QVERIFY(QTest::qWaitFor([&] { return document().model().file->scheduler.name == "easy-count"; }, 10'000));
+        QVERIFY(waitForRun());
+        QCOMPARE(studio().view().run()->scenario->platform->nodeCount(), std::size_t{6});
+        QCOMPARE(studio().view().run()->scenario->platform->totalCores(), 48u);
+        QVERIFY(close("importDialog"));
+        drop({write(QStringLiteral("nodes.txt"), "NODELIST CPUS\nn[1-9] 8\n")});
+        QVERIFY(QTest::qWaitFor([&] { return !platformFile().empty(); }, 10'000));
+        QVERIFY(waitForRun());
+        QCOMPARE(studio().view().run()->scenario->platform->nodeCount(), std::size_t{9});
+    }
+
     void aPlatformIsChosenFromTheMenu() {
         const QString path = write(QStringLiteral("two.xml"), kPlatform);
         whenAsked<QFileDialog>([&](QFileDialog* asking) {

@@ -223,6 +223,38 @@ TEST(Resolve, RecordedTasksTooWideForEveryNodeTakeAWholeOne) {
     EXPECT_THAT(warnings, testing::ElementsAre("1 task asks for more cores than there are; it takes all of them for the recorded time"));
 }
 
+// A job of 2 nodes with 8 cores each, and one of 2 GPUs with 4 cores each.
+TEST(FoldCores, AJobKeepsItsRecordedPartsWhereTheyFit) {
+    GraphBuilder builder;
+    TaskAttributes job;
+    job.work = 10e9;
+    job.cores = 8;
+    job.memory = 8e9;
+    job.terms.parts = 2;
+    builder.addTask(job);
+    job.cores = 4;
+    job.accelerator = "gpu";
+    builder.addTask(job);
+    const TaskGraph graph = *builder.build();
+    std::vector<std::string> warnings;
+    const auto shapesOn = [&](const char* spec, std::uint32_t degree = 1) {
+        Platform platform = *buildPlatform(*parseSpec(spec), 1);
+        EXPECT_TRUE(platform.shareCores(degree));
+        warnings.clear();
+        const auto fitted = foldCores(graph, platform, true, warnings);
+        std::string text;
+        for (const TaskId task : fitted->topologicalOrder())
+            text += std::to_string(fitted->terms(task).parts) + "*" + std::to_string(fitted->cores(task)) + std::string(fitted->accelerator(task)) +
+                    " " + formatNumber(fitted->memory(task) / 1e9) + " GB " + formatNumber(fitted->work(task) / 1e9) + "; ";
+        return text;
+    };
+    EXPECT_EQ(shapesOn("star[nodes=2,cores=8,gpus=1,gpuSpeed=5Gf]"), "2*8 8 GB 10; 2*4gpu 8 GB 50; ");
+    EXPECT_TRUE(warnings.empty());
+    EXPECT_EQ(shapesOn("star[nodes=4,cores=6]"), "16*1 1 GB 10; 8*1 2 GB 10; ");
+    EXPECT_THAT(warnings, testing::ElementsAre("1 job asks for more GPUs than fit; it runs without any for the recorded time"));
+    EXPECT_EQ(shapesOn("star[nodes=2,cores=12]", 2), "1*12 16 GB 10; 1*8 16 GB 10; ");
+}
+
 // A published workflow needs nothing but itself.
 TEST(Resolve, EveryPublishedWorkflowRunsAlone) {
     LOOM_NEEDS_SHARED("data/wfformat");

@@ -1,0 +1,163 @@
+// Logs that programs write: sacct, Nextflow, Google's task events, Batsim; and Slurm's lists of nodes.
+#include "core/import/slurm_cluster.h"
+#include "core/import/slurm_words.h"
+#include "tests/core/import/job_text.h"
+
+namespace loom::test {
+namespace {
+
+TEST(Sacct, TheFieldFile) {
+    const auto workload = imported(sacctImporter(), corpusText("jobLog/sacct-jobs.txt"));
+    ASSERT_EQ(jobsOf(workload), "job4101@0+600x8 job4102@10+7200x8*8 job4103@20+3600x8*8 job4104@30+90x1");
+    EXPECT_EQ(factOf(*workload, "coreSeconds"), 696090);
+    EXPECT_EQ(factOf(*workload, "widest"), 64);
+    EXPECT_EQ(workload->graph->estimate(TaskId(1)), 10800);
+    EXPECT_EQ(workload->recorded->start[1], 605);
+    EXPECT_EQ(beginningOf(workload), "2026-03-02 09:00");
+    EXPECT_EQ(clusterOf(workload), "star[nodes=9,cores=8]");
+    EXPECT_TRUE(says(workload->warnings, "2 jobs never ran"));
+}
+
+TEST(Sacct, AnyDelimiterGivesTheSame) {
+    const std::string bars = corpusText("jobLog/sacct-jobs.txt");
+    for (const std::string delimiter : {";", "\t", ",", "^|^", "@"}) {
+        std::string text;
+        for (const char c : bars) text += c == '|' ? delimiter : std::string(1, c);
+        EXPECT_EQ(jobsOf(imported(sacctImporter(), text)), jobsOf(imported(sacctImporter(), bars))) << delimiter;
+    }
+}
+
+TEST(Sacct, ArraysRequeuesGpusAndJobsWithoutAnEnd) {
+    const auto workload = imported(sacctImporter(), corpusText("jobLog/sacct-all.txt"));
+    ASSERT_EQ(jobsOf(workload), "job10_1@0+93784x2*2 job11@170+300x2*4 job12+0@60+10x1");
+    const TaskGraph& graph = *workload->graph;
+    EXPECT_EQ(graph.kindName(graph.kind(TaskId(0))), "a|b");
+    EXPECT_EQ(graph.memory(TaskId(0)), 4000.0 * (1 << 20));
+    EXPECT_EQ(graph.estimate(TaskId(0)), 0);
+    EXPECT_EQ(graph.estimate(TaskId(1)), 600);
+    EXPECT_EQ(graph.accelerator(TaskId(1)), "gpu");
+    EXPECT_EQ(graph.memory(TaskId(1)), 32.0 * (1 << 30));
+    EXPECT_EQ(clusterOf(workload), "star[nodes=4,cores=8,gpus=2]");
+    for (const char* line : {"1 job never ran", "1 job was still running", "1 attempt was interrupted", "1 job was held",
+                             "1 component", "1 job failed"})
+        EXPECT_TRUE(says(workload->warnings, line)) << line;
+}
+
+TEST(Sacct, FixedWidthsAndOtherColumns) {
+    EXPECT_EQ(jobsOf(imported(sacctImporter(), corpusText("jobLog/sacct-fixed.txt"))), "job21@0+60x2048 job22@60+30x1");
+    const auto raw = imported(sacctImporter(), "TimelimitRaw|NCPUS|ElapsedRaw|JobIDRaw\n90|2|75|5\n|2|75|5.0\n");
+    ASSERT_EQ(jobsOf(raw), "job5@0+75x2");
+    EXPECT_EQ(raw->graph->estimate(TaskId(0)), 5400);
+    const std::string bare = "JobID|JobName|Partition|Account|AllocCPUS|State|ExitCode\n1|a|b|c|2|COMPLETED|0:0\n";
+    EXPECT_TRUE(refusal(sacctImporter(), bare).starts_with("sacct was not asked how long the jobs ran"));
+    EXPECT_TRUE(refusal(sacctImporter(), "JobID|Elapsed\n1|soon\n").starts_with("2: Elapsed: "));
+}
+
+TEST(NextflowTrace, TheFieldFile) {
+    const auto workload = imported(nextflowImporter(), corpusText("jobLog/nextflow-trace.txt"));
+    ASSERT_TRUE(workload) << workload.error().text();
+    EXPECT_EQ(workload->graph->taskCount(), 8u);
+    EXPECT_EQ(workload->graph->kindCount(), 6u);
+    EXPECT_DOUBLE_EQ(summarise(*workload->graph).runtimeSum, 7773.75);
+    EXPECT_NEAR(workload->recordedMakespan().value_or(0), 3914, 1e-9);
+    EXPECT_EQ(workload->graph->memory(TaskId(1)), 310.0 * (1 << 20));
+    EXPECT_FALSE(workload->spansNodes);
+    for (const char* line : {"a Nextflow trace has no dependencies", "1 attempt failed", "1 task was taken from the cache"})
+        EXPECT_TRUE(says(workload->warnings, line)) << line;
+}
+
+TEST(NextflowTrace, RawValuesInTheUsersColumns) {
+    const auto workload =
+        imported(nextflowImporter(),
+                 "realtime,cpus,process,tag,submit,complete,memory,time\n1500,4,A,x,1772442000000,1772442002000,1024,60000\n"
+                 "250,-,B,-,1772442000200,1772442003000,-,-\n");
+    ASSERT_EQ(jobsOf(workload), "A (x)@0+1.5x4 B (3)@0.2+0.25x1");
+    EXPECT_EQ(workload->graph->estimate(TaskId(0)), 60);
+    EXPECT_EQ(workload->graph->memory(TaskId(0)), 1024);
+    EXPECT_EQ(workload->recorded->start[0], 0.5);
+}
+
+TEST(GoogleEvents, TheFieldFile) {
+    const auto workload = imported(googleEventsImporter(), corpusText("jobLog/google-task-events.csv"));
+    ASSERT_EQ(jobsOf(workload), "job7001_0@0+300x1 job7001_1@0+600x1 job7003_0@50+200x1 job7002_0@100+600x1");
+    EXPECT_EQ(beginningOf(workload), "2011-05-01 19:00");
+    EXPECT_EQ(workload->graph->priority(TaskId(0)), 4);
+    EXPECT_TRUE(says(workload->warnings, "1 attempt was evicted"));
+    EXPECT_TRUE(says(workload->warnings, "1 task waits or runs when the file ends"));
+}
+
+TEST(GoogleEvents, TasksOutsideTheRecordingHaveNoRuntime) {
+    std::string text;
+    for (const char* event : {"0,,1,0,5,1", "700000000,,1,0,5,4", "0,,2,0,,0", "610000000,,2,0,5,1", "615000000,,2,0,5,8",
+                              "620000000,,2,0,5,4", "610000000,,3,0,5,1", "9223372036854775807,,3,0,5,4"})
+        text += std::string(event) + ",u,0,0,,,,\n";
+    const auto workload = imported(googleEventsImporter(), text);
+    ASSERT_EQ(jobsOf(workload), "job2_0@0+10x1");
+    EXPECT_TRUE(says(workload->warnings, "1 task began before the file does"));
+    EXPECT_TRUE(refusal(googleEventsImporter(), text + "1,2\n").starts_with("9:1: a task event has 13 columns"));
+}
+
+TEST(Batsim, ProfilesOfEveryKind) {
+    const auto field = imported(batsimImporter(), corpusText("document/batsim-workload.json"));
+    ASSERT_EQ(jobsOf(field), "w0!0@0+60x4 w0!1@5+30x1 w0!2@6+40x3 w0!3@7+30x1");
+    EXPECT_EQ(field->graph->estimate(TaskId(0)), 120);
+    EXPECT_EQ(clusterOf(field), "star[nodes=4]");
+    const auto workload = imported(batsimImporter(), corpusText("document/profiles.json"));
+    ASSERT_EQ(jobsOf(workload), "job1@0+12x4 job2@2.5+5x2 job3@3+3x2 job4@4+50x2");
+    EXPECT_EQ(edgesOf(*workload->graph), "job1->job3");
+    for (const char* line : {"1 job communicates", "1 job has a profile whose time", "1 job takes longer"})
+        EXPECT_TRUE(says(workload->warnings, line)) << line;
+}
+
+TEST(Batsim, WrongProfilesAreRefused) {
+    const auto with = [](const std::string& profiles) {
+        return refusal(batsimImporter(),
+                       test::quoted("{'jobs':[{'id':1,'subtime':0,'res':1,'profile':'p'}],'profiles':{" + profiles + "}}"));
+    };
+    EXPECT_EQ(with(""), "job1: job '1': no profile is called 'p'");
+    EXPECT_EQ(with("'p':{'type':'composed','seq':['p']}"), "job1: job '1': profile 'p' contains itself");
+    EXPECT_EQ(with("'p':{'type':'delay','delay':-1}"), "job1: job '1': profile 'p' needs a number from 0 under 'delay'");
+    EXPECT_NE(with("'p':").find("invalid JSON"), std::string::npos);
+}
+
+// "c01:30 batch long": cores, GPUs and labels.
+std::string slurmNodesOf(const std::string& text) {
+    EXPECT_FALSE(slurmClusterKind(text).empty()) << text;
+    EXPECT_EQ(importerOf(text), nullptr) << text;
+    const Result<Platform> platform = readSlurmCluster(text);
+    if (!platform) return platform.error().text();
+    std::string said;
+    for (std::size_t n = 0; n < platform->nodeCount(); ++n) {
+        const NodeInfo& node = platform->node(NodeId(n));
+        said += (n > 0 ? ", " : "") + node.name + ":" + std::to_string(node.cores);
+        for (const AcceleratorInfo& device : node.accelerators) said += "+" + std::to_string(device.count);
+        for (const std::string& label : node.labels) said += " " + label;
+    }
+    return said;
+}
+
+TEST(SlurmCluster, NodesOfScontrolAndSinfo) {
+    EXPECT_EQ(slurmNodesOf(corpusText("slurmCluster/scontrol.txt")), "c01:30 batch long intel ib, g01:64+5 gpu down");
+    EXPECT_EQ(slurmNodesOf(corpusText("slurmCluster/sinfo-long.txt")), "n1:32 batch intel ib long, n2:48 batch down");
+    EXPECT_EQ(
+        slurmNodesOf(corpusText("slurmCluster/sinfo.txt")),
+        "n01:1 batch long, n02:1 batch long, n03:1 batch, n04:1 batch, n20:1 batch, n05:1 batch down, r1x8:1 long, r1x9:1 long, "
+        "r2x8:1 long, r2x9:1 long");
+    EXPECT_EQ(slurmNodesOf("NODELIST|CPUS(A/I/O/T)|GRES\ng[1,3]|0/16/0/16|gpu:2(S:0)\n"), "g1:8+2, g3:8+2");
+    EXPECT_EQ(slurmNodesOf("HOSTNAMES  S:C:T\na  2:4:2\n"), "a:16");
+    EXPECT_EQ(slurmNodesOf("PARTITION NODES CPUS\np 2 8+\n"), "n0:8 p, n1:8 p");
+    const Result<Platform> platform = readSlurmCluster(corpusText("slurmCluster/scontrol.txt"));
+    EXPECT_EQ(platform->node(NodeId(0)).memory, 128000.0 * (1 << 20));
+    EXPECT_TRUE(says(platform->warnings(), "1 node is down or drained"));
+    EXPECT_TRUE(slurmClusterKind("JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)\n").empty());
+}
+
+TEST(SlurmCluster, ListsOfHostsAreBounded) {
+    for (const char* list : {"n[1-999999999999]", "n[1-1000]x[1-1000]", "n[3-1]", "n[1", "n1]", "n[]", "n[a-b]"})
+        EXPECT_FALSE(expandHostList(list, 100'000)) << list;
+    EXPECT_EQ(*expandHostList("n[098-100]b", 3), (std::vector<std::string>{"n098b", "n099b", "n100b"}));
+    EXPECT_EQ(slurmNodesOf("NODELIST CPUS\nn1 many\n"), "2:4: 'many' is no count of cores, nodes or MB");
+}
+
+}  // namespace
+}  // namespace loom::test

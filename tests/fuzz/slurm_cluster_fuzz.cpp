@@ -1,0 +1,15 @@
+// Any bytes as Slurm's list of nodes: an error that says something, or a platform whose nodes all compute.
+#include <cstddef>
+#include <cstdint>
+#include <cstdlib>
+#include <string>
+
+#include "core/import/slurm_cluster.h"
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+    const std::string text(reinterpret_cast<const char*>(data), size);
+    (void)loom::slurmClusterKind(text);
+    const loom::Result<loom::Platform> platform = loom::readSlurmCluster(text);
+    if (platform.ok() ? platform->totalCores() < platform->nodeCount() : platform.error().cause.empty()) std::abort();
+    return 0;
+}
