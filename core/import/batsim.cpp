@@ -102,6 +102,8 @@ private:
             // Storage and messages to the scheduler compute nothing; a replayed trace is in another file.
             const auto has = [&](const char* part) { return type.find(part) != std::string::npos; };
             profile.communicates = has("pfs") || has("torage") || has("taging") || is(" send recv ");
+            if (!profile.communicates && !has("smpi") && !has("race"))
+                return failure("profile " + shown(written.key()) + " has the unknown type " + shown(written["type"].text()));
             profile.each = profile.communicates ? 0 : RecordedRun::kUnknown;
             return profile;
         }

@@ -22,9 +22,11 @@ constexpr std::uint64_t kAfterGoogleTrace = (1ull << 63) - 1;
 // Second 600 is 19:00 on 2011-05-01 beside the cluster.
 constexpr WallTime kGoogleZero{1'304'276'400 - 600, true};
 
-char separatorOfEvents(std::string_view line) {
+// Spreadsheets put empty cells at the end of every line.
+void splitGoogleRow(std::string_view line, std::vector<std::string_view>& cells) {
     const std::size_t at = line.find_first_of(",;\t");
-    return at == std::string_view::npos ? ',' : line[at];
+    splitFields(line, at == std::string_view::npos ? ',' : line[at], cells);
+    while (cells.size() > GoogleRow::kColumns && cells.back().empty()) cells.pop_back();
 }
 
 bool isGoogleEvent(const std::vector<std::string_view>& cells) {
@@ -90,7 +92,7 @@ private:
         Lines lines(content_);
         for (std::string_view line; lines.next(line);) {
             if (line.find_first_not_of(" ,;\t") == std::string_view::npos) continue;
-            splitFields(line, separatorOfEvents(line), cells_);
+            splitGoogleRow(line, cells_);
             if (isGoogleHeading(cells_)) continue;
             if (!isGoogleEvent(cells_) && lines.unended()) {
                 draft_.tellDropped("the last line is cut off and ignored");
@@ -130,7 +132,7 @@ private:
     void add(const Attempt& attempt) {
         const auto seconds = [](std::uint64_t microseconds) { return static_cast<double>(microseconds) / 1e6; };
         const Event& end = *attempt.last;
-        splitFields(end.line, separatorOfEvents(end.line), cells_);
+        splitGoogleRow(end.line, cells_);
         LoggedJob job;
         job.name = nameOf(end);
         job.kind = "class " + std::string(cells_[GoogleRow::schedulingClass].empty() ? "0" : cells_[GoogleRow::schedulingClass]);
@@ -160,8 +162,7 @@ public:
     [[nodiscard]] std::string name() const override { return "Google 2011 task events"; }
     [[nodiscard]] bool recognises(std::string_view content) const override {
         std::vector<std::string_view> cells;
-        for (const std::string_view line : firstLines(content.substr(0, 1 << 16), 1))
-            splitFields(line, separatorOfEvents(line), cells);
+        for (const std::string_view line : firstLines(content.substr(0, 1 << 16), 1)) splitGoogleRow(line, cells);
         return isGoogleEvent(cells) || isGoogleHeading(cells);
     }
 

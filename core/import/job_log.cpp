@@ -22,6 +22,7 @@ void JobLog::shape(const LoggedJob& job, DraftTask& task) {
     const double cores = job.cores > 0 ? std::ceil(job.cores) : std::max(nodes, gpus);
     task.memory = positiveOrNone(job.memory);
     if (cores == 0) return;
+    if (!(job.cores > 0)) coreless_.add(task.name);
     const double parts = gpus > 0 ? gpus : nodes > 1 && std::fmod(cores, nodes) == 0 ? nodes : 1;
     if (cores > kMostLoggedParts || parts > kMostLoggedParts) {
         task.cores = std::max(cores, parts);  // the draft refuses it
@@ -81,6 +82,8 @@ Status JobLog::finish(const std::optional<LoggedCluster>& stated) {
                        "jobs have no submission time; their starts count");
     draft_.tellAssumed(early_, "job started before it was submitted; its start counts",
                        "jobs started before they were submitted; their starts count");
+    draft_.tellAssumed(coreless_, "job states no cores and takes one for each node or GPU",
+                       "jobs state no cores and take one for each node or GPU");
     draft_.tellAssumed(uneven_, "job has cores that do not divide among its GPUs; each GPU gets the whole share, at least one",
                        "jobs have cores that do not divide among their GPUs; each GPU gets the whole share, at least one");
     draft_.tellAssumed(names_.repeated(), "job id is used again; the job is kept under another name",

@@ -152,8 +152,6 @@ private:
             draft_.tellAssumed("no column says when the jobs were submitted: all are there from the beginning");
         if (!heading_.has(Field::runtime) && !heading_.has(Field::finish))
             draft_.tellAssumed("no column says how long the jobs ran: their estimates count, upper bounds");
-        if (heading_.has(Field::nodes) && !heading_.has(Field::cores))
-            draft_.tellAssumed("no column has the cores: a job takes one for each of its nodes");
         if (heading_.has(Field::deadline))
             draft_.tellRead("'" + title(Field::deadline) +
                             (relative_ ? "' counts from each job's submission" : "' is a point in time"));

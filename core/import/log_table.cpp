@@ -14,6 +14,7 @@ namespace loom {
 namespace {
 
 constexpr std::size_t kRowsAboveLog = 20, kBytesAboveLog = 1 << 16;
+constexpr double kFirstSheetDay = 36'526, kLastSheetDay = 54'789;  // as spreadsheets number the years 2000 to 2049
 
 // Also the words of Slurm, and -1 as in SWF.
 bool logStatesNothing(std::string_view cell) {
@@ -54,6 +55,12 @@ Status withSheetText(std::string_view content, WorkloadDraft& draft, const std::
     if (!text) return text.error();
     if (!isPlainEncoding(encoding)) draft.tellRead("the text is read as '" + encoding + "'");
     return read(*text);
+}
+
+LogTable::Column LogTable::column(std::initializer_list<std::string_view> names) const {
+    std::vector<std::string> joined = titles();
+    for (std::string& title : joined) std::erase(title, ' ');
+    return {placeOfTitle(joined, names)};
 }
 
 void LogTable::survey(const std::vector<Column>& numbers, const std::vector<Column>& moments) {
@@ -123,6 +130,8 @@ double LogTable::moment(const Column& column) {
     if (const std::optional<double> number = numbers_.plain(written)) {
         if (*number == 0 && clock_.zero()) return RecordedRun::kUnknown;  // as programs write what never happened
         seconds = clock_.count(*number, column.factor);
+        dayNumbers_ = dayNumbers_ && column.factor == 0 && *number > kFirstSheetDay && *number < kLastSheetDay;
+        dayFractions_ = dayFractions_ || *number != std::floor(*number);
     } else if (logStatesNothing(written)) {
         return RecordedRun::kUnknown;
     } else if (LogClock::looksLikeDate(written)) {
@@ -147,6 +156,9 @@ void LogTable::setClock() {
         draft_.setClock(*zero);
     else if (timesOfDay_)
         draft_.setClock(WallTime());
+    if (dayNumbers_ && dayFractions_)
+        draft_.tellAssumed(
+            "the times look like a spreadsheet's numbers of days but count as seconds; format those cells as dates");
     if (clock_.isUniversal()) draft_.tellRead(kTimesAreUniversal);
 }
 

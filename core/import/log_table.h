@@ -40,7 +40,8 @@ public:
         : heading_(heading), rows_(heading), draft_(draft), numbers_(heading.separator()) {}
 
     [[nodiscard]] const std::vector<std::string>& titles() const { return heading_.cells(); }
-    [[nodiscard]] Column column(std::initializer_list<std::string_view> names) const { return {placeOfTitle(titles(), names)}; }
+    // The first of the names that is a title, also with blanks in it.
+    [[nodiscard]] Column column(std::initializer_list<std::string_view> names) const;
 
     // Learns the decimal mark and the order of day and month from these columns of all rows. Call it before next().
     void survey(const std::vector<Column>& numbers, const std::vector<Column>& moments);
@@ -72,6 +73,7 @@ private:
     std::size_t surplus_ = 0;  // cells of this row beyond the heading's
     std::string joined_;       // the free column of such a row
     bool timesOfDay_ = false;
+    bool dayNumbers_ = true, dayFractions_ = false;  // all moments could be a spreadsheet's numbers of days; some are not whole
 };
 
 }  // namespace loom

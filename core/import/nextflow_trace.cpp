@@ -1,8 +1,10 @@
 // Nextflow's trace.txt: a row for each attempt of a task, in the columns that the user chose. Names and units are those of
 // nextflow.trace.TraceRecord; with trace.raw, times are milliseconds and sizes bytes.
 #include <algorithm>
+#include <array>
 #include <cmath>
 
+#include "core/base/typed_text.h"
 #include "core/import/formats.h"
 #include "core/import/job_log.h"
 #include "core/import/log_table.h"
@@ -93,8 +95,11 @@ private:
                        ")";
         job.kind = process.empty() ? job.name.substr(0, job.name.find(" (")) : process;
         const std::string_view status = table_.cell(status_), exit = table_.text(exit_);
-        if (status == "CACHED") return cached_.add(job.name);
-        if (status_ ? status != "COMPLETED" : !exit.empty() && exit != "0") return failed_.add(job.name);
+        const auto is = [&](const char* word) { return sameWord(status, word); };
+        if (is("CACHED")) return cached_.add(job.name);
+        if (!std::ranges::any_of(std::array{"COMPLETED", "FAILED", "ABORTED", "NEW", "SUBMITTED", "RUNNING", "-", ""}, is))
+            return table_.refuse(status_, shown(status) + " is no status of Nextflow");
+        if (status_ ? !is("COMPLETED") : !exit.empty() && exit != "0") return failed_.add(job.name);
         job.submit = table_.moment(submit_);
         job.start = table_.moment(start_);
         job.finish = table_.moment(complete_);

@@ -112,9 +112,10 @@ public:
 private:
     using Column = LogTable::Column;
 
-    // "4101.batch", "17_3.0". Without ids, steps are told by their names, or by having no user or partition.
+    // "4101.batch", "17_3.0". Without whole ids, steps are told by their names, or by having no user or partition.
     [[nodiscard]] bool isStep() const {
-        if (id_) return table_.cell(id_).find('.') != std::string_view::npos;
+        if (table_.cell(id_).find('.') != std::string_view::npos) return true;
+        if (id_ && !table_.cell(id_).ends_with('+')) return false;
         const std::string_view name = table_.cell(name_);
         return user_        ? table_.cell(user_).empty()
                : partition_ ? table_.cell(partition_).empty()

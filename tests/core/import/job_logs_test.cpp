@@ -48,6 +48,11 @@ TEST(Sacct, FixedWidthsAndOtherColumns) {
     const auto raw = imported(sacctImporter(), "TimelimitRaw|NCPUS|ElapsedRaw|JobIDRaw\n90|2|75|5\n|2|75|5.0\n");
     ASSERT_EQ(jobsOf(raw), "job5@0+75x2");
     EXPECT_EQ(raw->graph->estimate(TaskId(0)), 5400);
+    EXPECT_EQ(jobsOf(imported(sacctImporter(),
+                              "Job ID|Partition|Elapsed|Alloc CPUS|NNodes\n123456789_1+|p|01:00|4|1\n123456789_1+||01:00|4|1\n")),
+              "job123456789_1+@0+60x4");
+    EXPECT_TRUE(says(imported(sacctImporter(), "JobID|Submit|Elapsed\n1|46083.375|01:00\n")->warnings,
+                     "the times look like a spreadsheet's"));
     const std::string bare = "JobID|JobName|Partition|Account|AllocCPUS|State|ExitCode\n1|a|b|c|2|COMPLETED|0:0\n";
     EXPECT_TRUE(refusal(sacctImporter(), bare).starts_with("sacct was not asked how long the jobs ran"));
     EXPECT_TRUE(refusal(sacctImporter(), "JobID|Elapsed\n1|soon\n").starts_with("2: Elapsed: "));
@@ -117,6 +122,7 @@ TEST(Batsim, WrongProfilesAreRefused) {
     EXPECT_EQ(with(""), "job1: job '1': no profile is called 'p'");
     EXPECT_EQ(with("'p':{'type':'composed','seq':['p']}"), "job1: job '1': profile 'p' contains itself");
     EXPECT_EQ(with("'p':{'type':'delay','delay':-1}"), "job1: job '1': profile 'p' needs a number from 0 under 'delay'");
+    EXPECT_EQ(with("'p':{'type':'dealy'}"), "job1: job '1': profile 'p' has the unknown type 'dealy'");
     EXPECT_NE(with("'p':").find("invalid JSON"), std::string::npos);
 }
 
