@@ -105,8 +105,8 @@ public:
             splitWords(line, words);
             for (const std::string_view word : words) {
                 const std::size_t equals = word.find('=');
-                const std::size_t field =
-                    equals == std::string_view::npos ? SlurmNodes::kFields : slurmFieldOf(kScontrolKeys, word.substr(0, equals));
+                const std::size_t field = equals == std::string_view::npos ? std::size_t{SlurmNodes::kFields}
+                                                                           : slurmFieldOf(kScontrolKeys, word.substr(0, equals));
                 if (field == SlurmNodes::hosts && word.data() == words[0].data()) {
                     if (Status added = add(record); !added) return added;
                     record = {};
