@@ -16,6 +16,7 @@ constexpr std::size_t kLongestJobTitle = 80;
 // By field, in lower case without blanks and punctuation. Of two columns, the one whose word comes first here counts. Among them
 // are the names of SWF's definition, of Batsim's out_jobs.csv and of the accounting of PBS, LSF and Grid Engine.
 constexpr std::string_view kJobWords[JobHeading::kFields]{
+    // NOLINTNEXTLINE(bugprone-suspicious-missing-comma): long lists go on in the next line
     " submit submittime submissiontime submission submitted submittedat submittedtime submitdate submissiondate timesubmit "
     "subtime"
     " arrival arrivaltime arrived arrive release releasetime releasedate queued queuedat qtime created createdat ctime"

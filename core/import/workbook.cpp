@@ -74,13 +74,15 @@ CellStyle styleOfFormat(const std::string& code) {
     }
     const auto has = [&](const char* part) { return symbols.find(part) != std::string::npos; };
     if (has("yy") || has("mmm")) return CellStyle::date;
-    return std::ranges::any_of(std::array{"h:m", "m:s", "hmm", "mss", "h]", "m]", "s]"}, has) ? CellStyle::time : CellStyle::number;
+    return std::ranges::any_of(std::array{"h:m", "m:s", "hmm", "mss", "h]", "m]", "s]"}, has) ? CellStyle::time
+                                                                                              : CellStyle::number;
 }
 
 // The formats that need no declaration (ECMA-376 part 1, 18.8.30).
 CellStyle builtInStyle(std::size_t format) {
     if ((format >= 14 && format <= 17) || format == 22 || format == 31) return CellStyle::date;
-    return (format >= 18 && format <= 21) || format == 32 || format == 33 || (format >= 45 && format <= 47) ? CellStyle::time : CellStyle::number;
+    return (format >= 18 && format <= 21) || format == 32 || format == 33 || (format >= 45 && format <= 47) ? CellStyle::time
+                                                                                                            : CellStyle::number;
 }
 
 // A sheet is read if it has the heading of any kind of table.
@@ -194,7 +196,8 @@ private:
     }
 
     void takeSheet(const XmlElement& sheet) {
-        if (sheet.name() == "workbookPr" && (sheet.text("date1904") == "1" || sheet.text("date1904") == "true")) dayOf1970_ = 24'107;
+        if (sheet.name() == "workbookPr" && (sheet.text("date1904") == "1" || sheet.text("date1904") == "true"))
+            dayOf1970_ = 24'107;
         if (sheet.name() == "sheet" && sheet.text("state", "visible") == "visible")
             sheets_.push_back({sheet.text("name").substr(0, 128), targets_[sheet.text("r:id")].substr(0, 256)});
     }

@@ -125,7 +125,8 @@ TEST(TaskTable, LogsOfJobsAreNoTablesOfTasks) {
     for (const char* text : {"JobID|Elapsed\n1|00:10:00\n1.batch|00:10:00\n", "name\tduration\trealtime\na\t9s\t2s\n",
                              "job,submit_s,runtime_s\n1,0,5\n"})
         EXPECT_NE(importerOf(text), &taskTableImporter()) << text;
-    for (const char* text : {"task,duration,start,user\na,1,5,x\n", "job,submit,runtime,after\na,0,5,\n", "job,duration,cores\na,5,2\n"})
+    for (const char* text :
+         {"task,duration,start,user\na,1,5,x\n", "job,submit,runtime,after\na,0,5,\n", "job,duration,cores\na,5,2\n"})
         EXPECT_EQ(importerOf(text), &taskTableImporter()) << text;
 }
 
