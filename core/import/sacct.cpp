@@ -7,6 +7,7 @@
 
 #include "core/base/trim.h"
 #include "core/import/formats.h"
+#include "core/import/job_heading.h"
 #include "core/import/job_log.h"
 #include "core/import/log_table.h"
 #include "core/import/slurm_words.h"
@@ -26,6 +27,7 @@ bool isSacctHeading(const std::vector<std::string>& titles) {
         return placeOfTitle(titles, names) != std::string::npos;
     };
     if (has({"runtime", "duration", "procs", "cores", "cpus", "depends on"})) return false;
+    if (!has({"Submit"}) && JobHeading(titles).has(JobHeading::submit)) return false;
     if (has({"JobIDRaw", "AllocCPUS", "AllocTRES", "ElapsedRaw", "TimelimitRaw", "ReqTRES"})) return true;
     if (has({"Elapsed"}) && has({"JobID", "NNodes", "NCPUS"})) return true;
     return has({"JobID"}) &&
@@ -110,9 +112,10 @@ public:
 private:
     using Column = LogTable::Column;
 
-    // "4101.batch", "17_3.0". Without ids, steps are told by their names, or by having no user or partition.
+    // "4101.batch", "17_3.0". Without whole ids, steps are told by their names, or by having no user or partition.
     [[nodiscard]] bool isStep() const {
-        if (id_) return table_.cell(id_).find('.') != std::string_view::npos;
+        if (table_.cell(id_).find('.') != std::string_view::npos) return true;
+        if (id_ && !table_.cell(id_).ends_with('+')) return false;
         const std::string_view name = table_.cell(name_);
         return user_        ? table_.cell(user_).empty()
                : partition_ ? table_.cell(partition_).empty()
