@@ -9,6 +9,12 @@ double powerLinear(double idle, double peak, double load) { return idle + (peak 
 
 double powerEmpirical(double idle, double peak, double load) { return idle + (peak - idle) * (2 * load - std::pow(load, 1.4)); }
 
+double powerFromTable(std::span<const double> watts, double load) {
+    const double at = std::clamp(load, 0.0, 1.0) * static_cast<double>(watts.size() - 1);
+    const std::size_t below = std::min(static_cast<std::size_t>(at), watts.size() - 2);
+    return powerLinear(watts[below], watts[below + 1], at - static_cast<double>(below));
+}
+
 double energy(double power, double time, double pue) { return power * time * pue; }
 
 double tieredCost(double amount, std::span<const std::pair<double, double>> tiers) {

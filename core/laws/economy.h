@@ -8,6 +8,8 @@ namespace loom::laws {
 
 double powerLinear(double idle, double peak, double load);     // W: Pi + (Pp - Pi) u
 double powerEmpirical(double idle, double peak, double load);  // W: Pi + (Pp - Pi)(2u - u^1.4); Fan et al. 2007
+// W: straight lines between two or more values at equal steps of the load from 0 to 1, as SPECpower_ssj2008 publishes eleven.
+double powerFromTable(std::span<const double> watts, double load);
 double energy(double power, double time, double pue);          // P t PUE; W * h gives Wh
 
 // Tiers of (size, price per unit): each unit costs its tier's price; beyond the last tier the last price holds.

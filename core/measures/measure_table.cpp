@@ -40,13 +40,48 @@ std::optional<double> readNodeFailures(const RunMeasures& of) {
     if (!keeps(of.run().detail, RecordKind::nodeDown)) return std::nullopt;
     const Trace& trace = *of.run().trace;
     double failures = 0;
-    for (std::size_t i = 0, count = trace.size(); i < count; ++i) failures += trace[i].kind == RecordKind::nodeDown ? 1 : 0;
+    for (std::size_t i = 0, count = trace.size(); i < count; ++i)
+        failures += trace[i].kind == RecordKind::nodeDown && static_cast<Reason>(trace[i].a) != Reason::scaledIn ? 1 : 0;
     return failures;
+}
+
+template <auto member>
+std::optional<double> ofBill(const RunMeasures& of) {
+    const Bill* bill = of.bill();
+    return bill != nullptr ? std::optional<double>(bill->*member) : std::nullopt;
+}
+
+template <BillPart... parts>
+std::optional<double> costOfParts(const RunMeasures& of) {
+    return ofBill<&Bill::cost>(of) ? std::optional((of.bill()->costOf(parts) + ...)) : std::nullopt;
+}
+
+template <auto member>
+std::optional<double> billedPerTask(const RunMeasures& of) {
+    const std::optional<double> all = ofBill<member>(of);
+    return all && of.metrics().committed > 0 ? std::optional(*all / static_cast<double>(of.metrics().committed)) : std::nullopt;
+}
+
+template <auto member>
+std::optional<double> ofPowerBill(const RunMeasures& of) {
+    return ofBill<&Bill::energy>(of) ? ofBill<member>(of) : std::nullopt;
+}
+
+std::optional<double> readPaidTraffic(const RunMeasures& of) {
+    return ofBill<&Bill::cost>(of) ? std::optional(of.bill()->quantityOf(BillPart::traffic)) : std::nullopt;
+}
+
+std::optional<double> readMeanPower(const RunMeasures& of) {
+    const std::optional<double> energy = ofBill<&Bill::energy>(of);
+    return energy && of.bill()->seconds > 0 ? std::optional(*energy / of.bill()->seconds) : energy;
 }
 
 constexpr const char* kNeedsTask = "a finished task";
 constexpr const char* kNeedsRecords = "the records of a finished task";
 constexpr const char* kNeedsLabels = "a real run on images whose labels are known";
+constexpr const char* kNeedsNodeRecords = "the records of nodes";
+constexpr const char* kNeedsPrices = "prices (--prices, or the key 'prices') and the records of what they charge for";
+constexpr const char* kNeedsPower = "power figures (--power, or the key 'power') and the records of what draws power";
 
 using Unit = MeasureUnit;
 using Listing = MeasureListing;
@@ -98,6 +133,33 @@ constexpr MeasureDef kMeasures[] = {
      responseTime<&ResponseTimes::p99>, Listing::always, kNeedsTask},
     {"planned", "", Unit::seconds, "the makespan that a static scheduler expected", readPlanned, Listing::always,
      "a simulation whose scheduler plans ahead, such as heft"},
+    {"cost", "", Unit::money, "the whole bill", ofBill<&Bill::cost>, Listing::forBills, kNeedsPrices},
+    {"nodeCost", "", Unit::money, "of the bill: time of nodes", costOfParts<BillPart::nodes>, Listing::forBills, kNeedsPrices},
+    {"startCost", "", Unit::money, "of the bill: starts of nodes", costOfParts<BillPart::starts>, Listing::forBills, kNeedsPrices},
+    {"trafficCost", "", Unit::money, "of the bill: data that left a region", costOfParts<BillPart::traffic>, Listing::forBills,
+     kNeedsPrices},
+    {"storageCost", "", Unit::money, "of the bill: stored data and requests", costOfParts<BillPart::storage, BillPart::requests>,
+     Listing::forBills, kNeedsPrices},
+    {"electricityCost", "", Unit::money, "of the bill: electricity", costOfParts<BillPart::electricity>, Listing::forBills,
+     kNeedsPrices},
+    {"idleCost", "", Unit::money, "of nodeCost: cores and devices that did not compute", ofBill<&Bill::idleCost>,
+     Listing::forBills, kNeedsPrices},
+    {"costPerTask", "", Unit::money, "cost / committed", billedPerTask<&Bill::cost>, Listing::forBills, kNeedsPrices},
+    {"paidTraffic", "egress", Unit::bytes, "data that a price of traffic applied to", readPaidTraffic, Listing::forBills,
+     kNeedsPrices},
+    {"nodeSeconds", "", Unit::nodeSeconds, "time of nodes that is paid, with minimum and step", ofBill<&Bill::nodeSeconds>,
+     Listing::forBills, kNeedsNodeRecords},
+    {"meanNodes", "", Unit::number, "nodes that are up, mean over time", ofBill<&Bill::meanNodes>, Listing::forBills,
+     kNeedsNodeRecords},
+    {"peakNodes", "", Unit::count, "nodes that are up, at most", ofBill<&Bill::peakNodes>, Listing::forBills, kNeedsNodeRecords},
+    {"energy", "", Unit::joules, "drawn from the grid, PUE included", ofBill<&Bill::energy>, Listing::forBills, kNeedsPower},
+    {"equipmentEnergy", "", Unit::joules, "energy without PUE", ofPowerBill<&Bill::equipmentEnergy>, Listing::forBills,
+     kNeedsPower},
+    {"energyPerTask", "", Unit::joules, "energy / committed", billedPerTask<&Bill::energy>, Listing::forBills, kNeedsPower},
+    {"meanPower", "", Unit::watts, "energy / length of the run", readMeanPower, Listing::forBills, kNeedsPower},
+    {"peakPower", "", Unit::watts, "drawn from the grid, at most", ofPowerBill<&Bill::peakPower>, Listing::forBills, kNeedsPower},
+    {"carbon", "", Unit::grams, "CO2e of the energy, by the hour it was drawn", ofBill<&Bill::carbon>, Listing::forBills,
+     "power figures with the key 'carbon' and the records of what draws power"},
     {"right", "", Unit::count, "right answers of a real run", answerCount<&AnswerCounts::right>, Listing::heading, kNeedsLabels},
     {"wrong", "", Unit::count, "wrong answers of a real run", answerCount<&AnswerCounts::wrong>, Listing::heading, kNeedsLabels},
     {"serialTotal", "formula", Unit::seconds, "the formula: one worker computes and transfers everything", readFormula,
@@ -105,8 +167,8 @@ constexpr MeasureDef kMeasures[] = {
     {"nodes", "", Unit::count, "nodes that compute", readNodes, Listing::onRequest},
     {"cores", "", Unit::count, "cores of all nodes", readCores, Listing::onRequest},
     {"levels", "depth", Unit::count, "tasks on the longest chain of dependencies", readLevels, Listing::onRequest},
-    {"nodeFailures", "failures", Unit::count, "times a node went down", readNodeFailures, Listing::onRequest,
-     "the records of nodes"},
+    {"nodeFailures", "failures", Unit::count, "times a node went down, other than by the autoscaler", readNodeFailures,
+     Listing::onRequest, kNeedsNodeRecords},
 };
 
 }  // namespace
@@ -125,6 +187,14 @@ const char* unitSymbol(MeasureUnit unit) {
             return "B";
         case Unit::perSecond:
             return "1/s";
+        case Unit::money:
+            return "money";
+        case Unit::joules:
+            return "J";
+        case Unit::watts:
+            return "W";
+        case Unit::grams:
+            return "g";
         default:
             return "";
     }

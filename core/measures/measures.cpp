@@ -1,9 +1,12 @@
 #include "core/measures/measures.h"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 
 #include "core/base/nearest.h"
+#include "core/base/units.h"
+#include "core/bill/bill_text.h"
 #include "core/measures/task_statistic.h"
 #include "core/trace/workload_figures.h"
 
@@ -74,12 +77,62 @@ std::vector<std::string> RunMeasures::names() const {
 std::optional<double> RunMeasures::listed(const MeasureDef& measure) const {
     if (measure.listing == MeasureListing::onRequest) return std::nullopt;
     if (measure.listing == MeasureListing::forJobs && !statesReleases(*run_->scenario->graph)) return std::nullopt;
+    if (measure.listing == MeasureListing::forBills && !isBilled(*run_->scenario)) return std::nullopt;
     return measure.read(*this);
 }
 
 std::span<const JobTime> RunMeasures::jobs() const {
     if (!jobs_) jobs_ = jobTimes(*run_);
     return *jobs_;
+}
+
+const Bill* RunMeasures::bill() const {
+    if (!bill_) bill_ = billOf(*run_);
+    return bill_ ? &*bill_ : nullptr;
+}
+
+std::string unitSymbol(MeasureUnit unit, const Scenario& scenario) {
+    return unit == MeasureUnit::money ? currencyOf(scenario) : unitSymbol(unit);
+}
+
+std::string formatMeasure(MeasureValue measure, const std::string& currency) {
+    switch (measure.unit) {
+        case MeasureUnit::money:
+            return formatMoney(measure.value, currency);
+        case MeasureUnit::joules:
+            return formatEnergy(measure.value);
+        case MeasureUnit::watts:
+            return formatPower(measure.value);
+        case MeasureUnit::grams:
+            return formatCarbon(measure.value);
+        case MeasureUnit::seconds:
+            return formatQuantity(measure.value, Dimension::time);
+        case MeasureUnit::bytes:
+            return formatQuantity(measure.value, Dimension::bytes);
+        case MeasureUnit::share:
+            return formatNumber(100 * measure.value, 3) + " %";
+        case MeasureUnit::count:
+        case MeasureUnit::number:
+            return formatNumber(measure.value, 4);
+        default:
+            return formatNumber(measure.value, 4) + " " + unitSymbol(measure.unit);
+    }
+}
+
+std::string formatMeasure(MeasureValue measure, const Scenario& scenario) { return formatMeasure(measure, currencyOf(scenario)); }
+
+RecordDetail detailToMeasure(const Scenario& scenario, std::string_view name) {
+    // Of the scenario, or counted while the run goes on.
+    static constexpr std::array<std::string_view, 14> kCounted{
+        "makespan",     "tasks",     "bytesMoved", "transfers", "serialSeconds", "speedup",     "efficiency",
+        "criticalPath", "areaBound", "slr",        "planned",   "nodes",         "meanResponse", "p99Response"};
+    for (const MeasureDef& measure : measureTable()) {
+        if (!measure.isCalled(name)) continue;
+        if (name == "idleCost") return std::min(detailForBill(scenario), RecordDetail::tasks);
+        if (measure.listing == MeasureListing::forBills) return detailForBill(scenario);
+        if (std::ranges::find(kCounted, measure.name) != kCounted.end()) return RecordDetail::none;
+    }
+    return RecordDetail::tasks;
 }
 
 std::vector<std::string> measureNames() {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/bill/bill.h"
 #include "core/trace/job_times.h"
 #include "core/trace/metrics.h"
 #include "core/trace/response_times.h"
@@ -19,10 +20,25 @@ namespace loom {
 
 class RunMeasures;
 
-// A share runs from 0 to 1; a count is a whole number.
-enum class MeasureUnit : std::uint8_t { count, number, share, seconds, coreSeconds, nodeSeconds, bytes, perSecond };
+// A share runs from 0 to 1; a count is a whole number; money is in the currency of the scenario's prices; grams are of CO2e.
+enum class MeasureUnit : std::uint8_t {
+    count,
+    number,
+    share,
+    seconds,
+    coreSeconds,
+    nodeSeconds,
+    bytes,
+    perSecond,
+    money,
+    joules,
+    watts,
+    grams,
+};
 // "s", "core s", "B"; empty for pure numbers.
 const char* unitSymbol(MeasureUnit unit);
+// The same, with the scenario's currency for money.
+std::string unitSymbol(MeasureUnit unit, const Scenario& scenario);
 
 // Whether a measure is among the `metrics` of JSON output and of saved runs.
 enum class MeasureListing : std::uint8_t {
@@ -30,6 +46,7 @@ enum class MeasureListing : std::uint8_t {
     heading,     // JSON has it beside `metrics`
     unlessZero,  // saved runs leave out a 0
     forJobs,     // where tasks state release times
+    forBills,    // where isBilled()
     onRequest,
 };
 
@@ -52,6 +69,13 @@ struct MeasureValue {
     double value = 0;  // SI base unit
     MeasureUnit unit{};
 };
+
+// "42.10 EUR", "3.2 kWh", "12.5 min", "85 %".
+std::string formatMeasure(MeasureValue measure, const std::string& currency);
+std::string formatMeasure(MeasureValue measure, const Scenario& scenario);
+
+// The least detail at which simulateMeasured() gives the measure of this name its true value.
+RecordDetail detailToMeasure(const Scenario& scenario, std::string_view name);
 
 // Items of a real run whose true label is known.
 struct AnswerCounts {
@@ -77,6 +101,8 @@ public:
     [[nodiscard]] const std::optional<ResponseTimes>& responses() const { return responses_; }
     [[nodiscard]] const std::optional<AnswerCounts>& answers() const { return answers_; }
     [[nodiscard]] std::span<const JobTime> jobs() const;
+    // Null where the run kept too few records for it. The first call is another pass over the records.
+    [[nodiscard]] const Bill* bill() const;
 
 private:
     const Run* run_;
@@ -84,6 +110,7 @@ private:
     Metrics metrics_;
     std::optional<AnswerCounts> answers_;
     mutable std::optional<std::vector<JobTime>> jobs_;
+    mutable std::optional<Bill> bill_;
 };
 
 // The makespan that static schedulers expected of a simulated run, s. None unless every task was planned.

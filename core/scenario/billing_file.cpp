@@ -1,10 +1,177 @@
 #include "core/scenario/billing_file.h"
 
+#include <algorithm>
+#include <filesystem>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "core/base/file.h"
+#include "core/base/join.h"
+#include "core/base/plain_text.h"
+#include "core/scenario/billing_examples.h"
+#include "core/scenario/billing_sheets.h"
+
 namespace loom {
 
-void readBilling(ObjectReader&, Billing&) {}
-void putBilling(Json&, const Billing&) {}
-std::vector<KeyTable> billingKeyTables() { return {}; }
-Status resolveBilling(Scenario&) { return Done{}; }
+namespace {
+
+constexpr JsonLimits kSheetLimits{.bytes = 4u << 20};
+
+template <class Sheet>
+using SheetReader = Result<Sheet> (*)(const Json&, const std::string&);
+
+std::string sheetText(const Json& sheet) { return sheet.dump(-1, ' ', false, Json::error_handler_t::replace); }
+
+template <class Sheet>
+void readSheetSource(ObjectReader& scenario, const char* key, SheetSource& out, SheetReader<Sheet> read) {
+    const Json* value = scenario.find(key);
+    if (value == nullptr) return;
+    if (value->is_object()) {
+        if (const Result<Sheet> sheet = read(*value, key); !sheet) return scenario.fail(sheet.error());
+        out.json = sheetText(*value);
+        return;
+    }
+    if (value->is_string()) scenario.text(key, out.name);
+    if (out.name.empty()) scenario.fail(key, "expected an object, a file's name or \"example:NAME\", found " + kindOf(*value));
+}
+
+void putSheetSource(Json& scenario, const char* key, const SheetSource& source) {
+    if (!source.name.empty())
+        scenario[key] = source.name;
+    else if (Result<Json> sheet = parseJson(source.json))
+        scenario[key] = std::move(*sheet);
+}
+
+// `asRead` gets the object that the source stands for.
+template <class Sheet>
+Status loadSheet(const char* key, const SheetSource& source, const std::string& folder, const std::vector<ExampleSheet>& examples,
+                 SheetReader<Sheet> read, std::optional<Sheet>& out, SheetSource& asRead) {
+    if (source.empty()) return Done{};
+    const std::string file = source.namesFile() ? (std::filesystem::path(folder) / source.name).string() : std::string();
+    Result<std::string> text = source.json;
+    if (source.namesFile()) {
+        text = readWholeFile(file, kSheetLimits.bytes);
+        if (text) text = plainText(std::move(*text));
+    } else if (!source.name.empty()) {
+        const auto example = std::ranges::find(examples, source.name, &ExampleSheet::name);
+        if (example == examples.end())
+            return failureAt(key, "nothing that ships is called '" + source.name +
+                                      "'; known: " + joinTexts(examples, ", ", &ExampleSheet::name));
+        text = example->json;
+    }
+    if (!text) return text.error().in(file);
+    const Result<Json> json = parseJson(*text, kSheetLimits);
+    if (!json) return json.error().in(file);
+    Result<Sheet> sheet = read(*json, file.empty() ? key : "");
+    if (!sheet) return sheet.error().in(file);
+    out = std::move(*sheet);
+    asRead.json = sheetText(*json);
+    return Done{};
+}
+
+// The storage node stands in a group too, and is still no machine of that kind.
+bool isOfKind(const NodeInfo& node, const NodeKind& kind) {
+    if (node.cores == 0) return std::ranges::find(kind.on, node.name) != kind.on.end();
+    return kind.on.empty() || !nameAnswering(node, kind.on).empty();
+}
+
+template <class Row>
+std::vector<std::uint32_t> rowsOfNodes(const Platform& platform, const std::vector<Row>& rows) {
+    std::vector<std::uint32_t> rowOf(platform.nodeCount(), Tariff::kNoRow);
+    for (std::uint32_t r = 0; r < rows.size(); ++r) {
+        const NodeKind& kind = rows[r].kind;
+        std::uint32_t taken = 0;
+        for (std::size_t n = 0; n < rowOf.size() && (kind.count == 0 || taken < kind.count); ++n) {
+            if (rowOf[n] != Tariff::kNoRow || !isOfKind(platform.node(NodeId(n)), kind)) continue;
+            rowOf[n] = r;
+            ++taken;
+        }
+    }
+    return rowOf;
+}
+
+// A scenario that is resolved like another has that one's warnings already.
+void warnOfSheet(Scenario& scenario, std::string warning) {
+    if (std::ranges::find(scenario.warnings, warning) == scenario.warnings.end()) scenario.warnings.push_back(std::move(warning));
+}
+
+void warnOfNodesWithoutRow(Scenario& scenario, const std::vector<std::uint32_t>& rowOf, const char* key, const char* effect) {
+    std::size_t count = 0;
+    std::string first;
+    for (std::size_t n = 0; n < rowOf.size(); ++n)
+        if (rowOf[n] == Tariff::kNoRow && scenario.platform->computes(NodeId(n)) && count++ == 0)
+            first = scenario.platform->node(NodeId(n)).name;
+    if (count == 0) return;
+    const std::string others = count == 1 ? "" : " and " + std::to_string(count - 1) + " more";
+    warnOfSheet(scenario, std::string(key) + ": no row is for node '" + first + "'" + others + "; such a node " + effect);
+}
+
+// A slip of the pen would else put nodes silently into a later row.
+void warnOfUnknownWords(Scenario& scenario, const char* key, const std::vector<std::string>& words) {
+    std::vector<std::string> unknown;
+    for (const std::string& word : words) {
+        const std::vector<std::string> one{word};
+        bool known = false;
+        for (std::size_t n = 0; n < scenario.platform->nodeCount() && !known; ++n)
+            known = !nameAnswering(scenario.platform->node(NodeId(n)), one).empty();
+        if (!known && unknown.size() < 5 && std::ranges::find(unknown, word) == unknown.end()) unknown.push_back(word);
+    }
+    if (!unknown.empty())
+        warnOfSheet(scenario,
+                    std::string(key) + ": no node, group, label or device is called '" + joinTexts(unknown, "', '") + "'");
+}
+
+template <class Row>
+std::vector<std::string> wordsOfRows(const std::vector<Row>& rows) {
+    std::vector<std::string> words;
+    for (const Row& row : rows) words.insert(words.end(), row.kind.on.begin(), row.kind.on.end());
+    return words;
+}
+
+void fitPrices(Scenario& scenario, Tariff& tariff, const PriceList& prices) {
+    tariff.priceRow = rowsOfNodes(*scenario.platform, prices.nodes);
+    if (!prices.nodes.empty()) warnOfNodesWithoutRow(scenario, tariff.priceRow, "prices", "costs nothing");
+    if (!prices.electricity.empty() && !tariff.power)
+        warnOfSheet(scenario, "prices: electricity is not on the bill without the key 'power'");
+    if (prices.origin.example) return;  // examples are for many clusters
+    std::vector<std::string> words = wordsOfRows(prices.nodes);
+    for (const TrafficPrice& row : prices.traffic)
+        for (const auto* end : {&row.from, &row.to}) words.insert(words.end(), end->begin(), end->end());
+    warnOfUnknownWords(scenario, "prices", words);
+}
+
+void fitPower(Scenario& scenario, Tariff& tariff, const PowerSheet& power) {
+    tariff.powerRow = rowsOfNodes(*scenario.platform, power.nodes);
+    warnOfNodesWithoutRow(scenario, tariff.powerRow, "power", "draws nothing");
+    warnOfUnknownWords(scenario, "power", wordsOfRows(power.nodes));
+}
+
+}  // namespace
+
+void readBilling(ObjectReader& scenario, Billing& out) {
+    readSheetSource(scenario, "prices", out.prices, readPriceList);
+    readSheetSource(scenario, "power", out.power, readPowerSheet);
+}
+
+void putBilling(Json& scenario, const Billing& billing) {
+    putSheetSource(scenario, "prices", billing.prices);
+    putSheetSource(scenario, "power", billing.power);
+}
+
+Status resolveBilling(Scenario& scenario) {
+    const ScenarioFile& file = scenario.file;
+    if (file.billing == Billing{}) return Done{};
+    Tariff tariff;
+    Status status = loadSheet("prices", file.billing.prices, file.baseFolder, examplePrices(), readPriceList, tariff.prices,
+                              tariff.asRead.prices);
+    if (status)
+        status = loadSheet("power", file.billing.power, file.baseFolder, examplePower(), readPowerSheet, tariff.power,
+                           tariff.asRead.power);
+    if (!status) return status;
+    if (tariff.prices) fitPrices(scenario, tariff, *tariff.prices);
+    if (tariff.power) fitPower(scenario, tariff, *tariff.power);
+    scenario.tariff = std::make_shared<const Tariff>(std::move(tariff));
+    return Done{};
+}
 
 }  // namespace loom

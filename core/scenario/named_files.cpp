@@ -52,6 +52,10 @@ const char* wordOf(FileRole role) {
             return "one of the images that are read";
         case FileRole::kernel:
             return "a file of the kernel";
+        case FileRole::prices:
+            return "the file of prices that is read";
+        case FileRole::power:
+            return "the file of power figures that is read";
     }
     return "";
 }
@@ -79,6 +83,8 @@ std::vector<NamedFile> namedFiles(const ScenarioFile& file) {
     });
     if (!file.real.images.empty()) add(FileRole::images, file.real.images);
     for (const auto& [key, value] : file.real.kernel.arguments) add(FileRole::kernel, value);
+    if (file.billing.prices.namesFile()) add(FileRole::prices, file.billing.prices.name);
+    if (file.billing.power.namesFile()) add(FileRole::power, file.billing.power.name);
     for (NamedFile& named : files) named.path = fileHolding(named.path);
     return files;
 }

@@ -44,6 +44,8 @@ void forEachPath(ScenarioFile& file, const PathVisitor& visit) {
         if (namesScript(scheduler)) visit(scheduler.name);
     });
     if (!file.real.images.empty()) visit(file.real.images);
+    for (SheetSource* sheet : {&file.billing.prices, &file.billing.power})
+        if (sheet->namesFile()) visit(sheet->name);
 }
 
 std::string absolutePath(const std::string& path, const std::string& folder) {

@@ -10,7 +10,7 @@ namespace loom {
 
 using PathVisitor = std::function<void(std::string& path)>;
 
-// Workloads, platform, scripts and images.
+// Workloads, platform, scripts, images, prices and power.
 void forEachPath(ScenarioFile& file, const PathVisitor& visit);
 
 // `path` as a file in `folder` names it, from the root. An empty folder is the current one.

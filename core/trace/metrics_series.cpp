@@ -9,17 +9,19 @@
 
 namespace loom {
 
-BusyCores::BusyCores(const Run& run)
+BusyCores::BusyCores(const Run& run, Holds holds)
     : graph_(run.scenario->graph.get()),
       platform_(run.scenario->platform.get()),
       demand_(run.scenario->platform->nodeCount()),
       runsOn_(graph_->taskCount()),
       life_(graph_->taskCount()),
       lives_(demand_.size()),
+      tellsHolds_(holds == Holds::told),
       bounds_(*graph_, *platform_, RecordBounds::kAny) {}
 
 std::span<const BusyCores::Change> BusyCores::fold(const Record& record) {
     changes_.clear();
+    holds_.clear();
     if (!bounds_.fit(record)) return {};
     switch (record.kind) {
         case RecordKind::computeBegin:
@@ -56,8 +58,10 @@ void BusyCores::add(NodeId node, std::int64_t cores) {
 
 void BusyCores::add(TaskId task, std::span<const HeldLanes> lanes, int sign) {
     const bool takesNone = platform_->sharesCores() && sharedWidth(*graph_, task) == 0;
-    for (const HeldLanes& held : lanes)
+    for (const HeldLanes& held : lanes) {
         if (!takesNone) add(held.node, sign * std::int64_t{held.lanes});
+        if (tellsHolds_) holds_.push_back({task, held.node, sign * std::int64_t{held.lanes}});
+    }
 }
 
 void BusyCores::begin(const Record& record) {
@@ -68,6 +72,7 @@ void BusyCores::begin(const Record& record) {
     row = record.node();
     life_[record.subject] = lives_[record.a];
     add(row, demand(record.task(), row));
+    if (tellsHolds_) holds_.push_back({record.task(), row, together});
 }
 
 void BusyCores::end(const Record& record) {
@@ -76,7 +81,10 @@ void BusyCores::end(const Record& record) {
         return held_.end(record);
     }
     const NodeId node = std::exchange(runsOn_[record.subject], NodeId::none());
-    if (node.valid() && life_[record.subject] == lives_[node.index()]) add(node, -demand(record.task(), node));
+    if (!node.valid()) return;
+    const bool withNode = life_[record.subject] != lives_[node.index()];
+    if (!withNode) add(node, -demand(record.task(), node));
+    if (tellsHolds_) holds_.push_back({record.task(), node, -std::int64_t{lanesTogether(*graph_, *platform_, record.task(), node)}, withNode});
 }
 
 void BusyCores::nodeDown(const Record& record) {

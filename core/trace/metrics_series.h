@@ -19,9 +19,19 @@ public:
         NodeId node;
         std::int64_t by = 0;
     };
-    explicit BusyCores(const Run& run);
+    // An attempt takes lanes of a node, or gives them back.
+    struct Hold {
+        TaskId task;
+        NodeId node;
+        std::int64_t lanes = 0;
+        bool withNode = false;  // it lost them earlier, when the node went down
+    };
+    enum class Holds : std::uint8_t { untold, told };
+    explicit BusyCores(const Run& run, Holds holds = Holds::untold);
     // On which nodes other cores are busy after this record, and by how many more. Valid until the next call.
     std::span<const Change> fold(const Record& record);
+    // Of the last record, if they are told.
+    [[nodiscard]] std::span<const Hold> holds() const { return holds_; }
 
 private:
     void begin(const Record& record);
@@ -42,6 +52,8 @@ private:
     HeldParts held_;
     RunningWork work_;
     std::vector<Change> changes_;
+    std::vector<Hold> holds_;
+    bool tellsHolds_;
     RecordBounds bounds_;
 };
 

@@ -1,0 +1,204 @@
+#include "core/bill/bill.h"
+
+#include <algorithm>
+#include <memory>
+
+#include "core/bill/data_charges.h"
+#include "core/bill/node_leases.h"
+#include "core/bill/power_meter.h"
+#include "core/bill/usage_ledger.h"
+#include "core/trace/metrics_series.h"
+
+namespace loom {
+
+namespace {
+
+constexpr std::int64_t kBillCurveSteps = 1000;
+
+// Hands each record to the meters that it concerns, and reads them as time goes by.
+class BillPass {
+public:
+    BillPass(const Run& run, Time end, BillCurves* curves)
+        : scenario_(*run.scenario),
+          bounds_(*scenario_.graph, *scenario_.platform, RecordBounds::kAny),
+          end_(end),
+          curves_(curves),
+          leases_(scenario_),
+          wentDown_(scenario_.platform->nodeCount()) {
+        const Tariff* tariff = scenario_.tariff.get();
+        if (tariff == nullptr) return;
+        if (tariff->prices) data_ = std::make_unique<DataCharges>(scenario_, *tariff->prices);
+        if (tariff->power) {
+            meter_ = std::make_unique<PowerMeter>(scenario_, *tariff->power);
+            hasCarbon_ = !tariff->power->nodes.front().carbon.empty();
+            hasElectricity_ = tariff->prices && !tariff->prices->electricity.empty();
+        }
+        if (run.detail == RecordDetail::none) return;
+        busy_ = std::make_unique<BusyCores>(run, BusyCores::Holds::told);
+        ledger_ = std::make_unique<UsageLedger>(scenario_, end);
+    }
+
+    void fold(const Record& record) {
+        if (!bounds_.fit(record)) return;
+        advance(record.time);
+        if (busy_) followCores(record);
+        switch (record.kind) {
+            case RecordKind::nodeDown:
+                wentDown_[record.subject] = record.time;
+                [[fallthrough]];
+            case RecordKind::nodeOrdered:
+            case RecordKind::nodeUp:
+                leases_.fold(record);
+                if (meter_) meter_->fold(record);
+                return;
+            case RecordKind::transferEnd:
+                if (data_) data_->arrived(record);
+                if (meter_ && record.from() != record.to())
+                    meter_->transfer(scenario_.graph->dataBytes(record.data()), record.time);
+                return;
+            case RecordKind::computeEnd:
+                if (data_) data_->committed(record);
+                return;
+            default:
+                return;
+        }
+    }
+
+    Bill finish() {
+        advance(end_);
+        bill_.seconds = end_.seconds();
+        if (bill_.seconds > 0) bill_.meanNodes = upSeconds_ / bill_.seconds;
+        leases_.finish(end_, bill_);
+        if (data_) data_->finish(end_, bill_);
+        if (meter_) {
+            const PowerMeter::Reading reading = meter_->read(end_);
+            bill_.energy = reading.energy;
+            bill_.equipmentEnergy = reading.equipment;
+            if (hasCarbon_) bill_.carbon = reading.carbon;
+            if (hasElectricity_) bill_.items.push_back({BillPart::electricity, {}, reading.energy, reading.electricity});
+        }
+        double cost = 0;
+        for (const BillItem& item : bill_.items) cost += item.cost;
+        if (data_) bill_.cost = cost;
+        if (ledger_) ledger_->finish(bill_);
+        if (curves_ != nullptr) {
+            sample(end_);
+            curves_->nodes = nodeSteps_.finish(end_);
+            if (meter_) curves_->power = powerSteps_.finish(end_);
+        }
+        return std::move(bill_);
+    }
+
+private:
+    void followCores(const Record& record) {
+        for (const BusyCores::Change& change : busy_->fold(record)) {
+            ledger_->busy(change.node, change.by, record.time);
+            if (meter_) meter_->load(change.node, change.by, 0, record.time);
+        }
+        const TaskGraph& graph = *scenario_.graph;
+        for (const BusyCores::Hold& hold : busy_->holds()) {
+            double devices = 0;  // one for each part
+            if (!graph.accelerator(hold.task).empty()) {
+                const bool whole = graph.terms(hold.task).wholeNodes;
+                devices =
+                    static_cast<double>(hold.lanes) / (whole ? scenario_.platform->lanes(hold.node) : graph.cores(hold.task));
+            }
+            ledger_->hold(hold.task, hold.node, hold.lanes, devices, hold.withNode ? wentDown_[hold.node.index()] : record.time);
+            if (meter_ && devices != 0 && !hold.withNode) meter_->load(hold.node, 0, devices, record.time);
+        }
+    }
+
+    void advance(Time time) {
+        while (meter_ && meter_->nextSleep() < time) {
+            pass(meter_->nextSleep());
+            meter_->fallAsleep();
+        }
+        pass(time);
+    }
+
+    // Nothing changes from now until then. What lasts no time at all is no peak.
+    void pass(Time then) {
+        if (then <= now_) return;
+        upSeconds_ += leases_.nodesUp() * (then - now_).seconds();
+        bill_.peakNodes = std::max(bill_.peakNodes, leases_.nodesUp());
+        if (meter_) bill_.peakPower = std::max(bill_.peakPower, meter_->watts());
+        if (curves_ != nullptr) {
+            nodeSteps_.set(now_, leases_.nodesUp());
+            if (meter_) powerSteps_.set(now_, std::max(0.0, meter_->watts()));
+            const Time step = Time::fromNanoseconds(end_.nanoseconds() / kBillCurveSteps + 1);
+            for (; nextSample_ < then; nextSample_ += step) sample(nextSample_);
+        }
+        now_ = then;
+    }
+
+    void sample(Time time) {
+        const PowerMeter::Reading reading = meter_ ? meter_->read(time) : PowerMeter::Reading{};
+        const auto add = [time](Series& series, double value) {
+            series.time.push_back(time.seconds());
+            series.value.push_back(value);
+        };
+        if (data_) add(curves_->money, leases_.spentUntil(time) + data_->spentUntil(time) + reading.electricity);
+        if (hasCarbon_) add(curves_->carbon, reading.carbon);
+    }
+
+    const Scenario& scenario_;
+    RecordBounds bounds_;
+    Time end_;
+    BillCurves* curves_;
+    NodeLeases leases_;
+    std::unique_ptr<DataCharges> data_;    // with prices
+    std::unique_ptr<PowerMeter> meter_;    // with power
+    std::unique_ptr<BusyCores> busy_;      // with either, where attempts are recorded
+    std::unique_ptr<UsageLedger> ledger_;  // the same
+    bool hasCarbon_ = false, hasElectricity_ = false;
+    std::vector<Time> wentDown_;  // by node, last
+    Time now_, nextSample_;
+    double upSeconds_ = 0;
+    StepBuilder nodeSteps_, powerSteps_;
+    Bill bill_;
+};
+
+bool nodesMayGoDown(const Scenario& scenario) {
+    if (!scenario.file.failures.empty() || scenario.file.autoscaling != Autoscaling{}) return true;
+    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
+        if (scenario.platform->node(NodeId(n)).stateProfile != Profile{}) return true;
+    return false;
+}
+
+}  // namespace
+
+double Bill::costOf(BillPart part) const {
+    double sum = 0;
+    for (const BillItem& item : items) sum += item.part == part ? item.cost : 0;
+    return sum;
+}
+
+double Bill::quantityOf(BillPart part) const {
+    double sum = 0;
+    for (const BillItem& item : items) sum += item.part == part ? item.quantity : 0;
+    return sum;
+}
+
+RecordDetail detailForBill(const Scenario& scenario) {
+    bool needsTasks = nodesMayGoDown(scenario);
+    if (const Tariff* tariff = scenario.tariff.get()) {
+        if (tariff->prices && chargesTransfers(*tariff->prices, *scenario.platform)) return RecordDetail::full;
+        if (tariff->power && tariff->power->joulesPerGigabyte > 0) return RecordDetail::full;
+        const bool stores = tariff->prices && tariff->prices->storage && scenario.graph->dataCount() > 0;
+        needsTasks = needsTasks || stores || tariff->power;
+    }
+    return needsTasks ? RecordDetail::tasks : RecordDetail::none;
+}
+
+bool isBilled(const Scenario& scenario) { return scenario.tariff != nullptr || scenario.file.autoscaling != Autoscaling{}; }
+
+std::optional<Bill> billOf(const Run& run, BillCurves* curves) {
+    if (run.detail > detailForBill(*run.scenario)) return std::nullopt;
+    const Trace& trace = *run.trace;
+    const std::size_t count = trace.size();
+    BillPass pass(run, count == 0 ? Time::zero() : trace[count - 1].time, curves);
+    for (std::size_t i = 0; i < count; ++i) pass.fold(trace[i]);
+    return pass.finish();
+}
+
+}  // namespace loom

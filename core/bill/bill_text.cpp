@@ -1,0 +1,59 @@
+#include "core/bill/bill_text.h"
+
+#include <cmath>
+#include <cstdint>
+#include <initializer_list>
+
+#include "core/base/units.h"
+
+namespace loom {
+
+namespace {
+
+// Each unit is a thousand of the one before.
+std::string inThousands(double value, std::initializer_list<const char*> units) {
+    const auto* unit = units.begin();
+    for (; unit + 1 != units.end() && std::fabs(value) >= 999.95; ++unit) value /= 1000;
+    return formatNumber(value, 4) + " " + *unit;
+}
+
+}  // namespace
+
+std::string formatAmount(double money) {
+    const double size = std::fabs(money);
+    if (!(size < 1e15)) return formatNumber(money, 3);
+    if (size > 0 && size < 1)
+        if (std::string digits = formatNumber(money, 3); digits.size() > (money < 0 ? 5u : 4u)) return digits;
+    const std::int64_t cents = std::llround(size * 100);
+    return (money < 0 ? "-" : "") + std::to_string(cents / 100) + (cents % 100 < 10 ? ".0" : ".") + std::to_string(cents % 100);
+}
+
+std::string formatMoney(double money, const std::string& currency) { return formatAmount(money) + " " + currency; }
+
+std::string formatEnergy(double joules) { return inThousands(joules / kSecondsInHour, {"Wh", "kWh", "MWh", "GWh"}); }
+
+std::string formatPower(double watts) { return inThousands(watts, {"W", "kW", "MW"}); }
+
+std::string formatCarbon(double grams) { return inThousands(grams, {"g", "kg", "t"}) + " CO2e"; }
+
+std::string formatQuantityOf(const BillItem& item) {
+    switch (item.part) {
+        case BillPart::nodes:
+            return formatNumber(item.quantity / kSecondsInHour, 4) + " h";
+        case BillPart::traffic:
+            return formatQuantity(item.quantity, Dimension::bytes);
+        case BillPart::storage:
+            return formatNumber(item.quantity / kBytesInGigabyte / kSecondsInHour, 4) + " GB h";
+        case BillPart::electricity:
+            return formatEnergy(item.quantity);
+        default:
+            return formatNumber(item.quantity);
+    }
+}
+
+const char* billPartWord(BillPart part) {
+    static constexpr const char* kPartWords[] = {"nodes", "starts", "traffic", "storage", "requests", "electricity"};
+    return kPartWords[static_cast<std::size_t>(part)];
+}
+
+}  // namespace loom

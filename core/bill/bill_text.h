@@ -1,0 +1,25 @@
+// Figures of a bill as people read them.
+#pragma once
+
+#include <string>
+
+#include "core/bill/bill.h"
+
+namespace loom {
+
+// Two decimals, or three significant digits where that is more: "42.10", "0.00417".
+std::string formatAmount(double money);
+// "42.10 EUR"
+std::string formatMoney(double money, const std::string& currency);
+// "93.95 Wh", "1.2 MWh"
+std::string formatEnergy(double joules);
+// "135 W", "1.2 kW"
+std::string formatPower(double watts);
+// "380 g CO2e", "1.4 t CO2e"
+std::string formatCarbon(double grams);
+// What is paid for, in units that need no translation: "12.5 h", "3", "60 TB", "41 GB h", "3.2 kWh".
+std::string formatQuantityOf(const BillItem& item);
+// "nodes", "starts", "traffic", "storage", "requests", "electricity".
+const char* billPartWord(BillPart part);
+
+}  // namespace loom

@@ -1,0 +1,30 @@
+// The prices and power figures that ship. They are examples of a date, never facts of the model.
+#pragma once
+
+#include <array>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace loom {
+
+// A server as SPECpower_ssj2008 measured it.
+struct PublishedServer {
+    const char* name;
+    const char* machine;
+    const char* result;            // its number at https://www.spec.org/power_ssj2008/results/
+    std::array<double, 11> watts;  // at 0, 10 ... 100 % load
+};
+std::span<const PublishedServer> publishedServers();
+// Machine and result in a few words.
+std::string creditOf(const PublishedServer& server);
+
+struct ExampleSheet {
+    std::string name;  // "example:cloud"
+    std::string json;
+};
+const std::vector<ExampleSheet>& examplePrices();
+// One for each published server, too.
+const std::vector<ExampleSheet>& examplePower();
+
+}  // namespace loom
