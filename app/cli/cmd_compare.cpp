@@ -4,10 +4,12 @@
 
 #include <nlohmann/json.hpp>
 
+#include "app/cli/bill_report.h"
 #include "app/cli/commands.h"
 #include "app/cli/contest_report.h"
 #include "app/cli/output.h"
 #include "app/cli/run_report.h"
+#include "app/cli/sweep_measures_report.h"
 #include "app/cli/sweep_report.h"
 #include "core/scenario/models_in_use.h"
 
@@ -31,7 +33,7 @@ Result<SweepPlan> planFor(const CompareOptions& options, const std::string& inpu
     if (!schedulers) return schedulers.error();
     const Result<ScenarioPtr> scenario = loadScenario(input, overrides, *schedulers);
     if (!scenario) return scenario.error();
-    SweepPlan plan{*scenario, {}, std::move(*schedulers), {}, options.repeat};
+    SweepPlan plan{*scenario, {}, std::move(*schedulers), {}, options.repeat, options.measures};
     if (options.networks.empty()) return plan;
     Result<std::vector<Spec>> list = networkList("--networks", options.networks);
     if (!list) return list.error();
@@ -112,6 +114,14 @@ void printSetting(const std::vector<Round>& rounds, const Contest& contest) {
     std::printf("platform: %s\nnetwork: %s\n\n", joined(platforms).c_str(), joined(networks).c_str());
 }
 
+std::vector<SweptCase> sweptCases(const std::vector<Round>& rounds) {
+    std::vector<SweptCase> cases;
+    cases.reserve(rounds.size());
+    for (const Round& round : rounds)
+        cases.push_back({rounds.size() > 1 ? round.input + " on " + round.plan.base->platform->description() : "", &round.plan, &round.result});
+    return cases;
+}
+
 void printText(const std::vector<Round>& rounds, const Contest& contest) {
     const bool several = contest.contestants().size() > 1 && contest.cases().size() > 1;
     if (rounds.size() == 1) {
@@ -120,6 +130,7 @@ void printText(const std::vector<Round>& rounds, const Contest& contest) {
         for (const std::string& model : models) std::printf("%s\n", model.c_str());
         if (!models.empty()) std::printf("\n");
         printRows(rounds[0].plan, rounds[0].result);
+        printSweptMeasures(sweptCases(rounds));
         if (several) std::printf("\n");
     } else {
         printSetting(rounds, contest);
@@ -127,6 +138,7 @@ void printText(const std::vector<Round>& rounds, const Contest& contest) {
     if (const std::string repeated = repeatedText(contest, rounds[0].plan.repeat); !repeated.empty() && contest.contestants().size() > 1)
         std::printf("%s%s\n", rounds.size() == 1 && !several ? "\n" : "", repeated.c_str());
     if (several) printContest(contest);
+    if (rounds.size() > 1) printSweptMeasures(sweptCases(rounds));
 }
 
 }  // namespace
@@ -158,6 +170,7 @@ int compare(const CompareOptions& options) {
         json["information"] = informationJson(rounds[0].plan.base->file);
         json["points"] = 0;
         for (const Round& round : rounds) json["points"] = json["points"].get<std::size_t>() + round.result.points;
+        if (rounds.size() == 1) addOriginsJson(*rounds[0].plan.base, json);
         json["rows"] = allRows(rounds, options.times);
         if (!contest.cases().empty()) json["contest"] = contestJson(contest);
         printJson(json);
@@ -166,7 +179,7 @@ int compare(const CompareOptions& options) {
     } else {
         printText(rounds, contest);
     }
-    return status;
+    return std::max(status, measuresStatus(sweptCases(rounds)));
 }
 
 }  // namespace loom::cli

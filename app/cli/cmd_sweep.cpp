@@ -4,9 +4,11 @@
 
 #include <nlohmann/json.hpp>
 
+#include "app/cli/bill_report.h"
 #include "app/cli/commands.h"
 #include "app/cli/deadline_report.h"
 #include "app/cli/output.h"
+#include "app/cli/sweep_measures_report.h"
 #include "app/cli/sweep_report.h"
 #include "app/cli/sweep_warnings.h"
 
@@ -17,6 +19,8 @@ namespace {
 int runAndPrint(const SweepPlan& plan, const SweepOptions& options) {
     const Result<std::optional<DeadlineTerms>> terms = readDeadlineTerms(options.deadline, options.price);
     if (!terms) return reportError(terms.error());
+    if (!options.price.empty() && !currencyOf(*plan.base).empty())
+        return reportError(failure("--price: the scenario has prices, which say what a run costs; leave it out, or add --prices none"));
     const Result<SweepResult> result = runSweep(plan, options.jobs);
     if (!result) return reportError(result.error().in(options.input));
     const auto rows = [&] {
@@ -29,6 +33,7 @@ int runAndPrint(const SweepPlan& plan, const SweepOptions& options) {
         json["scenario"] = plan.base->file.name;
         json["seed"] = plan.base->file.seed;
         json["points"] = result->points;
+        addOriginsJson(*plan.base, json);
         json["rows"] = rows();
         printJson(json);
     } else if (options.csv) {
@@ -37,8 +42,9 @@ int runAndPrint(const SweepPlan& plan, const SweepOptions& options) {
         printHeading(*plan.base, plan);
         if (*terms) printDeadlineRows(plan, *result, **terms);
         else printRows(plan, *result);
+        printSweptMeasures({{"", &plan, &*result}});
     }
-    const int status = sweepStatus(*result, options.input);
+    const int status = std::max(sweepStatus(*result, options.input), measuresStatus({{"", &plan, &*result}}));
     warnOfNodesThatStayDown(plan, *result);
     return status;
 }
@@ -66,7 +72,7 @@ int sweep(SweepOptions options) {
     const Result<ScenarioPtr> scenario = loadScenario(options.input, options.overrides, schedulers);
     if (!scenario) return reportError(scenario.error());
     for (const Axis& axis : axes) warnOfNarrowNodes((*scenario)->file, axis);
-    SweepPlan plan{*scenario, std::move(axes), std::move(schedulers), {}, options.repeat};
+    SweepPlan plan{*scenario, std::move(axes), std::move(schedulers), {}, options.repeat, options.measures};
     if (!options.networks.empty()) {
         Result<std::vector<Spec>> networks = networkList("--networks", options.networks);
         if (!networks) return reportError(networks.error());

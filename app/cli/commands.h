@@ -40,6 +40,7 @@ struct SweepOptions {
     bool json = false;
     bool csv = false;
     bool times = false;  // processor time in JSON and CSV
+    std::vector<std::string> measures{};  // more columns
 };
 struct CompareOptions {
     std::vector<std::string> inputs;
@@ -52,6 +53,7 @@ struct CompareOptions {
     bool json = false;
     bool csv = false;
     bool times = false;  // processor time in JSON and CSV
+    std::vector<std::string> measures{};  // more columns
 };
 struct ExplainOptions {
     std::string input;

@@ -6,6 +6,7 @@
 #include <CLI/CLI.hpp>
 
 #include "app/cli/arguments.h"
+#include "app/cli/bill_report.h"
 #include "app/cli/cmd_lesson.h"
 #include "app/cli/cmd_measures.h"
 #include "app/cli/commands.h"
@@ -31,12 +32,24 @@ void addInput(CLI::App& command, std::string& input) {
     command.add_option("INPUT", input, "scenario, workload file or generator such as cholesky[tiles=7]; - is standard input")->required()->transform(inputFile());
 }
 
+// They are the first of the settings, so that --set reaches into what they give.
+void addSheet(CLI::App& command, Overrides& overrides, const std::string& key, const std::string& help) {
+    const auto set = [&overrides, key](const std::string& word) {
+        const loom::Result<std::string> setting = sheetSetting(key, word);
+        if (!setting) throw CLI::ValidationError("--" + key, setting.error().cause);
+        overrides.settings.insert(overrides.settings.begin(), *setting);
+    };
+    command.add_option_function<std::string>("--" + key, set, help)->type_name("FILE")->check(notEmpty());
+}
+
 // What every command that resolves a scenario can replace in it.
 void addConditions(CLI::App& command, Overrides& overrides) {
     command.add_option("--compute", overrides.compute, "slots or sharing[degree=4]; see 'clusterloom compute'")->check(notEmpty());
     command.add_option("--seed", overrides.seed, "seed of every random stream")->transform(wholeNumber(0, UINT64_MAX));
     addAssume(command, overrides.assume);
     addSettings(command, overrides);
+    addSheet(command, overrides, "prices", "a file of prices, example:cloud, example:spot, example:owned, or none");
+    addSheet(command, overrides, "power", "a file of watts, PUE and carbon, example:server, example:hp-ml110-g5 ..., or none");
 }
 
 void addSurroundings(CLI::App& command, Overrides& overrides) {
@@ -104,6 +117,8 @@ void addGridOptions(CLI::App& command, Options& options) {
     command.add_option("--networks,--network", options.networks, "comma-separated network models, or 'all'")->check(notEmpty());
     addConditions(command, options.overrides);
     command.add_option("--repeat,--seeds", options.repeat, "seeds per case, for a 95 % interval (default: 1)")->transform(wholeNumber(1, 100'000));
+    command.add_option("--measure", options.measures, "another column, with its 95 % interval; repeatable; see 'clusterloom measures'")
+        ->take_all()->allow_extra_args(false);
     command.add_option("--jobs", options.jobs, "threads (default: one a core); results are the same for any number")->transform(wholeNumber(1, 1024));
     command.add_flag("--json", options.json, "one JSON object");
     command.add_flag("--csv", options.csv, "comma-separated values with a heading");

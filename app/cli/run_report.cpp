@@ -7,6 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "app/cli/bill_report.h"
 #include "app/cli/laws_report.h"
 #include "app/cli/output.h"
 #include "app/cli/programs_report.h"
@@ -89,6 +90,7 @@ nlohmann::ordered_json runJson(const RunMeasures& measures) {
     if (run.search) json["search"] = searchJson(*run.search);
     json["metrics"] = metricsJson(measures);
     addWorkloadsJson(scenario, &run, json);
+    addBillJson(measures, json);
     json["laws"] = lawsJson(scenario);
     if (scenario.population != nullptr) json["programs"] = programsJson(run);
     return json;
@@ -114,6 +116,7 @@ void printRun(const RunMeasures& measures) {
         std::printf("\n");
         printFormulas(scenario, metrics.makespan);
     }
+    printBill(measures);
     if (scenario.recordedMakespan) {
         std::printf("\n");
         Table table({"in reality", ""});

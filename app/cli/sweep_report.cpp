@@ -11,6 +11,7 @@
 
 #include "app/cli/input.h"
 #include "app/cli/output.h"
+#include "app/cli/sweep_measures_report.h"
 #include "app/cli/watched.h"
 #include "core/measures/measures.h"
 #include "core/scenario/network_models.h"
@@ -72,6 +73,7 @@ Json rowJson(const SweepRow& row, bool times) {
     if (times) json["cpu"] = row.cpuSeconds;
     if (!row.failure.empty()) json["failure"] = row.failure;
     for (const TimeColumn& column : kTimeColumns) json[column.key] = row.*column.value;
+    addSweptMeasures(row, json);
     return json;
 }
 
@@ -115,6 +117,7 @@ Result<std::vector<SweepResult>> runSweeps(std::span<const SweepPlan> plans, uns
     const Error& error = results.error();
     if (!plans.front().schedulers.empty() && error.place == "scheduler") return Error{"--schedulers", {}, error.cause};
     if (!plans.front().networks.empty() && error.place == "network") return Error{"--networks", {}, error.cause};
+    if (error.place == "measure") return Error{"--measure", {}, error.cause};
     return error;
 }
 

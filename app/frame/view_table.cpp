@@ -48,6 +48,7 @@ constexpr ViewInfo kViewTable[]{
     figureRow("compare", QT_TRANSLATE_NOOP("Views", "Comparison")),
     figureRow("programs", QT_TRANSLATE_NOOP("Views", "Programs")),
     figureRow("charts", QT_TRANSLATE_NOOP("Views", "Charts")),
+    figureRow("bill", QT_TRANSLATE_NOOP("Views", "Bill")),
     panelRow("inspector", QT_TRANSLATE_NOOP("Views", "Inspector")),
     panelRow("tables", QT_TRANSLATE_NOOP("Views", "Numbers")),
     panelRow("log", QT_TRANSLATE_NOOP("Views", "Event log")),

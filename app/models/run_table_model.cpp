@@ -8,6 +8,7 @@
 #include "app/models/table_text.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"
+#include "core/bill/bill_text.h"
 
 namespace loom {
 
@@ -127,7 +128,7 @@ QString RunTableModel::text(std::size_t place, std::size_t column) const {
     const std::string_view name = def.name;
     const RunTable::Column& cells = table_->columns[column];
     if (def.type == CellType::text) {
-        const bool word = name == "state" || name == "outcome" || name == "sharing";
+        const bool word = name == "state" || name == "outcome" || name == "sharing" || name == "payer";
         return word ? registryText(cells.texts[place]) : toQString(cells.texts[place]);
     }
     const double value = cells.numbers[place];
@@ -135,9 +136,13 @@ QString RunTableModel::text(std::size_t place, std::size_t column) const {
     const Scenario& scenario = *table_->run->scenario;
     if (def.type == CellType::real) {
         if (name == "utilisation" || name == "share") return tr("%1 %").arg(value * 100, 0, 'f', 1);
+        if (name == "cost") return toQString(formatMoney(value, currencyOf(scenario)));
+        if (name == "energy") return toQString(formatEnergy(value));
+        if (name == "carbon") return toQString(formatCarbon(value));
         const Dimension dimension = dimensionOf(def.unit);
         return dimension == Dimension::time ? secondsText(value) : quantityText(value, dimension);
     }
+    if (name == "example") return value != 0 ? QStringLiteral("✓") : QStringLiteral("–");
     const auto id = static_cast<std::uint32_t>(value);
     if (name == "task" || name.ends_with("_task")) return RecordText::task(TaskId(id), *scenario.graph);
     if (name == "node" || name == "from_node" || name == "to_node") return RecordText::node(NodeId(id), *scenario.platform);

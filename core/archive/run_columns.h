@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <cstddef>
 #include <cstdint>
 #include <span>
 
@@ -12,7 +13,8 @@ enum class CellType : std::uint8_t { integer, real, text };
 struct RunColumn {
     const char* name;
     CellType type = CellType::text;
-    const char* unit = "";  // SI base unit; empty: a word, a number of things or a ratio
+    const char* unit = "";    // SI base unit; empty: a word, a number of things or a ratio
+    std::uint32_t since = 2;  // the first format that stores it; later columns stand last
 };
 
 // A table for people and programs, without its rows.
@@ -21,6 +23,12 @@ struct RunTableShape {
     std::span<const RunColumn> columns;
     bool stored;              // in saved runs as it is; what loading reads is kept there in another form
     std::uint32_t since = 2;  // the first format that has it, where it is stored
+
+    [[nodiscard]] constexpr std::span<const RunColumn> columnsOf(std::uint32_t version) const {
+        std::size_t count = columns.size();
+        while (columns[count - 1].since > version) --count;
+        return columns.first(count);
+    }
 };
 
 namespace run_columns {
@@ -38,7 +46,11 @@ inline constexpr std::array kTaskColumns{RunColumn{"id", integer},
                                          RunColumn{"begin", real, "s"},
                                          RunColumn{"finish", real, "s"},
                                          RunColumn{"attempts", integer},
-                                         RunColumn{"release", real, "s"}};
+                                         RunColumn{"release", real, "s"},
+                                         RunColumn{"estimate", real, "s", 7},
+                                         RunColumn{"deadline", real, "s", 7},
+                                         RunColumn{"user", text, "", 7},
+                                         RunColumn{"queue", text, "", 7}};
 inline constexpr std::array kAttemptColumns{
     RunColumn{"task", integer},  RunColumn{"attempt", integer}, RunColumn{"node", integer},  RunColumn{"lane", integer},
     RunColumn{"lanes", integer}, RunColumn{"begin", real, "s"}, RunColumn{"end", real, "s"}, RunColumn{"outcome"}};
@@ -95,6 +107,19 @@ inline constexpr std::array kDecisionColumns{RunColumn{"record", integer},
                                              RunColumn{"ready", real, "s"},
                                              RunColumn{"planned_start", real, "s"},
                                              RunColumn{"planned_finish", real, "s"}};
+inline constexpr std::array kBillColumns{RunColumn{"part"},           RunColumn{"name"},
+                                         RunColumn{"terms"},          RunColumn{"nodes", integer},
+                                         RunColumn{"quantity", real}, RunColumn{"unit"},
+                                         RunColumn{"cost", real},     RunColumn{"currency"},
+                                         RunColumn{"date"},           RunColumn{"example", integer}};
+inline constexpr std::array kPayerColumns{RunColumn{"payer"},
+                                          RunColumn{"name"},
+                                          RunColumn{"core_time", real, "s"},
+                                          RunColumn{"share", real},
+                                          RunColumn{"cost", real},
+                                          RunColumn{"energy", real, "J"},
+                                          RunColumn{"carbon", real, "g"},
+                                          RunColumn{"example", integer}};
 inline constexpr std::array kIncumbentColumns{RunColumn{"evaluations", integer}, RunColumn{"makespan", real, "s"},
                                               RunColumn{"bound", real, "s"}};
 inline constexpr std::array kRecordColumns{RunColumn{"record", integer},  RunColumn{"time", real, "s"}, RunColumn{"kind"},
@@ -114,6 +139,8 @@ inline constexpr std::array kRunTableShapes{
     RunTableShape{"parts", run_columns::kPartColumns, true, 6},
     RunTableShape{"workloads", run_columns::kWorkloadColumns, true, 6},
     RunTableShape{"additions", run_columns::kAdditionColumns, true, 6},
+    RunTableShape{"bill", run_columns::kBillColumns, true, 7},
+    RunTableShape{"payers", run_columns::kPayerColumns, true, 7},
     RunTableShape{"incumbents", run_columns::kIncumbentColumns, false},
     RunTableShape{"records", run_columns::kRecordColumns, false},
 };

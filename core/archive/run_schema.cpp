@@ -59,9 +59,9 @@ const char* sqlType(CellType type) {
 }
 
 // A first column called id is the key.
-std::string createSql(const RunTableShape& table) {
+std::string createSql(const RunTableShape& table, std::uint32_t version) {
     std::string sql = "CREATE TABLE " + std::string(table.name) + "(";
-    for (const RunColumn& column : table.columns) {
+    for (const RunColumn& column : table.columnsOf(version)) {
         const bool first = &column == table.columns.data();
         const std::string name = column.name;
         sql += (first ? "" : ", ") + (name == "end" ? "\"end\"" : name) + " " + sqlType(column.type);
@@ -85,7 +85,7 @@ std::vector<RunFileTable> runTables(std::uint32_t version) {
     if (version >= 4) add(kFiles);
     if (version >= 5) add(kMessages);
     for (const RunTableShape& table : kRunTableShapes)
-        if (table.stored && version >= table.since) tables.push_back({table.name, createSql(table)});
+        if (table.stored && version >= table.since) tables.push_back({table.name, createSql(table, version)});
     return tables;
 }
 

@@ -36,10 +36,12 @@ std::string formatPower(double watts) { return inThousands(watts, {"W", "kW", "M
 
 std::string formatCarbon(double grams) { return inThousands(grams, {"g", "kg", "t"}) + " CO2e"; }
 
+std::string formatNodeHours(double seconds) { return formatNumber(seconds / kSecondsInHour, 4) + " h"; }
+
 std::string formatQuantityOf(const BillItem& item) {
     switch (item.part) {
         case BillPart::nodes:
-            return formatNumber(item.quantity / kSecondsInHour, 4) + " h";
+            return formatNodeHours(item.quantity);
         case BillPart::traffic:
             return formatQuantity(item.quantity, Dimension::bytes);
         case BillPart::storage:
@@ -55,5 +57,12 @@ const char* billPartWord(BillPart part) {
     static constexpr const char* kPartWords[] = {"nodes", "starts", "traffic", "storage", "requests", "electricity"};
     return kPartWords[static_cast<std::size_t>(part)];
 }
+
+const char* billPartUnit(BillPart part) {
+    static constexpr const char* kPartUnits[] = {"node s", "", "B", "B s", "", "J"};
+    return kPartUnits[static_cast<std::size_t>(part)];
+}
+
+const char* termsWord(PriceTerms terms) { return priceTermsWords()[static_cast<std::size_t>(terms)].c_str(); }
 
 }  // namespace loom

@@ -59,6 +59,7 @@ std::string writeReport(const Run& run, const ReportOptions& options) {
     out += heading(view.say(Phrase::timeline)) + ganttSvg(view) + processesSvg(view);
     out += workloadsSection(view) + additionsSection(view) + hostsSection(view);
     out += heading(view.say(Phrase::course)) + courseSvg(view);
+    out += billSection(view);
     out += nodesSection(view);
     out += answersSection(view);
     out += searchSection(view);

@@ -30,19 +30,24 @@ std::string stepChart(const ReportView& view, const std::string& title, const Se
 
 }  // namespace
 
-std::string queueSvg(const ReportView& view, double most) {
-    const Series ready = readySeries(view.run);
-    Series peaks;  // steps narrower than a unit of the drawing are joined
-    for (std::size_t i = 0; i < ready.time.size(); ++i) {
-        const bool narrow = i > 0 && i + 1 < ready.time.size() && ready.time[i + 1] - peaks.time.back() < view.end() / kPlotWidth;
+std::string peakChart(const ReportView& view, const std::string& title, const Series& series, double top,
+                      const std::string& topText, const std::string& color) {
+    Series peaks;
+    for (std::size_t i = 0; i < series.time.size(); ++i) {
+        const bool narrow =
+            i > 0 && i + 1 < series.time.size() && series.time[i + 1] - peaks.time.back() < view.end() / kPlotWidth;
         if (!narrow) {
-            peaks.time.push_back(ready.time[i]);
+            peaks.time.push_back(series.time[i]);
             peaks.value.push_back(0);
         }
-        peaks.value.back() = std::max(peaks.value.back(), ready.value[i]);
+        peaks.value.back() = std::max(peaks.value.back(), series.value[i]);
     }
-    return most > 0 && view.end() > 0 ? stepChart(view, view.say(Phrase::queueCourse), peaks, most, formatNumber(most), "#984a00")
-                                      : "";
+    return stepChart(view, title, peaks, top, topText, color);
+}
+
+std::string queueSvg(const ReportView& view, double most) {
+    if (!(most > 0 && view.end() > 0)) return {};
+    return peakChart(view, view.say(Phrase::queueCourse), readySeries(view.run), most, formatNumber(most), "#984a00");
 }
 
 std::string courseSvg(const ReportView& view) {

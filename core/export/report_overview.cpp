@@ -13,10 +13,6 @@ namespace {
 
 constexpr std::size_t kMostNodeRows = 64;
 
-std::string tile(const std::string& value, const std::string& what) {
-    return "<div><b>" + xmlText(value) + "</b>" + xmlText(what) + "</div>\n";
-}
-
 // Where the time on the chain went that set the end.
 std::string chainSentences(const ReportView& view) {
     Time computing = Time::zero(), waiting = Time::zero();
@@ -33,17 +29,21 @@ std::string chainSentences(const ReportView& view) {
 
 }  // namespace
 
+std::string keyTile(const std::string& value, const std::string& what) {
+    return "<div><b>" + xmlText(value) + "</b>" + xmlText(what) + "</div>\n";
+}
+
 std::string overviewSection(const ReportView& view) {
     const Metrics& m = view.metrics;
     if (m.committed == 0) return paragraph(view.say(Phrase::nothingRan));
     const double least = std::max(m.criticalPathSeconds, m.areaBound);
-    std::string out = "<div class=\"key\">\n" + tile(secondsText(m.makespan), view.say(Phrase::makespan)) +
-                      tile(std::to_string(m.committed) + " / " + std::to_string(m.tasks), view.say(Phrase::committed)) +
-                      tile(view.percent(m.utilisation), view.say(Phrase::utilisation)) +
-                      tile(formatNumber(m.speedup, 3) + " ×", view.say(Phrase::speedupOn, std::to_string(view.platform.totalCores())));
-    if (least > 0) out += tile(formatNumber(m.makespan / least, 3) + " ×", view.say(Phrase::aboveLeast));
-    out += tile(formatQuantity(m.bytesMoved, Dimension::bytes), view.say(Phrase::bytesMoved));
-    if (m.wastedSeconds > 0) out += tile(secondsText(m.wastedSeconds), view.say(Phrase::lostWork));
+    std::string out = "<div class=\"key\">\n" + keyTile(secondsText(m.makespan), view.say(Phrase::makespan)) +
+                      keyTile(std::to_string(m.committed) + " / " + std::to_string(m.tasks), view.say(Phrase::committed)) +
+                      keyTile(view.percent(m.utilisation), view.say(Phrase::utilisation)) +
+                      keyTile(formatNumber(m.speedup, 3) + " ×", view.say(Phrase::speedupOn, std::to_string(view.platform.totalCores())));
+    if (least > 0) out += keyTile(formatNumber(m.makespan / least, 3) + " ×", view.say(Phrase::aboveLeast));
+    out += keyTile(formatQuantity(m.bytesMoved, Dimension::bytes), view.say(Phrase::bytesMoved));
+    if (m.wastedSeconds > 0) out += keyTile(secondsText(m.wastedSeconds), view.say(Phrase::lostWork));
     out += "</div>\n";
     const bool whole = view.run.complete() && least > 0;
     return out + paragraph((whole ? view.say(Phrase::boundSentence, secondsText(least), secondsText(m.makespan)) + " " : "") + chainSentences(view));

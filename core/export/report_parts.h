@@ -66,9 +66,15 @@ std::string ganttSvg(const ReportView& view);
 std::string bareGanttSvg(const ReportView& view);  // without the note, with idle nodes and incoming data
 std::string courseSvg(const ReportView& view);
 std::string queueSvg(const ReportView& view, double most);
+// A step function up to `top`; steps narrower than a unit of the drawing are one, the highest.
+std::string peakChart(const ReportView& view, const std::string& title, const Series& series, double top,
+                      const std::string& topText, const std::string& color);
+// report_bill.cpp: empty where the scenario has neither prices, power nor an autoscaler.
+std::string billSection(const ReportView& view);
 // report_processes.cpp: the states and messages of processes; empty where there are none.
 std::string processesSvg(const ReportView& view);
 // report_overview.cpp: the figures to remember, what they say in a sentence or two, and the nodes one by one.
+std::string keyTile(const std::string& value, const std::string& what);
 std::string overviewSection(const ReportView& view);
 std::string nodesSection(const ReportView& view);
 // report_workloads.cpp: each is empty where the scenario has no such thing.

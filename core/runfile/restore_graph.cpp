@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/archive/run_schema.h"
 #include "core/graph/graph_builder.h"
 #include "core/record/record.h"
 #include "core/runfile/run_file_rows.h"
@@ -11,6 +12,8 @@ namespace loom {
 namespace {
 
 constexpr const char* kTasks = "SELECT id, name, kind, work, release, cores FROM tasks ORDER BY id";
+constexpr const char* kTasksWithFacts =
+    "SELECT id, name, kind, work, release, cores, estimate, deadline, user, queue FROM tasks ORDER BY id";
 constexpr const char* kFirstTasks =
     "SELECT t.id, t.name, t.kind, coalesce((t.finish - t.begin) * n.speed, 0.0), 0.0, 1 "
     "FROM tasks t LEFT JOIN nodes n ON n.id = t.node ORDER BY t.id";
@@ -22,6 +25,7 @@ TaskAttributes overwritten(TaskAttributes attributes, const StoredTask& task) {
     attributes.work = task.work;
     attributes.release = task.release;
     attributes.cores = task.cores;
+    if (task.job) attributes.job = *task.job;
     return attributes;
 }
 
@@ -29,7 +33,9 @@ TaskAttributes overwritten(TaskAttributes attributes, const StoredTask& task) {
 
 Result<StoredWorkload> readStoredWorkload(SqliteFile& file, std::uint32_t version) {
     StoredWorkload stored;
-    Status read = eachRow(file, "tasks", version == 1 ? kFirstTasks : kTasks, Record::kNone, [&](const SqliteStatement& row) {
+    const bool hasFacts = version > kWithShapes;
+    const char* query = version == 1 ? kFirstTasks : hasFacts ? kTasksWithFacts : kTasks;
+    Status read = eachRow(file, "tasks", query, Record::kNone, [&](const SqliteStatement& row) {
         const auto name = row.textAt(1), kind = row.textAt(2);
         const auto work = row.realAt(3), release = row.realAt(4);
         const auto cores = row.integerAt(5);
@@ -37,6 +43,9 @@ Result<StoredWorkload> readStoredWorkload(SqliteFile& file, std::uint32_t versio
             !isId(cores))
             return false;
         stored.tasks.push_back({std::string(*name), std::string(*kind), *work, *release, static_cast<std::uint32_t>(*cores)});
+        if (hasFacts)
+            stored.tasks.back().job = JobFacts{row.realAt(6).value_or(0), row.realAt(7).value_or(0),
+                                               std::string(row.textAt(8).value_or("")), std::string(row.textAt(9).value_or(""))};
         return true;
     });
     if (!read) return read.error();

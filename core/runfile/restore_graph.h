@@ -2,11 +2,13 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/archive/sqlite_file.h"
+#include "core/graph/job_facts.h"
 #include "core/graph/task_graph.h"
 #include "core/record/trace.h"
 
@@ -17,6 +19,7 @@ struct StoredTask {
     double work = 0;     // flop
     double release = 0;  // s
     std::uint32_t cores = 1;
+    std::optional<JobFacts> job = {};  // since format 7
 };
 struct StoredData {
     std::uint32_t id = 0;

@@ -13,6 +13,7 @@
 #include "core/runfile/run_file_parts.h"
 #include "core/runfile/run_file_records.h"
 #include "core/runfile/run_input_files.h"
+#include "core/scenario/billing_file.h"
 #include "core/scenario/check_scenario.h"
 #include "core/scenario/compute_models.h"
 #include "core/scenario/populate.h"
@@ -110,6 +111,7 @@ Result<RestoredRun> restoreRun(OpenedRun& opened, FormerRun run) {
     Result<std::shared_ptr<const Population>> population = populate(scenario.file, *scenario.platform);
     if (!population) return population.error();
     scenario.population = std::move(*population);
+    if (const Status billed = resolveBilling(scenario); !billed) return billed.error();
     const Result<StoredWorkload> stored = readStoredWorkload(opened.file, opened.version);
     if (!stored) return stored.error();
     const RecordBounds bounds(stored->tasks.size(), mostData(*stored, run), scenario.platform->nodeCount(),

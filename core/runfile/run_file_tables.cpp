@@ -12,15 +12,15 @@ namespace {
 
 constexpr std::size_t kRowsAtOnce = 8;  // in one statement: half the time of one by one
 
-Result<SqliteStatement> insertion(SqliteFile& file, const RunTableDef& table, std::size_t rows) {
+Result<SqliteStatement> insertion(SqliteFile& file, const RunTableDef& table, std::size_t columns, std::size_t rows) {
     std::string row = "(?";
-    for (std::size_t c = 1; c < table.columns.size(); ++c) row += ", ?";
+    for (std::size_t c = 1; c < columns; ++c) row += ", ?";
     std::string sql = "INSERT INTO " + std::string(table.name) + " VALUES" + row + ")";
     for (std::size_t r = 1; r < rows; ++r) sql += ", " + row + ")";
     return file.prepare(sql);
 }
 
-// Keeps the cells of a few rows and inserts them together.
+// Keeps the cells of a few rows and inserts them together. Cells beyond `columns` are of later formats.
 class TableSink final : public RowSink {
 public:
     TableSink(SqliteStatement& one, SqliteStatement& many, std::size_t columns) : one_(one), many_(many), columns_(columns) {}
@@ -31,7 +31,10 @@ public:
         letters_ += value;
     }
     void null() override { cells_.emplace_back(); }
-    Status endRow() override { return cells_.size() < kRowsAtOnce * columns_ ? Status(Done{}) : insert(many_, cells_.size()); }
+    Status endRow() override {
+        cells_.resize(++rows_ * columns_);
+        return rows_ < kRowsAtOnce ? Status(Done{}) : insert(many_, cells_.size());
+    }
     // The rows that are still kept.
     Status finish() { return insert(one_, columns_); }
 
@@ -46,6 +49,7 @@ private:
             for (const std::size_t end = next + cellsAtOnce; next < end; ++next) bind(statement, cells_[next]);
             if (Status status = statement.insert(); !status) return status;
         }
+        rows_ = 0;
         cells_.clear();
         letters_.clear();
         return Done{};
@@ -63,16 +67,18 @@ private:
 
     SqliteStatement &one_, &many_;
     std::size_t columns_;
+    std::size_t rows_ = 0;  // in `cells_`
     std::vector<Cell> cells_;
     std::string letters_;  // of their texts
 };
 
-Status fill(SqliteFile& file, const RunTableDef& table, const Run& run) {
-    Result<SqliteStatement> one = insertion(file, table, 1);
+Status fill(SqliteFile& file, const RunTableDef& table, const Run& run, std::uint32_t version) {
+    const std::size_t columns = table.columnsOf(version).size();
+    Result<SqliteStatement> one = insertion(file, table, columns, 1);
     if (!one) return one.error();
-    Result<SqliteStatement> many = insertion(file, table, kRowsAtOnce);
+    Result<SqliteStatement> many = insertion(file, table, columns, kRowsAtOnce);
     if (!many) return many.error();
-    TableSink sink(*one, *many, table.columns.size());
+    TableSink sink(*one, *many, columns);
     if (Status written = table.write(run, sink); !written) return written;
     return sink.finish();
 }
@@ -82,7 +88,7 @@ Status fill(SqliteFile& file, const RunTableDef& table, const Run& run) {
 Status writeReadableTables(SqliteFile& file, const Run& run, std::uint32_t version) {
     for (const RunTableDef& table : runTableDefs()) {
         if (!table.stored || version < table.since) continue;
-        if (Status status = fill(file, table, run); !status) return status;
+        if (Status status = fill(file, table, run, version); !status) return status;
     }
     return Done{};
 }

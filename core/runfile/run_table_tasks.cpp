@@ -69,6 +69,10 @@ Status writeTaskRows(const Run& run, RowSink& sink) {
         for (const std::optional<Time>& time : {spans[t].ready, spans[t].begin, spans[t].finish}) timeOrNull(sink, time);
         sink.integer(spans[t].attempts);
         sink.real(graph.release(task));
+        for (const double stated : {graph.estimate(task), graph.deadline(task)})
+            realOrNull(sink, stated > 0 ? std::optional(stated) : std::nullopt);
+        textOrNull(sink, graph.userName(graph.user(task)));
+        textOrNull(sink, graph.queueName(graph.queue(task)));
         if (Status ended = sink.endRow(); !ended) return ended;
     }
     return Done{};

@@ -7,17 +7,6 @@
 
 namespace loom {
 
-namespace {
-
-void secondsOrNull(RowSink& sink, const std::optional<double>& seconds) {
-    if (seconds)
-        sink.real(*seconds);
-    else
-        sink.null();
-}
-
-}  // namespace
-
 Status writeWorkloadRows(const Run& run, RowSink& sink) {
     const std::vector<WorkloadFigures> all = workloadFigures(run);
     for (std::uint32_t i = 0; i < all.size(); ++i) {
@@ -28,7 +17,7 @@ Status writeWorkloadRows(const Run& run, RowSink& sink) {
         sink.integer(run.scenario->members[i].firstTask);
         for (const std::size_t count : {each.tasks, each.committed}) sink.integer(static_cast<std::int64_t>(count));
         sink.real(each.submit);
-        for (const std::optional<double>& time : {each.firstStart, each.end, each.response}) secondsOrNull(sink, time);
+        for (const std::optional<double>& time : {each.firstStart, each.end, each.response}) realOrNull(sink, time);
         sink.real(each.coreSeconds);
         sink.real(each.share);
         if (Status status = sink.endRow(); !status) return status;
@@ -46,7 +35,7 @@ Status writeAdditionRows(const Run& run, RowSink& sink) {
         sink.integer(each.tasks);
         sink.real(each.at);
         idOrNull(sink, each.after.value);
-        secondsOrNull(sink, added[i]);
+        realOrNull(sink, added[i]);
         if (Status status = sink.endRow(); !status) return status;
     }
     return Done{};

@@ -3,6 +3,9 @@
 
 #include "core/runfile/run_tables.h"
 
+#include <optional>
+#include <string_view>
+
 namespace loom {
 
 Status writeTaskRows(const Run& run, RowSink& sink);
@@ -15,6 +18,8 @@ Status writeTransferRows(const Run& run, RowSink& sink);
 Status writeNodeRows(const Run& run, RowSink& sink);
 Status writeLinkRows(const Run& run, RowSink& sink);
 Status writeMetricRows(const Run& run, RowSink& sink);
+Status writeBillRows(const Run& run, RowSink& sink);
+Status writePayerRows(const Run& run, RowSink& sink);
 Status writeIncumbentRows(const Run& run, RowSink& sink);
 Status writeRecordRows(const Run& run, RowSink& sink);
 
@@ -24,6 +29,21 @@ inline void idOrNull(RowSink& sink, std::uint32_t id) {
         sink.null();
     else
         sink.integer(id);
+}
+
+inline void realOrNull(RowSink& sink, const std::optional<double>& value) {
+    if (value)
+        sink.real(*value);
+    else
+        sink.null();
+}
+
+// An empty text is no value.
+inline void textOrNull(RowSink& sink, std::string_view text) {
+    if (text.empty())
+        sink.null();
+    else
+        sink.text(text);
 }
 
 }  // namespace loom

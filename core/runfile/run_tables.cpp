@@ -20,7 +20,7 @@ constexpr std::array kTables{
     tableOf("tasks", writeTaskRows),         tableOf("attempts", writeAttemptRows),     tableOf("transfers", writeTransferRows),
     tableOf("nodes", writeNodeRows),         tableOf("links", writeLinkRows),           tableOf("metrics", writeMetricRows),
     tableOf("decisions", writeDecisionRows), tableOf("parts", writePartRows),           tableOf("workloads", writeWorkloadRows),
-    tableOf("additions", writeAdditionRows), tableOf("incumbents", writeIncumbentRows), tableOf("records", writeRecordRows),
+    tableOf("additions", writeAdditionRows), tableOf("bill", writeBillRows), tableOf("payers", writePayerRows), tableOf("incumbents", writeIncumbentRows), tableOf("records", writeRecordRows),
 };
 static_assert(kTables.size() == kRunTableShapes.size());
 

@@ -5,6 +5,7 @@
 #include "core/archive/run_schema.h"
 #include "core/base/file.h"
 #include "core/base/units.h"
+#include "core/bill/bill.h"
 #include "core/runfile/restore_platform.h"
 #include "core/runfile/run_file.h"
 #include "core/runfile/run_file_messages.h"
@@ -71,6 +72,12 @@ Result<StandingAlone> inlined(const Scenario& scenario, const std::string& folde
 // The scenario as it can be read again from the saved run alone. Where its files are gone or have changed since, or it never
 // stood in one, its text has to do without them.
 Result<StandingAlone> standingAlone(const Scenario& scenario, const std::string& folder) {
+    if (scenario.tariff != nullptr && scenario.file.billing != scenario.tariff->asRead) {
+        // The bill stays what it was when the file of prices, or an example that ships, changes.
+        Scenario billed = scenario;
+        billed.file.billing = scenario.tariff->asRead;
+        return standingAlone(billed, folder);
+    }
     Result<StandingAlone> written = asWritten(scenario, folder);
     const Status same = written ? remakes(scenario.file, scenario) : Status(written.error());
     if (same) return written;
@@ -157,10 +164,30 @@ bool hasNewerKeys(const Scenario& scenario) {
     return newer;
 }
 
+// Keys that readers of format 6 do not know. The facts of imported jobs stand as keys in the graph that is kept.
+bool hasKeysOfFormat7(const Scenario& scenario) {
+    if (scenario.file.begins || isBilled(scenario)) return true;
+    const TaskGraph& graph = *scenario.graph;
+    if (graph.userCount() > 0 || graph.queueCount() > 0 || graph.hasDeadlines()) return true;
+    for (std::size_t t = 0; t < graph.taskCount(); ++t)
+        if (graph.estimate(TaskId(t)) > 0) return true;
+    return false;
+}
+
+bool isRecordOfFormat7(const Record& record) {
+    const KindRow& row = rowOf(record.kind);
+    const std::uint32_t reason = row.a == Noun::reason ? record.a : row.b == Noun::reason ? record.b : 0;
+    return record.kind >= RecordKind::limitReached || reason >= static_cast<std::uint32_t>(Reason::preempted);
+}
+
 std::uint32_t formatFor(const Run& run) {
-    if (hasNewerKeys(*run.scenario)) return kRunFileVersion;
-    for (std::size_t i = 0; i < run.trace->size(); ++i)
-        if ((*run.trace)[i].kind >= RecordKind::partHeld) return kRunFileVersion;
+    if (hasKeysOfFormat7(*run.scenario)) return kRunFileVersion;
+    bool shapes = hasNewerKeys(*run.scenario);
+    for (std::size_t i = 0; i < run.trace->size(); ++i) {
+        if (isRecordOfFormat7((*run.trace)[i])) return kRunFileVersion;
+        shapes = shapes || (*run.trace)[i].kind >= RecordKind::partHeld;
+    }
+    if (shapes) return kWithShapes;
     return run.scenario->population != nullptr ? kWithPrograms : kPlainRuns;
 }
 

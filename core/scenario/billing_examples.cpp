@@ -1,7 +1,9 @@
 #include "core/scenario/billing_examples.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "core/base/join.h"
 #include "core/scenario/billing.h"
 #include "core/scenario/json_document.h"
 
@@ -87,6 +89,12 @@ const std::vector<ExampleSheet>& examplePower() {
         return all;
     }();
     return sheets;
+}
+
+Result<const ExampleSheet*> findExample(const std::vector<ExampleSheet>& examples, const std::string& name) {
+    const auto found = std::ranges::find(examples, name, &ExampleSheet::name);
+    if (found != examples.end()) return &*found;
+    return failure("nothing that ships is called '" + name + "'; known: " + joinTexts(examples, ", ", &ExampleSheet::name));
 }
 
 }  // namespace loom

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "core/base/result.h"
+
 namespace loom {
 
 // A server as SPECpower_ssj2008 measured it.
@@ -26,5 +28,7 @@ struct ExampleSheet {
 const std::vector<ExampleSheet>& examplePrices();
 // One for each published server, too.
 const std::vector<ExampleSheet>& examplePower();
+// The error lists what there is.
+Result<const ExampleSheet*> findExample(const std::vector<ExampleSheet>& examples, const std::string& name);
 
 }  // namespace loom

@@ -53,11 +53,9 @@ Status loadSheet(const char* key, const SheetSource& source, const std::string& 
         text = readWholeFile(file, kSheetLimits.bytes);
         if (text) text = plainText(std::move(*text));
     } else if (!source.name.empty()) {
-        const auto example = std::ranges::find(examples, source.name, &ExampleSheet::name);
-        if (example == examples.end())
-            return failureAt(key, "nothing that ships is called '" + source.name +
-                                      "'; known: " + joinTexts(examples, ", ", &ExampleSheet::name));
-        text = example->json;
+        const Result<const ExampleSheet*> example = findExample(examples, source.name);
+        if (!example) return failureAt(key, example.error().cause);
+        text = (*example)->json;
     }
     if (!text) return text.error().in(file);
     const Result<Json> json = parseJson(*text, kSheetLimits);

@@ -11,7 +11,7 @@ namespace loom {
 void readBilling(ObjectReader& scenario, Billing& out);
 void putBilling(Json& scenario, const Billing& billing);
 std::vector<KeyTable> billingKeyTables();
-// Graph and platform are built.
+// The platform is built.
 Status resolveBilling(Scenario& scenario);
 
 }  // namespace loom

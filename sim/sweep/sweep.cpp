@@ -9,6 +9,8 @@
 #include <limits>
 #include <string>
 
+#include "core/base/nearest.h"
+#include "core/measures/task_statistic.h"
 #include "core/platform/computing_nodes.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/shapes_in_use.h"
@@ -41,9 +43,30 @@ struct RunSlot {
     std::array<double, std::size(kAveragedTimes)> times{};
     double cpuSeconds = 0;
     std::vector<KeyedValue> figures;  // those of shapeFigures(), then those of the programs
+    std::vector<double> measures;     // as SweepRow::measures; NaN: none
     std::string failure;
     bool done = false;
 };
+
+// The same for every seed of a point. The cost of idle cores is left out: it alone would need the records of every seed.
+std::vector<std::string> measuresToSweep(const SweepPlan& plan, const Scenario& scenario) {
+    std::vector<std::string> names = plan.measures;
+    const auto add = [&](const char* name) {
+        if (std::ranges::find(names, name) == names.end()) names.emplace_back(name);
+    };
+    for (const MeasureDef& measure : measureTable())
+        if (measure.listing == MeasureListing::forBills && isBilled(scenario) && !measure.isCalled("idleCost")) add(measure.name);
+    return names;
+}
+
+// Figures of programs and workloads are known only to a run.
+Status checkSweptMeasures(const SweepPlan& plan) {
+    const std::vector<std::string> known = measureNames();
+    for (const std::string& name : plan.measures)
+        if (std::ranges::find(known, name) == known.end() && !parseTaskStatistic(name) && name.find('.') == std::string::npos)
+            return failureAt("measure", unknownWord("measure", name, known));
+    return Done{};
+}
 
 // One sweep's share of the work.
 struct PlanWork {
@@ -112,7 +135,9 @@ private:
         if (!scenario) return fail(slot, scenario.error().text());
         last_ = *scenario;
         row.nodes = computingNodeCount(*last_->platform);
-        const RecordDetail later = shapesInUse(**scenario).any() ? RecordDetail::tasks : RecordDetail::none;
+        RecordDetail later = shapesInUse(**scenario).any() ? RecordDetail::tasks : RecordDetail::none;
+        const std::vector<std::string> measures = measuresToSweep(*work_->plan, *last_);
+        for (const std::string& name : measures) later = std::min(later, detailToMeasure(*last_, name));
         const Result<MeasuredRun> run = simulateMeasured(*scenario, control_, first ? RecordDetail::full : later);
         if (!run) return fail(slot, run.error().text());
         const Run& finished = *run->run;
@@ -132,6 +157,7 @@ private:
         for (const ShapeFigure& each : row.shapes) slot.figures.push_back({0, each.value});
         for (std::size_t p = 0; p < finished.figures.size(); ++p)
             for (const Figure& each : finished.figures[p]) slot.figures.push_back({keyOfFigure(finished.scenario->population->programs[p].name, each), each.value});
+        readMeasures(run->measures, measures, row, slot);
         if (!finished.complete()) slot.failure = finished.failure;
         slot.done = true;
         if (!first) return;
@@ -141,6 +167,16 @@ private:
         row.metrics.nodeUtilisation = std::vector<double>();
         for (std::size_t p = 0; p < finished.figures.size(); ++p)
             for (const Figure& each : finished.figures[p]) row.figures.push_back({finished.scenario->population->programs[p].name, each});
+    }
+
+    static void readMeasures(const RunMeasures& run, const std::vector<std::string>& names, SweepRow& row, RunSlot& slot) {
+        for (const std::string& name : names) {
+            const Result<MeasureValue> value = run.value(name);
+            slot.measures.push_back(value ? value->value : SweepRow::kNone);
+            row.measures.push_back({name, value ? value->unit : MeasureUnit::number, slot.measures.back(), 0, value ? "" : value.error().cause});
+        }
+        row.currency = currencyOf(*run.run().scenario);
+        row.example = usesExamples(*run.run().scenario);
     }
 
     SharedWork* shared_;
@@ -165,6 +201,11 @@ void average(const PlanWork& work, std::size_t point, SweepRow& row) {
     for (std::size_t k = 0; k < row.shapes.size(); ++k) {
         for (std::size_t seed = 0; seed < seeds; ++seed) values[seed] = work.slots[point + seed * work.rows.size()].figures[k].value;
         row.shapes[k].value = mean(values);
+    }
+    for (std::size_t k = 0; k < row.measures.size(); ++k) {
+        for (std::size_t seed = 0; seed < seeds; ++seed) values[seed] = work.slots[point + seed * work.rows.size()].measures[k];
+        row.measures[k].mean = mean(values);
+        row.measures[k].half95 = halfWidth95(values);
     }
     for (ProgramFigure& each : row.figures) {
         const std::size_t key = keyOfFigure(each.program, each.figure);
@@ -192,6 +233,11 @@ SweepResult collect(PlanWork& work) {
             row.lowerBounds.push_back(slot.lowerBound);
         }
         average(work, point, row);
+        // A bill has no money without prices, and a run that failed is not cheap.
+        const auto unasked = row.measures.begin() + std::min(std::ssize(row.measures), std::ssize(work.plan->measures));
+        row.measures.erase(std::remove_if(unasked, row.measures.end(), [](const SweptMeasure& each) { return !each.lack.empty(); }), row.measures.end());
+        for (SweptMeasure& each : row.measures)
+            if (row.makespans.empty()) each.mean = SweepRow::kNone;
         result.cancelled |= done < work.plan->repeat;
         if (done > 0) result.rows.push_back(std::move(row));
     }
@@ -210,6 +256,7 @@ Result<std::vector<SweepResult>> sweep(std::span<const SweepPlan> plans, unsigne
     SharedWork work;
     work.progress = &progress;
     for (const SweepPlan& plan : plans) {
+        if (const Status known = checkSweptMeasures(plan); !known) return known.error();
         Result<SweepGrid> grid = SweepGrid::of(plan);
         if (!grid) return grid.error();
         const std::size_t runs = grid->runs(), points = grid->points();

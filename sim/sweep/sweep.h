@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/progress.h"
+#include "core/measures/measures.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/variation.h"
 #include "core/trace/metrics.h"
@@ -25,6 +26,16 @@ struct SweepPlan {
     std::vector<Spec> schedulers;  // each for all workloads; empty: the scenario's
     std::vector<Spec> networks;    // empty: the scenario's
     std::uint32_t repeat = 1;
+    std::vector<std::string> measures{};  // for SweepRow::measures, as RunMeasures::value() takes them
+};
+
+// Over the seeds that have a makespan in the row.
+struct SweptMeasure {
+    std::string name;
+    MeasureUnit unit{};
+    double mean = 0;      // NaN: some run has no value
+    double half95 = 0;    // half the width of the mean's 95 % interval
+    std::string lack{};  // why the first seed has no value
 };
 
 struct ProgramFigure {
@@ -32,7 +43,8 @@ struct ProgramFigure {
     Figure figure;
 };
 
-// What became of one point. Plain numbers: a sweep keeps no traces, and later seeds than the first are not recorded.
+// What became of one point. Plain numbers: a sweep keeps no traces, and later seeds than the first record no more than
+// their measures need.
 struct SweepRow {
     std::vector<Setting> settings;  // one an axis
     Spec scheduler;
@@ -54,6 +66,9 @@ struct SweepRow {
     static constexpr double kNone = std::numeric_limits<double>::quiet_NaN();
     std::vector<double> everyMakespan{};  // s, by seed, also after a failure; infinite where the run did not finish
     int nodes = 0;                        // that compute
+    std::vector<SweptMeasure> measures{};  // those of the plan, then those of the scenario's bill
+    std::string currency{};               // of its prices
+    bool example = false;                 // its prices or power are examples
 };
 
 struct SweepResult {

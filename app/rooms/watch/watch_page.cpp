@@ -17,6 +17,7 @@
 #include "app/session/studio/studio.h"
 #include "app/style/icons.h"
 #include "app/views/canvas/run_canvas.h"
+#include "app/views/charts/bill_panel.h"
 #include "app/views/charts/charts_panel.h"
 #include "app/views/cluster/cluster_view.h"
 #include "app/views/compare/compare_view.h"
@@ -60,6 +61,13 @@ WatchPage::WatchPage(Studio* studio, QWidget* parent)
       scenes_(new QComboBox) {
     makeBody();
     addFold("charts", [studio] { return new ChartsPanel(studio); });
+    addFold("bill", [studio] { return new BillPanel(studio); });
+    const auto offerBill = [this, studio] {
+        const DigestPtr digest = studio->digest();
+        foldBar()->offer("bill", (digest && digest->bill) || foldBar()->opened() == "bill");
+    };
+    connect(studio, &Studio::digestChanged, this, offerBill);
+    offerBill();
     addFold("tables", [studio] { return new TablesPanel(&studio->view()); });
     addFold("log", [studio] { return new LogPanel(&studio->view()); });
     addFold("what-if", [studio] { return new WhatIfPanel(studio); });
@@ -255,6 +263,7 @@ void WatchPage::reveal(const QString& key) {
         emit message(tr("This scenario has no programs: nothing but tasks lives in its cluster."));
         return;
     }
+    if (key == "bill") foldBar()->offer(key, true);  // without prices it says how to get them
     const bool side = key == "inspector" || key == "cluster";
     if (side && why_->isVisible()) (key == "inspector" ? why_ : cluster_)->setChecked(true);
     if (side) arrange();

@@ -20,6 +20,9 @@ DigestPtr makeDigest(const Run& run, WithFormulas withFormulas) {
     digest->throughput = throughputSeries(run, bins);
     digest->utilisation = utilisationSeries(run, 240);
     digest->ready = readySeries(run);
+    if (isBilled(*run.scenario)) digest->bill = billOf(run, &digest->curves);
+    digest->tariff = run.scenario->tariff;
+    digest->currency = currencyOf(*run.scenario);
     if (withFormulas == WithFormulas::yes) {
         auto formulas = std::make_shared<Formulas>();
         formulas->makespan = formulaMakespan(*run.scenario);

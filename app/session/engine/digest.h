@@ -3,8 +3,10 @@
 
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
+#include "core/bill/bill.h"
 #include "core/prediction/scenario_laws.h"
 #include "core/trace/metrics.h"
 #include "core/trace/response_times.h"
@@ -28,6 +30,10 @@ struct Digest {
     std::shared_ptr<const Formulas> formulas;  // null for a run still going
     std::optional<ResponseTimes> responses{};  // none before the first task has finished
     std::optional<double> planned{};  // s, the makespan that a static scheduler expected
+    std::optional<Bill> bill{};       // where the scenario isBilled()
+    BillCurves curves{};
+    std::shared_ptr<const Tariff> tariff{};
+    std::string currency{};
 };
 using DigestPtr = std::shared_ptr<const Digest>;
 

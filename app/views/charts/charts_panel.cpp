@@ -11,6 +11,7 @@
 #include "app/views/study/figure_text.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"
+#include "core/bill/bill_text.h"
 
 namespace loom {
 
@@ -23,8 +24,6 @@ double stepValue(const Series& series, Time time) {
     const auto after = std::ranges::upper_bound(series.time, time, {}, Time::fromSeconds);
     return after == series.time.begin() ? 0 : series.value[after - series.time.begin() - 1];
 }
-
-QString plottedText(double value, int plot) { return plot == 0 ? toQString(formatNumber(value, 3)) : percentText(value * 100, 0); }
 
 // From the base line to the base line, cut off at the sides of `box`.
 QPolygonF stepOutline(const Series& series, const TimeScale& scale, const QRectF& box, double top) {
@@ -61,23 +60,54 @@ ChartsPanel::ChartsPanel(Studio* studio, QWidget* parent) : Canvas(parent), stud
 }
 
 void ChartsPanel::setQueueShown(bool shown) {
-    queueShown_ = shown;
+    setPlots({shown ? Plot::queue : Plot::throughput, Plot::utilisation});
     setAccessibleName(listed({titleOf(0), titleOf(1)}));
+}
+
+void ChartsPanel::setPlots(const QList<Plot>& plots) {
+    plots_ = plots;
     followDigest();
 }
 
 const Series& ChartsPanel::plottedSeries(const DigestPtr& digest, int plot) const {
     static const Series none;
     if (!digest) return none;
-    return plot == 1 ? digest->utilisation : queueShown_ ? digest->ready : digest->throughput;
+    // Money of another currency is not comparable.
+    if (const DigestPtr own = studio_->digest(); plots_[plot] == Plot::money && own && own->currency != digest->currency) return none;
+    const BillCurves& bill = digest->curves;
+    const Series* byPlot[] = {&digest->throughput, &digest->ready, &digest->utilisation, &bill.nodes, &bill.money, &bill.power, &bill.carbon};
+    return *byPlot[static_cast<int>(plots_[plot])];
 }
 
-QString ChartsPanel::titleOf(int plot) const { return plot == 1 ? tr("Busy cores") : queueShown_ ? tr("Waiting tasks") : tr("Tasks per second"); }
+QString ChartsPanel::titleOf(int plot) const {
+    const QStringList titles{tr("Tasks per second"), tr("Waiting tasks"), tr("Busy cores"), tr("Nodes up"), tr("Money spent"), tr("Power"), tr("CO2e so far")};
+    return titles[static_cast<int>(plots_[plot])];
+}
+
+QString ChartsPanel::plottedText(double value, int plot) const {
+    switch (plots_[plot]) {
+        case Plot::utilisation: return percentText(value * 100, 0);
+        case Plot::money: return toQString(formatAmount(value));
+        case Plot::power: return toQString(formatPower(value));
+        case Plot::carbon: return toQString(formatCarbon(value)).section(' ', 0, 1);  // the title says of what
+        default: return toQString(formatNumber(value, 3));
+    }
+}
+
+// A round value that neither run exceeds.
+double ChartsPanel::topOf(int plot) const {
+    double top = 0;
+    for (const DigestPtr& digest : {studio_->digest(), studio_->ghostDigest()})
+        for (const double value : plottedSeries(digest, plot).value) top = std::max(top, value);
+    if (plots_[plot] == Plot::utilisation || !(top > 0)) return 1;
+    const double power = std::pow(10, std::floor(std::log10(top)));
+    return std::ceil(top / power) * power;
+}
 
 void ChartsPanel::followDigest() {
     steps_.clear();
     const DigestPtr digest = studio_->digest();
-    for (const int plot : {0, 1})
+    for (int plot = 0; plot < plots_.size(); ++plot)
         for (const double seconds : plottedSeries(digest, plot).time) steps_.push_back(Time::fromSeconds(seconds));
     std::ranges::sort(steps_);
     steps_.erase(std::unique(steps_.begin(), steps_.end()), steps_.end());
@@ -85,11 +115,13 @@ void ChartsPanel::followDigest() {
 }
 
 QRect ChartsPanel::plotBox(int plot, const QRect& target) const {
-    if (queueShown_ && plot == 1) return {};
-    const bool flat = target.width() > 3 * target.height();
-    const QSize half = queueShown_ ? target.size() : flat ? QSize(target.width() / 2, target.height()) : QSize(target.width(), target.height() / 2);
-    const QPoint corner = target.topLeft() + plot * (flat ? QPoint(half.width(), 0) : QPoint(0, half.height()));
-    return QRect(corner, half).adjusted(kValueGutter, fontMetrics().height() + 12, -kTimelineMargin, -kTimeAxisHeight - 2);
+    const int count = plots_.contains(Plot::queue) ? 1 : static_cast<int>(plots_.size());
+    if (plot >= count) return {};
+    const QRect area = plotArea(target);
+    const int rows = count == 1 || area.width() > 3 * area.height() ? 1 : 2, columns = (count + rows - 1) / rows;
+    const QSize cell(area.width() / columns, area.height() / rows);
+    const QPoint corner = area.topLeft() + QPoint(plot % columns * cell.width(), plot / columns * cell.height());
+    return QRect(corner, cell).adjusted(kValueGutter, fontMetrics().height() + 12, -kTimelineMargin, -kTimeAxisHeight - 2);
 }
 
 TimeScale ChartsPanel::scaleOf(const QRect& box) const {
@@ -97,7 +129,10 @@ TimeScale ChartsPanel::scaleOf(const QRect& box) const {
 }
 
 Time ChartsPanel::timeAt(QPointF position) const {
-    const TimeScale scale = scaleOf(plotBox(!queueShown_ && position.x() >= plotBox(1, rect()).left() - kValueGutter ? 1 : 0, rect()));
+    QRect box = plotBox(0, rect());
+    for (int plot = 1; plot < plots_.size(); ++plot)
+        if (const QRect next = plotBox(plot, rect()); next.isValid() && position.x() >= next.left() - kValueGutter && next.left() > box.left()) box = next;
+    const TimeScale scale = scaleOf(box);
     return scale.time(std::max(scale.left, std::min(position.x(), scale.right)));
 }
 
@@ -105,11 +140,7 @@ void ChartsPanel::paintPlot(QPainter& painter, int plot, const QRect& box) const
     const ThemeColors& colors = Theme::instance().colors();
     const DigestPtr now = studio_->digest(), before = studio_->ghostDigest();
     const double line = fontMetrics().height();
-    double top = 0;
-    for (const DigestPtr& digest : {now, before})
-        for (const double value : plottedSeries(digest, plot).value) top = std::max(top, value);
-    const double power = top > 0 ? std::pow(10, std::floor(std::log10(top))) : 1;
-    top = plot == 0 && top > 0 ? std::ceil(top / power) * power : 1;
+    const double top = topOf(plot);
     const QString title = titleOf(plot);
     const QRectF head(box.left(), box.top() - line - 6, box.width(), line);
     painter.setFont(emphasised(font()));
@@ -123,7 +154,7 @@ void ChartsPanel::paintPlot(QPainter& painter, int plot, const QRect& box) const
         painter.drawLine(QPointF(box.left(), y), QPointF(box.right(), y));
         paintIfFits(painter, QRectF(box.left() - kValueGutter, y - line / 2, kValueGutter - 6, line), plottedText(part * top, plot), colors.mutedText, Qt::AlignRight);
     }
-    QColor color = plot == 0 ? Theme::instance().style(TaskState::done).fill : colors.accent;
+    QColor color = plot % 2 == 0 ? Theme::instance().style(TaskState::done).fill : colors.accent;
     painter.setPen(color);
     color.setAlpha(36);
     painter.setBrush(color);
@@ -136,7 +167,7 @@ void ChartsPanel::paintPlot(QPainter& painter, int plot, const QRect& box) const
 void ChartsPanel::paintVector(QPainter& painter, const QRect& target) {
     painter.save();
     painter.fillRect(target, Theme::instance().colors().panel);
-    for (const int plot : {0, 1})
+    for (int plot = 0; plot < plots_.size(); ++plot)
         if (const QRect box = plotBox(plot, target); box.isValid()) paintPlot(painter, plot, box);
     painter.restore();
 }
@@ -144,7 +175,7 @@ void ChartsPanel::paintVector(QPainter& painter, const QRect& target) {
 void ChartsPanel::paintCanvas(QPainter& painter) {
     paintVector(painter, rect());
     painter.setPen(Theme::instance().colors().accent);
-    for (const int plot : {0, 1}) {
+    for (int plot = 0; plot < plots_.size(); ++plot) {
         const QRect box = plotBox(plot, rect());
         if (!box.isValid()) continue;
         const double x = scaleOf(box).x(studio_->view().cursor());
@@ -155,18 +186,34 @@ void ChartsPanel::paintCanvas(QPainter& painter) {
 QString ChartsPanel::valuesAt(Time time) const {
     const DigestPtr digest = studio_->digest();
     const auto value = [&](int plot) { return plottedText(stepValue(plottedSeries(digest, plot), time), plot); };
-    if (digest && queueShown_) return tr("At %1: %2 tasks wait, %3 of the cores busy").arg(momentText(time), value(0), value(1));
-    return digest ? tr("At %1: %2 tasks per second, %3 of the cores busy").arg(momentText(time), value(0), value(1)) : QString();
+    if (!digest || plots_.isEmpty()) return {};
+    if (plots_[0] == Plot::queue) return tr("At %1: %2 tasks wait, %3 of the cores busy").arg(momentText(time), value(0), value(1));
+    if (plots_[0] == Plot::throughput) return tr("At %1: %2 tasks per second, %3 of the cores busy").arg(momentText(time), value(0), value(1));
+    QStringList values{momentText(time)};
+    for (int plot = 0; plot < plots_.size(); ++plot) values << titleOf(plot) + ' ' + value(plot);
+    return values.join(QStringLiteral(" · "));
 }
 
-QString ChartsPanel::tipAt(QPointF position) const { return valuesAt(timeAt(position)); }
+QString ChartsPanel::tipAt(QPointF position) const { return plots_.isEmpty() ? QString() : valuesAt(timeAt(position)); }
 QString ChartsPanel::summary() const { return valuesAt(studio_->view().cursor()); }
-void ChartsPanel::clicked(const CanvasPointer& pointer) { studio_->view().setCursor(timeAt(pointer.position)); }
-void ChartsPanel::zoomAt(QPointF position, double factor) { zoomRange(studio_->view(), 1 / factor, timeAt(position)); }
+void ChartsPanel::clicked(const CanvasPointer& pointer) {
+    if (!plots_.isEmpty() && pointer.position.x() >= plotArea(rect()).left()) studio_->view().setCursor(timeAt(pointer.position));
+}
+void ChartsPanel::zoomAt(QPointF position, double factor) {
+    if (!plots_.isEmpty()) zoomRange(studio_->view(), 1 / factor, timeAt(position));
+}
 void ChartsPanel::pan(QPointF pixels) { panRange(studio_->view(), -pixels.x() / std::max(1, plotBox(0, rect()).width())); }
 void ChartsPanel::fit() { studio_->view().fitRange(); }
 
-QList<TwinColumn> ChartsPanel::twinColumns() const { return {{tr("Time"), "s"}, {titleOf(0)}, {titleOf(1)}}; }
+QList<TwinColumn> ChartsPanel::twinColumns() const {
+    const DigestPtr digest = studio_->digest();
+    QList<TwinColumn> columns{{tr("Time"), "s"}};
+    for (int plot = 0; plot < plots_.size(); ++plot) {
+        const Plot what = plots_[plot];
+        columns << TwinColumn{titleOf(plot), toQString(what == Plot::money && digest ? digest->currency : what == Plot::power ? "W" : what == Plot::carbon ? "g" : "")};
+    }
+    return columns;
+}
 
 TwinCell ChartsPanel::twinCell(int row, int column) const {
     if (column == 0) return {momentText(steps_[row]), steps_[row].seconds()};

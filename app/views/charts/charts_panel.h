@@ -1,6 +1,7 @@
-// Throughput and utilisation over time, with the previous run as a ghost behind them.
+// Curves over time, throughput and utilisation unless told otherwise, with the previous run as a ghost behind them.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <vector>
 
@@ -13,7 +14,7 @@ class Studio;
 struct Digest;
 struct Series;
 
-// The two plots stand side by side in a flat panel, else one above the other. They share the timeline's range and cursor.
+// The plots stand side by side in a flat panel, else in two rows. They share the timeline's range and cursor.
 class ChartsPanel : public Canvas {
     Q_OBJECT
 
@@ -36,11 +37,17 @@ public:
     void selectTwinRow(int row) override;
 
 protected:
+    enum class Plot : std::uint8_t { throughput, queue, utilisation, nodes, money, power, carbon };
+    void setPlots(const QList<Plot>& plots);
+    // The part of `target` that the plots share.
+    [[nodiscard]] virtual QRect plotArea(const QRect& target) const { return target; }
+    [[nodiscard]] Studio& studio() const { return *studio_; }
+
     void paintCanvas(QPainter& painter) override;
     void clicked(const CanvasPointer& pointer) override;
 
 private:
-    // Plot 0 is the throughput, 1 the utilisation.
+    // `plot` is a place in plots_. Invalid where it is not drawn.
     [[nodiscard]] QRect plotBox(int plot, const QRect& target) const;
     [[nodiscard]] TimeScale scaleOf(const QRect& box) const;
     [[nodiscard]] Time timeAt(QPointF position) const;
@@ -48,11 +55,13 @@ private:
     void paintPlot(QPainter& painter, int plot, const QRect& box) const;
     [[nodiscard]] const Series& plottedSeries(const std::shared_ptr<const Digest>& digest, int plot) const;
     [[nodiscard]] QString titleOf(int plot) const;
+    [[nodiscard]] QString plottedText(double value, int plot) const;
+    [[nodiscard]] double topOf(int plot) const;
     void followDigest();
 
     Studio* studio_;
-    bool queueShown_ = false;
-    std::vector<Time> steps_;  // where a step of either series begins
+    QList<Plot> plots_{Plot::throughput, Plot::utilisation};
+    std::vector<Time> steps_;  // where a step of any series begins
 };
 
 }  // namespace loom

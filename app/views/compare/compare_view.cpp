@@ -32,11 +32,12 @@ namespace {
 
 CellTable tableOfRuns(const Comparison* comparison) {
     CellTable table{.rows = static_cast<int>(comparison->sides().size())};
-    for (int column = 0; column < ComparedRunsModel::columns; ++column) table.columns << TwinColumn{ComparedRunsModel::columnTitle(column)};
-    table.row = [comparison](int row) {
+    const QList<int> columns = ComparedRunsModel::columnsOf(*comparison);
+    for (const int column : columns) table.columns << TwinColumn{ComparedRunsModel::columnTitle(column)};
+    table.row = [comparison, columns](int row) {
         const CompareSide& side = *comparison->sides()[static_cast<std::size_t>(row)];
         QList<TwinCell> cells;
-        for (int column = 0; column < ComparedRunsModel::columns; ++column) cells << TwinCell{ComparedRunsModel::cellText(*comparison, side, column)};
+        for (const int column : columns) cells << TwinCell{ComparedRunsModel::cellText(*comparison, side, column)};
         return cells;
     };
     return table;

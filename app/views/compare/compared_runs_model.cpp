@@ -1,19 +1,56 @@
 #include "app/views/compare/compared_runs_model.h"
 
+#include <algorithm>
 #include <iterator>
 
 #include <QLocale>
+#include <optional>
 
 #include "app/models/table_text.h"
 #include "app/session/engine/digest.h"
 #include "app/words/marks.h"
 #include "app/words/run_words.h"
 #include "app/words/text.h"
+#include "core/bill/bill_text.h"
 
 namespace loom {
 
+namespace {
+
+std::optional<double> billedFigureOf(const CompareSide& side, int column) {
+    if (side.seconds() <= 0 || !side.digest->bill) return std::nullopt;
+    const Bill& bill = *side.digest->bill;
+    return column == ComparedRunsModel::costColumn     ? bill.cost
+           : column == ComparedRunsModel::energyColumn ? bill.energy
+                                                       : bill.carbon;
+}
+
+QString billedCellText(const CompareSide& side, int column) {
+    const std::optional<double> figure = billedFigureOf(side, column);
+    if (!figure) return QStringLiteral("–");
+    const QString text = toQString(column == ComparedRunsModel::costColumn     ? formatMoney(*figure, side.digest->currency)
+                                   : column == ComparedRunsModel::energyColumn ? formatEnergy(*figure)
+                                                                               : formatCarbon(*figure));
+    const Tariff& tariff = *side.digest->tariff;
+    const bool example = column == ComparedRunsModel::costColumn ? tariff.prices->origin.example : tariff.power->origin.example;
+    return example ? ComparedRunsModel::tr("%1 (example)").arg(text) : text;
+}
+
+}  // namespace
+
+QList<int> ComparedRunsModel::columnsOf(const Comparison& comparison) {
+    QList<int> columns{nameColumn, makespanColumn, ratioColumn, utilisationColumn, movedColumn};
+    for (const int column : {costColumn, energyColumn, carbonColumn})
+        if (std::ranges::any_of(comparison.sides(),
+                                [column](const auto& side) { return billedFigureOf(*side, column).has_value(); }))
+            columns << column;
+    return columns;
+}
+
 QString ComparedRunsModel::columnTitle(int column) {
-    return QStringList{tr("Run"), tr("Makespan"), tr("Against best"), tr("Utilisation"), tr("Data moved")}.value(column);
+    return QStringList{tr("Run"),        tr("Makespan"), tr("Against best"), tr("Utilisation"),
+                       tr("Data moved"), tr("Cost"),     tr("Energy"),       tr("Carbon")}
+        .value(column);
 }
 
 QString ComparedRunsModel::cellText(const Comparison& comparison, const CompareSide& side, int column) {
@@ -22,6 +59,7 @@ QString ComparedRunsModel::cellText(const Comparison& comparison, const CompareS
         if (column != makespanColumn || (side.run && side.run->complete())) return QStringLiteral("–");
         return side.run || !side.wrong.isEmpty() ? tr("does not end") : tr("simulating …");
     }
+    if (column >= costColumn) return billedCellText(side, column);
     switch (column) {
         case makespanColumn:
             return briefSeconds(side.seconds(), comparison.best());
@@ -36,32 +74,42 @@ QString ComparedRunsModel::cellText(const Comparison& comparison, const CompareS
 }
 
 void ComparedRunsModel::refresh() {
-    if (const auto rows = static_cast<int>(comparison_->sides().size()); rows != rows_) {
+    const QList<int> columns = columnsOf(*comparison_);
+    if (const auto rows = static_cast<int>(comparison_->sides().size()); rows != rows_ || columns != columns_) {
         beginResetModel();
+        columns_ = columns;
         rows_ = rows;
         endResetModel();
     } else if (rows > 0) {
-        emit dataChanged(index(0, 0), index(rows - 1, columns - 1));
+        emit dataChanged(index(0, 0), index(rows - 1, columnCount() - 1));
     }
 }
 
 QVariant ComparedRunsModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= std::ssize(comparison_->sides())) return {};
     const CompareSide& side = *comparison_->sides()[static_cast<std::size_t>(index.row())];
-    const bool name = index.column() == nameColumn;
+    const int column = columns_.value(index.column());
+    const bool name = column == nameColumn;
     if (role == Qt::TextAlignmentRole) return QVariant((name ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter);
-    if (role == Qt::DisplayRole || (role == kBareRole && name)) return cellText(*comparison_, side, index.column());
+    if (role == Qt::DisplayRole || (role == kBareRole && name)) return cellText(*comparison_, side, column);
     if (role != kBareRole || side.seconds() <= 0) return {};
+    if (column >= costColumn) {
+        const std::optional<double> figure = billedFigureOf(side, column);
+        return figure ? QVariant(*figure) : QVariant();
+    }
     const Metrics& metrics = side.digest->metrics;
     const double numbers[]{side.seconds(), side.seconds() / comparison_->best(), metrics.utilisation, metrics.bytesMoved};
-    return numbers[index.column() - makespanColumn];
+    return numbers[column - makespanColumn];
 }
 
 QVariant ComparedRunsModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || (role != Qt::DisplayRole && role != kBareRole)) return {};
+    section = columns_.value(section);
     QString name = columnTitle(section);
     if (role == kBareRole && section == makespanColumn) name += QStringLiteral(" [s]");
     if (role == kBareRole && section == movedColumn) name += QStringLiteral(" [B]");
+    if (role == kBareRole && section == energyColumn) name += QStringLiteral(" [J]");
+    if (role == kBareRole && section == carbonColumn) name += QStringLiteral(" [g]");
     return name;
 }
 

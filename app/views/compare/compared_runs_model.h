@@ -12,22 +12,36 @@ class ComparedRunsModel : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    enum Column { nameColumn, makespanColumn, ratioColumn, utilisationColumn, movedColumn, columns };
+    enum Column {
+        nameColumn,
+        makespanColumn,
+        ratioColumn,
+        utilisationColumn,
+        movedColumn,
+        costColumn,
+        energyColumn,
+        carbonColumn
+    };
 
     ComparedRunsModel(const Comparison* comparison, QObject* parent) : QAbstractTableModel(parent), comparison_(comparison) {}
 
+    // Those of the bill only where some run has such a figure.
+    static QList<int> columnsOf(const Comparison& comparison);
     static QString columnTitle(int column);
     static QString cellText(const Comparison& comparison, const CompareSide& side, int column);
     void refresh();
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : rows_; }
-    [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : columns; }
+    [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override {
+        return parent.isValid() ? 0 : static_cast<int>(columns_.size());
+    }
     [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override;
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
     const Comparison* comparison_;
     int rows_ = 0;
+    QList<int> columns_{nameColumn, makespanColumn, ratioColumn, utilisationColumn, movedColumn};
 };
 
 }  // namespace loom

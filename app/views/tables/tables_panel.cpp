@@ -81,7 +81,8 @@ TablesPanel::TablesPanel(ViewState* state, QWidget* parent)
                                                       {"transfers", tr("Transfers")},
                                                       {"links", tr("Links")},
                                                       {"workloads", tr("Workloads")},
-                                                      {"additions", tr("Additions")}};
+                                                      {"additions", tr("Additions")},
+                                                      {"payers", tr("Who pays")}};
     for (const auto& [name, title] : tables) choice_->addItem(title, QLatin1String(name));
     words_->setObjectName(QStringLiteral("runTableWords"));
     words_->setWordWrap(true);  // a long sentence must not widen the window
@@ -162,7 +163,7 @@ void TablesPanel::followSelection() {
 }
 
 void TablesPanel::rowChosen(const QModelIndex& index) {
-    if (!index.isValid() || !model_->table()) return;
+    if (!index.isValid() || !model_->table() || shows("payers")) return;
     const auto id = [&](const char* column) {
         const std::optional<double> value = model_->number(index.row(), column);
         return value ? static_cast<std::uint32_t>(*value) : Record::kNone;

@@ -1,0 +1,24 @@
+// The bill of a run, and the options that give a scenario its prices and power.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+#include <vector>
+
+#include "core/measures/measures.h"
+
+namespace loom::cli {
+
+// The word of --prices or --power (`key`) as a word of --set. A file's name starts at the current folder.
+Result<std::string> sheetSetting(const std::string& key, const std::string& word);
+
+// Where prices and power come from, a line each: "prices (an example) of 2026-03: ...".
+std::vector<std::string> originLines(const Scenario& scenario);
+// The keys "prices" and "power" with the same, where the scenario has them.
+void addOriginsJson(const Scenario& scenario, nlohmann::ordered_json& json);
+
+// Both do nothing unless isBilled().
+void addBillJson(const RunMeasures& measures, nlohmann::ordered_json& json);
+void printBill(const RunMeasures& measures);
+
+}  // namespace loom::cli

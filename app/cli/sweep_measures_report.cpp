@@ -1,0 +1,117 @@
+#include "app/cli/sweep_measures_report.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdio>
+#include <nlohmann/json.hpp>
+
+#include "app/cli/bill_report.h"
+#include "app/cli/output.h"
+
+namespace loom::cli {
+
+namespace {
+
+const SweptMeasure* sweptMeasure(const SweepRow& row, const std::string& name) {
+    const auto found = std::ranges::find(row.measures, name, &SweptMeasure::name);
+    return found == row.measures.end() ? nullptr : &*found;
+}
+
+template <class Test>
+bool anySweptRow(const std::vector<SweptCase>& cases, Test test) {
+    return std::ranges::any_of(cases, [&](const SweptCase& one) { return std::ranges::any_of(one.result->rows, test); });
+}
+
+// JSON and CSV have all figures of the bill; people get the few that decide.
+std::vector<std::string> sweptColumns(const std::vector<SweptCase>& cases) {
+    std::vector<std::string> names;
+    const auto add = [&](const std::string& name) {
+        const auto has = [&](const SweepRow& row) { return sweptMeasure(row, name) != nullptr; };
+        if (std::ranges::find(names, name) == names.end() && anySweptRow(cases, has)) names.push_back(name);
+    };
+    for (const char* name : {"cost", "energy", "carbon", "meanNodes"}) add(name);
+    for (const std::string& name : cases.front().plan->measures) add(name);
+    return names;
+}
+
+std::vector<std::string> sweptCells(const SweptCase& one, const SweepRow& row, const std::vector<std::string>& names) {
+    std::vector<std::string> cells;
+    if (!one.name.empty()) cells.push_back(one.name);
+    for (const Setting& setting : row.settings) cells.push_back(setting.value);
+    if (!one.plan->schedulers.empty()) cells.push_back(row.schedulers);
+    if (one.plan->networks.size() > 1) cells.push_back(row.network.text());
+    for (const std::string& name : names) {
+        const SweptMeasure* measure = sweptMeasure(row, name);
+        const bool known = measure != nullptr && std::isfinite(measure->mean);
+        cells.push_back(known ? formatMeasure({measure->mean, measure->unit}, row.currency) : kNoFigure);
+        if (one.plan->repeat > 1)
+            cells.push_back(known && row.makespans.size() > 1 ? formatMeasure({measure->half95, measure->unit}, row.currency)
+                                                              : kNoFigure);
+    }
+    return cells;
+}
+
+// What is varied may be the prices themselves: then the scenario's own say nothing of the rows.
+void printSweptOrigins(const std::vector<SweptCase>& cases) {
+    const auto variesSheet = [](const Axis& axis) { return axis.path == "prices" || axis.path == "power"; };
+    std::vector<std::string> lines;
+    if (std::ranges::any_of(cases.front().plan->axes, variesSheet)) {
+        if (anySweptRow(cases, [](const SweepRow& row) { return row.example; }))
+            lines.emplace_back("some prices or power figures are examples");
+    } else {
+        for (const SweptCase& one : cases)
+            for (const std::string& line : originLines(*one.plan->base))
+                if (std::ranges::find(lines, line) == lines.end()) lines.push_back(line);
+    }
+    if (!lines.empty()) std::printf("\n");
+    for (const std::string& line : lines) std::printf("%s\n", line.c_str());
+}
+
+}  // namespace
+
+void addSweptMeasures(const SweepRow& row, nlohmann::ordered_json& json) {
+    for (const SweptMeasure& measure : row.measures) {
+        json[measure.name] = measure.mean;
+        json[measure.name + ".ci95"] = std::isnan(measure.mean) ? measure.mean : measure.half95;
+    }
+    if (!row.currency.empty()) json["currency"] = row.currency;
+    if (!row.currency.empty() || sweptMeasure(row, "energy") != nullptr) json["example"] = row.example;
+}
+
+void printSweptMeasures(const std::vector<SweptCase>& cases) {
+    const std::vector<std::string> names = sweptColumns(cases);
+    if (names.empty()) return;
+    const SweepPlan& plan = *cases.front().plan;
+    std::vector<std::string> heading;
+    if (!cases.front().name.empty()) heading.emplace_back("case");
+    for (const Axis& axis : plan.axes) heading.push_back(axis.path);
+    if (!plan.schedulers.empty()) heading.emplace_back("scheduler");
+    if (plan.networks.size() > 1) heading.emplace_back("network");
+    for (const std::string& name : names) {
+        heading.push_back(name);
+        if (plan.repeat > 1) heading.emplace_back("± 95 %");
+    }
+    Table table(heading);
+    for (const SweptCase& one : cases)
+        for (const SweepRow& row : one.result->rows) table.add(sweptCells(one, row, names));
+    std::printf("\n");
+    table.print();
+    printSweptOrigins(cases);
+}
+
+int measuresStatus(const std::vector<SweptCase>& cases) {
+    int status = kDone;
+    for (const std::string& name : cases.front().plan->measures) {
+        std::string lack;
+        const bool some = anySweptRow(cases, [&](const SweepRow& row) {
+            const SweptMeasure* measure = sweptMeasure(row, name);
+            if (measure == nullptr || row.makespans.empty()) return false;  // its failure is reported
+            lack = measure->lack;
+            return lack.empty();
+        });
+        if (!some && !lack.empty()) status = reportError(Error{"--measure", {}, lack});
+    }
+    return status;
+}
+
+}  // namespace loom::cli

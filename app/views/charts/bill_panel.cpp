@@ -1,0 +1,132 @@
+#include "app/views/charts/bill_panel.h"
+
+#include <QPainter>
+#include <algorithm>
+
+#include "app/session/engine/digest.h"
+#include "app/session/studio/studio.h"
+#include "app/style/theme.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
+#include "core/bill/bill_text.h"
+
+namespace loom {
+
+namespace {
+
+constexpr int kBillMargin = 10;
+constexpr int kBillColumnLetters = 46;
+
+QString billItemWords(const BillItem& item) {
+    const QStringList parts{{},
+                            BillPanel::tr("Starts of nodes"),
+                            BillPanel::tr("Traffic"),
+                            BillPanel::tr("Stored data"),
+                            BillPanel::tr("Requests to the storage"),
+                            BillPanel::tr("Electricity")};
+    const QStringList terms{BillPanel::tr("Nodes on demand"), BillPanel::tr("Spot nodes"), BillPanel::tr("Reserved nodes")};
+    QStringList words{item.part == BillPart::nodes ? terms[static_cast<int>(item.terms)] : parts[static_cast<int>(item.part)]};
+    if (!item.name.empty()) words << toQString(item.name);
+    words << toQString(formatQuantityOf(item));
+    return words.join(QStringLiteral(" · "));
+}
+
+QString billOriginWords(const Tariff* tariff) {
+    QStringList words;
+    const auto add = [&](const SheetOrigin& origin, const QString& own, const QString& example) {
+        if (origin.example || !origin.date.empty())
+            words << ((origin.example ? example : own) + ' ' + toQString(origin.date)).trimmed();
+    };
+    if (tariff != nullptr && tariff->prices)
+        add(tariff->prices->origin, BillPanel::tr("prices"), BillPanel::tr("example prices"));
+    if (tariff != nullptr && tariff->power)
+        add(tariff->power->origin, BillPanel::tr("power figures"), BillPanel::tr("example power figures"));
+    return words.join(QStringLiteral(" · "));
+}
+
+}  // namespace
+
+BillPanel::BillPanel(Studio* studio, QWidget* parent) : ChartsPanel(studio, parent) {
+    setAccessibleName(tr("Money, energy and carbon over time"));
+    connect(studio, &Studio::digestChanged, this, &BillPanel::followBill);
+    followBill();
+}
+
+void BillPanel::followBill() {
+    sums_.clear();
+    items_.clear();
+    const DigestPtr digest = studio().digest();
+    origin_ = billOriginWords(digest ? digest->tariff.get() : nullptr);
+    if (!digest || !digest->bill) return setPlots({});
+    const Bill& bill = *digest->bill;
+    QList<Plot> plots{Plot::nodes};
+    if (bill.cost) {
+        plots << Plot::money;
+        sums_ << Line{tr("Cost"), toQString(formatMoney(*bill.cost, digest->currency)), true};
+        for (const BillItem& item : bill.items) items_ << Line{billItemWords(item), toQString(formatAmount(item.cost))};
+        if (bill.idleCost && bill.costOf(BillPart::nodes) > 0)
+            items_ << Line{tr("of it for idle nodes and cores"), toQString(formatAmount(*bill.idleCost))};
+    } else {
+        sums_ << Line{tr("Node time paid"), toQString(formatNodeHours(bill.nodeSeconds)), true};
+    }
+    if (bill.energy) {
+        plots << Plot::power;
+        sums_ << Line{tr("Energy"), toQString(formatEnergy(*bill.energy)), true};
+    }
+    if (bill.carbon) {
+        plots << Plot::carbon;
+        sums_ << Line{tr("Carbon"), toQString(formatCarbon(*bill.carbon)), true};
+    }
+    setPlots(plots);
+}
+
+QRect BillPanel::plotArea(const QRect& target) const {
+    return target.adjusted(std::min(target.width() / 3, kBillColumnLetters * fontMetrics().averageCharWidth()), 0, 0, 0);
+}
+
+void BillPanel::paintVector(QPainter& painter, const QRect& target) {
+    ChartsPanel::paintVector(painter, target);
+    const ThemeColors& colors = Theme::instance().colors();
+    painter.save();
+    painter.setFont(font());
+    painter.setPen(colors.mutedText);
+    if (sums_.isEmpty() && studio().digest())
+        painter.drawText(target, Qt::AlignCenter | Qt::TextWordWrap,
+                         tr("This scenario has no prices. Add \"prices\": \"example:cloud\" or \"power\": \"example:server\" in "
+                            "Build > Text."));
+    const QRect column =
+        QRect(target.topLeft(), QPoint(plotArea(target).left(), target.bottom())).adjusted(kBillMargin, 6, 0, -4);
+    // Where the figures come from stays in sight, whatever else has no room.
+    QRect note(column.left(), column.bottom(), 0, 0);
+    if (!origin_.isEmpty()) painter.drawText(column, Qt::AlignBottom | Qt::TextWordWrap, origin_, &note);
+    const int height = fontMetrics().height() + 2;
+    const qsizetype room = std::max(0, (note.top() - column.top()) / height - static_cast<int>(sums_.size()));
+    QList<Line> lines = sums_.mid(0, 1) + items_.mid(0, room) + sums_.mid(1);
+    if (room > 0 && room < items_.size()) lines[room] = {QStringLiteral("…")};
+    QRect row(column.left(), column.top(), column.width(), height);
+    for (const Line& line : lines) {
+        painter.setFont(line.strong ? emphasised(font()) : font());
+        painter.setPen(line.strong ? colors.text : colors.mutedText);
+        const QFontMetrics metrics(painter.font());
+        const int free = row.width() - metrics.horizontalAdvance(line.figure) - kBillMargin;
+        painter.drawText(row, Qt::AlignLeft | Qt::AlignVCenter, metrics.elidedText(line.words, Qt::ElideMiddle, free));
+        painter.drawText(row, Qt::AlignRight | Qt::AlignVCenter, line.figure);
+        row.translate(0, height);
+    }
+    painter.restore();
+}
+
+QString BillPanel::linesText() const {
+    QStringList lines;
+    for (const Line& line : sums_.mid(0, 1) + items_ + sums_.mid(1)) lines << tr("%1: %2").arg(line.words, line.figure);
+    if (!origin_.isEmpty()) lines << origin_;
+    return lines.join('\n');
+}
+
+QString BillPanel::tipAt(QPointF position) const {
+    return position.x() < plotArea(rect()).left() ? linesText() : ChartsPanel::tipAt(position);
+}
+
+QString BillPanel::summary() const { return (linesText() + '\n' + ChartsPanel::summary()).trimmed(); }
+
+}  // namespace loom
