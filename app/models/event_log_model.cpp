@@ -98,10 +98,13 @@ bool EventLogModel::matches(const Record& record) {
             return dataMatches(record.data()) || nodeMatches(record.node());
         case RecordKind::nodeDown:
         case RecordKind::nodeUp:
+        case RecordKind::nodeOrdered:
+        case RecordKind::nodeCordoned:
         case RecordKind::nodeSpeed:
             return nodeMatches(record.node());
         case RecordKind::control:
             return nodeMatches(NodeId(record.a));
+        case RecordKind::scaleStep:
         case RecordKind::runEnd:
             return false;
         case RecordKind::linkDown:

@@ -1,7 +1,10 @@
 #include "app/models/record_text.h"
 
+#include <QLocale>
+
 #include "app/words/marks.h"
 #include "app/words/text.h"
+#include "core/scaling/scale_step.h"
 #include "core/scenario/task_workload.h"
 
 namespace loom {
@@ -98,6 +101,10 @@ QString RecordText::kind(RecordKind kind) {
             return tr("time limit reached");
         case RecordKind::nodeOrdered:
             return tr("node ordered");
+        case RecordKind::nodeCordoned:
+            return tr("node cordon");
+        case RecordKind::scaleStep:
+            return tr("autoscaler");
     }
     return tr("unknown");
 }
@@ -235,6 +242,7 @@ QString RecordText::subject(const Record& record, const Scenario& scenario) {
             return data(record.data(), *scenario.graph);
         case RecordKind::nodeDown:
         case RecordKind::nodeOrdered:
+        case RecordKind::nodeCordoned:
         case RecordKind::nodeUp:
         case RecordKind::nodeSpeed:
             return node(record.node(), *scenario.platform);
@@ -245,6 +253,8 @@ QString RecordText::subject(const Record& record, const Scenario& scenario) {
             return link(record.link(), *scenario.platform);
         case RecordKind::control:
             return node(NodeId(record.a), *scenario.platform);
+        case RecordKind::scaleStep:
+            return tr("nodes: %1 → %2").arg(scaleStepOf(record).from).arg(scaleStepOf(record).to);
         case RecordKind::runEnd:
             return outcome(static_cast<Outcome>(record.subject));
         case RecordKind::workAdded:
@@ -262,6 +272,13 @@ QString RecordText::subject(const Record& record, const Scenario& scenario) {
     if (noun == Noun::task) return task(record.task(), *scenario.graph);
     const bool named = noun == Noun::process && scenario.population && record.subject < scenario.population->processes.size();
     return named ? toQString(scenario.population->processes[record.subject].name) : QStringLiteral("#%1").arg(record.subject);
+}
+
+QString RecordText::cordonText(const Record& cordon) {
+    const auto why = static_cast<Reason>(cordon.a);
+    if (why == Reason::none) return tr("takes work again");
+    if (why != Reason::reclaimed) return tr("takes no new work, and goes when it has none and its results are fetched");
+    return tr("takes no new work; its provider takes it back in %1").arg(quantityText(cordon.b / 1e3, Dimension::time));
 }
 
 QString RecordText::detail(const Record& record, const Scenario& scenario) {
@@ -313,6 +330,10 @@ QString RecordText::detail(const Record& record, const Scenario& scenario) {
         case RecordKind::nodeDown:
         case RecordKind::linkDown:
             return reason(static_cast<Reason>(record.a));
+        case RecordKind::nodeCordoned:
+            return cordonText(record);
+        case RecordKind::scaleStep:
+            return toQString(scaleReasonText(scaleStepOf(record).reason, QLocale().language() == QLocale::Chinese));
         case RecordKind::linkLatency:
             return quantityText(latencyOf(record).seconds(), Dimension::time);
         case RecordKind::linkRate:

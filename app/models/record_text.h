@@ -30,6 +30,9 @@ public:
     static QString link(LinkId link, const Platform& platform);
     static QString scheduler(std::size_t workload, const Scenario& scenario);  // "dask", "dask of night"
     static QString data(DataId data, const TaskGraph& graph);
+
+private:
+    static QString cordonText(const Record& cordon);
 };
 
 }  // namespace loom

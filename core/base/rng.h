@@ -20,6 +20,8 @@ enum class Purpose : std::uint32_t {
     search = 9,
     process = 10,
     message = 11,
+    scaling = 20,
+    reclaim = 21,
     test = 99,
 };
 

@@ -20,7 +20,7 @@ enum class RecordKind : std::uint8_t {
     computeFailed = 8,      // subject task, a node, b first lane, extra attempt; why is a `reason` record's business
     taskRetry = 9,          // subject task, a Reason, extra failures counted so far: it must run (again)
     dataLost = 10,          // subject data, a node: that copy is gone
-    nodeDown = 11,          // subject node, a Reason
+    nodeDown = 11,          // subject node, a Reason; of a node that is down already: it stays so for this reason
     nodeUp = 12,            // subject node
     nodeSpeed = 13,         // subject node, a factor in millionths of nominal speed
     placementRefused = 14,  // subject task, a node, b Reason
@@ -55,10 +55,13 @@ enum class RecordKind : std::uint8_t {
         42,  // subject task, a node, b how far the state had come, in millionths, extra attempt: it goes on from there
     stateUnreachable = 43,  // subject task, a node, b node that keeps its state, extra attempt: it goes on without writing or reading it
     limitReached = 44,      // subject task, a node: its time limit ends it; the computeEnd that follows is early
-    nodeOrdered = 45,       // subject node, which is down: it starts, and is paid for, from now; nodeUp follows
+    nodeOrdered = 45,       // subject node, which is down: it starts, and is paid for, from now; nodeUp follows, or
+                            // nodeDown if the order is withdrawn
+    nodeCordoned = 46,      // subject node, a Reason, b ms of notice: it takes no new work. Reason none: it does again
+    scaleStep = 47,         // an autoscaler's step and its figures: see core/scaling/scale_step.h
 };
 
-inline constexpr RecordKind kLastRecordKind = RecordKind::nodeOrdered;
+inline constexpr RecordKind kLastRecordKind = RecordKind::scaleStep;
 
 // Why something was refused, retried, failed or went down.
 enum class Reason : std::uint8_t {
@@ -121,7 +124,7 @@ struct Record {
     // The node the record is about: `a` for tasks and lost data, `subject` for node records.
     [[nodiscard]] NodeId node() const {
         const bool ofNode = kind == RecordKind::nodeDown || kind == RecordKind::nodeUp || kind == RecordKind::nodeSpeed ||
-                            kind == RecordKind::nodeOrdered;
+                            kind == RecordKind::nodeOrdered || kind == RecordKind::nodeCordoned;
         return NodeId(ofNode ? subject : a);
     }
     [[nodiscard]] NodeId from() const { return NodeId(a); }
@@ -129,6 +132,11 @@ struct Record {
     friend bool operator==(const Record&, const Record&) = default;
 };
 static_assert(sizeof(Record) == 24);
+
+// A node went down by a crash, a person, its profile or its provider: not because its autoscaler did without it.
+[[nodiscard]] inline bool isNodeFailure(const Record& record) {
+    return record.kind == RecordKind::nodeDown && record.a != static_cast<std::uint32_t>(Reason::scaledIn);
+}
 
 // What a linkLatency record says.
 [[nodiscard]] inline Time latencyOf(const Record& record) {

@@ -71,6 +71,8 @@ inline constexpr std::array<KindRow, kRecordKinds> kKindRows = [] {
     row(RecordKind::stateUnreachable, "stateUnreachable", 1, Noun::task, Noun::node, Noun::node);
     row(RecordKind::limitReached, "limitReached", 1, Noun::task, Noun::node);
     row(RecordKind::nodeOrdered, "nodeOrdered", 1, Noun::node);
+    row(RecordKind::nodeCordoned, "nodeCordoned", 1, Noun::node, Noun::reason);
+    row(RecordKind::scaleStep, "scaleStep", 1, Noun::number);
     return rows;
 }();
 

@@ -1,9 +1,29 @@
 // The key "autoscaler" of a scenario.
 #pragma once
 
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/spec.h"
+
 namespace loom {
 
+// Some of the autoscaler's nodes, with limits of their own.
+struct NodePool {
+    std::string nodes;  // as selectNodes() takes them
+    std::uint32_t least = 0;
+    std::optional<std::uint32_t> most = {};  // none: all of them
+    std::optional<double> startup = {};      // s; none: as the rule says
+    double priority = 0;                     // greater is ordered first
+    friend bool operator==(const NodePool&, const NodePool&) = default;
+};
+
+// Registry text, or {"use": that text, "pools": [...]}.
 struct Autoscaling {
+    std::optional<Spec> rule;     // autoscalerRegistry(); none: the cluster keeps its size
+    std::vector<NodePool> pools;  // empty: one, of the nodes that the rule names
     friend bool operator==(const Autoscaling&, const Autoscaling&) = default;
 };
 

@@ -75,6 +75,17 @@ struct Partition {
     friend bool operator==(const Partition&, const Partition&) = default;
 };
 
+// Spot nodes: their provider takes them back, at random or at stated times. During the notice they take no new work. Streams are keyed
+// by node; a reclaim that finds its node down changes nothing.
+struct SpotReclaims {
+    std::string nodes = "*";      // as selectNodes() takes them
+    double every = 0;             // s, mean of the exponential times between two notices of one node; 0: never at random
+    std::vector<double> at = {};  // s: all of them go then
+    double notice = 120;          // s
+    Time back = Time::fromNanoseconds(300'000'000'000);  // after which it is up again, or an autoscaler can order it again
+    friend bool operator==(const SpotReclaims&, const SpotReclaims&) = default;
+};
+
 struct FailurePlan {
     std::vector<NodeCrash> crashes;
     std::vector<RandomFailures> random;
@@ -83,12 +94,13 @@ struct FailurePlan {
     std::vector<RandomCuts> randomCuts;
     std::vector<MessageFault> messages;
     std::vector<Partition> partitions;
+    std::vector<SpotReclaims> spot = {};
     // How long a transfer stands still on a cut link before it fails and is asked for again (model-spec.md 10.5). Where the
     // link never heals the run then fails.
     double stallTimeout = 60;  // s
     [[nodiscard]] bool empty() const {
         return crashes.empty() && random.empty() && slowdowns.empty() && cuts.empty() && randomCuts.empty() &&
-               messages.empty() && partitions.empty();
+               messages.empty() && partitions.empty() && spot.empty();
     }
     friend bool operator==(const FailurePlan&, const FailurePlan&) = default;
 };

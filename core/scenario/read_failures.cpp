@@ -1,6 +1,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/scenario/autoscaling_file.h"
 #include "core/scenario/object_reader.h"
 #include "core/scenario/scenario_parts.h"
 
@@ -119,6 +120,7 @@ Result<FailurePlan> readFailures(const Json& value, const std::string& path) {
     reader.array("randomCuts", into(plan.randomCuts, readRandomCuts));
     reader.array("messages", into(plan.messages, readMessageFault));
     reader.array("partitions", into(plan.partitions, readPartition));
+    reader.array("spot", into(plan.spot, readSpotReclaims));
     reader.quantity("stallTimeout", Dimension::time, plan.stallTimeout, 1e-3, 1e9);
     if (!reader.ok()) return reader.error();
     return plan;

@@ -7,7 +7,7 @@ namespace loom {
 
 namespace keys {
 const Keys scenario{"clusterloom", "name",     "description", "translations", "seed",      "scheduler", "network", "compute", "platform",
-                    "workload",    "additions", "workloads", "sharing", "secondAttempts", "programs", "begins", "until", "failures", "retry",       "information",  "viewDelay", "fetch",     "disks",   "real",
+                    "workload",    "additions", "workloads", "sharing", "secondAttempts", "programs", "begins", "anonymise", "until", "failures", "retry",       "information",  "viewDelay", "fetch",     "disks",   "real",
                     "autoscaler", "prices", "power", "plan"};
 const Keys translation{"name", "description"};
 const Keys file{"file"};
@@ -31,7 +31,7 @@ const Keys position{"id", "x", "y"};
 const Keys linkProfiles{"link", "bandwidth", "latency", "state"};
 const Keys profile{"points", "loopAfter"};
 const Keys network{"latency", "bandwidth"};
-const Keys failures{"crashes", "random", "slowdowns", "cuts", "randomCuts", "messages", "partitions", "stallTimeout"};
+const Keys failures{"crashes", "random", "slowdowns", "cuts", "randomCuts", "messages", "partitions", "spot", "stallTimeout"};
 const Keys messageFault{"from", "to", "at", "duration", "loss", "duplicate", "delay", "jitter", "most"};
 const Keys partition{"at", "duration", "groups", "oneWay"};
 const Keys workloadSpec{"name", "workload", "scheduler", "submit", "priority", "most", "secondAttempts", "additions"};

@@ -1,5 +1,6 @@
 #include <nlohmann/json.hpp>
 
+#include "core/scenario/autoscaling_file.h"
 #include "core/scenario/scenario_parts.h"
 
 namespace loom {
@@ -246,6 +247,7 @@ Json failuresJson(const FailurePlan& failures) {
     for (const NodeCrash& crash : failures.crashes) out["crashes"].push_back(crashJson(crash));
     for (const RandomFailures& random : failures.random) out["random"].push_back(randomJson(random));
     for (const Slowdown& slowdown : failures.slowdowns) out["slowdowns"].push_back(slowdownJson(slowdown));
+    for (const SpotReclaims& spot : failures.spot) out["spot"].push_back(spotReclaimsJson(spot));
     for (const LinkCut& cut : failures.cuts) out["cuts"].push_back(cutJson(cut));
     for (const RandomCuts& random : failures.randomCuts) out["randomCuts"].push_back(randomCutsJson(random));
     for (const MessageFault& fault : failures.messages) out["messages"].push_back(messageFaultJson(fault));

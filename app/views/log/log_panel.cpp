@@ -116,6 +116,7 @@ void LogPanel::rowChosen(const QModelIndex& index) {
         case RecordKind::nodeDown:
         case RecordKind::nodeUp:
         case RecordKind::nodeOrdered:
+        case RecordKind::nodeCordoned:
         case RecordKind::nodeSpeed:
         case RecordKind::schedulerUp:
         case RecordKind::schedulerDown:

@@ -1,0 +1,61 @@
+#include "core/scaling/fleet_view.h"
+
+#include <algorithm>
+#include <cmath>
+#include <tuple>
+
+namespace loom {
+
+std::vector<NodeId> leastMissed(const FleetView& view, std::uint32_t count) {
+    std::vector<const FleetNode*> nodes;
+    for (const FleetNode& node : view.nodes) nodes.push_back(&node);
+    std::ranges::sort(nodes, {}, [](const FleetNode* node) {
+        return std::tuple(!node->starting, node->pinned, !node->isIdle(), -node->free.cores, ~node->id.value);
+    });
+    std::vector<std::uint32_t> gone(view.kinds.size());
+    std::vector<NodeId> out;
+    for (const FleetNode* node : nodes)
+        if (out.size() < count && gone[node->kind]++ < view.kinds[node->kind].removable) out.push_back(node->id);
+    return out;
+}
+
+ScaleOrder orderTo(const FleetView& view, std::uint32_t target, ScaleReason reason) {
+    ScaleOrder order;
+    order.reason = reason;
+    if (target > view.most) order.reason.limit = ScaleLimit::most;
+    if (target < view.least) order.reason.limit = ScaleLimit::least;
+    target = std::min(std::max(target, view.least), view.most);
+    if (target > view.size()) order.add = target - view.size();
+    if (target < view.size()) order.remove = leastMissed(view, view.size() - target);
+    return order;
+}
+
+std::vector<NodeId> idleFor(const FleetView& view, Time timeout, Time& next) {
+    std::vector<const FleetNode*> idle;
+    for (const FleetNode& node : view.nodes) {
+        if (!node.isIdle() || node.pinned || view.kinds[node.kind].removable == 0) continue;
+        if (node.idleSince + timeout <= view.now)
+            idle.push_back(&node);
+        else
+            next = std::min(next, node.idleSince + timeout);
+    }
+    std::ranges::sort(idle, {}, [](const FleetNode* node) { return std::pair(node->idleSince, ~node->id.value); });
+    std::vector<NodeId> out(idle.size());
+    std::ranges::transform(idle, out.begin(), &FleetNode::id);
+    return out;
+}
+
+std::uint32_t nodesFilled(const FleetView& view, bool withRunning, double share) {
+    double nodes = 0;
+    for (const PodGroup* group : view.groups) {
+        std::uint32_t perNode = 0;  // of the first kind that the autoscaler has for them
+        for (std::size_t k = 0; k < view.kinds.size() && perNode == 0; ++k)
+            if (view.kinds[k].managed) perNode = group->perNode[k];
+        if (perNode > 0) nodes += static_cast<double>(group->waiting + (withRunning ? group->running : 0)) * share / perNode;
+    }
+    return wholeNodes(nodes);
+}
+
+std::uint32_t wholeNodes(double nodes) { return static_cast<std::uint32_t>(std::clamp(std::ceil(nodes), 0.0, 1e9)); }
+
+}  // namespace loom

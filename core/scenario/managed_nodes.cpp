@@ -1,0 +1,115 @@
+#include "core/scenario/managed_nodes.h"
+
+#include <algorithm>
+#include <sstream>
+#include <utility>
+
+#include "core/cost/places.h"
+#include "core/scenario/workload_sources.h"
+
+namespace loom {
+
+namespace {
+
+// Marks them, and says whether there was any.
+bool markSelected(const std::string& word, const Platform& platform, std::vector<bool>& selected) {
+    const std::size_t dots = word.find("..");
+    const NodeId first = dots == std::string::npos ? NodeId::none() : platform.find(word.substr(0, dots));
+    const NodeId last = first.valid() ? platform.find(word.substr(dots + 2)) : NodeId::none();
+    bool any = false;
+    for (std::size_t n = 0; n < selected.size(); ++n) {
+        const NodeId node(n);
+        const bool named = word == "*" || answersTo(platform.node(node), word) || (last.valid() && first <= node && node <= last);
+        if (named && platform.computes(node)) selected[n] = any = true;
+    }
+    return any;
+}
+
+std::vector<bool> indispensableNodes(const Scenario& scenario) {
+    const Platform& platform = *scenario.platform;
+    std::vector<bool> kept(platform.nodeCount());
+    const auto keep = [&](NodeId node) {
+        if (node.valid()) kept[node.index()] = true;
+    };
+    keep(platform.storage());
+    forEachScheduler(scenario.file,
+                     [&](const Spec&, const SchedulerHost& host, const std::string&) { keep(platform.find(host.on)); });
+    for (const TaskTerms& terms : scenario.graph->distinctTerms()) keep(platform.find(terms.save.to));
+    return kept;
+}
+
+// `taken` are the nodes that cannot be in it, and then also those that are.
+Result<ManagedPool> managePool(const NodePool& stated, const Platform& platform, Time startup, std::vector<bool>& taken) {
+    Result<std::vector<NodeId>> nodes = selectNodes(stated.nodes, platform);
+    if (!nodes) return nodes.error();
+    std::erase_if(*nodes, [&](NodeId node) { return taken[node.index()]; });
+    if (nodes->empty())
+        return failure("every node of '" + stated.nodes +
+                       "' is in an earlier pool, is the storage node, hosts a scheduler or keeps saved states");
+    for (const NodeId node : *nodes) taken[node.index()] = true;
+    const auto count = static_cast<std::uint32_t>(nodes->size());
+    const std::uint32_t most = std::min(stated.most.value_or(count), count);
+    if (stated.least > most)
+        return failure("min is " + std::to_string(stated.least) + ", but it can have only " + std::to_string(most));
+    return ManagedPool{std::move(*nodes), stated.least, most, stated.startup ? Time::fromSeconds(*stated.startup) : startup,
+                       stated.priority};
+}
+
+Status addUpPools(ManagedNodes& managed) {
+    const ScalingLimits& limits = managed.setup.limits;
+    std::size_t nodes = 0;
+    for (const ManagedPool& pool : managed.pools) {
+        nodes += pool.nodes.size();
+        managed.least += pool.least;
+        managed.most += pool.most;
+    }
+    if (nodes > kMostScaledNodes)
+        return failure("it would manage " + std::to_string(nodes) + " nodes; at most " + std::to_string(kMostScaledNodes) +
+                       " are accepted");
+    managed.least = std::max(managed.least, limits.least);
+    managed.most = std::min(managed.most, limits.most.value_or(managed.most));
+    managed.initial = std::max(managed.least, limits.initial.value_or(std::min(managed.most, managed.setup.rule->initial())));
+    if (managed.initial <= managed.most) return Done{};
+    return failure(std::string(managed.least > managed.most ? "min" : "initial") + " asks for " +
+                   std::to_string(managed.initial) + " nodes, but it can have only " + std::to_string(managed.most) +
+                   "; the platform lists the most nodes there can be");
+}
+
+}  // namespace
+
+Result<std::vector<NodeId>> selectNodes(const std::string& words, const Platform& platform) {
+    std::vector<bool> selected(platform.nodeCount());
+    if (!markSelected(words, platform, selected)) {  // a name may hold blanks
+        std::istringstream in(words);
+        for (std::string word; in >> word;)
+            if (!markSelected(word, platform, selected))
+                return failure("no node with cores has the name, label or group '" + word + "'");
+    }
+    std::vector<NodeId> nodes;
+    for (std::size_t n = 0; n < selected.size(); ++n)
+        if (selected[n]) nodes.emplace_back(n);
+    if (nodes.empty()) return failure("no node is named; '*' stands for all");
+    return nodes;
+}
+
+Result<ManagedNodes> manageNodes(const Scenario& scenario) {
+    const Autoscaling& stated = scenario.file.autoscaling;
+    Result<AutoscalerSetup> setup =
+        makeAutoscaler(stated.rule.value_or(Spec()), scenario.begins().value_or(WallTime()), scenario.file.seed);
+    if (!setup) return failureAt("autoscaler", setup.error().cause);
+    ManagedNodes managed{std::move(*setup), {}};
+    const ScalingLimits& limits = managed.setup.limits;
+    if (!stated.pools.empty() && limits.nodes != "*")
+        return failureAt("autoscaler", "the pools say which nodes it manages; leave 'nodes' out");
+    std::vector<bool> taken = indispensableNodes(scenario);
+    for (const NodePool& each : stated.pools.empty() ? std::vector<NodePool>{{limits.nodes}} : stated.pools) {
+        Result<ManagedPool> pool = managePool(each, *scenario.platform, limits.startup, taken);
+        const std::string place = stated.pools.empty() ? "" : ".pools[" + std::to_string(managed.pools.size()) + "]";
+        if (!pool) return failureAt("autoscaler" + place, pool.error().cause);
+        managed.pools.push_back(std::move(*pool));
+    }
+    if (const Status status = addUpPools(managed); !status) return failureAt("autoscaler", status.error().cause);
+    return managed;
+}
+
+}  // namespace loom

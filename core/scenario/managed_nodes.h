@@ -1,0 +1,33 @@
+// Which nodes an autoscaler manages, and which are spot nodes.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/scaling/autoscaler.h"
+#include "core/scenario/scenario.h"
+
+namespace loom {
+
+// The computing nodes, ascending, that any word of `words` names: "*", a name, a label, a group, or "FIRST..LAST" in the order of
+// the platform. Refuses a word that names none.
+Result<std::vector<NodeId>> selectNodes(const std::string& words, const Platform& platform);
+
+struct ManagedPool {
+    std::vector<NodeId> nodes;  // ascending
+    std::uint32_t least = 0, most = 0;
+    Time startup;
+    double priority = 0;
+};
+
+// An autoscaler on its platform, before its first look.
+struct ManagedNodes {
+    AutoscalerSetup setup;
+    std::vector<ManagedPool> pools;
+    std::uint32_t least = 0, most = 0, initial = 0;  // of all pools together
+};
+
+// Of a scenario with an autoscaler. The storage node and nodes that host a scheduler or keep saved states are never managed.
+Result<ManagedNodes> manageNodes(const Scenario& scenario);
+
+}  // namespace loom
