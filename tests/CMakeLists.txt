@@ -52,7 +52,7 @@ function(loom_test room)
   endforeach()
 endfunction()
 
-foreach(room base text graph workloads platform cost laws prediction programs programs/raft programs/raft_judge schedule import scenario trace)
+foreach(room base text graph workloads platform cost laws prediction programs programs/raft programs/raft_judge schedule import scenario trace bill)
   loom_test(core/${room})
 endforeach()
 foreach(room runfile export)

@@ -29,7 +29,12 @@ std::vector<std::string> sweptColumns(const std::vector<SweptCase>& cases) {
         const auto has = [&](const SweepRow& row) { return sweptMeasure(row, name) != nullptr; };
         if (std::ranges::find(names, name) == names.end() && anySweptRow(cases, has)) names.push_back(name);
     };
-    for (const char* name : {"cost", "energy", "carbon", "meanNodes"}) add(name);
+    for (const char* name : {"cost", "energy", "carbon"}) add(name);
+    const auto changesSize = [](const SweepRow& row) {
+        const SweptMeasure* up = sweptMeasure(row, "meanNodes");
+        return up != nullptr && up->mean < row.nodes;
+    };
+    if (anySweptRow(cases, changesSize)) add("meanNodes");
     for (const std::string& name : cases.front().plan->measures) add(name);
     return names;
 }

@@ -67,7 +67,7 @@ public:
     Bill finish() {
         advance(end_);
         bill_.seconds = end_.seconds();
-        if (bill_.seconds > 0) bill_.meanNodes = upSeconds_ / bill_.seconds;
+        if (bill_.seconds > 0) bill_.meanNodes = computing_ - downSeconds_ / bill_.seconds;
         leases_.finish(end_, bill_);
         if (data_) data_->finish(end_, bill_);
         if (meter_) {
@@ -119,7 +119,7 @@ private:
     // Nothing changes from now until then. What lasts no time at all is no peak.
     void pass(Time then) {
         if (then <= now_) return;
-        upSeconds_ += leases_.nodesUp() * (then - now_).seconds();
+        downSeconds_ += (computing_ - leases_.nodesUp()) * (then - now_).seconds();
         bill_.peakNodes = std::max(bill_.peakNodes, leases_.nodesUp());
         if (meter_) bill_.peakPower = std::max(bill_.peakPower, meter_->watts());
         if (curves_ != nullptr) {
@@ -153,7 +153,8 @@ private:
     bool hasCarbon_ = false, hasElectricity_ = false;
     std::vector<Time> wentDown_;  // by node, last
     Time now_, nextSample_;
-    double upSeconds_ = 0;
+    double computing_ = leases_.nodesUp();
+    double downSeconds_ = 0;  // of the nodes that compute
     StepBuilder nodeSteps_, powerSteps_;
     Bill bill_;
 };

@@ -40,8 +40,7 @@ std::optional<double> readNodeFailures(const RunMeasures& of) {
     if (!keeps(of.run().detail, RecordKind::nodeDown)) return std::nullopt;
     const Trace& trace = *of.run().trace;
     double failures = 0;
-    for (std::size_t i = 0, count = trace.size(); i < count; ++i)
-        failures += trace[i].kind == RecordKind::nodeDown && static_cast<Reason>(trace[i].a) != Reason::scaledIn ? 1 : 0;
+    for (std::size_t i = 0, count = trace.size(); i < count; ++i) failures += isNodeFailure(trace[i]) ? 1 : 0;
     return failures;
 }
 
@@ -135,7 +134,8 @@ constexpr MeasureDef kMeasures[] = {
      "a simulation whose scheduler plans ahead, such as heft"},
     {"cost", "", Unit::money, "the whole bill", ofBill<&Bill::cost>, Listing::forBills, kNeedsPrices},
     {"nodeCost", "", Unit::money, "of the bill: time of nodes", costOfParts<BillPart::nodes>, Listing::forBills, kNeedsPrices},
-    {"startCost", "", Unit::money, "of the bill: starts of nodes", costOfParts<BillPart::starts>, Listing::forBills, kNeedsPrices},
+    {"startCost", "", Unit::money, "of the bill: starts of nodes", costOfParts<BillPart::starts>, Listing::forBills,
+     kNeedsPrices},
     {"trafficCost", "", Unit::money, "of the bill: data that left a region", costOfParts<BillPart::traffic>, Listing::forBills,
      kNeedsPrices},
     {"storageCost", "", Unit::money, "of the bill: stored data and requests", costOfParts<BillPart::storage, BillPart::requests>,

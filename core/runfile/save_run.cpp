@@ -166,7 +166,10 @@ bool hasNewerKeys(const Scenario& scenario) {
 
 // Keys that readers of format 6 do not know. The facts of imported jobs stand as keys in the graph that is kept.
 bool hasKeysOfFormat7(const Scenario& scenario) {
-    if (scenario.file.begins || isBilled(scenario)) return true;
+    const ScenarioFile& file = scenario.file;
+    if (file.begins || isBilled(scenario) || !file.failures.spot.empty()) return true;
+    for (const char* key : {"goals", "minimise", "vary", "starts"})
+        if (file.plan.contains(key)) return true;
     const TaskGraph& graph = *scenario.graph;
     if (graph.userCount() > 0 || graph.queueCount() > 0 || graph.hasDeadlines()) return true;
     for (std::size_t t = 0; t < graph.taskCount(); ++t)

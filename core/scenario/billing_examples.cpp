@@ -53,7 +53,8 @@ const std::vector<ExampleSheet>& examplePrices() {
         {"example:cloud", R"({
   "date": "2026-03", "currency": "USD", "example": true, "minimum": "60 s", "step": "1 s",
   "source": "a large cloud, on demand; GPUs after arXiv:2603.16054",
-  "nodes": [{"on": "h100", "perDeviceHour": 3.93}, {"on": ["a100", "gpu"], "perDeviceHour": 2.21}, {"perCoreHour": 0.03125}],
+  "nodes": [{"on": "h100", "perDeviceHour": 3.93}, {"on": ["a100", "gpu"], "name": "gpu", "perDeviceHour": 2.21},
+            {"on": "spot", "name": "", "terms": "spot", "perCoreHour": 0.009375}, {"perCoreHour": 0.03125}],
   "traffic": [{"name": "to the internet", "to": ["internet", "edge", "fog"], "from": ["region*", "cloud"], "period": "730 h",
                "tiers": [{"size": "10240 GB", "perGigabyte": 0.09}, {"size": "40960 GB", "perGigabyte": 0.085},
                          {"size": "102400 GB", "perGigabyte": 0.07}, {"perGigabyte": 0.05}]},
@@ -62,8 +63,8 @@ const std::vector<ExampleSheet>& examplePrices() {
         {"example:spot", R"({
   "date": "2026-03", "currency": "USD", "example": true, "minimum": "60 s", "step": "1 s",
   "source": "spare capacity of a cloud; GPUs after arXiv:2603.16054",
-  "nodes": [{"on": "h100", "terms": "spot", "perDeviceHour": 1.99}, {"on": ["a100", "gpu"], "terms": "spot", "perDeviceHour": 1.5},
-            {"terms": "spot", "perCoreHour": 0.009375}],
+  "nodes": [{"on": "h100", "terms": "spot", "perDeviceHour": 1.99},
+            {"on": ["a100", "gpu"], "name": "gpu", "terms": "spot", "perDeviceHour": 1.5}, {"terms": "spot", "perCoreHour": 0.009375}],
   "traffic": [{"name": "between regions", "from": "region*", "perGigabyte": 0.02}],
   "storage": {"perGigabyteMonth": 0.023}})"},
         {"example:owned", R"({

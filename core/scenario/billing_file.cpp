@@ -10,12 +10,14 @@
 #include "core/base/plain_text.h"
 #include "core/scenario/billing_examples.h"
 #include "core/scenario/billing_sheets.h"
+#include "core/scenario/managed_nodes.h"
 
 namespace loom {
 
 namespace {
 
 constexpr JsonLimits kSheetLimits{.bytes = 4u << 20};
+constexpr std::string_view kSpotNodesWord = "spot";
 
 template <class Sheet>
 using SheetReader = Result<Sheet> (*)(const Json&, const std::string&);
@@ -73,14 +75,34 @@ bool isOfKind(const NodeInfo& node, const NodeKind& kind) {
     return kind.on.empty() || !nameAnswering(node, kind.on).empty();
 }
 
+// What no single node can tell: "spot" for those that the failure plan takes back, and "FIRST..LAST". Empty: none.
+std::vector<bool> nodesOfSets(const Scenario& scenario, const std::vector<std::string>& words) {
+    std::vector<bool> named;
+    const auto add = [&](const std::string& set) {
+        const Result<std::vector<NodeId>> nodes = selectNodes(set, *scenario.platform);
+        if (!nodes) return;
+        named.resize(scenario.platform->nodeCount());
+        for (const NodeId node : *nodes) named[node.index()] = true;
+    };
+    for (const std::string& word : words) {
+        if (word.find("..") != std::string::npos) add(word);
+        if (word != kSpotNodesWord) continue;
+        for (const SpotReclaims& spot : scenario.file.failures.spot) add(spot.nodes);
+    }
+    return named;
+}
+
 template <class Row>
-std::vector<std::uint32_t> rowsOfNodes(const Platform& platform, const std::vector<Row>& rows) {
+std::vector<std::uint32_t> rowsOfNodes(const Scenario& scenario, const std::vector<Row>& rows) {
+    const Platform& platform = *scenario.platform;
     std::vector<std::uint32_t> rowOf(platform.nodeCount(), Tariff::kNoRow);
     for (std::uint32_t r = 0; r < rows.size(); ++r) {
         const NodeKind& kind = rows[r].kind;
+        const std::vector<bool> inSets = nodesOfSets(scenario, kind.on);
         std::uint32_t taken = 0;
         for (std::size_t n = 0; n < rowOf.size() && (kind.count == 0 || taken < kind.count); ++n) {
-            if (rowOf[n] != Tariff::kNoRow || !isOfKind(platform.node(NodeId(n)), kind)) continue;
+            if (rowOf[n] != Tariff::kNoRow) continue;
+            if ((inSets.empty() || !inSets[n]) && !isOfKind(platform.node(NodeId(n)), kind)) continue;
             rowOf[n] = r;
             ++taken;
         }
@@ -109,7 +131,7 @@ void warnOfUnknownWords(Scenario& scenario, const char* key, const std::vector<s
     std::vector<std::string> unknown;
     for (const std::string& word : words) {
         const std::vector<std::string> one{word};
-        bool known = false;
+        bool known = word == kSpotNodesWord || !nodesOfSets(scenario, one).empty();
         for (std::size_t n = 0; n < scenario.platform->nodeCount() && !known; ++n)
             known = !nameAnswering(scenario.platform->node(NodeId(n)), one).empty();
         if (!known && unknown.size() < 5 && std::ranges::find(unknown, word) == unknown.end()) unknown.push_back(word);
@@ -127,7 +149,7 @@ std::vector<std::string> wordsOfRows(const std::vector<Row>& rows) {
 }
 
 void fitPrices(Scenario& scenario, Tariff& tariff, const PriceList& prices) {
-    tariff.priceRow = rowsOfNodes(*scenario.platform, prices.nodes);
+    tariff.priceRow = rowsOfNodes(scenario, prices.nodes);
     if (!prices.nodes.empty()) warnOfNodesWithoutRow(scenario, tariff.priceRow, "prices", "costs nothing");
     if (!prices.electricity.empty() && !tariff.power)
         warnOfSheet(scenario, "prices: electricity is not on the bill without the key 'power'");
@@ -139,7 +161,7 @@ void fitPrices(Scenario& scenario, Tariff& tariff, const PriceList& prices) {
 }
 
 void fitPower(Scenario& scenario, Tariff& tariff, const PowerSheet& power) {
-    tariff.powerRow = rowsOfNodes(*scenario.platform, power.nodes);
+    tariff.powerRow = rowsOfNodes(scenario, power.nodes);
     warnOfNodesWithoutRow(scenario, tariff.powerRow, "power", "draws nothing");
     warnOfUnknownWords(scenario, "power", wordsOfRows(power.nodes));
 }

@@ -28,7 +28,7 @@ struct SheetOrigin {
 // The nodes of one row. A node takes the first row that has room for it.
 struct NodeKind {
     std::string name;             // for the bill
-    std::vector<std::string> on;  // see nameAnswering; empty: every node that computes
+    std::vector<std::string> on;  // as nameAnswering takes them, "spot" or "FIRST..LAST"; empty: every node that computes
     std::uint32_t count = 0;      // the first so many of them; 0: all
 };
 

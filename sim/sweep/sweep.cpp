@@ -204,6 +204,7 @@ void average(const PlanWork& work, std::size_t point, SweepRow& row) {
     }
     for (std::size_t k = 0; k < row.measures.size(); ++k) {
         for (std::size_t seed = 0; seed < seeds; ++seed) values[seed] = work.slots[point + seed * work.rows.size()].measures[k];
+        if (std::ranges::count(values, values.front()) == std::ssize(values)) continue;  // a mean of equals may round
         row.measures[k].mean = mean(values);
         row.measures[k].half95 = halfWidth95(values);
     }
@@ -233,7 +234,7 @@ SweepResult collect(PlanWork& work) {
             row.lowerBounds.push_back(slot.lowerBound);
         }
         average(work, point, row);
-        // A bill has no money without prices, and a run that failed is not cheap.
+        // What the bill lacks goes, such as money without prices; a run that failed is not cheap.
         const auto unasked = row.measures.begin() + std::min(std::ssize(row.measures), std::ssize(work.plan->measures));
         row.measures.erase(std::remove_if(unasked, row.measures.end(), [](const SweptMeasure& each) { return !each.lack.empty(); }), row.measures.end());
         for (SweptMeasure& each : row.measures)

@@ -44,6 +44,7 @@ std::vector<ExampleCard> ExampleWords::known() {
         {"17-growing-graph", tr("A graph that grows"), tr("Tasks arrive that the scheduler did not know of."), graph},
         {"18-shared-cluster", tr("One cluster for all"), tr("Workloads share the cores, and an urgent one passes them."),
          schedule},
+        {"21-the-bill", tr("The bill"), tr("A night on own and rented nodes. Where does the money go?"), schedule},
     };
 }
 

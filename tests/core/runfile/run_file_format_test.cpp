@@ -53,6 +53,7 @@ TEST_F(SavedRun, EveryDocumentedTableAndColumnIsThere) {
         if (table == "messages") continue;  // of runs with programs: saved_programs_test
         if (table == "parts" || table == "workloads" || table == "additions")
             continue;  // of format 6: saved_parts_test, shapes_cli_test
+        if (table == "bill" || table == "payers") continue;  // of format 7: saved_bill_test
         const double count = askSql(path_, "SELECT count(*) FROM pragma_table_info('" + table + "')");
         EXPECT_EQ(count, 1 + static_cast<double>(std::count(list.begin(), list.end(), ',')));
     }
@@ -91,7 +92,7 @@ protected:
     // The same run as a version of those days wrote it; tables that nothing reads stay empty.
     void writeAs(std::uint32_t version) {
         const fs::path former = folder_.path() / "former.loom";
-        const std::vector<RunFileTable> today = runTables(kRunFileVersion);
+        const std::vector<RunFileTable> today = runTables(kPlainRuns);
         std::string sql = "PRAGMA page_size = 16384; PRAGMA application_id = " + std::to_string(kRunFileId) +
                           "; PRAGMA user_version = " + std::to_string(version) + "; ATTACH '" + path_.string() + "' AS today; ";
         for (const RunFileTable& table : runTables(version)) {

@@ -1,0 +1,69 @@
+// --prices and --power, and the bill in run, replay, sweep, compare and the report.
+#include <gmock/gmock.h>
+
+#include <cmath>
+#include <nlohmann/json.hpp>
+
+#include "tests/support/run_command.h"
+
+namespace loom::test {
+namespace {
+
+// Two steps of an hour on the first of two nodes.
+class BillCli : public testing::Test {
+protected:
+    BillCli() {
+        folder_.write("s.json", R"({"clusterloom": 1, "scheduler": "fifo", "platform": "star[nodes=2]",
+                                    "workload": "chain[tasks=2,work=3600Gflop,bytes=0]"})");
+        folder_.write("p.json", R"({"date": "2026-03", "currency": "EUR", "nodes": [{"name": "<b>", "perHour": 1.5}]})");
+    }
+    CommandResult call(const std::string& words) const { return clusterloom(words, folder_.path()); }
+    nlohmann::json jsonOf(const std::string& words) const { return nlohmann::json::parse(call(words + " --json").output); }
+    ScratchFolder folder_;
+};
+
+TEST_F(BillCli, RunAndReplayItemise) {
+    EXPECT_FALSE(jsonOf("run s.json").contains("bill") || jsonOf("run s.json")["metrics"].contains("nodeSeconds"));
+    const nlohmann::json run =
+        jsonOf("run s.json --prices p.json --power example:hp-ml110-g5 --save r.loom --report r.html --lang zh");
+    EXPECT_EQ(run["metrics"]["cost"], 6);
+    EXPECT_NEAR(run["metrics"]["energy"].get<double>(), 7200 * (135 + 93.7), 1e-6);
+    EXPECT_EQ(run["bill"]["prices"]["example"], false);
+    EXPECT_EQ(jsonOf("replay r.loom")["bill"], run["bill"]);
+    EXPECT_THAT(call("replay r.loom").output,
+                testing::AllOf(testing::HasSubstr("6.00"), testing::HasSubstr("(an example): HP ProLiant")));
+    EXPECT_THAT(
+        readFile(folder_.path() / "r.html"),
+        testing::AllOf(testing::HasSubstr("6.00 EUR"), testing::HasSubstr("功率数据仅为示例"), testing::HasSubstr("&lt;b&gt;")));
+    EXPECT_FALSE(jsonOf("run r.loom --prices none")["metrics"].contains("cost"));
+}
+
+TEST_F(BillCli, SaysWhatIsMissing) {
+    EXPECT_THAT(call("run s.json --measure cost").errors, testing::HasSubstr("--prices"));
+    EXPECT_THAT(call("run s.json --prices example:clod").errors, testing::HasSubstr("example:cloud"));
+    EXPECT_THAT(call("run s.json --prices p.json --report p.json").errors, testing::HasSubstr("would be lost"));
+    EXPECT_THAT(call("run s.json --power example:server --record none").output, testing::HasSubstr("needs --record tasks"));
+    EXPECT_THAT(call("sweep s.json --measure cots").errors, testing::HasSubstr("--measure: unknown measure"));
+    EXPECT_EQ(call("sweep s.json --measure energy").status, 2);
+    EXPECT_EQ(call("sweep s.json --prices p.json --deadline 3h --price 1").status, 2);
+}
+
+TEST_F(BillCli, SweepsGiveTheMeanOfTheirRunsWithAnInterval) {
+    const std::string drawn = " s.json --prices p.json --power example:server --set 'workload=arrivals[tasks=20]'";
+    const nlohmann::json row = jsonOf("sweep" + drawn + " --repeat 2 --measure p95Wait")["rows"][0];
+    const std::string asked = "run" + drawn + " --measure cost --measure carbon --measure p95Wait --seed ";
+    const nlohmann::json first = jsonOf(asked + "1"), second = jsonOf(asked + "2");
+    for (const std::string name : {"cost", "carbon", "p95Wait"}) {
+        const double a = first[name], b = second[name];
+        EXPECT_NEAR(row[name].get<double>(), (a + b) / 2, 1e-12 * a);
+        EXPECT_NEAR(row[name + ".ci95"].get<double>(), 12.706 * std::fabs(a - b) / 2, 1e-3 * std::fabs(a - b));
+    }
+    EXPECT_EQ(row["example"], true);
+    EXPECT_THAT(call("compare s.json --prices p.json --schedulers fifo,heft --csv").output,
+                testing::HasSubstr(",cost,cost.ci95,"));
+    EXPECT_THAT(call("compare s.json --prices p.json --platforms 'star[nodes=1],star[nodes=3]'").output,
+                testing::HasSubstr("9.00 EUR"));
+}
+
+}  // namespace
+}  // namespace loom::test
