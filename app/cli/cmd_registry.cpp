@@ -7,6 +7,7 @@
 #include "app/cli/output.h"
 #include "core/base/join.h"
 #include "core/programs/program.h"
+#include "core/scaling/autoscaler.h"
 #include "core/scenario/compute_models.h"
 #include "core/scenario/network_models.h"
 #include "core/schedule/families.h"
@@ -71,6 +72,7 @@ const std::vector<RegistryEntry>* tableOf(const std::string& which) {
     if (which == "kernels") return &kernelRegistry();
     if (which == "compute") return &computeRegistry();
     if (which == "protocols") return &programEntries();
+    if (which == "autoscalers") return &autoscalerRegistry();
     return &networkRegistry();
 }
 

@@ -12,6 +12,7 @@
 #include "app/cli/completion.h"
 #include "app/cli/manual_page.h"
 #include "app/cli/output.h"
+#include "app/cli/scaling_report.h"
 #include "app/cli/tournament_command.h"
 #include "app/cli/usage.h"
 #include "app/common/version.h"
@@ -298,6 +299,13 @@ void addRegistryCommands(CLI::App& app, int& status) {
         command->add_flag("--json", json, "one JSON object");
         command->callback([&status, which = which] { status = registry(which, name, json); });
     }
+    static std::string use;
+    CLI::App* scalers = app.add_subcommand("autoscalers", "List the autoscalers with their parameters");
+    scalers->add_option("NAME", name, "only this one; with --use its parameters too");
+    scalers->add_option("--use", use, "what hpa wants for replicas with this use, in per cent; u: not ready, m: no metric, p: pending, x: failed")->check(notEmpty());
+    scalers->add_flag("--json", json, "one JSON object");
+    addExample(*scalers, "'hpa[target=30]' --use u30,50,70");
+    scalers->callback([&status] { status = use.empty() ? registry("autoscalers", name, json) : adviseReplicas(name, use, json); });
     CLI::App* command = app.add_subcommand("measures", "List the named measures of a run");
     command->add_option("NAME", name, "only this one");
     command->add_flag("--json", json, "one JSON object");

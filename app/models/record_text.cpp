@@ -274,6 +274,20 @@ QString RecordText::subject(const Record& record, const Scenario& scenario) {
     return named ? toQString(scenario.population->processes[record.subject].name) : QStringLiteral("#%1").arg(record.subject);
 }
 
+QString RecordText::down(DownCause cause) {
+    switch (cause) {
+        case DownCause::off:
+            return tr("not ordered");
+        case DownCause::starting:
+            return tr("starting up");
+        case DownCause::reclaimed:
+            return tr("taken back");
+        case DownCause::failed:
+            break;
+    }
+    return tr("down");
+}
+
 QString RecordText::cordonText(const Record& cordon) {
     const auto why = static_cast<Reason>(cordon.a);
     if (why == Reason::none) return tr("takes work again");

@@ -20,6 +20,7 @@ public:
     static QString reason(Reason reason);
     static QString outcome(Outcome outcome);
     static QString state(TaskState state);
+    static QString down(DownCause cause);  // "down", "not ordered", "starting up", "taken back"
     // The task, data object or node the record is about.
     static QString subject(const Record& record, const Scenario& scenario);
     // What else the record says: "n1 → n4", "on n2, attempt 2".

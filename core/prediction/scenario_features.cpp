@@ -58,7 +58,8 @@ void describeNodes(const Scenario& scenario, const ScenarioFacts& f, Features& o
         if (highestFactor(node.speedProfile) > 1) out.faster = "nodes run faster than their nominal speed at times";
     }
     const FailurePlan& plan = scenario.file.failures;
-    if (!plan.crashes.empty() || !plan.random.empty()) out.failures = "nodes fail and work is repeated";
+    if (scenario.file.autoscaling.rule) out.speeds = "nodes change their speed, or are off, at times";
+    if (!plan.crashes.empty() || !plan.random.empty() || !plan.spot.empty()) out.failures = "nodes fail and work is repeated";
     if (!plan.slowdowns.empty()) out.stragglers = "some nodes are slowed down for a while";
 }
 

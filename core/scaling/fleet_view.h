@@ -33,7 +33,6 @@ struct NodeKind {
 struct PodGroup {
     PodRoom asks;
     bool wholeNode = false;
-    bool apart = false;                  // no two on one node
     std::vector<std::uint32_t> perNode;  // by kind: so many fit on an idle node
     std::uint64_t waiting = 0;
     std::uint64_t running = 0;  // on nodes of the autoscaler

@@ -6,24 +6,6 @@
 
 namespace loom::laws {
 
-int autoscaleReplicas(int current, double metric, double target, double tolerance) {
-    const double ratio = metric / target;
-    if (std::fabs(ratio - 1) <= tolerance) return current;
-    return static_cast<int>(std::clamp(std::ceil(current * ratio), 0.0, 1e9));
-}
-
-int autoscaleStepLimit(int current) { return std::max(current + 4, 2 * current); }
-
-std::vector<int> dynamicAllocation(int needed) {
-    std::vector<int> targets;
-    for (int target = 0, step = 1; target < needed && step > 0; step *= 2) {
-        target = step < needed - target ? target + step : needed;
-        targets.push_back(target);
-        if (target == needed) break;
-    }
-    return targets;
-}
-
 double fairShareFactor(double usage, double share, double damping) { return std::exp2(-(usage / share) / damping); }
 
 DominantShares dominantResourceFairness(std::span<const double> capacity, std::span<const std::vector<double>> demands) {

@@ -1,4 +1,4 @@
-// Decision formulas of named systems: what their schedulers and autoscalers compute. Defaults are those of the systems.
+// Decision formulas of named systems: what their schedulers compute. Defaults are those of the systems.
 #pragma once
 
 #include <array>
@@ -7,11 +7,6 @@
 #include <vector>
 
 namespace loom::laws {
-
-// Kubernetes horizontal autoscaler: ceil(current metric / target), unchanged within 10 %.
-int autoscaleReplicas(int current, double metric, double target, double tolerance = 0.1);
-int autoscaleStepLimit(int current);             // one 15 s step up: at most +4 or +100 %
-std::vector<int> dynamicAllocation(int needed);  // Spark's executor targets: +1, +2, +4, ... while backlogged
 
 double fairShareFactor(double usage, double share, double damping = 1);  // Slurm: 2^{-(U/S)/d}
 

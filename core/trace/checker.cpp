@@ -33,6 +33,7 @@ Judge::Judge(const Run& run)
     use_.reserve(nodes_.size());
     for (std::size_t i = 0; i < nodes_.size(); ++i) use_.emplace_back(platform_.node(NodeId(i)), platform_.lanes(NodeId(i)));
     if (platform_.sharesCores() && run.world == WorldKind::simulated) shares_ = std::make_unique<CoreAccount>(graph_, platform_);
+    learnScaling();
     static const MessageLog kNothing;
     if (run.scenario->population != nullptr)
         rules_ = rulesFor(*run.scenario->population, run.scenario->file.failures, nodes_.size(),
@@ -131,9 +132,16 @@ void Judge::dispatch(const Record& record) {
             return copies_.placeInitially(record.data(), record.node());
         case RecordKind::dataLost:
             return copies_.remove(record.data(), record.node());
+        case RecordKind::nodeOrdered:
+        case RecordKind::nodeCordoned:
+            return readScaling(record);
+        case RecordKind::scaleStep:
+            return checkStep(record);
         case RecordKind::nodeDown:
+            readScaling(record);
             return nodeDown(record);
         case RecordKind::nodeUp:
+            readScaling(record);
             nodes_[record.subject].up = true;
             return readPrograms(record);
         case RecordKind::nodeSpeed:
@@ -216,6 +224,7 @@ void Judge::place(const Record& record) {
     requireScheduler(task);
     leavePlace(task);
     if (!requireUp(record.node(), name(task) + " is placed")) return;
+    requireOpen(record.node(), task);
     tasks_[record.subject].place = {record.node(), record.b, nodes_[record.a].life};
     if (record.b != Record::kNone)
         hold({task, {}}, {record.node(), record.b, lanesTogether(graph_, platform_, task, record.node())});
@@ -263,6 +272,7 @@ void Judge::beginOnNodes(const Record& record, std::span<const HeldLanes> lanes)
     for (std::size_t i = 0; i < lanes.size();) {
         const NodeId node = lanes[i].node;
         requireUp(node, name(task) + " begins");
+        requireOpen(node, task);
         std::uint32_t here = 0;
         for (; i < lanes.size() && lanes[i].node == node; ++i) {
             if (lanes[i].lane != Record::kNone) hold({task, {}}, lanes[i]);

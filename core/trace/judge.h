@@ -51,6 +51,9 @@ private:
         bool up = true;
         std::uint32_t life = 0;  // times it went down
         Time downSince;
+        bool off = false;                    // down, and must be ordered before it comes up
+        Time orderedAt = Time::never();      // while it starts
+        Time cordonedSince = Time::never();  // while it is up
     };
     // Tasks that begin together, and what became of them in this instant.
     struct Gang {
@@ -111,6 +114,13 @@ private:
     void schedulerChanged(const Record& record);
     void requireScheduler(TaskId task);
 
+    // judge_scaling.cpp: nodes that are ordered, cordoned and given back
+    void learnScaling();
+    void readScaling(const Record& record);
+    void checkStart(const Record& record);
+    void checkStep(const Record& record);
+    void requireOpen(NodeId node, TaskId task);
+
     // judge_shares.cpp: tasks that share cores
     void changeSpeed(const Record& record);
     void checkShares(const Record& record);
@@ -143,6 +153,8 @@ private:
     std::vector<DataId> near_;                          // by number of terms
     std::vector<WorkloadFacts> workloads_;
     std::set<TaskId> added_;  // first tasks of pieces
+    std::vector<Time> startups_;               // by node; empty without an autoscaler
+    std::uint32_t mostNodes_ = 0;              // of the autoscaler
     bool anyDown_ = false;
     RunningWork work_;
     std::unique_ptr<CoreAccount> shares_;  // where tasks share cores

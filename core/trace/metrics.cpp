@@ -70,12 +70,11 @@ public:
                 return;
             case RecordKind::nodeDown:
                 endWork(record.node(), record.time);
-                if (!nodes_[record.subject].down) nodes_[record.subject] = {record.time, true, nodes_[record.subject].busy};
+                comeUp(record.node(), record.time);
+                nodes_[record.subject] = {record.time, true, isNodeFailure(record), nodes_[record.subject].busy};
                 return;
             case RecordKind::nodeUp:
-                if (nodes_[record.subject].down) downs_.push_back({nodes_[record.subject].since, record.time});
-                nodes_[record.subject].down = false;
-                return;
+                return comeUp(record.node(), record.time);
             case RecordKind::runEnd:
                 ended_ = true;
                 return;
@@ -118,14 +117,17 @@ public:
         }
         metrics_.nodeUtilisation.assign(nodes_.size(), 0);
         for (std::size_t i = 0; i < nodes_.size(); ++i) {
-            if (nodes_[i].down) downs_.push_back({nodes_[i].since, makespan_});
+            comeUp(NodeId(i), makespan_);
             const double capacity = platform_.node(NodeId(i)).cores * makespan;
             if (capacity > 0) metrics_.nodeUtilisation[i] = nodes_[i].busy / capacity;
         }
+        double upSeconds = platform_.totalCores() * makespan;
         for (const Interval& down : downs_) {
-            const Time stop = std::min(down.end, makespan_);
-            if (stop > down.begin) metrics_.downSeconds += (stop - down.begin).seconds();
+            const double seconds = std::max(0.0, (std::min(down.end, makespan_) - down.begin).seconds());
+            if (down.failed) metrics_.downSeconds += seconds;
+            upSeconds -= seconds * down.cores;
         }
+        if (upSeconds > 0) metrics_.utilisationOfUp = metrics_.busySeconds / upSeconds;
     }
 
 private:
@@ -138,11 +140,13 @@ private:
     };
     struct Node {
         Time since;
-        bool down = false;
+        bool down = false, failed = false;
         double busy = 0;  // core-seconds, committed attempts
     };
     struct Interval {
         Time begin, end;
+        std::uint32_t cores = 0;
+        bool failed = false;
     };
 
     struct Work {
@@ -165,6 +169,11 @@ private:
         double cores = 0;
         for (const HeldLanes& held : lanes) cores += held.lanes;
         for (const HeldLanes& held : lanes) nodes_[held.node.index()].busy += lanes.size() == 1 ? seconds : seconds * held.lanes / cores;
+    }
+
+    void comeUp(NodeId id, Time now) {
+        Node& node = nodes_[id.index()];
+        if (std::exchange(node.down, false)) downs_.push_back({node.since, now, platform_.node(id).cores, node.failed});
     }
 
     void endWork(NodeId node, Time now) {

@@ -36,7 +36,8 @@ struct Metrics {
     double criticalPathSeconds = 0;       // fastest node for every task, no transfers: a lower bound
     double areaBound = 0;                 // s, best-case work / cores: a lower bound
     double slr = 0;                       // makespan / criticalPathSeconds (schedule length ratio, Topcuoglu et al. 2002)
-    double downSeconds = 0;               // node-seconds down within the makespan
+    double downSeconds = 0;               // node-seconds down within the makespan, but for those off or starting
+    double utilisationOfUp = 0;           // busy core-seconds / core-seconds of nodes while they were up; 0 without records
     std::size_t savePoints = 0;           // states that were saved completely
     double savedBytes = 0;                // B of them; not among bytesMoved
     std::size_t restores = 0;             // attempts that went on from a saved state

@@ -17,7 +17,7 @@ bool isQueued(const TaskStatus& task) {
 
 // Holds a slot although it does not run: placed with a lane, in the node's present life.
 bool holdsSlot(const TaskStatus& task, const NodeStatus& node) {
-    return task.lane != Record::kNone && task.nodeLife == static_cast<std::uint8_t>(node.crashes);
+    return task.lane != Record::kNone && task.nodeLife == node.life;
 }
 
 }  // namespace
@@ -109,6 +109,8 @@ void Replay::fold(const Record& record) {
             return foldTransfer(record);
         case RecordKind::nodeDown:
         case RecordKind::nodeUp:
+        case RecordKind::nodeOrdered:
+        case RecordKind::nodeCordoned:
         case RecordKind::nodeSpeed:
             return foldNode(record);
         case RecordKind::linkDown:
@@ -149,7 +151,7 @@ void Replay::place(const Record& record) {
     release(task, record.task());
     task.node = record.node();
     task.lane = record.b;
-    task.nodeLife = static_cast<std::uint8_t>(node.crashes);
+    task.nodeLife = node.life;
     ++node.queued;
     if (task.lane != Record::kNone) node.heldCores += lanesTogether(*graph_, *platform_, record.task(), task.node);
     const bool unready = task.state == TaskState::waiting || task.state == TaskState::retry;
@@ -181,7 +183,7 @@ void Replay::begin(const Record& record) {
     }
     release(task, record.task());
     task.node = record.node();
-    task.nodeLife = static_cast<std::uint8_t>(node.crashes);
+    task.nodeLife = node.life;
     task.lane = Record::kNone;
     if (other == nullptr) {
         task.lane = record.b == Record::kNone ? 0 : record.b;
@@ -264,14 +266,18 @@ void Replay::foldNode(const Record& record) {
         node.speedFactor = static_cast<double>(record.a) / 1e6;
         return;
     }
+    node.cordoned = record.kind == RecordKind::nodeCordoned && static_cast<Reason>(record.a) != Reason::none;
+    if (record.kind == RecordKind::nodeCordoned) return;
     const bool up = record.kind == RecordKind::nodeUp;
+    if (!up) node.down = downCauseOf(record);
     if (node.up == up) return;
     node.up = up;
     if (up) return;
     state_.held.nodeDown(NodeId(record.subject), record.time, [this](TaskId, std::span<const HeldLanes> lanes) { use(lanes, false); });
     state_.work.nodeDown(NodeId(record.subject));
     // Slots of the old life are free at once, whether the attempts' ends are recorded before or after this.
-    ++node.crashes;
+    ++node.life;
+    node.crashes += isNodeFailure(record) ? 1 : 0;
     node.busyCores = 0;
     node.heldCores = 0;
 }

@@ -10,6 +10,7 @@
 
 #include "core/graph/task_graph.h"
 #include "core/platform/platform.h"
+#include "core/trace/down_cause.h"
 #include "core/trace/held_parts.h"
 #include "core/trace/link_status.h"
 #include "core/trace/record_fits.h"
@@ -33,7 +34,7 @@ inline constexpr std::size_t kTaskStates = 8;
 
 struct TaskStatus {
     TaskState state = TaskState::waiting;
-    std::uint8_t nodeLife = 0;           // which life of the node its slot belongs to (NodeStatus::crashes, low byte)
+    std::uint8_t nodeLife = 0;           // which life of the node its slot belongs to (NodeStatus::life)
     std::uint16_t attempts = 0;          // begun so far
     NodeId node;                         // where it is placed, runs or ran; none() when not placed (any more)
     std::uint32_t lane = Record::kNone;  // first lane
@@ -42,13 +43,18 @@ struct TaskStatus {
 
 struct NodeStatus {
     bool up = true;
+    bool cordoned = false;               // up, but takes no new work
+    DownCause down = DownCause::failed;  // while it is not up
+    std::uint8_t life = 0;               // times it went down for any reason, low byte
     std::uint32_t busyCores = 0;  // running, of all parts here; processes that compute, too
     std::uint32_t heldCores = 0;  // busy or held by a placed task
     std::uint32_t queued = 0;     // placed here, not yet running
     std::uint32_t done = 0;       // committed here, ever: a lost output does not count back
-    std::uint32_t crashes = 0;    // times it went down
+    std::uint32_t crashes = 0;    // times it went down, but for its autoscaler
     double speedFactor = 1;
     double bytesIn = 0, bytesOut = 0;  // B received / sent so far
+
+    [[nodiscard]] bool hasFailed() const { return !up && !isByAutoscaler(down); }
 };
 
 struct ActiveTransfer {

@@ -74,6 +74,7 @@ void Timeline::fold(const Record& record) {
             if (const std::uint32_t* slot = transferSlot_.find(record)) close(*slot, record.time, BarKind::transfer);
             return;
         case RecordKind::nodeDown:
+        case RecordKind::nodeOrdered:
             return nodeDown(record);
         case RecordKind::nodeUp:
             if (downSlot_[record.subject] != kNone) close(downSlot_[record.subject], record.time, BarKind::down);
@@ -204,12 +205,14 @@ void Timeline::foldWork(const Record& record) {
 }
 
 void Timeline::nodeDown(const Record& record) {
-    if (downSlot_[record.subject] != kNone) return;
+    const std::uint32_t before = downSlot_[record.subject];
+    if (before != kNone && bars_[open_[before]].down == downCauseOf(record)) return;
+    if (before != kNone) close(before, record.time, BarKind::down);
     const auto isThere = [&](std::uint32_t first) {
         const auto there = [&](const Bar& bar) { return bar.node == record.node() && (bar.task.valid() || bar.process.valid()); };
         return std::any_of(bars_.begin() + first, bars_.begin() + afterParts(first), there);
     };
-    for (std::uint32_t slot = 0; slot < open_.size();) {
+    for (std::uint32_t slot = 0; before == kNone && slot < open_.size();) {
         const BarKind kind = bars_[open_[slot]].kind;
         if (!isThere(open_[slot]))
             ++slot;
@@ -219,6 +222,7 @@ void Timeline::nodeDown(const Record& record) {
     Bar down;
     down.begin = down.end = record.time;
     down.kind = BarKind::down;
+    down.down = downCauseOf(record);
     down.node = record.node();
     down.lanes = std::max(1u, platform_->lanes(record.node()));
     open(down);

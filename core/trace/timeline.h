@@ -8,6 +8,7 @@
 
 #include "core/graph/task_graph.h"
 #include "core/platform/platform.h"
+#include "core/trace/down_cause.h"
 #include "core/trace/held_parts.h"
 #include "core/trace/record_fits.h"
 #include "core/record/trace.h"
@@ -42,6 +43,7 @@ struct Bar {
     bool isPart : 1 = false;  // further lanes of the attempt before it
     bool isCopy : 1 = false;  // began while another attempt of its task ran
     LossCause loss : 2 = LossCause::own;
+    DownCause down : 2 = DownCause::failed;
     std::uint16_t attempt = 0;
     NodeId node;                         // for transfers: the receiver
     std::uint32_t lane = Record::kNone;  // first lane; none for transfers and down

@@ -71,7 +71,9 @@ void Bookings::append(OwnerId who, NodeId node, std::vector<TaskId>& tasks) cons
     tasks.erase(std::unique(tasks.begin() + begun, tasks.end()), tasks.end());
 }
 
-void Bookings::setUp(NodeId node, bool up) {
+void Bookings::setUp(NodeId node, bool up, Reason reason, bool cordon) {
+    nodes_[node.index()].alive = up || cordon;
+    nodes_[node.index()].reason = reason;
     if (std::exchange(nodes_[node.index()].up, up) == up) return;
     free_ = up ? free_ + freeLanes(node) : free_ - freeLanes(node);
     if (shared_) noteReturn(node);
@@ -119,7 +121,7 @@ void Bookings::countTaken(OwnerId who, const LaneRun& run) {
 void Bookings::countGiven(OwnerId who, const LaneRun& run) {
     if (who != kProcesses) owners_[who].held -= run.lanes;
     noteReturn(run.node);
-    if (isUp(run.node)) serveClaims(run.node);
+    if (isAlive(run.node)) serveClaims(run.node);
 }
 
 void Bookings::noteReturn(NodeId node) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/platform/platform.h"
+#include "core/record/record.h"
 #include "sim/booking/device_pool.h"
 #include "sim/booking/lane_run.h"
 
@@ -42,10 +43,11 @@ public:
     [[nodiscard]] std::uint32_t freeLanes(NodeId node) const { return nodes_[node.index()].free; }
     [[nodiscard]] std::uint32_t freeLanes() const { return free_; }  // of all nodes that are up
     [[nodiscard]] bool isFree(const LaneRun& run) const;
-    // The lanes must be free, and their node up.
+    // The lanes must be free, and their node alive.
     void take(OwnerId who, TaskId task, const LaneRun& run) {
-        mark(run, Holder{task, who}).free -= run.lanes;
-        free_ -= run.lanes;
+        Node& node = mark(run, Holder{task, who});
+        node.free -= run.lanes;
+        if (node.up) free_ -= run.lanes;
         if (shared_) countTaken(who, run);
     }
     void give(OwnerId who, const LaneRun& run) {
@@ -74,8 +76,12 @@ public:
     [[nodiscard]] const Stock& stock(NodeId node) const { return stocks_[node.index()]; }
     [[nodiscard]] Stock& stock(NodeId node) { return stocks_[node.index()]; }
 
+    // A cordoned node is alive but not up: it takes no new tasks, and goes on with all else.
     [[nodiscard]] bool isUp(NodeId node) const { return nodes_[node.index()].up; }
-    void setUp(NodeId node, bool up);
+    [[nodiscard]] bool isAlive(NodeId node) const { return nodes_[node.index()].alive; }
+    // Why a node is not up.
+    [[nodiscard]] Reason reason(NodeId node) const { return nodes_[node.index()].reason; }
+    void setUp(NodeId node, bool up, Reason reason = Reason::none, bool cordon = false);
 
     // Of shared bookings.
     [[nodiscard]] std::uint32_t held(OwnerId who) const { return owners_[who].held; }
@@ -110,7 +116,8 @@ private:
     struct Node {
         std::uint32_t first = 0;  // in holders_
         std::uint32_t lanes = 0, free = 0;
-        bool up = true;
+        bool up = true, alive = true;
+        Reason reason = Reason::none;
     };
     struct Owner {
         std::uint32_t held = 0;  // lanes

@@ -20,7 +20,7 @@ const Checkpointer::State* Checkpointer::readable(TaskId task) const {
     const auto found = states_.find(task);
     if (found == states_.end()) return nullptr;
     const State& state = found->second;
-    return !state.keeper.valid() || bookings_->isUp(state.keeper) ? &state : nullptr;
+    return !state.keeper.valid() || bookings_->isAlive(state.keeper) ? &state : nullptr;
 }
 
 NodeId Checkpointer::keeperFor(TaskId task, NodeId node) const {

@@ -173,7 +173,8 @@ void Coordinator::attemptFailed(TaskId task, ActivityId attempt, Reason reason, 
 }
 
 void Coordinator::hear(const NodeChanged& change, Context& context) {
-    bookings_.setUp(change.node, change.up);
+    const bool cordon = change.what == NodeChanged::What::cordon;
+    bookings_.setUp(change.node, change.up, change.reason, cordon);
     if (backlog_.isKept()) {
         if (change.up) backlog_.comeUp(change.node, queuedOn(change.node));
         else backlog_.goDown(change.node);
@@ -183,6 +184,8 @@ void Coordinator::hear(const NodeChanged& change, Context& context) {
     disturbed_ = true;
     since_.nodes.push_back(change.node);
     since_.repaired = since_.repaired || change.up;
+    if (change.up && queues_) hungry_.push_back(change.node);
+    if (cordon) return;
     if (change.node == platform_.storage()) {
         data_.setStorageUp(change.up);
         if (change.up) {
@@ -190,9 +193,7 @@ void Coordinator::hear(const NodeChanged& change, Context& context) {
             unserved_.clear();
         }
     }
-    if (change.up) {
-        if (queues_) hungry_.push_back(change.node);
-    } else {
+    if (!change.up) {
         for (const ActivityId attempt : checkpointer_.pausedOn(change.node)) {
             const TaskId task = activities_[attempt].task;
             if (!task.valid()) continue;  // it was stopped with its gang

@@ -122,7 +122,7 @@ void Coordinator::leaveLine(TaskId task) {
     const bool planned = static_ && row(task).stage == Stage::placed;
     const auto gone = [&](TaskId other) { return other == task || row(other).stage != Stage::placed; };
     for (const LaneRun& run : seat) {
-        if (planned && !isUp(run.node)) lanes_.removeOfAll(run, gone);
+        if (planned && !bookings_.isAlive(run.node)) lanes_.removeOfAll(run, gone);
         else lanes_.remove(run, task, laneKey(task));
     }
     if (backlog_.isKept())

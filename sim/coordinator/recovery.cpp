@@ -17,6 +17,9 @@ void makeSet(std::vector<Item>& items) {
     items.erase(std::unique(items.begin(), items.end()), items.end());
 }
 
+// Why a task that has not begun leaves a node that is not up for that reason.
+Reason whyTakenOff(Reason ofNode) { return ofNode == Reason::scaledIn || ofNode == Reason::reclaimed ? ofNode : Reason::nodeCrashed; }
+
 }  // namespace
 
 // Runs once an instant, after every event of a disturbance is known. It looks at what the disturbance touched and at nothing
@@ -130,7 +133,7 @@ void Coordinator::recount(Context& context) {
             if (fetched) undone(task);
             leaveNode(task);
             tell(context, TaskNews::What::takenOff, task);
-            const Reason reason = nodeUp ? Reason::outputLost : Reason::nodeCrashed;
+            const Reason reason = nodeUp ? Reason::outputLost : whyTakenOff(bookings_.reason(waiting.node));
             // A planned task whose time had not come only moves: there is nothing to do again.
             if (wasDue) noteRetry(task, reason, context);
             waiting.stage = Stage::blocked;

@@ -92,8 +92,8 @@ void SchedulerLink::transmit(Key key, Context& context) {
     if (!up_ || connection.left == connection.arrived) return;
     const NodeId node = nodeOf(key);
     // A scheduler notices by itself that a node is down.
-    if (!host().valid() || node == host() || (isReport(key) && !bookings_->isUp(node))) return deliver(key, connection.left);
-    if (!bookings_->isUp(node)) return;
+    if (!host().valid() || node == host() || (isReport(key) && !bookings_->isAlive(node))) return deliver(key, connection.left);
+    if (!bookings_->isAlive(node)) return;
     Message message{context.self(), host(), node, std::uint64_t{key} << 32 | connection.left};
     std::uint32_t from = static_cast<std::uint32_t>(platform_->nodeCount()), to = node.value;
     if (isReport(key)) {
@@ -150,7 +150,7 @@ bool SchedulerLink::losesMessages(NodeId node) const {
 
 std::string SchedulerLink::trouble() const {
     for (const auto& [key, connection] : connections_)
-        if (connection.losses > 0 && bookings_->isUp(nodeOf(key)))
+        if (connection.losses > 0 && bookings_->isAlive(nodeOf(key)))
             return "the scheduler on " + platform_->node(host()).name + " and node " + platform_->node(nodeOf(key)).name +
                    " cannot reach each other";
     return {};

@@ -100,6 +100,7 @@ void ProgramHost::end(ProcessId process, Reason reason, Context& context) {
 }
 
 void ProgramHost::hear(const NodeChanged& change, Context& context) {
+    if (change.what != NodeChanged::What::life) return;
     if (!change.up) work_.nodeDown(change.node);
     for (const ProcessId process : onNode_[change.node.index()]) {
         if (change.up)

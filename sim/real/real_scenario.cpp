@@ -199,7 +199,8 @@ Status checkRunsForReal(const Scenario& scenario) {
     const ShapesInUse has = shapesInUse(scenario);
     for (const auto& [used, what] : {std::pair(has.workloads, "several workloads"), {has.hostedScheduler, "a scheduler that lives on a node or takes time"},
                                      {has.saves > 0, "save points"}, {has.secondAttempts, "second attempts"},
-                                     {has.parts > 0 && !std::holds_alternative<FileReference>(scenario.file.workload), "tasks of several parts"}, {has.programCores, "programs that take cores"}})
+                                     {has.parts > 0 && !std::holds_alternative<FileReference>(scenario.file.workload), "tasks of several parts"}, {has.programCores, "programs that take cores"},
+                                     {scenario.file.autoscaling.rule.has_value(), "an autoscaler"}, {!scenario.file.failures.spot.empty(), "spot nodes"}})
         if (used) return failure(std::string("a real run cannot have ") + what + "; this scenario can only be simulated");
     return Done{};
 }

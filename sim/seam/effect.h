@@ -57,6 +57,16 @@ struct Message {
 struct Timer {
     std::uint32_t id = 0;  // the process's own number, handed back in TimerFired
     Time delay;
+    bool background = false;  // a run in which nothing else can happen does not wait for it
+};
+
+// A provider acts on a node. One that is off stays down until the same logic switches it on, whatever fails or is repaired. The answer
+// is a NodeChanged, if anything changes.
+struct SwitchNode {
+    enum class To : std::uint8_t { off, on, cordoned, open };
+    NodeId node;
+    To to = To::off;
+    Reason reason = Reason::none;
 };
 
 // Stop an activity: nothing more will be heard of it. A running compute or transfer is recorded as failed or lost.
@@ -70,6 +80,6 @@ struct Note {
     Record record;
 };
 
-using Effect = std::variant<Compute, Transfer, Message, Timer, Cancel, Note>;
+using Effect = std::variant<Compute, Transfer, Message, Timer, Cancel, Note, SwitchNode>;
 
 }  // namespace loom

@@ -17,7 +17,17 @@ struct Lost { ActivityId id; Reason reason = Reason::none; };           // a tra
 struct Received { LogicId from; std::uint64_t payload = 0; };         // a message
 struct Unreceived { std::uint64_t payload = 0; Reason reason = Reason::none; };  // a message that was lost, to who should get it
 struct TimerFired { std::uint32_t id = 0; };
-struct NodeChanged { NodeId node; bool up = true; Reason reason = Reason::none; };  // after the node's activities failed
+struct NodeChanged {
+    enum class What : std::uint8_t {
+        life,    // it goes down, after its activities failed, or comes up
+        cordon,  // it takes no new tasks, or does again; what runs there goes on
+        spare,   // while switched off it breaks or is repaired: only for who switched it off
+    };
+    NodeId node;
+    bool up = true;
+    Reason reason = Reason::none;
+    What what = What::life;
+};
 struct NodeSpeedChanged { NodeId node; double factor = 1; };                       // of nominal speed
 struct LinkChanged {
     enum class What : std::uint8_t { down, up, rate, latency };

@@ -57,6 +57,13 @@ public:
     [[nodiscard]] virtual std::uint64_t done() const { return 0; }
 };
 
+// Is shown every record as it is made, kept or not.
+class RecordReader {
+public:
+    virtual ~RecordReader() = default;
+    virtual void read(const Record& record) = 0;
+};
+
 // Says in which order logics that compete take their turns within an instant.
 class Arbiter {
 public:

@@ -12,13 +12,15 @@ namespace {
 class Loop {
 public:
     Loop(World& world, std::span<Logic* const> logics, Trace& trace, RunControl& control, const LoopOptions& options)
-        : world_(world), logics_(logics), scribe_(trace, options.detail, options.responses), control_(control), options_(options), now_(world.now()) {
+        : world_(world), logics_(logics), scribe_(trace, options.detail, options.responses, options.reader), control_(control), options_(options), now_(world.now()) {
         for (std::size_t i = 0; i < logics.size(); ++i) streams_.emplace_back(options.seed, Purpose::scheduler, i);
     }
 
     LoopResult run() {
         if (control_.progress.cancelled()) return cancelled();  // before there was anything to start: while it was planned, say
         for (std::size_t i = 0; i < logics_.size(); ++i) call(i, [](Logic& p, Context& c) { p.start(c); });
+        if (options_.hearsFirst)
+            for (const Delivery& delivery : world_.next()) deliver(delivery);
         settle();
         while (!failed_ && (!finished_ || waits())) {
             if (control_.progress.cancelled()) return cancelled();
@@ -63,8 +65,8 @@ private:
         call(to.index(), [&](Logic& p, Context& c) { p.handle(event, c); });
     }
     static bool concernsAll(const Event& event) {
-        return std::holds_alternative<NodeChanged>(event) || std::holds_alternative<NodeSpeedChanged>(event) ||
-               std::holds_alternative<LinkChanged>(event) || std::holds_alternative<PartitionChanged>(event);
+        if (const auto* change = std::get_if<NodeChanged>(&event)) return change->what != NodeChanged::What::spare;
+        return std::holds_alternative<NodeSpeedChanged>(event) || std::holds_alternative<LinkChanged>(event) || std::holds_alternative<PartitionChanged>(event);
     }
 
     void settle() {

@@ -27,6 +27,8 @@ struct LoopOptions {
     bool lasting = false;        // it does not end before, even when every logic has finished
     Arbiter* arbiter = nullptr;  // null: nobody takes turns
     ResponseTally* responses = nullptr;  // is told every commit; may be null
+    RecordReader* reader = nullptr;      // may be null
+    bool hearsFirst = false;             // what the logics cause as they start is delivered before any of them settles
 };
 
 // Runs until every logic has finished, nothing can happen any more, or `control` cancels. Ends the trace with a

@@ -7,6 +7,7 @@
 namespace loom {
 
 void Scribe::note(Time now, const NodeChanged& change) {
+    if (change.what != NodeChanged::What::life) return;
     const RecordKind kind = change.up ? RecordKind::nodeUp : RecordKind::nodeDown;
     append(Record{now, kind, 0, 0, change.node.value, static_cast<std::uint32_t>(change.reason), Record::kNone});
 }

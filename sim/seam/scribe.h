@@ -10,6 +10,7 @@
 #include "core/record/trace.h"
 #include "sim/seam/effect.h"
 #include "sim/seam/event.h"
+#include "sim/seam/logic.h"
 
 namespace loom {
 
@@ -18,7 +19,8 @@ class ResponseTally;
 // Events name activities only by id, so the scribe remembers what each activity in flight is about.
 class Scribe {
 public:
-    Scribe(Trace& trace, RecordDetail detail, ResponseTally* responses = nullptr) : trace_(&trace), detail_(detail), responses_(responses) {}
+    Scribe(Trace& trace, RecordDetail detail, ResponseTally* responses = nullptr, RecordReader* reader = nullptr)
+        : trace_(&trace), detail_(detail), responses_(responses), reader_(reader) {}
 
     void write(Time now, const Effect& effect) {
         std::visit([&](const auto& asked) { note(now, asked); }, effect);
@@ -28,6 +30,7 @@ public:
         std::visit([&](const auto& happened) { note(now, happened); }, event);
     }
     void append(const Record& record) {
+        if (reader_ != nullptr) reader_->read(record);
         if (keeps(detail_, record.kind)) full_ = !trace_->append(record) || full_;
     }
     // A record could not be kept: the trace has no room left.
@@ -61,6 +64,7 @@ private:
     void note(Time now, const Cancel& cancel);
     void note(Time, const Message&) {}
     void note(Time, const Timer&) {}
+    void note(Time, const SwitchNode&) {}
 
     void note(Time now, const Arrived& arrived) { end(now, arrived.id, true); }
     void note(Time now, const ComputeDone& done) { end(now, done.id, true); }
@@ -84,6 +88,7 @@ private:
     Trace* trace_;
     RecordDetail detail_;
     ResponseTally* responses_;
+    RecordReader* reader_;
     std::vector<Begun> begun_;  // by activity
     RunTotals totals_;
     bool full_ = false;

@@ -60,6 +60,7 @@ Conduct::Conduct(Run& run, const std::vector<ScheduledGraph>& graphs)
         }
         if (share_) share_->add(terms);
     }
+    if (Fleet::isNeeded(scenario.file)) fleet_ = std::make_unique<Fleet>(scenario, bookings_);
     if (scenario.population == nullptr) return;
     if (run.detail == RecordDetail::full) run.messages = std::make_shared<MessageLog>();
     programs_ = std::make_unique<ProgramHost>(scenario, bookings_, run.messages.get());
@@ -71,9 +72,11 @@ void Conduct::play(World& world, RunControl& control, ResponseTally* responses) 
     for (MemberLogic& member : members_) logics.push_back(&member);
     if (members_.empty()) logics.push_back(coordinators_.front().get());
     if (programs_) logics.push_back(programs_.get());
+    if (fleet_) logics.push_back(fleet_.get());
     const LoopResult result =
         runLoop(world, logics, *run_.trace, control,
-                LoopOptions{file.seed, run_.detail, file.until, programs_ != nullptr, share_ ? &*share_ : nullptr, responses});
+                LoopOptions{file.seed, run_.detail, file.until, programs_ != nullptr, share_ ? &*share_ : nullptr, responses,
+                            fleet_.get(), file.autoscaling.rule.has_value()});
     run_.outcome = result.outcome;
     run_.failure = result.failure;
     const auto finished = [](const std::unique_ptr<Coordinator>& coordinator) { return coordinator->finished(); };

@@ -10,6 +10,7 @@
 #include "core/trace/run.h"
 #include "sim/coordinator/coordinator.h"
 #include "sim/coordinator/member_logic.h"
+#include "sim/fleet/fleet.h"
 #include "sim/programs/program_host.h"
 #include "sim/seam/control.h"
 #include "sim/seam/world.h"
@@ -45,6 +46,7 @@ private:
     std::vector<std::unique_ptr<Coordinator>> coordinators_;
     std::vector<MemberLogic> members_;       // of several coordinators
     std::unique_ptr<ProgramHost> programs_;  // null without programs
+    std::unique_ptr<Fleet> fleet_;           // null without autoscaler and spot nodes
 };
 
 }  // namespace loom

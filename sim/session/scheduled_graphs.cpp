@@ -76,6 +76,12 @@ const Spec* ScheduledGraphs::online() const {
     return nullptr;
 }
 
+const Spec* ScheduledGraphs::planner() const {
+    for (const Graph& graph : graphs_)
+        if (graph.scheduler->isStatic()) return graph.spec;
+    return nullptr;
+}
+
 Result<Plan> ScheduledGraphs::planOf(const Graph& graph) const {
     Scheduler& scheduler = *graph.scheduler;
     if (!scheduler.isStatic() || graph.estimate.graph().taskCount() == 0) return Plan{};

@@ -18,6 +18,8 @@ public:
 
     // The first scheduler that decides while the run goes on; null where all of them plan.
     [[nodiscard]] const Spec* online() const;
+    // The first that plans; null where none does.
+    [[nodiscard]] const Spec* planner() const;
     // Lets the static schedulers plan, each as if it had the nodes to itself. Empty once `progress` is cancelled.
     Result<Plan> plan();
     // For a Conduct. `placements` are those of plan().

@@ -37,7 +37,7 @@ bool mayFail(const Scenario& scenario) {
     const Platform& platform = *scenario.platform;
     for (std::size_t n = 0; n < platform.nodeCount(); ++n)
         if (!platform.node(NodeId(n)).stateProfile.empty()) return true;
-    return !scenario.file.failures.empty();
+    return !scenario.file.failures.empty() || scenario.file.autoscaling.rule.has_value();
 }
 
 // `own` may be null.
@@ -49,6 +49,8 @@ Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunCont
     const Platform& platform = *scenario->platform;
     Result<ScheduledGraphs> graphs = ScheduledGraphs::open(*scenario, own, log, &control.progress);
     if (!graphs) return graphs.error();
+    if (const Spec* planner = graphs->planner(); planner != nullptr && file.autoscaling.rule && scenario->graph->taskCount() > 0)
+        return failure("scheduler '" + planner->text() + "' plans for a cluster of one size, before the run; an autoscaler needs a scheduler that decides while the run goes on, such as fifo");
     const DiskModel disks = disksOf(*scenario);
     Result<NetworkModel> network = makeNetworkModel(file.network, platform, SimWorld::capacitiesBeyondLinks(platform, disks, file.failures));
     if (!network) return network.error();

@@ -38,8 +38,18 @@ void SimWorld::apply(LogicId from, const Effect& effect) {
 }
 
 void SimWorld::perform(LogicId from, const Timer& timer) {
-    ++active_;
-    calendar_.push(now_ + timer.delay, Phase::timer, Entry{timer.id, from.value});
+    active_ += timer.background ? 0 : 1;
+    calendar_.push(now_ + timer.delay, Phase::timer, Entry{timer.id, from.value | (timer.background ? Entry::kBackground : 0)});
+}
+
+void SimWorld::perform(LogicId from, const SwitchNode& order) {
+    NodeState& state = nodes_[order.node.index()];
+    if (order.to == SwitchNode::To::off || order.to == SwitchNode::To::on) {
+        state.switchedOffBy = order.to == SwitchNode::To::off ? from : LogicId::none();
+        updateNode(order.node, order.reason);
+    } else if (state.up) {
+        pending_.push_back(Delivery{observer_, NodeChanged{order.node, order.to == SwitchNode::To::open, order.reason, NodeChanged::What::cordon}});
+    }
 }
 
 void SimWorld::perform(LogicId from, const Compute& compute) {
@@ -202,8 +212,16 @@ void SimWorld::changeNode(const Fault& fault, Reason reason) {
 
 void SimWorld::setNodeUp(NodeId node, bool isUp, Reason reason, bool byProfile) {
     NodeState& state = nodes_[node.index()];
+    const bool worked = state.gate.up();
     state.gate.side(byProfile).down = !isUp;
-    const bool up = state.gate.up();
+    if (state.switchedOffBy.valid() && state.gate.up() != worked)
+        pending_.push_back(Delivery{state.switchedOffBy, NodeChanged{node, !worked, reason, NodeChanged::What::spare}});
+    updateNode(node, reason);
+}
+
+void SimWorld::updateNode(NodeId node, Reason reason) {
+    NodeState& state = nodes_[node.index()];
+    const bool up = state.gate.up() && !state.switchedOffBy.valid();
     if (state.up == up) return;
     state.up = up;
     if (!up) {
@@ -250,8 +268,8 @@ void SimWorld::handle(Phase phase, const Entry& entry) {
         case Phase::fault:
             return applyFault(Fault(faults_[entry.index]), Reason::nodeCrashed);
         case Phase::timer:
-            --active_;
-            pending_.push_back(Delivery{LogicId(entry.generation), TimerFired{entry.index}});
+            active_ -= (entry.generation & Entry::kBackground) != 0 ? 0 : 1;
+            pending_.push_back(Delivery{LogicId(entry.generation & ~Entry::kBackground), TimerFired{entry.index}});
             return;
         case Phase::message: {
             --active_;

@@ -59,8 +59,9 @@ private:
         const std::vector<ComputeNode>* nodes = nullptr;  // compute on several nodes: all of them
     };
     // What an entry of the calendar is about. Completions: an activity, void if that has another generation by now; faults
-    // and messages: a row; timers: the process's number for it, and (as generation) the process.
+    // and messages: a row; timers: the process's number for it, and (as generation) the process, with kBackground.
     struct Entry {
+        static constexpr std::uint32_t kBackground = 0x80000000U;
         std::uint32_t index = 0;
         std::uint32_t generation = 0;
     };
@@ -68,6 +69,7 @@ private:
         bool up = true;
         double speedFactor = 1;
         Gate gate;                // who holds it down
+        LogicId switchedOffBy;    // none(): nobody
         double planSpeed = 1, profileSpeed = 1;  // whose product speedFactor is
     };
     struct PendingMessage {
@@ -80,6 +82,7 @@ private:
     void perform(LogicId from, const Transfer& transfer);
     void perform(LogicId from, const Message& message);
     void perform(LogicId from, const Timer& timer);
+    void perform(LogicId from, const SwitchNode& order);
     void perform(LogicId, const Cancel& stop) { cancel(stop.id); }
     void perform(LogicId, const Note&) {}
     void cancel(ActivityId id);
@@ -93,6 +96,7 @@ private:
     void applyFault(const Fault& fault, Reason reason);
     void changeNode(const Fault& fault, Reason reason);
     void setNodeUp(NodeId node, bool up, Reason reason, bool byProfile = false);
+    void updateNode(NodeId node, Reason reason);
     void setNodeSpeed(NodeId node, double factor);
     void tell(const LinkChanged& change) { pending_.push_back(Delivery{observer_, change}); }
 

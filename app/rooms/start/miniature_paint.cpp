@@ -24,6 +24,7 @@ QRectF boxAround(QPointF centre, double width, double height) {
 
 QBrush miniatureBrush(const Bar& bar, Time now) {
     const Theme& theme = Theme::instance();
+    if (bar.kind == BarKind::down && isByAutoscaler(bar.down)) return theme.colors().grid;
     if (bar.kind == BarKind::down) return {theme.colors().down.fill, Qt::BDiagPattern};
     if (bar.begin > now) return theme.colors().grid;
     if (bar.kind == BarKind::held) return theme.style(TaskState::transfer).fill;

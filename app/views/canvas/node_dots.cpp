@@ -11,6 +11,7 @@
 namespace loom {
 
 std::size_t NodeDots::shadeOf(const NodeStatus& status, std::uint32_t lanes) {
+    if (!status.up) return status.down == DownCause::starting ? kStarting : kOff;
     if (status.busyCores == 0) return status.heldCores > 0 ? kLoading : kFree;
     return std::clamp<std::size_t>(kFull * status.busyCores / std::max(1U, lanes), 1, kFull);
 }
@@ -18,16 +19,18 @@ std::size_t NodeDots::shadeOf(const NodeStatus& status, std::uint32_t lanes) {
 QColor NodeDots::colorOfShade(std::size_t shade) {
     const Theme& theme = Theme::instance();
     if (shade == kLoading) return theme.style(TaskState::transfer).fill;
+    if (shade == kOff) return QColor::fromRgb(mixRgb(theme.colors().panel.rgb(), theme.colors().border.rgb(), 80));
+    if (shade == kStarting) return QColor::fromRgb(mixRgb(theme.colors().panel.rgb(), theme.colors().accent.rgb(), 90));
     if (shade == kFree) return theme.colors().border;
     return QColor::fromRgb(mixRgb(theme.colors().border.rgb(), theme.style(TaskState::running).fill.rgb(),
                                   static_cast<unsigned>(64 + 192 * shade / kFull)));
 }
 
 void NodeDots::add(const QRectF& box, const NodeStatus& status, std::uint32_t lanes) {
-    const double least = status.up ? 1 : 7;
+    const double least = status.hasFailed() ? 7 : 1;
     QRectF dot(QPointF(), box.size().expandedTo({least, least}));
     dot.moveCenter(box.center());
-    (status.up ? up_[shadeOf(status, lanes)] : down_) << dot;
+    (status.hasFailed() ? down_ : up_[shadeOf(status, lanes)]) << dot;
 }
 
 void NodeDots::paint(QPainter& painter) const {

@@ -14,20 +14,20 @@ class QPainter;
 
 namespace loom {
 
-// Collects the rectangles and paints them colour by colour. Nodes that are down come last, as crosses that stay visible.
+// Collects the rectangles and paints them colour by colour. Nodes that have failed come last, as crosses that stay visible.
 class NodeDots {
 public:
     void add(const QRectF& box, const NodeStatus& status, std::uint32_t lanes);
     void paint(QPainter& painter) const;
-    // Of a node that is up.
+    // Of a node that has not failed.
     static QColor colorOf(const NodeStatus& status, std::uint32_t lanes) { return colorOfShade(shadeOf(status, lanes)); }
 
 private:
-    static constexpr std::size_t kFree = 0, kFull = 4, kLoading = 5;  // shades between free and full are quarters
+    static constexpr std::size_t kFree = 0, kFull = 4, kLoading = 5, kOff = 6, kStarting = 7;  // up to full: quarters
     static std::size_t shadeOf(const NodeStatus& status, std::uint32_t lanes);
     static QColor colorOfShade(std::size_t shade);
 
-    std::array<QList<QRectF>, kLoading + 1> up_;
+    std::array<QList<QRectF>, kStarting + 1> up_;
     QList<QRectF> down_;
 };
 

@@ -1,5 +1,6 @@
 #include "app/views/canvas/node_text.h"
 
+#include "app/models/record_text.h"
 #include "app/views/canvas/state_glyph.h"
 #include "core/base/units.h"
 
@@ -18,9 +19,10 @@ QString NodeText::describe(const ViewState& state, NodeId node) {
                      .arg(info.cores)
                      .arg(QString::fromStdString(formatQuantity(info.speed * now.speedFactor, Dimension::speed)));
     if (!now.up)
-        lines << tr("down");
+        lines << RecordText::down(now.down);
     else if (info.cores > 0)
         lines << tr("%L1 running, %L2 waiting, %L3 done").arg(now.busyCores).arg(now.queued).arg(now.done);
+    if (now.cordoned) lines << tr("takes no new work");
     lines << tr("received %1, sent %2")
                  .arg(QString::fromStdString(formatQuantity(now.bytesIn, Dimension::bytes)),
                       QString::fromStdString(formatQuantity(now.bytesOut, Dimension::bytes)));
@@ -29,7 +31,8 @@ QString NodeText::describe(const ViewState& state, NodeId node) {
 
 QString NodeText::status(const ViewState& state, NodeId node) {
     const NodeStatus& now = state.replay()->nodes()[node.index()];
-    if (!now.up) return tr("down");
+    if (!now.up) return RecordText::down(now.down);
+    if (now.cordoned) return tr("takes no new work");
     if (!state.run()->scenario->platform->computes(node)) return tr("takes no tasks");
     if (now.busyCores > 0) return tr("busy");
     return now.heldCores > 0 ? stateName(TaskState::transfer) : tr("free");

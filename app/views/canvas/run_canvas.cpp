@@ -49,7 +49,7 @@ QString RunCanvas::summary() const {
               << tr("%L1 of %L2 done").arg(replay->countOf(TaskState::done)).arg(replay->tasks().size());
     int down = 0;
     for (std::size_t node = 0; node < replay->nodes().size(); ++node)
-        if (!replay->nodes()[node].up && ++down <= kMostNamed)
+        if (replay->nodes()[node].hasFailed() && ++down <= kMostNamed)
             parts << tr("%1 down").arg(toQString(state_->run()->scenario->platform->node(NodeId(node)).name));
     if (down > kMostNamed) parts << tr("%n more node(s) down", nullptr, down - kMostNamed);
     const QString selected = describe(state_->selection());

@@ -117,16 +117,32 @@ bool ClusterPainter::paintDownNode(const QRectF& box, const QString& name) {
     return false;
 }
 
+// Of a node that the autoscaler does without, or has ordered.
+bool ClusterPainter::paintOffNode(const QRectF& box, NodeId node) {
+    const NodeStatus& status = replay_.nodes()[node.index()];
+    const bool starting = status.down == DownCause::starting;
+    const QColor ground = NodeDots::colorOf(status, platform_.lanes(node));
+    painter_.setPen(QPen(starting ? theme_.accent : theme_.border, 1, Qt::DashLine));
+    painter_.setBrush(ground);
+    painter_.drawRoundedRect(box, 4, 4);
+    painter_.setPen(starting ? inkOn(ground) : theme_.mutedText);
+    const QString name = toQString(platform_.node(node).name);
+    if (box.height() < 2 * line_ + 9) return paintTextIfFits(painter_, box, Qt::AlignHCenter, name);
+    const QRectF title(box.left() + 5.5, box.top() + 2.5, box.width() - 9, line_ + 2);
+    paintTextIfFits(painter_, title.translated(0, line_ + 4), Qt::AlignLeft, NodeText::status(state_, node));
+    return paintTextIfFits(painter_, title, Qt::AlignLeft, name);
+}
+
 bool ClusterPainter::paintNode(NodeId node, const NodeTasks& tasks, const TaskGroups* colors) {
     const QRectF box = QRectF(boxOf(node).toRect()).adjusted(0.5, 0.5, -0.5, -0.5);
     const NodeInfo& info = platform_.node(node);
     const NodeStatus& status = replay_.nodes()[node.index()];
     const QString name = toQString(info.name);
-    if (!status.up) return paintDownNode(box, name);
+    if (!status.up) return status.hasFailed() ? paintDownNode(box, name) : paintOffNode(box, node);
     const bool roomy = info.cores > 0 && box.height() >= 2 * line_ + 9 && box.width() >= 3 * line_;
     const bool filled = !roomy && status.busyCores + status.heldCores > 0;
     const QColor ground = filled ? NodeDots::colorOf(status, platform_.lanes(node)) : theme_.panel;
-    painter_.setPen(theme_.edge);
+    painter_.setPen(status.cordoned ? QPen(theme_.warning, 2, Qt::DashLine) : QPen(theme_.edge));
     painter_.setBrush(ground);
     painter_.drawRoundedRect(box, 4, 4);
     painter_.setPen(filled ? inkOn(ground) : theme_.text);

@@ -34,6 +34,7 @@ private:
     // Both tell whether the name fitted.
     bool paintNode(NodeId node, const NodeTasks& tasks, const TaskGroups* colors);
     bool paintDownNode(const QRectF& box, const QString& name);
+    bool paintOffNode(const QRectF& box, NodeId node);
     void paintWork(NodeId node, const QRectF& box, const NodeTasks& tasks, const TaskGroups* colors);
     void paintSlots(NodeId node, const QRectF& bar);
     void paintTransfer(const ActiveTransfer& transfer);

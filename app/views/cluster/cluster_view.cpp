@@ -58,16 +58,18 @@ const std::vector<NodeTasks>& ClusterView::tasks() const {
 }
 
 QString ClusterView::totals() const {
-    int computing = 0, busy = 0, down = 0;
+    int computing = 0, busy = 0, down = 0, off = 0, starting = 0;
     for (const RackBox& rack : layout_.racks) {
         for (const NodeId node : rack.nodes) {
             const NodeStatus& status = state()->replay()->nodes()[node.index()];
             ++computing;
-            if (!status.up) ++down;
+            if (!status.up) ++(status.hasFailed() ? down : status.down == DownCause::off ? off : starting);
             if (status.up && status.busyCores > 0) ++busy;
         }
     }
-    QStringList parts{tr("%L1 of %L2 busy").arg(busy).arg(computing)};
+    QStringList parts{tr("%L1 of %L2 busy").arg(busy).arg(computing - off - starting)};
+    if (starting > 0) parts << tr("%L1 starting up").arg(starting);
+    if (off > 0) parts << tr("%L1 not ordered").arg(off);
     if (down > 0) parts << tr("%L1 down").arg(down);
     return listed(parts);
 }

@@ -23,7 +23,8 @@ QString flagText(const QString& form, const std::string& name, Time at) {
     return form.arg(toQString(name), briefSeconds(at.seconds()));
 }
 
-QString crashFlag(const std::string& node, Time at) {
+QString crashFlag(const std::string& node, Time at, bool reclaimed = false) {
+    if (reclaimed) return flagText(FaultMarkWords::tr("%1 is taken back at %2"), node, at);
     return Theme::instance().colors().down.glyph + QLatin1Char(' ') + flagText(FaultMarkWords::tr("%1 crashes at %2"), node, at);
 }
 
@@ -66,7 +67,8 @@ std::vector<TimeMark> faultMarks(const Run& run, const TimeScale& range, std::sp
     while (outage != end) {
         if (!flagged.contains(outage->at))
             marks.push_back(
-                {outage->at, areFew ? crashFlag(run.scenario->platform->node(outage->node).name, outage->at) : QString()});
+                {outage->at,
+                 areFew ? crashFlag(run.scenario->platform->node(outage->node).name, outage->at, outage->reclaimed) : QString()});
         outage = std::ranges::lower_bound(outage + 1, end, range.time(range.x(outage->at) + 3), {}, &NodeOutage::at);
     }
     return marks;

@@ -5,7 +5,7 @@
 namespace loom {
 
 void LostWork::fold(const Record& record) {
-    if (record.kind == RecordKind::nodeDown) return nodeWentDown(record);
+    if (isNodeFailure(record)) return nodeWentDown(record);
     if (record.kind == RecordKind::taskRetry || record.kind == RecordKind::computeFailed) return taskMustRepeat(record);
     if (record.kind != RecordKind::dataLost) return;
     const TaskGraph& graph = *model_->run()->scenario->graph;
@@ -18,7 +18,7 @@ void LostWork::nodeWentDown(const Record& record) {
     const NodeId node = record.node();
     if (node.index() >= model_->run()->scenario->platform->nodeCount()) return;
     latestOutage_[node] = outages_.size();
-    outages_.push_back({node, record.time});
+    outages_.push_back({node, record.time, downCauseOf(record) == DownCause::reclaimed});
     for (std::size_t lane = 0; lane < model_->rowCount(node); ++lane) {
         const Bar* bar = model_->barAt(model_->firstRow(node) + lane, record.time - Time::fromNanoseconds(1));
         if (bar != nullptr && bar->kind == BarKind::lost) charge(outages_.size() - 1, model_->partsOf(*bar).front());

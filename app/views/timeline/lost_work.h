@@ -13,6 +13,7 @@ namespace loom {
 struct NodeOutage {
     NodeId node{};
     Time at{};
+    bool reclaimed = false;  // a spot node was taken back
     std::vector<std::uint32_t> results{}, attempts{};
     double coreSeconds = 0;       // of both, without what attempts had saved
     bool hitWideAttempt = false;  // one that had several cores

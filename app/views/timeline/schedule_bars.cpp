@@ -38,7 +38,10 @@ TimeBar ScheduleSource::toTimeBar(const Bar& bar, TimeTrack track) const {
         return shown;
     }
     const SlotUse use = main_->lost().isResultLost(all.indexOf(bar)) ? SlotUse::lost : GanttModel::useOf(bar);
-    shown.look = isOutage ? kDownLook : lookOf(use, all.groupOf(bar, colorBy()));
+    const std::uint8_t downLook = bar.down == DownCause::off        ? kOffLook
+                                  : bar.down == DownCause::starting ? kStartingLook
+                                                                    : kDownLook;
+    shown.look = isOutage ? downLook : lookOf(use, all.groupOf(bar, colorBy()));
     shown.doubleEdge = bar.isCopy;
     if (const Bar* above = isOutage ? nullptr : all.partAbove(bar)) shown.joinsAbove = rowOf(above->node) + 1 == shown.place.row;
     return shown;

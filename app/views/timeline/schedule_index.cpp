@@ -78,6 +78,7 @@ void ScheduleIndex::extendCurves(Time from) {
         if (bar.end > bar.begin && bar.kind != BarKind::down) uses_ |= 1u << static_cast<unsigned>(GanttModel::useOf(bar));
         if (bar.kind == BarKind::held || bar.end <= from || bar.node.index() >= groups_.size() || model_.rowCount(bar.node) == 0)
             continue;
+        if (bar.kind == BarKind::down && isByAutoscaler(bar.down)) continue;
         const std::size_t curve = 2 * std::size_t{groups_[bar.node.index()]} + (bar.kind == BarKind::down ? 1 : 0);
         if (bar.begin <= from)
             curves_[curve].change(from, bar.lanes);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/models/record_text.h"
 #include "app/style/theme.h"
 #include "app/views/canvas/pixels.h"
 #include "app/views/canvas/state_glyph.h"
@@ -160,6 +161,8 @@ std::vector<BarLook> ScheduleSource::barLooks() const {
     of(SlotUse::stopped) = {colors.warning, colors.warning, BarShape::dashed, running, future};
     of(SlotUse::work) = {pale(colors.text, 180), {}, BarShape::box, {}, future};
     looks[kDownLook] = looks[kSchedulerDownLook] = {colors.down.fill, {}, BarShape::hatched};
+    looks[kOffLook] = {pale(colors.border, 110)};
+    looks[kStartingLook] = {pale(colors.accent, 150), {}, BarShape::hatched};
     looks[kThinLook] = {colors.border, pale(colors.ghost, 200)};
     looks[kThinDownLook] = {colors.ghost, {}, BarShape::hatched};
     looks[kSaveLook] = {colors.panel, colors.text, BarShape::triangle};
@@ -205,6 +208,9 @@ std::vector<TimeLegendEntry> ScheduleSource::legend(LegendScope scope) const {
             entries.push_back({useText(use), looks[lookOf(use, kNoGroup)], use == SlotUse::held ? 6.0 : 12.0});
     }
     if (!main_->lost().outages().empty()) entries.push_back({tr("down"), looks[kDownLook]});
+    if (main_->scenario().file.autoscaling.rule)
+        entries.insert(entries.end(), {{RecordText::down(DownCause::off), looks[kOffLook]},
+                                       {RecordText::down(DownCause::starting), looks[kStartingLook]}});
     if (main_->hasTransferBars()) entries.push_back({tr("receives data"), looks[kTransferLook], 3});
     if (!model()->timeline().saves().empty()) entries.push_back({tr("saves its state"), looks[kSaveLook], 7});
     return entries;

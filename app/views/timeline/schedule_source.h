@@ -50,7 +50,7 @@ public:
 private:
     // Looks below kSlotUses are those of SlotUse. A bar's id is an index into its model's bars, except where noted.
     static constexpr std::uint8_t kDownLook = kSlotUses, kThinLook = kDownLook + 1, kThinDownLook = kThinLook + 1;
-    static constexpr std::uint8_t kSaveLook = kThinDownLook + 1;
+    static constexpr std::uint8_t kOffLook = kThinDownLook + 1, kStartingLook = kOffLook + 1, kSaveLook = kStartingLook + 1;
     static constexpr std::uint8_t kTransferLook = kSaveLook + 1;                                                // no id
     static constexpr std::uint8_t kSchedulerLook = kTransferLook + 1, kSchedulerDownLook = kSchedulerLook + 1;  // into the spans
     static constexpr std::uint8_t kLostMessageLook = kSchedulerDownLook + 1;  // into the lost messages

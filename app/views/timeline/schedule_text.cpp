@@ -37,9 +37,18 @@ QString placeOfBar(const Bar& bar, const ScheduleIndex& index) {
     return (parts > 1 ? ScheduleSource::tr("%n part(s) on %1", nullptr, parts) : ScheduleSource::tr("on %1")).arg(listed(nodes));
 }
 
+// With the steps that the autoscaler took as the bar began.
+QStringList fateOfDownBar(const Bar& bar, const Trace& trace, const Scenario& scenario) {
+    QStringList lines{RecordText::down(bar.down)};
+    for (std::size_t i = trace.upperBound(bar.begin); isByAutoscaler(bar.down) && i-- > 0 && trace[i].time == bar.begin;)
+        if (trace[i].kind == RecordKind::scaleStep)
+            lines.insert(1, labelled(RecordText::subject(trace[i], scenario), RecordText::detail(trace[i], scenario)));
+    return lines;
+}
+
 QStringList fateOfBar(const Bar& bar, const ScheduleIndex& index) {
     const QString node = RecordText::node(bar.node, *index.scenario().platform), place = placeOfBar(bar, index);
-    if (bar.kind == BarKind::down) return {ScheduleSource::tr("down")};
+    if (bar.kind == BarKind::down) return fateOfDownBar(bar, *index.model().run()->trace, index.scenario());
     if (bar.kind == BarKind::held) return {ScheduleSource::tr("holds a slot of %1 until its inputs are there").arg(node)};
     if (bar.kind == BarKind::work) return {ScheduleSource::tr("computes on %1, without a task").arg(node)};
     if (bar.loss == LossCause::group) return {place, ScheduleSource::tr("stopped: another task of its group failed")};
@@ -74,7 +83,7 @@ QString ScheduleSource::useText(SlotUse use) {
 
 QStringList ScheduleSource::namesOf(const TimeBar& shown) const {
     if (outline_.rows[shown.place.row].isNote) return {nameOfNote(shown)};
-    if (shown.look == kDownLook) return {};
+    if (shown.look == kDownLook || shown.look == kOffLook || shown.look == kStartingLook) return {};
     const Bar& bar = model()->bars()[shown.id];
     QString name = nameOfBar(bar, main_->scenario());
     if (colorBy() == ColorBy::workload) name = name.mid(name.indexOf(QLatin1Char('/')) + 1);  // the colour says the rest
@@ -221,7 +230,7 @@ TimeItem ScheduleSource::item(std::size_t index) const {
     const TimeTrack track = index < own ? TimeTrack::main : TimeTrack::thin;
     const ScheduleIndex& run = indexOf(track);
     const Bar& bar = run.model().bars()[index < own ? index : index - own + sameBars_];
-    QString what = bar.kind == BarKind::down ? tr("down") : useText(GanttModel::useOf(bar));
+    QString what = bar.kind == BarKind::down ? RecordText::down(bar.down) : useText(GanttModel::useOf(bar));
     if (run.lost().isResultLost(run.model().indexOf(bar))) what = tr("its result was lost");
     TimeItem found{nameOfBar(bar, run.scenario()), index < own ? what : labelled(thinName_, what), {}, toTimeBar(bar, track)};
     found.bar.begin = bar.begin;

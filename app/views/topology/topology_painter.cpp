@@ -171,8 +171,8 @@ void paintNode(QPainter& painter, const TopologyScene& scene, NodeId node, const
         const double high = box.height() * std::min(1.0, to / lanes), low = box.height() * std::min(1.0, from / lanes);
         painter.fillRect(QRectF(box.left(), box.bottom() - high, box.width(), high - low), color);
     };
-    painter.fillRect(box, status.up ? colors.panel : withOpacity(colors.down.fill, 0.5));
-    if (status.up) {
+    painter.fillRect(box, status.up ? colors.panel : withOpacity(status.hasFailed() ? colors.down.fill : colors.border, 0.5));
+    if (!status.hasFailed()) {
         part(0, status.busyCores, colors.state[static_cast<std::size_t>(TaskState::running)].fill);
         part(status.busyCores, std::max(status.busyCores, status.heldCores),
              colors.state[static_cast<std::size_t>(TaskState::transfer)].fill);
@@ -181,7 +181,7 @@ void paintNode(QPainter& painter, const TopologyScene& scene, NodeId node, const
     }
     const bool selected = scene.selectedNode == node, hovered = scene.hoveredNode == node;
     painter.setBrush(Qt::NoBrush);
-    painter.setPen(QPen(status.up ? colors.edge : colors.down.outline, 0));
+    painter.setPen(QPen(status.hasFailed() ? colors.down.outline : colors.edge, 0, status.up || status.hasFailed() ? Qt::SolidLine : Qt::DashLine));
     painter.drawRect(box);
     if (selected || hovered) {
         painter.setPen(QPen(selected ? colors.selection : withOpacity(colors.accent, 0.65), selected ? 2.5 : 1.5));
@@ -190,12 +190,12 @@ void paintNode(QPainter& painter, const TopologyScene& scene, NodeId node, const
     if (box.width() < kDetailedSide) return;
     const QFontMetrics metrics = painter.fontMetrics();
     const QString name =
-        (status.up ? QString() : colors.down.glyph + QLatin1Char(' ')) + scene.layout->vertices[node.index()].name;
+        (status.hasFailed() ? colors.down.glyph + QLatin1Char(' ') : QString()) + scene.layout->vertices[node.index()].name;
     const double width = metrics.horizontalAdvance(name);
     if (box.width() < kNamedSide || box.height() < metrics.height() + 4 || width + 6 > box.width()) {
         // Below the box, where it is not wider than what a neighbour leaves.
         if (width > box.width() * 1.5) return;
-        painter.setPen(status.up ? colors.mutedText : colors.down.outline);
+        painter.setPen(status.hasFailed() ? colors.down.outline : colors.mutedText);
         return painter.drawText(QPointF(box.center().x() - width / 2, box.bottom() + metrics.ascent() + 1), name);
     }
     const QRectF plate(box.center().x() - width / 2.0 - 3, box.center().y() - metrics.height() / 2.0,

@@ -161,8 +161,6 @@ TEST(Policies, FillingStopsWhereNothingFits) {
     const std::vector<double> capacity{1};
     const std::vector<std::vector<double>> demands{{2}, {0}};
     EXPECT_EQ(dominantResourceFairness(capacity, demands).tasks, (std::vector<int>{0, 0}));
-    EXPECT_EQ(dynamicAllocation(0), std::vector<int>{});
-    EXPECT_EQ(dynamicAllocation(1), std::vector<int>{1});
 }
 
 TEST(Speedup, AmdahlIsBoundedByItsLimitAndGustafsonIsNot) {

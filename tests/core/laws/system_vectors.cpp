@@ -4,6 +4,8 @@
 
 #include "core/laws/economy.h"
 #include "core/laws/protocols.h"
+#include "core/scaling/hpa.h"
+#include "core/scaling/spark_allocation.h"
 #include "core/schedule/policies.h"
 #include "tests/core/laws/law_vectors.h"
 
@@ -50,8 +52,11 @@ Json electionVector(const Json& in) {
 }
 
 Json autoscaleVector(const Json& in) {
-    return {{"raw", mapped(in["cases"], [](const Json& c) { return autoscaleReplicas(c[0], c[1], c[2]); })},
-            {"after_first_15s_cap_from_1", autoscaleStepLimit(1)}};
+    const auto wanted = [](const Json& c) {
+        const std::vector<ReplicaMetric> replicas(c[0].get<std::size_t>(), {ReplicaMetric::State::ready, 10 * c[1].get<std::int64_t>()});
+        return hpaReplicas(c[0], replicas, c[2]).value_or(ReplicaAdvice()).replicas;
+    };
+    return {{"raw", mapped(in["cases"], wanted)}, {"after_first_15s_cap_from_1", HpaBehaviour().step(Time::zero(), 1, 16, 1, 100).replicas}};
 }
 
 Json fairnessVector(const Json& in) {
@@ -182,7 +187,10 @@ const std::vector<LawVector>& systemVectors() {
          }},
         {"DYNALLOC",
          [](const Json& in) -> Json {
-             return {{"targets", dynamicAllocation(in["need"])}};
+             ExecutorTarget executors(0, kMostScaledNodes, 0);
+             Json targets = Json::array();
+             while (executors.add(in["need"], 0) > 0) targets.push_back(executors.target());
+             return {{"targets", targets}};
          }},
         {"DRF", fairnessVector},
         {"DASK_OBJ", daskObjectiveVector},

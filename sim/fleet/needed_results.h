@@ -1,0 +1,45 @@
+// Which nodes have made results that some task has yet to begin with.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "core/graph/task_graph.h"
+
+namespace loom {
+
+// Refers to the graph, which must outlive it.
+class NeededResults {
+public:
+    NeededResults(const TaskGraph& graph, std::size_t nodes);
+
+    void committed(TaskId task, NodeId node);
+    void begun(TaskId task) { setFed(task, true); }
+    void retried(TaskId task) { setFed(task, false); }
+    void nodeDown(NodeId node) { nodes_[node.index()] = {.life = nodes_[node.index()].life + 1}; }
+
+    [[nodiscard]] bool anyOn(NodeId node) const { return nodes_[node.index()].objects > 0; }
+    [[nodiscard]] double bytesOn(NodeId node) const { return anyOn(node) ? nodes_[node.index()].bytes : 0; }
+
+private:
+    struct Object {
+        std::uint32_t readers = 0;  // that have not begun
+        NodeId node;                // that made it
+        std::uint32_t life = 0;     // of that node then
+    };
+    struct Node {
+        std::uint32_t life = 0;
+        std::int64_t objects = 0;
+        double bytes = 0;
+    };
+    void setFed(TaskId task, bool fed);
+    // Adds the object to its node, or takes it away, if it is there and needed.
+    void count(DataId data, int sign);
+
+    const TaskGraph* graph_;
+    std::vector<Object> objects_;
+    std::vector<Node> nodes_;
+    std::vector<bool> fed_;  // by task
+};
+
+}  // namespace loom
