@@ -90,7 +90,7 @@ void printScaling(const Run& run, bool everyStep) {
     const ScalingHistory history = scalingHistoryOf(*run.trace);
     std::printf("\n");
     if (file.autoscaling.rule) {
-        std::printf("autoscaler %s: ", oneLine(file.autoscaling.rule->text()).c_str());
+        std::printf("autoscaler: ");
         printScaleSteps(*run.scenario, history, everyStep);
     }
     if (!file.failures.spot.empty())

@@ -16,6 +16,7 @@ void renameInFailures(FailurePlan& plan, const Renaming& nodes) {
     keepIf(plan.crashes, [&](NodeCrash& crash) { return followRenaming(crash.node, nodes); });
     keepIf(plan.slowdowns, [&](Slowdown& slowdown) { return followRenaming(slowdown.node, nodes); });
     keepIf(plan.random, [&](RandomFailures& random) { return followRenaming(random.nodes, nodes); });
+    keepIf(plan.spot, [&](SpotReclaims& spot) { return followRenaming(spot.nodes, nodes); });
     keepIf(plan.partitions, [&](Partition& partition) {
         for (NameList& group : partition.groups) followRenaming(group, nodes);
         if (partition.oneWay && !partition.groups.empty() && partition.groups.front().empty()) return false;
@@ -27,6 +28,7 @@ void renameInFailures(FailurePlan& plan, const Renaming& nodes) {
 
 Status renameNodeReferences(ScenarioFile& file, const Renaming& nodes) {
     renameInFailures(file.failures, nodes);
+    keepIf(file.autoscaling.pools, [&](NodePool& pool) { return followRenaming(pool.nodes, nodes); });
     forEachInlineTask(file, [&](InlineTask& task) {
         keepIf(task.runtimes, [&](auto& runtime) { return followRenaming(runtime.first, nodes); });
         followRenaming(task.terms.on, nodes);

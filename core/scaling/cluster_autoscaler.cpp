@@ -41,7 +41,7 @@ std::vector<PodBin> ClusterAutoscaler::binsOf(const FleetView& view) const {
 ScaleOrder ClusterAutoscaler::scaleUp(const FleetView& view, const std::vector<PendingPods>& pending) {
     std::vector<NodeEstimate> options;
     for (std::uint32_t k = 0; k < view.kinds.size() && !pending.empty(); ++k) {
-        const NodeKind& kind = view.kinds[k];
+        const FleetKind& kind = view.kinds[k];
         if (kind.addable == 0) continue;
         const NodeEstimate option = estimateNodes(pending, {k, kind.room, settings_.podsPerNode}, kind.addable);
         if (option.nodes > 0) options.push_back(option);

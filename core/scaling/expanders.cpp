@@ -11,7 +11,7 @@ namespace loom {
 namespace {
 
 // waste/waste.go: the idle share of cores plus that of memory.
-double expansionWaste(const NodeEstimate& option, const NodeKind& kind) {
+double expansionWaste(const NodeEstimate& option, const FleetKind& kind) {
     const double memory = std::isinf(kind.room.memory) ? 0 : option.asked.memory / (kind.room.memory * option.nodes);
     return 2 - option.asked.cores / (kind.room.cores * option.nodes) - memory;
 }
@@ -22,9 +22,9 @@ double expansionPrice(const NodeEstimate& option, const FleetView& view) {
     constexpr double kStabilisingCores = 0.5, kUnfitnessOfDevices = 1000, kSuppression = 15;
     constexpr std::array<std::size_t, 5> kDoublesAbove{2, 6, 20, 60, 200};  // nodes
     double perCore = std::numeric_limits<double>::infinity();
-    for (const NodeKind& kind : view.kinds)
+    for (const FleetKind& kind : view.kinds)
         if (kind.managed && kind.price > 0) perCore = std::min(perCore, kind.price / kind.room.cores);
-    const NodeKind& kind = view.kinds[option.kind];
+    const FleetKind& kind = view.kinds[option.kind];
     double preferred = 1;
     for (const std::size_t size : kDoublesAbove) preferred *= view.nodes.size() + view.fixed.size() > size ? 2 : 1;
     const double unfitness = std::max(preferred / kind.room.cores, kind.room.cores / preferred);

@@ -20,7 +20,7 @@ struct PodRoom {
 };
 
 // Nodes that are alike for every task.
-struct NodeKind {
+struct FleetKind {
     PodRoom room;
     bool managed = true;          // by the autoscaler
     std::uint32_t addable = 0;    // so many more can be had now
@@ -63,7 +63,7 @@ struct FleetView {
     Time now;
     Time changedAt;                     // of the last news of any task or node
     std::uint32_t least = 0, most = 0;  // of `nodes`, as far as they can be had
-    std::vector<NodeKind> kinds;
+    std::vector<FleetKind> kinds;
     std::vector<FleetNode> nodes;         // those of the autoscaler, ascending
     std::vector<FleetNode> fixed;         // the others that are up
     std::vector<const PodGroup*> groups;  // with pods that wait or run

@@ -100,6 +100,8 @@ std::vector<std::string> modelsInUse(const Scenario& scenario) {
     const std::size_t links = changingLinks(*scenario.platform);
     if (links > 0) out.push_back(counted(links, "link changes", "links change") + " over time");
     const FailurePlan& failures = scenario.file.failures;
+    if (const std::optional<Spec>& rule = scenario.file.autoscaling.rule) out.push_back("the cluster grows and shrinks by " + rule->text());
+    if (!failures.spot.empty()) out.emplace_back("spot nodes are taken back with notice");
     if (!failures.cuts.empty() || !failures.randomCuts.empty())
         out.push_back("links fail, and transfers stand still for up to " +
                       formatQuantity(failures.stallTimeout, Dimension::time));

@@ -12,6 +12,7 @@ namespace loom {
 namespace {
 
 constexpr PortInfo kAnyPort{1e9, 0};  // nothing moves in the trace
+constexpr std::uint64_t kMostRecordedLanes = 1'000'000;  // of one task
 
 // The cores of one machine, given out from the first that is free; it has as many as are ever needed.
 class Lanes {
@@ -83,6 +84,9 @@ private:
         const std::uint32_t machine = task.index() < record_.machine.size() ? record_.machine[task.index()] : RecordedRun::kNoMachine;
         return std::min<std::size_t>(machine, record_.machines.size());
     }
+    [[nodiscard]] std::uint32_t widthOf(TaskId task) const {
+        return static_cast<std::uint32_t>(std::min<std::uint64_t>(std::uint64_t{graph_.cores(task)} * graph_.terms(task).parts, kMostRecordedLanes));
+    }
     void append(Time time, RecordKind kind, TaskId task, std::uint32_t lane) {
         last_ = time;
         trace_->append({time, kind, 0, 0, static_cast<std::uint32_t>(task.index()), static_cast<std::uint32_t>(machineOf(task)), lane});
@@ -90,14 +94,14 @@ private:
     void begin(TaskId task) {
         const Time start = Time::fromSeconds(record_.start[task.index()]);
         endUntil(start);
-        const std::uint32_t lane = lanes_[machineOf(task)].take(graph_.cores(task));
+        const std::uint32_t lane = lanes_[machineOf(task)].take(widthOf(task));
         append(start, RecordKind::computeBegin, task, lane);
         endings_.push({std::max(start, Time::fromSeconds(record_.finish[task.index()])), task, lane});
     }
     void endUntil(Time time) {
         for (; !endings_.empty() && endings_.top().at <= time; endings_.pop()) {
             const Ending& ending = endings_.top();
-            lanes_[machineOf(ending.task)].give(ending.lane, graph_.cores(ending.task));
+            lanes_[machineOf(ending.task)].give(ending.lane, widthOf(ending.task));
             append(ending.at, RecordKind::computeEnd, ending.task, ending.lane);
         }
     }

@@ -26,7 +26,8 @@ Fleet::Fleet(const Scenario& scenario, const Bookings& bookings)
 
 void Fleet::start(Context& context) {
     if (scaler_) scaler_->start(context);
-    context.request(Timer{0, Time::zero()});  // so that time stands still until all have heard which nodes are off
+    provider_.advance(context);
+    context.request(Timer{0, Time::zero()});  // so that time stands still until all have heard which nodes are off or cordoned
 }
 
 void Fleet::handle(const Event& event, Context&) {

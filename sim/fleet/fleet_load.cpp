@@ -9,7 +9,7 @@
 
 namespace loom {
 
-FleetLoad::FleetLoad(const Scenario& scenario, const NodeKinds& kinds, const Bookings& bookings, Time period)
+FleetLoad::FleetLoad(const Scenario& scenario, const FleetKinds& kinds, const Bookings& bookings, Time period)
     : graph_(scenario.graph.get()),
       platform_(scenario.platform.get()),
       kinds_(&kinds),
@@ -72,7 +72,7 @@ FleetLoad::Shape& FleetLoad::useShape(TaskId task) {
     PodGroup& group = shape.group;
     group.asks = {static_cast<double>(graph_->cores(task)), graph_->memory(task), graph_->accelerator(task).empty() ? 0.0 : 1.0};
     group.wholeNode = shape.terms->wholeNodes;
-    for (const NodeKinds::Kind& kind : kinds_->kinds) {
+    for (const FleetKinds::Kind& kind : kinds_->kinds) {
         const NodeId node = kind.nodes.front();
         const std::optional<std::size_t> device = deviceFor(*graph_, *platform_, task, node);
         const std::uint32_t devices = device ? platform_->node(node).accelerators[*device].count : 0;

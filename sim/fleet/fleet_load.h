@@ -11,8 +11,8 @@
 
 #include "core/trace/held_parts.h"
 #include "sim/booking/bookings.h"
+#include "sim/fleet/fleet_kinds.h"
 #include "sim/fleet/needed_results.h"
-#include "sim/fleet/node_kinds.h"
 
 namespace loom {
 
@@ -29,7 +29,7 @@ public:
     using ShapeKey = std::tuple<std::uint32_t, std::uint32_t, double, std::string_view>;  // terms, cores, memory, device
 
     // The use of nodes is their mean over the last `period`, at its multiples.
-    FleetLoad(const Scenario& scenario, const NodeKinds& kinds, const Bookings& bookings, Time period);
+    FleetLoad(const Scenario& scenario, const FleetKinds& kinds, const Bookings& bookings, Time period);
 
     void read(const Record& record);
 
@@ -75,7 +75,7 @@ private:
 
     const TaskGraph* graph_;
     const Platform* platform_;
-    const NodeKinds* kinds_;
+    const FleetKinds* kinds_;
     const Bookings* bookings_;
     Estimator estimate_;
     Time period_;

@@ -135,8 +135,12 @@ void Provider::perform(const Entry& entry, Context& context) {
 void Provider::advance(Context& context) {
     for (const NodeId node : heardOf_) settleHealth(node, context);
     heardOf_.clear();
+    bool switched = false;
     while (nextDue() <= context.now()) {
         const Entry entry = agenda_.top();
+        // A notice waits for the next round of the instant, when the nodes switched on in this one are up.
+        if (switched && std::get<1>(entry) >= Due::statedNotice) return;
+        switched = switched || std::get<1>(entry) <= Due::back;
         agenda_.pop();
         promised_ -= std::get<1>(entry) <= Due::reclaim ? 1 : 0;
         perform(entry, context);

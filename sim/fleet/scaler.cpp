@@ -24,7 +24,7 @@ Scaler::Scaler(const Scenario& scenario, ManagedNodes managed, const Bookings& b
       mayDrain_(std::ranges::all_of(scenario.graph->distinctTerms(), [](const TaskTerms& terms) { return terms.near.empty(); })),
       stocks_(kinds_.kinds.size()),
       pools_(managed_.pools.size()) {
-    for (const NodeKinds::Kind& kind : kinds_.kinds) view_.kinds.push_back(kind.shown);
+    for (const FleetKinds::Kind& kind : kinds_.kinds) view_.kinds.push_back(kind.shown);
     for (const ManagedPool& pool : managed_.pools)
         for (const NodeId node : pool.nodes) {
             provider.manage(node);

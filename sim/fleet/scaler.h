@@ -57,7 +57,7 @@ private:
     void step(Context& context, Act act);
 
     ManagedNodes managed_;
-    NodeKinds kinds_;
+    FleetKinds kinds_;
     FleetLoad load_;
     Provider* provider_;
     bool mayDrain_;  // no task asks to be near a result, which a cordoned node would deny it

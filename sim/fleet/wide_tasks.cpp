@@ -9,7 +9,7 @@ namespace loom {
 namespace {
 
 // Adds to `used` the nodes that take so many pods: first those that are there. False: they are too few.
-bool reserveForPods(const PodGroup& group, std::uint64_t pods, std::span<const NodeKind> kinds,
+bool reserveForPods(const PodGroup& group, std::uint64_t pods, std::span<const FleetKind> kinds,
                     std::span<const std::uint32_t> have, std::vector<std::uint32_t>& used) {
     for (const bool adding : {false, true}) {
         for (std::size_t k = 0; k < kinds.size() && pods > 0; ++k) {
@@ -23,7 +23,7 @@ bool reserveForPods(const PodGroup& group, std::uint64_t pods, std::span<const N
     return pods == 0;
 }
 
-bool fitsAnyManagedNode(const FleetLoad::Shape& shape, std::span<const NodeKind> kinds) {
+bool fitsAnyManagedNode(const FleetLoad::Shape& shape, std::span<const FleetKind> kinds) {
     for (std::size_t k = 0; k < kinds.size(); ++k)
         if (kinds[k].managed && shape.group.perNode[k] < shape.terms->parts) return false;
     return true;
@@ -31,7 +31,7 @@ bool fitsAnyManagedNode(const FleetLoad::Shape& shape, std::span<const NodeKind>
 
 }  // namespace
 
-std::vector<std::uint32_t> nodesForWideTasks(const FleetLoad& load, std::span<const NodeKind> kinds,
+std::vector<std::uint32_t> nodesForWideTasks(const FleetLoad& load, std::span<const FleetKind> kinds,
                                              std::span<const std::uint32_t> have) {
     std::vector<std::uint32_t> needed(kinds.size()), alone;
     std::map<std::string_view, std::vector<std::uint32_t>> gangs;  // members that differ get nodes of their own

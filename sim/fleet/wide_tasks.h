@@ -10,9 +10,9 @@
 
 namespace loom {
 
-// By kind. `have` are the nodes that take work or start; beyond them it reckons with NodeKind::addable. Tasks for which even that
-// is not enough ask for nothing, and neither do those that any one node of the autoscaler can take.
-std::vector<std::uint32_t> nodesForWideTasks(const FleetLoad& load, std::span<const NodeKind> kinds,
+// By kind. `have` are the nodes that take work or start; beyond them it reckons with FleetKind::addable. Tasks for which even
+// that is not enough ask for nothing, and neither do those that any one node of the autoscaler can take.
+std::vector<std::uint32_t> nodesForWideTasks(const FleetLoad& load, std::span<const FleetKind> kinds,
                                              std::span<const std::uint32_t> have);
 
 }  // namespace loom

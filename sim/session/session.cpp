@@ -40,6 +40,17 @@ bool mayFail(const Scenario& scenario) {
     return !scenario.file.failures.empty() || scenario.file.autoscaling.rule.has_value();
 }
 
+Status checkAutoscaler(const Scenario& scenario, const ScheduledGraphs& graphs) {
+    const std::optional<Spec>& rule = scenario.file.autoscaling.rule;
+    if (!rule) return Done{};
+    if (const std::string* expander = rule->find("expander"); expander != nullptr && *expander == "price" && scenario.tariff == nullptr)
+        return failureAt("autoscaler", "the expander 'price' needs the key 'prices'");
+    const Spec* planner = graphs.planner();
+    if (planner == nullptr || scenario.graph->taskCount() == 0) return Done{};
+    return failure("scheduler '" + planner->text() +
+                   "' plans before the run, for a cluster of one size; an autoscaler needs a scheduler that decides while the run goes on, such as fifo");
+}
+
 // `own` may be null.
 Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunControl& control, const RunStarted& started,
                             RecordDetail detail, RunLog* log, ResponseTally* responses = nullptr) {
@@ -49,8 +60,7 @@ Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunCont
     const Platform& platform = *scenario->platform;
     Result<ScheduledGraphs> graphs = ScheduledGraphs::open(*scenario, own, log, &control.progress);
     if (!graphs) return graphs.error();
-    if (const Spec* planner = graphs->planner(); planner != nullptr && file.autoscaling.rule && scenario->graph->taskCount() > 0)
-        return failure("scheduler '" + planner->text() + "' plans for a cluster of one size, before the run; an autoscaler needs a scheduler that decides while the run goes on, such as fifo");
+    if (const Status possible = checkAutoscaler(*scenario, *graphs); !possible) return possible.error();
     const DiskModel disks = disksOf(*scenario);
     Result<NetworkModel> network = makeNetworkModel(file.network, platform, SimWorld::capacitiesBeyondLinks(platform, disks, file.failures));
     if (!network) return network.error();

@@ -26,6 +26,8 @@ std::vector<IdType> shuffled(std::size_t count, RandomStream& stream) {
 Result<TieSpread> exploreTies(const ScenarioPtr& scenario, std::uint32_t orders, Progress& progress) {
     if (const Result<Knowledge> known = knowledgeOf(scenario->file.information); known && known->mode == Information::noisy)
         return failure("noise is drawn task by task: another order would be another scenario");
+    if (!scenario->file.failures.spot.empty() || scenario->file.autoscaling.rule)
+        return failure("nodes are ordered and taken back by their place in the platform: another order would be another scenario");
     if (!scenario->file.failures.random.empty() || !scenario->file.failures.randomCuts.empty())
         return failure("random failures are drawn node by node: another order would be another scenario");
     progress.begin(orders);

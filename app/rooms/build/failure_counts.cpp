@@ -29,8 +29,9 @@ void FailureCounts::setRun(const RunPtr& run, const DigestPtr& digest) {
         [run](const Progress* progress) {
             Tally tally{};
             for (std::size_t i = 0; run && i < run->trace->size() && !progress->cancelled(); ++i)
-                if (const RecordKind kind = (*run->trace)[i].kind; kind <= kLastRecordKind)
-                    ++tally[static_cast<std::size_t>(kind)];
+                if (const Record& record = (*run->trace)[i];
+                    record.kind <= kLastRecordKind && (record.kind != RecordKind::nodeDown || isNodeFailure(record)))
+                    ++tally[static_cast<std::size_t>(record.kind)];
             return tally;
         },
         true);
@@ -52,7 +53,7 @@ void FailureCounts::showTally(const Tally& tally) {
     };
     const Metrics& metrics = digest_->metrics;
     const FailurePlan& plan = run_->scenario->file.failures;
-    count(tr("Node crashes"), RecordKind::nodeDown, true);
+    count(plan.spot.empty() ? tr("Node crashes") : tr("Nodes crashed or taken back"), RecordKind::nodeDown, true);
     count(tr("Changes of a node's speed"), RecordKind::nodeSpeed, !plan.slowdowns.empty());
     count(tr("Links cut"), RecordKind::linkDown, !plan.cuts.empty() || !plan.randomCuts.empty());
     count(tr("Network partitions"), RecordKind::partitionBegin, !plan.partitions.empty());

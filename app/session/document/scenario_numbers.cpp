@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 
 #include "app/session/document/number_walk.h"
+#include "core/scaling/autoscaler.h"
 #include "core/scenario/compute_models.h"
 #include "core/scenario/information_modes.h"
 #include "core/scenario/network_models.h"
@@ -222,6 +223,8 @@ class NumberNames {
         at.number("duration", tr("duration"), kAnyTime, one.duration);
     }
 
+    static constexpr NumberRange kProviderTime{Dimension::time, 0, 7 * kSecondsInDay};
+
     static void failures(const NumberWalk& at, auto& plan) {
         at.each("random", plan.random.size(), [&](const NumberWalk& place, std::size_t i) {
             const QString name = toQString(plan.random[i].nodes);
@@ -255,6 +258,12 @@ class NumberNames {
             named.number("most", tr("most messages"), {Dimension::number, 1, 9e15, true}, fault.most);
             period(named, fault);
         });
+        at.each("spot", plan.spot.size(), [&](const NumberWalk& place, std::size_t i) {
+            const NumberWalk named = place.in({}, tr("Spot nodes %1").arg(toQString(plan.spot[i].nodes)));
+            if (plan.spot[i].every > 0) named.number("every", tr("taken back every"), {Dimension::time, 1}, plan.spot[i].every);
+            named.number("notice", tr("notice"), kProviderTime, plan.spot[i].notice);
+            if (!plan.spot[i].back.isNever()) named.number("back", tr("back after"), kAnyTime, plan.spot[i].back);
+        });
         at.number("stallTimeout", tr("Timeout of a stalled transfer"), {Dimension::time, 1e-3, 1e9}, plan.stallTimeout);
     }
 
@@ -284,6 +293,7 @@ public:
         at.each("programs", file.programs.size(), [&](const NumberWalk& place, std::size_t i) {
             program(place.in({}, tr("Program %1").arg(toQString(file.programs[i].name))), file.programs[i]);
         });
+        if (auto& rule = file.autoscaling.rule) parameters(at.in("autoscaler", tr("Autoscaler")), *rule, autoscalerRegistry());
         failures(at.in("failures"), file.failures);
         const NumberWalk retry = at.in("retry", tr("Retries"));
         retry.number("attempts", tr("attempts"), kCountRange, file.retry.maxAttempts);

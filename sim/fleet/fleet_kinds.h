@@ -9,9 +9,9 @@
 
 namespace loom {
 
-struct NodeKinds {
+struct FleetKinds {
     struct Kind {
-        NodeKind shown;
+        FleetKind shown;
         std::optional<std::size_t> pool;  // none: the autoscaler does not manage it
         std::vector<NodeId> nodes;        // ascending
     };
@@ -19,6 +19,6 @@ struct NodeKinds {
     std::vector<std::uint32_t> ofNode;  // of nodes that compute
 };
 
-NodeKinds sortIntoKinds(const Scenario& scenario, const ManagedNodes& managed);
+FleetKinds sortIntoKinds(const Scenario& scenario, const ManagedNodes& managed);
 
 }  // namespace loom

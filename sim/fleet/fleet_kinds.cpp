@@ -1,4 +1,4 @@
-#include "sim/fleet/node_kinds.h"
+#include "sim/fleet/fleet_kinds.h"
 
 #include <algorithm>
 #include <limits>
@@ -8,18 +8,20 @@
 #include <tuple>
 #include <utility>
 
+#include "core/bill/node_leases.h"
 #include "core/cost/places.h"
 
 namespace loom {
 
 namespace {
 
-NodeKind kindShownOf(const Scenario& scenario, NodeId node) {
+FleetKind kindShownOf(const Scenario& scenario, NodeId node) {
     const NodeInfo& info = scenario.platform->node(node);
-    NodeKind kind;
+    FleetKind kind;
     kind.room.cores = scenario.platform->lanes(node);
     kind.room.memory = info.memory > 0 ? info.memory : std::numeric_limits<double>::infinity();
     for (const AcceleratorInfo& device : info.accelerators) kind.room.devices += device.count;
+    kind.price = rateOf(scenario, node).all;
     return kind;
 }
 
@@ -34,7 +36,7 @@ std::vector<std::string> kindMarksOf(const NodeInfo& info, const std::set<std::s
 
 }  // namespace
 
-NodeKinds sortIntoKinds(const Scenario& scenario, const ManagedNodes& managed) {
+FleetKinds sortIntoKinds(const Scenario& scenario, const ManagedNodes& managed) {
     const Platform& platform = *scenario.platform;
     std::vector<std::optional<std::size_t>> poolOf(platform.nodeCount());
     for (std::size_t p = 0; p < managed.pools.size(); ++p)
@@ -42,13 +44,13 @@ NodeKinds sortIntoKinds(const Scenario& scenario, const ManagedNodes& managed) {
     std::set<std::string> asked;
     for (const TaskTerms& terms : scenario.graph->distinctTerms()) asked.insert(terms.on.begin(), terms.on.end());
 
-    NodeKinds out;
+    FleetKinds out;
     std::map<std::tuple<std::optional<std::size_t>, double, double, double, std::vector<std::string>>, std::size_t> known;
     for (std::size_t n = 0; n < poolOf.size(); ++n) {
         const NodeId node(n);
         if (!platform.computes(node)) continue;
         const std::optional<std::size_t> pool = poolOf[n];
-        NodeKind shown = kindShownOf(scenario, node);
+        FleetKind shown = kindShownOf(scenario, node);
         shown.managed = pool.has_value();
         shown.priority = pool ? managed.pools[*pool].priority : 0;
         const auto [at, isNew] = known.try_emplace(
@@ -57,7 +59,7 @@ NodeKinds sortIntoKinds(const Scenario& scenario, const ManagedNodes& managed) {
         out.kinds[at->second].nodes.push_back(node);
     }
     std::ranges::stable_sort(out.kinds, {},
-                             [](const NodeKinds::Kind& kind) { return std::pair(kind.shown.managed, -kind.shown.priority); });
+                             [](const FleetKinds::Kind& kind) { return std::pair(kind.shown.managed, -kind.shown.priority); });
     out.ofNode.resize(poolOf.size());
     for (std::uint32_t k = 0; k < out.kinds.size(); ++k)
         for (const NodeId node : out.kinds[k].nodes) out.ofNode[node.index()] = k;
