@@ -7,12 +7,14 @@
 
 #include "app/cli/arguments.h"
 #include "app/cli/bill_report.h"
+#include "app/cli/cmd_generate.h"
 #include "app/cli/cmd_lesson.h"
 #include "app/cli/cmd_measures.h"
 #include "app/cli/commands.h"
 #include "app/cli/completion.h"
 #include "app/cli/manual_page.h"
 #include "app/cli/output.h"
+#include "app/cli/scaling_report.h"
 #include "app/cli/tournament_command.h"
 #include "app/cli/usage.h"
 #include "app/common/version.h"
@@ -259,16 +261,17 @@ void addFileCommands(CLI::App& app, int& status) {
     addExample(*validateCommand, "*.json");
     validateCommand->callback([&status] { status = validate(validatePaths, overrides, validateJson); });
 
-    static std::string workload, output;
+    static std::string workload, output, begins;
     static std::uint64_t seed = 1;
     static bool generateJson = false;
-    CLI::App* generateCommand = app.add_subcommand("generate", "Write a generated workload as a scenario file, or as .txt, .dot or .graphml");
+    CLI::App* generateCommand = app.add_subcommand("generate", "Write a generated workload as a scenario file, or as .swf, .txt, .dot or .graphml");
     generateCommand->add_option("WORKLOAD", workload, "e.g. cholesky[tiles=7]; see 'clusterloom workloads'")->required();
     generateCommand->add_option("OUT", output, "file to write; - is standard output")->required()->transform(outputFile());
     generateCommand->add_option("--seed", seed, "seed of random generators")->transform(wholeNumber(0, UINT64_MAX));
+    addBegins(*generateCommand, [](const std::string& word) { begins = word; });
     generateCommand->add_flag("--json", generateJson, "one JSON object");
     addExample(*generateCommand, "'cholesky[tiles=7]' cholesky.json");
-    generateCommand->callback([&status] { status = generate(workload, output, seed, generateJson); });
+    generateCommand->callback([&status] { status = generate(workload, output, seed, begins, generateJson); });
 }
 
 void addConvertCommand(CLI::App& app, int& status) {
@@ -313,6 +316,13 @@ void addRegistryCommands(CLI::App& app, int& status) {
         command->add_flag("--json", json, "one JSON object");
         command->callback([&status, which = which] { status = registry(which, name, json); });
     }
+    static std::string use;
+    CLI::App* scalers = app.add_subcommand("autoscalers", "List the autoscalers with their parameters");
+    scalers->add_option("NAME", name, "only this one; with --use its parameters too");
+    scalers->add_option("--use", use, "what hpa wants for replicas with this use, in per cent; u: not ready, m: no metric, p: pending, x: failed")->check(notEmpty());
+    scalers->add_flag("--json", json, "one JSON object");
+    addExample(*scalers, "'hpa[target=30]' --use u30,50,70");
+    scalers->callback([&status] { status = use.empty() ? registry("autoscalers", name, json) : adviseReplicas(name, use, json); });
     CLI::App* command = app.add_subcommand("measures", "List the named measures of a run");
     command->add_option("NAME", name, "only this one");
     command->add_flag("--json", json, "one JSON object");

@@ -31,7 +31,7 @@ Coordinator::Coordinator(const Estimator& estimate, Scheduler& scheduler, std::s
       lined_(static_ || (options.fetchAhead && !queues_)),
       contested_(share != nullptr || options.secondAttempts > 0),
       plain_(!contested_ && graph_.distinctTerms().empty() && graph_.additions().empty() && !options.host.needsLink() &&
-             options.host.start == Time::zero()),
+             options.host.start == Time::zero() && !scheduler.stopsTasks()),
       tasks_(taskCount_),
       data_(graph_, platform_, options.inputsOnDisk),
       attempt_(plain_ ? 0 : taskCount_),
@@ -79,6 +79,7 @@ void Coordinator::hear(const ComputeDone& done, Context& context) {
         if (!task.valid() || checkpointer_.pause(done.id, context)) return;  // not valid: it was stopped in this instant
         if (options_.secondAttempts > 0) stopLoser(task, done.id, context);
         data_.setOrigins(task, row(task).node);
+        if (cutShort_.erase(done.id) > 0) context.note(RecordKind::limitReached, task.value, row(task).node.value);
     }
     activities_.end(done.id);
     commit(task, context);
@@ -173,7 +174,8 @@ void Coordinator::attemptFailed(TaskId task, ActivityId attempt, Reason reason, 
 }
 
 void Coordinator::hear(const NodeChanged& change, Context& context) {
-    bookings_.setUp(change.node, change.up);
+    const bool cordon = change.what == NodeChanged::What::cordon;
+    bookings_.setUp(change.node, change.up, change.reason, cordon);
     if (backlog_.isKept()) {
         if (change.up) backlog_.comeUp(change.node, queuedOn(change.node));
         else backlog_.goDown(change.node);
@@ -183,6 +185,8 @@ void Coordinator::hear(const NodeChanged& change, Context& context) {
     disturbed_ = true;
     since_.nodes.push_back(change.node);
     since_.repaired = since_.repaired || change.up;
+    if (change.up && queues_) hungry_.push_back(change.node);
+    if (cordon) return;
     if (change.node == platform_.storage()) {
         data_.setStorageUp(change.up);
         if (change.up) {
@@ -190,9 +194,7 @@ void Coordinator::hear(const NodeChanged& change, Context& context) {
             unserved_.clear();
         }
     }
-    if (change.up) {
-        if (queues_) hungry_.push_back(change.node);
-    } else {
+    if (!change.up) {
         for (const ActivityId attempt : checkpointer_.pausedOn(change.node)) {
             const TaskId task = activities_[attempt].task;
             if (!task.valid()) continue;  // it was stopped with its gang
