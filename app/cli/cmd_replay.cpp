@@ -56,7 +56,7 @@ void printState(const Run& run, const Replay& replay) {
     for (std::size_t n = 0; n < replay.nodes().size(); ++n) {
         const NodeStatus& node = replay.nodes()[n];
         const std::string lanes = std::to_string(platform.lanes(NodeId(n)));
-        nodes.add({platform.node(NodeId(n)).name, node.up ? "up" : "down", std::to_string(node.busyCores) + " of " + lanes,
+        nodes.add({platform.node(NodeId(n)).name, !node.up ? downWord(node.down) : node.cordoned ? "cordoned" : "up", std::to_string(node.busyCores) + " of " + lanes,
                    std::to_string(node.heldCores), std::to_string(node.queued), std::to_string(node.done)});
     }
     nodes.print();
@@ -100,7 +100,7 @@ int replay(const ReplayOptions& options) {
         if (options.check) json["violations"] = violationsJson(violations);
         printJson(json);
     } else {
-        printRun(measures);
+        printRun(measures, options.steps);
         if (!run.savedBy.empty()) std::printf("saved by clusterloom %s\n", run.savedBy.c_str());
         if (!run.complete())
             std::printf("the run %s%s%s\n", outcomeName(run.outcome), run.failure.empty() ? "" : ": ", run.failure.c_str());

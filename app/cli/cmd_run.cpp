@@ -60,7 +60,7 @@ int run(const RunOptions& options) {
     Status printed = Done{};
     if (!options.measures.empty()) printed = printChosen(result->measures, options);
     else if (options.json) printJson(runJson(result->measures));
-    else printRun(result->measures);
+    else printRun(result->measures, options.steps);
     if (!kept) return reportError(kept.error());
     const int status = runStatus(finished, options.input);
     return printed ? status : reportError(printed.error());

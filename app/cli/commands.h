@@ -27,6 +27,7 @@ struct RunOptions {
     KeptFiles kept;
     std::string record = "full";  // or tasks, none
     std::vector<std::string> measures{};  // printed instead of the summary
+    bool steps = false;                   // list every step of the autoscaler
 };
 struct SweepOptions {
     std::string input;
@@ -107,6 +108,7 @@ struct ReplayOptions {
     std::string at;          // a time with or without unit; empty = only the whole run
     bool check = false;      // judge the records
     bool json = false;
+    bool steps = false;      // list every step of the autoscaler
 };
 struct RouteOptions {
     std::string platform, from, to;

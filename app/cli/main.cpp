@@ -88,6 +88,7 @@ void addRunCommands(CLI::App& app, int& status) {
         "Examples:\n  clusterloom run WORKFLOW.json --platform 'star[nodes=16,bandwidth=10Gbps]' --scheduler min-min --json\n"
         "  clusterloom run SCENARIO --set platform.nodes=5 --set retry.attempts=2 --measure p95Wait\n"
         "  clusterloom run SCENARIO --network all\n  clusterloom run SCENARIO --save run.loom && clusterloom replay run.loom --at '25 s'");
+    runCommand->add_flag("--steps", runOptions.steps, "list every step of the autoscaler");
     runCommand->add_flag("--json", runOptions.json, "one JSON object");
     runCommand->callback([&status] { status = run(runOptions); });
 
@@ -236,6 +237,7 @@ void addReplayCommand(CLI::App& app, int& status) {
     command->add_option("FILE", options.input, "saved run (.loom)")->required();
     command->add_option("--at", options.at, "also the state at this time, e.g. 12.5 or '80 ms'");
     command->add_flag("--check", options.check, "look for what cannot have happened; status 1 if there is any");
+    command->add_flag("--steps", options.steps, "list every step of the autoscaler");
     command->add_flag("--json", options.json, "one JSON object");
     addExample(*command, "run.loom --at '25 s' --check");
     command->callback([&status] { status = replay(options); });

@@ -74,6 +74,10 @@ void printMetrics(const RunMeasures& measures) {
         table.add({"mean wait after release", seconds(of("meanWait"))});
         table.add({"mean slowdown (bounded)", ratio(of("meanSlowdown")) + " (" + ratio(of("meanBoundedSlowdown")) + ")"});
     }
+    if (const Result<MeasureValue> missed = measures.value("missedDeadlines"))
+        table.add({"missed deadlines", std::to_string(measures.counts().missed) + " of " + std::to_string(measures.counts().withDeadline) + " (" + ratio(missed->value * 100) + " %)"});
+    if (measures.counts().killed > 0) table.add({"jobs killed at their time limit", std::to_string(measures.counts().killed)});
+    if (measures.counts().preemptions > 0) table.add({"preemptions", std::to_string(measures.counts().preemptions)});
     table.add({"queue: mean, peak ready tasks", ratio(m.meanReady) + ", " + std::to_string(m.peakReady)});
     table.add({"records", std::to_string(run.trace->size())});
     table.print();

@@ -13,6 +13,7 @@
 #include "app/cli/programs_report.h"
 #include "app/cli/recorded_report.h"
 #include "app/cli/report.h"
+#include "app/cli/scaling_report.h"
 #include "app/cli/watched.h"
 #include "app/cli/workloads_report.h"
 #include "core/scenario/models_in_use.h"
@@ -90,13 +91,14 @@ nlohmann::ordered_json runJson(const RunMeasures& measures) {
     if (run.search) json["search"] = searchJson(*run.search);
     json["metrics"] = metricsJson(measures);
     addWorkloadsJson(scenario, &run, json);
+    addScalingJson(json, run);
     addBillJson(measures, json);
     json["laws"] = lawsJson(scenario);
     if (scenario.population != nullptr) json["programs"] = programsJson(run);
     return json;
 }
 
-void printRun(const RunMeasures& measures) {
+void printRun(const RunMeasures& measures, bool everyStep) {
     const Run& run = measures.run();
     const Metrics& metrics = measures.metrics();
     const Scenario& scenario = *run.scenario;
@@ -116,6 +118,7 @@ void printRun(const RunMeasures& measures) {
         std::printf("\n");
         printFormulas(scenario, metrics.makespan);
     }
+    printScaling(run, everyStep);
     printBill(measures);
     if (scenario.recordedMakespan) {
         std::printf("\n");

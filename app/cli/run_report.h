@@ -15,6 +15,7 @@ nlohmann::ordered_json informationJson(const ScenarioFile& file);
 // How a searching scheduler came to its plan: incumbents over evaluations, bound, gap.
 nlohmann::ordered_json searchJson(const SearchReport& search);
 void printSearch(const SearchReport& search);
-void printRun(const RunMeasures& measures);
+// `everyStep`: of the autoscaler, instead of the first few.
+void printRun(const RunMeasures& measures, bool everyStep);
 
 }  // namespace loom::cli

@@ -35,6 +35,13 @@ std::vector<std::string> sweptColumns(const std::vector<SweptCase>& cases) {
         return up != nullptr && up->mean < row.nodes;
     };
     if (anySweptRow(cases, changesSize)) add("meanNodes");
+    add("missedDeadlines");
+    for (const char* name : {"killedJobs", "preemptions", "spotReclaims"}) {
+        const auto happens = [&](const SweepRow& row) {
+            return sweptMeasure(row, name) != nullptr && sweptMeasure(row, name)->mean > 0;
+        };
+        if (anySweptRow(cases, happens)) add(name);
+    }
     for (const std::string& name : cases.front().plan->measures) add(name);
     return names;
 }

@@ -1,4 +1,4 @@
-// The columns of a sweep that --measure asks for, and those of the bill.
+// The columns of a sweep that --measure asks for, and those of jobs and of the bill.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

@@ -89,6 +89,10 @@ std::string csvRowText(const std::vector<std::string>& cells) {
     return line + '\n';
 }
 
+bool isAppendedColumn(const std::string& key, const Json& row) {
+    return key.ends_with(".commandsCommitted") || key.ends_with(".ci95") || row.contains(key + ".ci95") || key == "currency" || key == "example";
+}
+
 // Specs as their registry spells them; scripts stand in none.
 Result<std::vector<Spec>> specList(const std::string& option, const std::string& text, const std::vector<RegistryEntry>& table, const char* noun) {
     std::vector<Spec> specs;
@@ -243,7 +247,7 @@ std::string csvOfRows(const Json& rows) {
     for (const TimeColumn& column : kTimeColumns) seen.insert(column.key);
     for (const Json& row : rows)
         for (const auto& [key, value] : row.items())
-            if (seen.insert(key).second) (key.ends_with(".commandsCommitted") ? appended : columns).push_back(key);
+            if (seen.insert(key).second) (isAppendedColumn(key, row) ? appended : columns).push_back(key);
     columns.push_back("failure");
     for (const TimeColumn& column : kTimeColumns)
         if (rows.front().contains(column.key)) columns.push_back(column.key);

@@ -11,6 +11,14 @@ namespace loom {
 
 namespace {
 
+// What an autoscaler does without is pale: nothing has gone wrong.
+struct DownLook {
+    const char* fill;
+    Phrase words;
+};
+constexpr DownLook kDownLooks[] = {{"#555555", Phrase::nodeDown}, {"#e9ecef", Phrase::nodeNotOrdered}, {"#b9cde5", Phrase::nodeStarting}};
+const DownLook& downLookOf(const Bar& bar) { return kDownLooks[bar.down == DownCause::starting ? 2 : bar.down == DownCause::off ? 1 : 0]; }
+
 constexpr std::size_t kMostBars = 2000;  // drawn one by one
 constexpr std::size_t kMostRows = 96;    // lanes
 constexpr std::size_t kMapRows = 48;     // nodes or groups of nodes; a page
@@ -196,11 +204,12 @@ private:
     }
 
     std::string down(const Bar& bar) const {
+        const DownLook& look = downLookOf(bar);
         std::string out;
         for (const auto& [lane, row] : rows_)
             if (lane.first == bar.node)
-                out += box(xOf(view_, bar.begin), y(row) + 5, xOf(view_, bar.end) - xOf(view_, bar.begin), kRow - 10, "#555555",
-                           view_.say(Phrase::nodeDown));
+                out += box(xOf(view_, bar.begin), y(row) + 5, xOf(view_, bar.end) - xOf(view_, bar.begin), kRow - 10, look.fill,
+                           view_.say(look.words));
         return out;
     }
 
@@ -296,7 +305,10 @@ std::string legend(const ReportView& view, bool receiving = false) {
     if (drawn(BarKind::lost)) swatch("#b3261e", view.say(Phrase::lost));
     if (drawn(BarKind::stopped)) swatch("#9a9a9a", view.say(Phrase::stopped));
     if (drawn(BarKind::work)) swatch(kWorkFill, view.say(Phrase::computedWork));
-    if (drawn(BarKind::down)) swatch("#555555", view.say(Phrase::nodeDown));
+    for (const DownLook& look : kDownLooks) {
+        const auto looksSo = [&](const Bar& bar) { return bar.kind == BarKind::down && &downLookOf(bar) == &look; };
+        if (std::any_of(view.bars.begin(), view.bars.end(), looksSo)) swatch(look.fill, view.say(look.words));
+    }
     if (!view.timeline.saves().empty()) out += "<span>▴ " + xmlText(view.say(Phrase::stateSaved)) + "</span> ";
     if (!view.timeline.additions().empty()) out += "<span>┆ " + xmlText(view.say(Phrase::tasksAdded)) + "</span> ";
     return out + "</p>\n";

@@ -126,6 +126,10 @@ std::string metricsSection(const ReportView& view) {
         row(Phrase::meanResponse, secondsText(view.responses->mean));
         row(Phrase::p99Response, secondsText(view.responses->p99));
     }
+    const JobCounts jobs = jobCounts(view.run);
+    if (jobs.withDeadline > 0) row(Phrase::missedDeadlines, std::to_string(jobs.missed) + " / " + std::to_string(jobs.withDeadline));
+    if (jobs.killed > 0) row(Phrase::killedJobs, std::to_string(jobs.killed));
+    if (jobs.preemptions > 0) row(Phrase::preemptions, std::to_string(jobs.preemptions));
     row(Phrase::meanReady, number(m.meanReady));
     row(Phrase::peakReady, std::to_string(m.peakReady));
     row(Phrase::serial, secondsText(m.serialSeconds));

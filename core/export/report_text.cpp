@@ -235,6 +235,11 @@ constexpr PhraseTable phraseTable() {
         {moneyCourse, "Money spent so far", "累计费用"},
         {powerCourse, "Power, PUE included", "功率（含 PUE）"},
         {carbonCourse, "Carbon so far", "累计碳排放"},
+        {nodeNotOrdered, "not ordered", "未申请"},
+        {nodeStarting, "starting up", "启动中"},
+        {missedDeadlines, "Jobs that missed their deadline", "错过截止时间的作业"},
+        {killedJobs, "Jobs killed at their time limit", "到时限被终止的作业"},
+        {preemptions, "Preemptions", "抢占次数"},
     }};
 }
 constexpr PhraseTable kPhrases = phraseTable();

@@ -208,6 +208,11 @@ enum class Phrase : std::uint8_t {
     moneyCourse,
     powerCourse,
     carbonCourse,
+    nodeNotOrdered,
+    nodeStarting,
+    missedDeadlines,
+    killedJobs,
+    preemptions,
     count  // how many there are
 };
 

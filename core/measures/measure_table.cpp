@@ -4,6 +4,7 @@
 #include "core/measures/task_statistic.h"
 #include "core/platform/computing_nodes.h"
 #include "core/prediction/scenario_laws.h"
+#include "core/trace/scaling_history.h"
 
 namespace loom {
 namespace {
@@ -42,6 +43,30 @@ std::optional<double> readNodeFailures(const RunMeasures& of) {
     double failures = 0;
     for (std::size_t i = 0, count = trace.size(); i < count; ++i) failures += isNodeFailure(trace[i]) ? 1 : 0;
     return failures;
+}
+
+template <auto member>
+std::optional<double> countOfJobs(const RunMeasures& of) {
+    return of.run().detail == RecordDetail::none ? std::nullopt : std::optional(static_cast<double>(of.counts().*member));
+}
+
+std::optional<double> readMissedDeadlines(const RunMeasures& of) {
+    if (!of.run().scenario->graph->hasDeadlines() || of.counts().withDeadline == 0) return std::nullopt;
+    return static_cast<double>(of.counts().missed) / static_cast<double>(of.counts().withDeadline);
+}
+
+std::optional<double> readScaleSteps(const RunMeasures& of) {
+    if (of.run().detail == RecordDetail::none) return std::nullopt;
+    return of.run().scenario->file.autoscaling.rule ? static_cast<double>(scalingHistoryOf(*of.run().trace).steps.size()) : 0;
+}
+
+std::optional<double> readSpotReclaims(const RunMeasures& of) {
+    if (of.run().detail == RecordDetail::none) return std::nullopt;
+    return of.run().scenario->file.failures.spot.empty() ? 0 : static_cast<double>(scalingHistoryOf(*of.run().trace).reclaimed);
+}
+
+std::optional<double> readUtilisationOfUp(const RunMeasures& of) {
+    return of.run().detail == RecordDetail::none ? std::nullopt : std::optional(of.metrics().utilisationOfUp);
 }
 
 template <auto member>
@@ -132,6 +157,16 @@ constexpr MeasureDef kMeasures[] = {
      responseTime<&ResponseTimes::p99>, Listing::always, kNeedsTask},
     {"planned", "", Unit::seconds, "the makespan that a static scheduler expected", readPlanned, Listing::always,
      "a simulation whose scheduler plans ahead, such as heft"},
+    {"missedDeadlines", "", Unit::share, "of the jobs with a deadline, those that ended late or not at all", readMissedDeadlines,
+     Listing::always, "the records of jobs that state a deadline"},
+    {"killedJobs", "", Unit::count, "jobs ended by their time limit", countOfJobs<&JobCounts::killed>, Listing::ifAny,
+     kNeedsRecords},
+    {"preemptions", "", Unit::count, "attempts that lost their cores to another job", countOfJobs<&JobCounts::preemptions>,
+     Listing::ifAny, kNeedsRecords},
+    {"scaleSteps", "", Unit::count, "steps of the autoscaler", readScaleSteps, Listing::ifAny, kNeedsNodeRecords},
+    {"spotReclaims", "", Unit::count, "times a spot node was taken back", readSpotReclaims, Listing::ifAny, kNeedsNodeRecords},
+    {"utilisationOfUp", "", Unit::share, "busySeconds / core time of the nodes while they were up", readUtilisationOfUp,
+     Listing::forBills, kNeedsNodeRecords},
     {"cost", "", Unit::money, "the whole bill", ofBill<&Bill::cost>, Listing::forBills, kNeedsPrices},
     {"nodeCost", "", Unit::money, "of the bill: time of nodes", costOfParts<BillPart::nodes>, Listing::forBills, kNeedsPrices},
     {"startCost", "", Unit::money, "of the bill: starts of nodes", costOfParts<BillPart::starts>, Listing::forBills,

@@ -78,12 +78,18 @@ std::optional<double> RunMeasures::listed(const MeasureDef& measure) const {
     if (measure.listing == MeasureListing::onRequest) return std::nullopt;
     if (measure.listing == MeasureListing::forJobs && !statesReleases(*run_->scenario->graph)) return std::nullopt;
     if (measure.listing == MeasureListing::forBills && !isBilled(*run_->scenario)) return std::nullopt;
-    return measure.read(*this);
+    const std::optional<double> value = measure.read(*this);
+    return measure.listing == MeasureListing::ifAny && value == 0 ? std::nullopt : value;
 }
 
 std::span<const JobTime> RunMeasures::jobs() const {
     if (!jobs_) jobs_ = jobTimes(*run_);
     return *jobs_;
+}
+
+const JobCounts& RunMeasures::counts() const {
+    if (!counts_) counts_ = jobCounts(*run_);
+    return *counts_;
 }
 
 const Bill* RunMeasures::bill() const {
@@ -124,11 +130,11 @@ std::string formatMeasure(MeasureValue measure, const Scenario& scenario) { retu
 RecordDetail detailToMeasure(const Scenario& scenario, std::string_view name) {
     // Of the scenario, or counted while the run goes on.
     static constexpr std::array<std::string_view, 14> kCounted{
-        "makespan",     "tasks",     "bytesMoved", "transfers", "serialSeconds", "speedup",     "efficiency",
+        "makespan",     "tasks",     "bytesMoved", "transfers", "serialSeconds", "speedup",      "efficiency",
         "criticalPath", "areaBound", "slr",        "planned",   "nodes",         "meanResponse", "p99Response"};
     for (const MeasureDef& measure : measureTable()) {
         if (!measure.isCalled(name)) continue;
-        if (name == "idleCost") return std::min(detailForBill(scenario), RecordDetail::tasks);
+        if (name == "idleCost" || name == "utilisationOfUp") return std::min(detailForBill(scenario), RecordDetail::tasks);
         if (measure.listing == MeasureListing::forBills) return detailForBill(scenario);
         if (std::ranges::find(kCounted, measure.name) != kCounted.end()) return RecordDetail::none;
     }
@@ -142,6 +148,13 @@ std::vector<std::string> measureNames() {
         if (*measure.alias != '\0') all.emplace_back(measure.alias);
     }
     return all;
+}
+
+bool statesJobFacts(const TaskGraph& graph) {
+    if (graph.userCount() > 0 || graph.queueCount() > 0 || graph.hasDeadlines()) return true;
+    for (std::size_t t = 0; t < graph.taskCount(); ++t)
+        if (graph.estimate(TaskId(t)) > 0) return true;
+    return false;
 }
 
 std::optional<double> plannedSeconds(const Run& run) {

@@ -46,6 +46,7 @@ enum class MeasureListing : std::uint8_t {
     heading,     // JSON has it beside `metrics`
     unlessZero,  // saved runs leave out a 0
     forJobs,     // where tasks state release times
+    ifAny,       // where it is not 0
     forBills,    // where isBilled()
     onRequest,
 };
@@ -101,6 +102,7 @@ public:
     [[nodiscard]] const std::optional<ResponseTimes>& responses() const { return responses_; }
     [[nodiscard]] const std::optional<AnswerCounts>& answers() const { return answers_; }
     [[nodiscard]] std::span<const JobTime> jobs() const;
+    [[nodiscard]] const JobCounts& counts() const;
     // Null where the run kept too few records for it. The first call is another pass over the records.
     [[nodiscard]] const Bill* bill() const;
 
@@ -110,8 +112,12 @@ private:
     Metrics metrics_;
     std::optional<AnswerCounts> answers_;
     mutable std::optional<std::vector<JobTime>> jobs_;
+    mutable std::optional<JobCounts> counts_;
     mutable std::optional<Bill> bill_;
 };
+
+// Some task has an estimate, a deadline, a user or a queue.
+bool statesJobFacts(const TaskGraph& graph);
 
 // The makespan that static schedulers expected of a simulated run, s. None unless every task was planned.
 std::optional<double> plannedSeconds(const Run& run);

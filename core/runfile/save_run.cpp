@@ -6,6 +6,7 @@
 #include "core/base/file.h"
 #include "core/base/units.h"
 #include "core/bill/bill.h"
+#include "core/measures/measures.h"
 #include "core/runfile/restore_platform.h"
 #include "core/runfile/run_file.h"
 #include "core/runfile/run_file_messages.h"
@@ -167,14 +168,10 @@ bool hasNewerKeys(const Scenario& scenario) {
 // Keys that readers of format 6 do not know. The facts of imported jobs stand as keys in the graph that is kept.
 bool hasKeysOfFormat7(const Scenario& scenario) {
     const ScenarioFile& file = scenario.file;
-    if (file.begins || isBilled(scenario) || !file.failures.spot.empty()) return true;
+    if (file.begins || isBilled(scenario) || !file.failures.spot.empty() || file.batch != BatchRules{}) return true;
     for (const char* key : {"goals", "minimise", "vary", "starts"})
         if (file.plan.contains(key)) return true;
-    const TaskGraph& graph = *scenario.graph;
-    if (graph.userCount() > 0 || graph.queueCount() > 0 || graph.hasDeadlines()) return true;
-    for (std::size_t t = 0; t < graph.taskCount(); ++t)
-        if (graph.estimate(TaskId(t)) > 0) return true;
-    return false;
+    return statesJobFacts(*scenario.graph);
 }
 
 bool isRecordOfFormat7(const Record& record) {

@@ -70,7 +70,7 @@ Status loadSheet(const char* key, const SheetSource& source, const std::string& 
 }
 
 // The storage node stands in a group too, and is still no machine of that kind.
-bool isOfKind(const NodeInfo& node, const NodeKind& kind) {
+bool isOfKind(const NodeInfo& node, const SheetNodes& kind) {
     if (node.cores == 0) return std::ranges::find(kind.on, node.name) != kind.on.end();
     return kind.on.empty() || !nameAnswering(node, kind.on).empty();
 }
@@ -97,7 +97,7 @@ std::vector<std::uint32_t> rowsOfNodes(const Scenario& scenario, const std::vect
     const Platform& platform = *scenario.platform;
     std::vector<std::uint32_t> rowOf(platform.nodeCount(), Tariff::kNoRow);
     for (std::uint32_t r = 0; r < rows.size(); ++r) {
-        const NodeKind& kind = rows[r].kind;
+        const SheetNodes& kind = rows[r].kind;
         const std::vector<bool> inSets = nodesOfSets(scenario, kind.on);
         std::uint32_t taken = 0;
         for (std::size_t n = 0; n < rowOf.size() && (kind.count == 0 || taken < kind.count); ++n) {

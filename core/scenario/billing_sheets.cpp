@@ -104,8 +104,8 @@ void readNodeWords(ObjectReader& reader, const char* key, std::vector<std::strin
     if (std::ranges::find(words, "*") != words.end()) words.clear();
 }
 
-NodeKind readNodeKind(ObjectReader& reader) {
-    NodeKind kind;
+SheetNodes readSheetNodes(ObjectReader& reader) {
+    SheetNodes kind;
     readNodeWords(reader, "on", kind.on);
     kind.name = joinTexts(kind.on, ", ");
     reader.text("name", kind.name);
@@ -130,7 +130,7 @@ SheetOrigin readSheetOrigin(ObjectReader& reader) {
 // `price` has what the list says for all rows.
 Result<NodePrice> readNodePrice(const Json& value, const std::string& path, NodePrice price) {
     ObjectReader reader(value, path, kNodePriceKeys);
-    price.kind = readNodeKind(reader);
+    price.kind = readSheetNodes(reader);
     std::size_t terms = 0;
     reader.choice("terms", priceTermsWords(), terms);
     price.terms = static_cast<PriceTerms>(terms);
@@ -228,7 +228,7 @@ Result<NodePower> readNodePower(const Json& value, const std::string& path, cons
                                 std::vector<std::string>& credits) {
     ObjectReader reader(value, path, kNodePowerKeys);
     NodePower power;
-    power.kind = readNodeKind(reader);
+    power.kind = readSheetNodes(reader);
     readPowerCurve(reader, path, power, credits);
     if (!reader.ok()) return reader.error();
     readSheetMember(reader, "deviceIdle", power.deviceIdle, readWatts);

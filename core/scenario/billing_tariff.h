@@ -26,7 +26,7 @@ struct SheetOrigin {
 };
 
 // The nodes of one row. A node takes the first row that has room for it.
-struct NodeKind {
+struct SheetNodes {
     std::string name;             // for the bill
     std::vector<std::string> on;  // as nameAnswering takes them, "spot" or "FIRST..LAST"; empty: every node that computes
     std::uint32_t count = 0;      // the first so many of them; 0: all
@@ -38,7 +38,7 @@ const std::vector<std::string>& priceTermsWords();
 
 // Money is in the currency of its list.
 struct NodePrice {
-    NodeKind kind;
+    SheetNodes kind;
     PriceTerms terms = PriceTerms::onDemand;
     double perHour = 0, perCoreHour = 0, perDeviceHour = 0;
     double perGigabyteHour = 0;  // of memory
@@ -72,7 +72,7 @@ struct PriceList {
 
 // Watts.
 struct NodePower {
-    NodeKind kind;
+    SheetNodes kind;
     std::vector<double> table;  // at 0, 10 ... 100 % load; empty: from `idle` to `peak`
     double idle = 0, peak = 0;
     bool fan = false;                       // the curve of Fan et al. instead of a line

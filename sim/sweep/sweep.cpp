@@ -48,14 +48,19 @@ struct RunSlot {
     bool done = false;
 };
 
-// The same for every seed of a point. The cost of idle cores is left out: it alone would need the records of every seed.
+// The same for every seed of a point. Of the bill it leaves out what alone would need more records of every seed.
 std::vector<std::string> measuresToSweep(const SweepPlan& plan, const Scenario& scenario) {
     std::vector<std::string> names = plan.measures;
     const auto add = [&](const char* name) {
         if (std::ranges::find(names, name) == names.end()) names.emplace_back(name);
     };
+    if (statesJobFacts(*scenario.graph) || schedulersText(scenario.file).find("preempt") != std::string::npos)
+        for (const char* name : {"missedDeadlines", "killedJobs", "preemptions"}) add(name);
+    if (!scenario.file.failures.spot.empty()) add("spotReclaims");
+    if (!isBilled(scenario)) return names;
+    const RecordDetail least = detailForBill(scenario);
     for (const MeasureDef& measure : measureTable())
-        if (measure.listing == MeasureListing::forBills && isBilled(scenario) && !measure.isCalled("idleCost")) add(measure.name);
+        if (measure.listing == MeasureListing::forBills && detailToMeasure(scenario, measure.name) == least) add(measure.name);
     return names;
 }
 
@@ -234,7 +239,7 @@ SweepResult collect(PlanWork& work) {
             row.lowerBounds.push_back(slot.lowerBound);
         }
         average(work, point, row);
-        // What the bill lacks goes, such as money without prices; a run that failed is not cheap.
+        // What nobody asked for goes where there is none, such as money without prices. A run that failed is not cheap.
         const auto unasked = row.measures.begin() + std::min(std::ssize(row.measures), std::ssize(work.plan->measures));
         row.measures.erase(std::remove_if(unasked, row.measures.end(), [](const SweptMeasure& each) { return !each.lack.empty(); }), row.measures.end());
         for (SweptMeasure& each : row.measures)

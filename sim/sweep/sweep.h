@@ -66,7 +66,7 @@ struct SweepRow {
     static constexpr double kNone = std::numeric_limits<double>::quiet_NaN();
     std::vector<double> everyMakespan{};  // s, by seed, also after a failure; infinite where the run did not finish
     int nodes = 0;                        // that compute
-    std::vector<SweptMeasure> measures{};  // those of the plan, then those of the scenario's bill
+    std::vector<SweptMeasure> measures{};  // those of the plan, then those of its jobs and its bill
     std::string currency{};               // of its prices
     bool example = false;                 // its prices or power are examples
 };

@@ -65,5 +65,18 @@ TEST_F(BillCli, SweepsGiveTheMeanOfTheirRunsWithAnInterval) {
                 testing::HasSubstr("9.00 EUR"));
 }
 
+TEST_F(BillCli, DeadlinesAndAutoscalersHaveTheirMeasures) {
+    folder_.write("j.json", R"({"clusterloom": 1, "scheduler": "fcfs", "platform": "star[nodes=1]", "workload": {"tasks": [
+        {"id": "a", "work": 9e9, "estimate": 5}, {"id": "b", "work": 1e9, "deadline": 2}, {"id": "c", "work": 1e9, "deadline": 99}]}})");
+    const nlohmann::json metrics = jsonOf("run j.json")["metrics"];
+    EXPECT_EQ(metrics["missedDeadlines"], 0.5);
+    EXPECT_EQ(metrics["killedJobs"], 1);
+    EXPECT_FALSE(metrics.contains("preemptions"));
+    EXPECT_EQ(jsonOf("compare j.json --schedulers fcfs --repeat 2")["rows"][0]["missedDeadlines"], 0.5);
+    const nlohmann::json scaled = jsonOf("run s.json --prices p.json --set autoscaler=queue-length")["metrics"];
+    EXPECT_LT(scaled["cost"], 4);
+    EXPECT_GE(scaled["scaleSteps"], 1);
+}
+
 }  // namespace
 }  // namespace loom::test
