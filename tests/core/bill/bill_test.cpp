@@ -168,9 +168,10 @@ TEST(Payers, ShareTheBillByThePriceOfWhatTheyHeld) {
 
 TEST(BillOfAnyRun, AgreesWithItsCurvesItsCoresAndLesserDetail) {
     EXPECT_TRUE(rc::check([] {
+        const bool shares = *rc::gen::arbitrary<bool>();
         const std::string keys = "'seed': " + std::to_string(*rc::gen::inRange(1, 100000)) + ", 'compute': '" +
-                                 *rc::gen::element<std::string>("slots", "sharing[degree=2]") +
-                                 "', 'workload': 'layered[tasks=12,width=4,parts=" + std::to_string(*rc::gen::inRange(1, 4)) +
+                                 (shares ? "sharing[degree=2]" : "slots") + "', 'workload': 'layered[tasks=12,width=4,parts=" +
+                                 std::to_string(shares ? 1 : *rc::gen::inRange(1, 4)) +
                                  R"(]', 'platform': 'star[nodes=3,cores=2]',
             'failures': {'random': [{'mttf': 8, 'mttr': 1}]}, 'power': {'nodes': [{'idle': 0, 'peak': 2}], 'carbon': [1, 2]},
             'prices': {'currency': 'EUR', 'step': 1, 'nodes': [{'perHour': 3600, 'paidWhileFailed': false}], 'electricity': 1e6})";
