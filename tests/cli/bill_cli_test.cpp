@@ -73,7 +73,7 @@ TEST_F(BillCli, DeadlinesAndAutoscalersHaveTheirMeasures) {
     EXPECT_EQ(metrics["killedJobs"], 1);
     EXPECT_FALSE(metrics.contains("preemptions"));
     EXPECT_EQ(jsonOf("compare j.json --schedulers fcfs --repeat 2")["rows"][0]["missedDeadlines"], 0.5);
-    const nlohmann::json scaled = jsonOf("run s.json --prices p.json --set autoscaler=queue")["metrics"];
+    const nlohmann::json scaled = jsonOf("run s.json --prices p.json --set autoscaler=dask")["metrics"];
     EXPECT_LT(scaled["cost"], 4);
     EXPECT_GE(scaled["scaleSteps"], 1);
 }

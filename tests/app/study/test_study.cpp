@@ -16,7 +16,6 @@
 #include "app/session/study/planner.h"
 #include "app/session/study/tournament_study.h"
 #include "app/style/theme.h"
-#include "app/views/charts/bill_panel.h"
 #include "app/views/charts/charts_panel.h"
 #include "app/views/export/figure_inputs.h"
 #include "app/views/export/figure_sheet.h"
@@ -389,23 +388,6 @@ private slots:
         QTest::mouseClick(&charts, Qt::LeftButton, {}, {640 + 348, 100});
         QCOMPARE(studio_->view().cursor(), left);
         QCOMPARE(figureOf(&charts), figure);
-    }
-
-    void theBillHasItsItemsAndCurves() {
-        auto file = std::make_shared<ScenarioFile>(*twelveHours());
-        file->billing = {{"example:cloud", ""}, {"example:server", ""}};
-        open<Page>(file);
-        BillPanel bill(studio_.get());
-        bill.resize(1280, 200);
-        QTRY_VERIFY(studio_->simulated() != nullptr && bill.twinRowCount() > 0);
-        QCOMPARE(bill.twinColumns().size(), 5);
-        QCOMPARE(bill.twinColumns()[2].unit, "USD");
-        QCOMPARE(bill.twinCell(bill.twinRowCount() - 1, 2).bare.toDouble(),
-                 studio_->digest()->bill.value_or(Bill{}).cost.value_or(0));
-        QVERIFY(bill.summary().contains("Nodes on demand") && bill.summary().contains("example prices 2026-03"));
-        studio_->view().setCursor(Time::zero());
-        QTest::mouseClick(&bill, Qt::LeftButton, {}, {1200, 100});
-        QVERIFY(studio_->view().cursor() > Time::zero());
     }
 };
 

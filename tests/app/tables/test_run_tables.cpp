@@ -7,7 +7,9 @@
 #include <QtTest>
 
 #include "app/models/table_text.h"
+#include "app/session/studio/studio.h"
 #include "app/state/view_state.h"
+#include "app/views/charts/bill_panel.h"
 #include "app/views/tables/tables_panel.h"
 #include "tests/app/support/sample_run.h"
 
@@ -105,7 +107,32 @@ private slots:
         QCOMPARE(table->model()->rowCount(), 8);
         QVERIFY(panel.findChild<QLabel*>(QStringLiteral("runTableWords"))->text().contains(QLatin1Char('8')));
     }
+
+    void theBillHasItsItemsAndCurves() {
+        auto file = std::make_shared<ScenarioFile>(*twelveHours());
+        for (InlineTask& task : std::get<InlineWorkload>(file->workload).tasks) task.job.user = "ann";
+        file->billing = {{"example:cloud", ""}, {"example:server", ""}};
+        Studio studio;
+        studio.adopt(file, {});
+        BillPanel bill(&studio);
+        bill.resize(1280, 200);
+        QTRY_VERIFY(studio.simulated() != nullptr && bill.twinRowCount() > 0);
+        QCOMPARE(bill.twinColumns().size(), 5);
+        QCOMPARE(bill.twinColumns()[2].unit, "USD");
+        QCOMPARE(bill.twinCell(bill.twinRowCount() - 1, 2).bare.toDouble(),
+                 studio.digest()->bill.value_or(Bill{}).cost.value_or(0));
+        QVERIFY(bill.summary().contains("Nodes on demand") && bill.summary().contains("example prices 2026-03"));
+        studio.view().setCursor(Time::zero());
+        QTest::mouseClick(&bill, Qt::LeftButton, {}, {1200, 100});
+        QVERIFY(studio.view().cursor() > Time::zero());
+
+        RunTableModel payers;
+        payers.setTable(read(studio.view().run(), "payers"));
+        QCOMPARE(payers.rowCount(), 1);
+        QVERIFY(payers.index(0, 4).data().toString().endsWith(" USD"));
+    }
 };
 
 QTEST_MAIN(TestRunTables)
 #include "test_run_tables.moc"
+#include "tests/app/support/twelve_hours.h"
