@@ -12,6 +12,7 @@
 #include "app/views/charts/bill_panel.h"
 #include "app/views/tables/tables_panel.h"
 #include "tests/app/support/sample_run.h"
+#include "tests/app/support/twelve_hours.h"
 
 using namespace loom;
 using namespace loom::test;
@@ -135,4 +136,3 @@ private slots:
 
 QTEST_MAIN(TestRunTables)
 #include "test_run_tables.moc"
-#include "tests/app/support/twelve_hours.h"
