@@ -66,7 +66,7 @@ void BillPanel::followBill() {
         sums_ << Line{tr("Cost"), toQString(formatMoney(*bill.cost, digest->currency)), true};
         for (const BillItem& item : bill.items) items_ << Line{billItemWords(item), toQString(formatAmount(item.cost))};
         if (bill.idleCost && bill.costOf(BillPart::nodes) > 0)
-            items_ << Line{tr("of it for idle nodes and cores"), toQString(formatAmount(*bill.idleCost))};
+            items_ << Line{tr("Of the total: idle nodes and cores"), toQString(formatAmount(*bill.idleCost))};
     } else {
         sums_ << Line{tr("Node time paid"), toQString(formatNodeHours(bill.nodeSeconds)), true};
     }
@@ -82,7 +82,7 @@ void BillPanel::followBill() {
 }
 
 QRect BillPanel::plotArea(const QRect& target) const {
-    return target.adjusted(std::min(target.width() / 3, kBillColumnLetters * fontMetrics().averageCharWidth()), 0, 0, 0);
+    return target.adjusted(std::min(2 * target.width() / 5, kBillColumnLetters * fontMetrics().averageCharWidth()), 0, 0, 0);
 }
 
 void BillPanel::paintVector(QPainter& painter, const QRect& target) {
