@@ -27,6 +27,7 @@ struct RunOptions {
     KeptFiles kept;
     std::string record = "full";  // or tasks, none
     std::vector<std::string> measures{};  // printed instead of the summary
+    bool steps = false;                   // list every step of the autoscaler
 };
 struct SweepOptions {
     std::string input;
@@ -40,6 +41,7 @@ struct SweepOptions {
     bool json = false;
     bool csv = false;
     bool times = false;  // processor time in JSON and CSV
+    std::vector<std::string> measures{};  // more columns
 };
 struct CompareOptions {
     std::vector<std::string> inputs;
@@ -52,6 +54,7 @@ struct CompareOptions {
     bool json = false;
     bool csv = false;
     bool times = false;  // processor time in JSON and CSV
+    std::vector<std::string> measures{};  // more columns
 };
 struct ExplainOptions {
     std::string input;
@@ -105,6 +108,7 @@ struct ReplayOptions {
     std::string at;          // a time with or without unit; empty = only the whole run
     bool check = false;      // judge the records
     bool json = false;
+    bool steps = false;      // list every step of the autoscaler
 };
 struct RouteOptions {
     std::string platform, from, to;

@@ -11,6 +11,7 @@
 
 #include "app/cli/input.h"
 #include "app/cli/output.h"
+#include "app/cli/sweep_measures_report.h"
 #include "app/cli/watched.h"
 #include "core/measures/measures.h"
 #include "core/scenario/network_models.h"
@@ -72,6 +73,7 @@ Json rowJson(const SweepRow& row, bool times) {
     if (times) json["cpu"] = row.cpuSeconds;
     if (!row.failure.empty()) json["failure"] = row.failure;
     for (const TimeColumn& column : kTimeColumns) json[column.key] = row.*column.value;
+    addSweptMeasures(row, json);
     return json;
 }
 
@@ -85,6 +87,10 @@ std::string csvRowText(const std::vector<std::string>& cells) {
     std::string line;
     for (std::size_t i = 0; i < cells.size(); ++i) line += (i == 0 ? "" : ",") + cells[i];
     return line + '\n';
+}
+
+bool isAppendedColumn(const std::string& key, const Json& row) {
+    return key.ends_with(".commandsCommitted") || key.ends_with(".ci95") || row.contains(key + ".ci95") || key == "currency" || key == "example";
 }
 
 // Specs as their registry spells them; scripts stand in none.
@@ -115,6 +121,7 @@ Result<std::vector<SweepResult>> runSweeps(std::span<const SweepPlan> plans, uns
     const Error& error = results.error();
     if (!plans.front().schedulers.empty() && error.place == "scheduler") return Error{"--schedulers", {}, error.cause};
     if (!plans.front().networks.empty() && error.place == "network") return Error{"--networks", {}, error.cause};
+    if (error.place == "measure") return Error{"--measure", {}, error.cause};
     return error;
 }
 
@@ -240,7 +247,7 @@ std::string csvOfRows(const Json& rows) {
     for (const TimeColumn& column : kTimeColumns) seen.insert(column.key);
     for (const Json& row : rows)
         for (const auto& [key, value] : row.items())
-            if (seen.insert(key).second) (key.ends_with(".commandsCommitted") ? appended : columns).push_back(key);
+            if (seen.insert(key).second) (isAppendedColumn(key, row) ? appended : columns).push_back(key);
     columns.push_back("failure");
     for (const TimeColumn& column : kTimeColumns)
         if (rows.front().contains(column.key)) columns.push_back(column.key);

@@ -20,6 +20,7 @@ public:
     static QString reason(Reason reason);
     static QString outcome(Outcome outcome);
     static QString state(TaskState state);
+    static QString down(DownCause cause);  // "down", "not ordered", "starting up", "taken back"
     // The task, data object or node the record is about.
     static QString subject(const Record& record, const Scenario& scenario);
     // What else the record says: "n1 → n4", "on n2, attempt 2".
@@ -30,6 +31,9 @@ public:
     static QString link(LinkId link, const Platform& platform);
     static QString scheduler(std::size_t workload, const Scenario& scenario);  // "dask", "dask of night"
     static QString data(DataId data, const TaskGraph& graph);
+
+private:
+    static QString cordonText(const Record& cordon);
 };
 
 }  // namespace loom

@@ -37,7 +37,18 @@ bool mayFail(const Scenario& scenario) {
     const Platform& platform = *scenario.platform;
     for (std::size_t n = 0; n < platform.nodeCount(); ++n)
         if (!platform.node(NodeId(n)).stateProfile.empty()) return true;
-    return !scenario.file.failures.empty();
+    return !scenario.file.failures.empty() || scenario.file.autoscaling.rule.has_value();
+}
+
+Status checkAutoscaler(const Scenario& scenario, const ScheduledGraphs& graphs) {
+    const std::optional<Spec>& rule = scenario.file.autoscaling.rule;
+    if (!rule) return Done{};
+    if (const std::string* expander = rule->find("expander"); expander != nullptr && *expander == "price" && scenario.tariff == nullptr)
+        return failureAt("autoscaler", "the expander 'price' needs the key 'prices'");
+    const Spec* planner = graphs.planner();
+    if (planner == nullptr || scenario.graph->taskCount() == 0) return Done{};
+    return failure("scheduler '" + planner->text() +
+                   "' plans before the run, for a cluster of one size; an autoscaler needs a scheduler that decides while the run goes on, such as fifo");
 }
 
 // `own` may be null.
@@ -49,6 +60,7 @@ Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunCont
     const Platform& platform = *scenario->platform;
     Result<ScheduledGraphs> graphs = ScheduledGraphs::open(*scenario, own, log, &control.progress);
     if (!graphs) return graphs.error();
+    if (const Status possible = checkAutoscaler(*scenario, *graphs); !possible) return possible.error();
     const DiskModel disks = disksOf(*scenario);
     Result<NetworkModel> network = makeNetworkModel(file.network, platform, SimWorld::capacitiesBeyondLinks(platform, disks, file.failures));
     if (!network) return network.error();
