@@ -10,6 +10,7 @@
 
 #include "core/base/nearest.h"
 #include "core/scenario/cluster_settings.h"
+#include "core/scenario/import_cache.h"
 
 #include "core/trace/job_times.h"
 #include "sim/calibrate/past_guesses.h"
@@ -124,7 +125,7 @@ private:
         Result<ScenarioFile> file = variation_.with(plainSettingsOf(point));
         if (!file) return file.error();
         if (trial) file->until = std::min(file->until, Time::fromSeconds(horizon_));
-        return resolveScenario(std::move(*file), *base_);
+        return resolveScenario(std::move(*file), base_.get(), imports_);
     }
 
     [[nodiscard]] double errorOf(const FitPoint& point) const {
@@ -250,6 +251,7 @@ private:
 
     ScenarioPtr base_;
     ScenarioVariation variation_;
+    mutable ImportCache imports_;
     ClusterMeasures cluster_;
     std::vector<PastJob> jobs_;  // with the times of the scenario as it was given
     DelayGuesses delays_ = delayGuessesOf(jobs_);
