@@ -125,6 +125,8 @@ void addSettings(CLI::App& command, Overrides& overrides) {
         ->take_all()->allow_extra_args(false);
     // Short for two settings. Options are worked off in this order, so they join those of --set.
     addBegins(command, [&overrides](const std::string& word) { overrides.settings.push_back("begins=" + word); });
+    command.add_flag_callback("--anonymise,--anonymize", [&overrides] { overrides.settings.emplace_back(kAnonymise); },
+                              "call users user1, user2 ... in all that is printed or written");
 }
 
 void addBegins(CLI::App& command, const std::function<void(const std::string&)>& take) {

@@ -11,6 +11,7 @@
 #include "core/archive/run_file_open.h"
 #include "core/base/file.h"
 #include "core/export/exporter.h"
+#include "core/export/without_names.h"
 #include "core/runfile/run_file.h"
 #include "core/runfile/run_tables.h"
 #include "core/scenario/input_kind.h"
@@ -34,7 +35,7 @@ Result<ExportSource> sourceOf(const std::string& input, const Overrides& overrid
         if (const std::string restored = restoredWarning(**run); !restored.empty()) reportWarning(input + ": " + restored);
         const std::string name = std::exchange(source, exportSource(*run)).name;
         if (source.name.empty()) source.name = name;
-        return source;
+        return overrides.sets("anonymise") ? withoutUserNames(std::move(source)) : source;
     }
     if (!platformFormat(input).empty()) {
         if (const Status plain = checkNoSettings(overrides, "a platform"); !plain) return plain.error();
@@ -54,7 +55,7 @@ Result<ExportSource> sourceOf(const std::string& input, const Overrides& overrid
     read = filesRead(input, (*scenario)->file);
     const std::string name = std::exchange(source, exportSource(**scenario)).name;
     if (source.name.empty()) source.name = name;
-    if (overrides.settings.empty() && isWorkloadAlone((*scenario)->file, input)) source.platform = nullptr;
+    if (!overrides.changesScenario() && isWorkloadAlone((*scenario)->file, input)) source.platform = nullptr;
     return source;
 }
 

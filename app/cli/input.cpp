@@ -84,6 +84,10 @@ bool Overrides::sets(std::string_view key) const {
     });
 }
 
+bool Overrides::changesScenario() const {
+    return std::ranges::any_of(settings, [](const std::string& word) { return word != kAnonymise; });
+}
+
 Status applySettings(const Overrides& overrides, ScenarioFile& file) {
     if (overrides.settings.empty()) return Done{};
     std::vector<Setting> settings;
@@ -102,8 +106,8 @@ Status applySettings(const Overrides& overrides, ScenarioFile& file) {
 }
 
 Status checkNoSettings(const Overrides& overrides, const std::string& what) {
-    if (overrides.settings.empty()) return Done{};
-    return failure("--set changes a scenario, and this is " + what);
+    if (!overrides.changesScenario()) return Done{};
+    return failure(std::string(overrides.sets("begins") ? "--begins" : "--set") + " changes a scenario, and this is " + what);
 }
 
 namespace {

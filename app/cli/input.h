@@ -11,6 +11,9 @@
 
 namespace loom::cli {
 
+// The setting that --anonymise stands for.
+inline constexpr const char* kAnonymise = "anonymise=true";
+
 // Words that replace what stands in a scenario file.
 struct Overrides {
     std::string platform;  // platform file or registry text
@@ -24,6 +27,8 @@ struct Overrides {
 
     // Some setting's path begins with this key of the scenario file.
     [[nodiscard]] bool sets(std::string_view key) const;
+    // Some setting does more than replace names.
+    [[nodiscard]] bool changesScenario() const;
 };
 
 // A link that leads nowhere counts: it is a file that cannot be opened.
@@ -46,7 +51,7 @@ Status applyAssumptions(const std::vector<std::string>& words, ScenarioFile& fil
 
 // The words of --set.
 Status applySettings(const Overrides& overrides, ScenarioFile& file);
-// An error if --set was given for an input that is `what` ("a platform").
+// An error if --set or --begins was given for an input that is `what` ("a platform").
 Status checkNoSettings(const Overrides& overrides, const std::string& what);
 
 // A spec given as a word on the command line; errors name the option.

@@ -10,6 +10,7 @@
 #include "core/export/chrome_trace.h"
 #include "core/export/player/player.h"
 #include "core/export/report.h"
+#include "core/export/without_names.h"
 #include "core/runfile/run_file.h"
 #include "sim/explain/background.h"
 
@@ -41,15 +42,15 @@ Status keep(const Run& run, const KeptFiles& files) {
     if (!files.traceFile.empty())
         if (Status written = writeChromeTrace(run, files.traceFile); !written) return written;
     if (!files.saveFile.empty())
-        if (Status saved = saveRun(run, files.saveFile, programVersion()); !saved) return saved;
+        if (Status saved = saveRun(fitToHandOn(run), files.saveFile, programVersion()); !saved) return saved;
     const Result<ReportLanguage> language = parseReportLanguage(files.language);
     if (!language) return language.error();
-    const ReportOptions options{*language, programVersion(), files.command};
+    const ReportOptions options = fitToHandOn({*language, programVersion(), files.command}, run);
     if (!files.reportFile.empty())
-        if (Status written = writeFileAtomically(files.reportFile, writeReport(run, options)); !written) return written;
+        if (Status written = writeFileAtomically(files.reportFile, writeReport(fitToHandOn(run), options)); !written) return written;
     if (files.playerFile.empty()) return Done{};
     const Progress progress;
-    return writeFileAtomically(files.playerFile, writePlayer(run, backgroundOf(run, progress), options, progress));
+    return writeFileAtomically(files.playerFile, writePlayer(fitToHandOn(run), backgroundOf(run, progress), options, progress));
 }
 
 }  // namespace loom::cli

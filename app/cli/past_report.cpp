@@ -84,6 +84,7 @@ nlohmann::ordered_json pastJson(const PastReplay& replay) {
     if (replay.simulatedSpan) json["simulatedSpan"] = *replay.simulatedSpan;
     json.update(pastFiguresJson(replay.all));
     json["tolerance"] = replay.tolerance;
+    json["killed"] = replay.killed;
     json["untimed"] = replay.untimed;
     json["unfinished"] = replay.unfinished;
     if (const std::optional<PastDifference>& first = replay.firstDifference)

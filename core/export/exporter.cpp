@@ -10,6 +10,7 @@
 #include "core/export/csv.h"
 #include "core/export/export_losses.h"
 #include "core/export/player/player.h"
+#include "core/export/without_names.h"
 #include "core/export/write_swf.h"
 #include "core/export/writers.h"
 #include "core/runfile/run_file.h"
@@ -54,15 +55,17 @@ Result<Exported> platformXml(const ExportSource& source) {
 }
 Status chrome(const ExportSource& source, const std::string& path, Progress&) { return writeChromeTrace(*source.run, path); }
 Result<Exported> paje(const ExportSource& source) { return Exported{writePaje(*source.run), {}}; }
-Result<Exported> html(const ExportSource& source) { return Exported{writeReport(*source.run, source.report), {}}; }
+Result<Exported> html(const ExportSource& source) {
+    return Exported{writeReport(fitToHandOn(*source.run), fitToHandOn(source.report, *source.run)), {}};
+}
 Status player(const ExportSource& source, const std::string& path, Progress& progress) {
     const RunBackground background = source.background != nullptr ? source.background(*source.run, progress) : RunBackground{};
-    const std::string page = writePlayer(*source.run, background, source.report, progress);
+    const std::string page = writePlayer(fitToHandOn(*source.run), background, fitToHandOn(source.report, *source.run), progress);
     if (progress.cancelled()) return failure("not written: it was cancelled");
     return writeFileAtomically(path, page);
 }
 Status savedRun(const ExportSource& source, const std::string& path, Progress&) {
-    return saveRun(*source.run, path, source.report.version);
+    return saveRun(fitToHandOn(*source.run), path, source.report.version);
 }
 Status tables(const ExportSource& source, const std::string& path, Progress& progress) {
     return writeCsvFolder(*source.run, path, progress);

@@ -178,6 +178,7 @@ Result<ScenarioFile> readScenario(const Json& root) {
         return Done{};
     });
     readPart(reader, "begins", file.begins, readBegins);
+    reader.boolean("anonymise", file.anonymise);
     reader.time("until", file.until);
     if (file.until == Time::zero()) reader.fail("until", "must be later than the start");
     if (hasNoTasks(file.workload) && !file.programs.empty()) reader.fail("workload.tasks", "names no task");

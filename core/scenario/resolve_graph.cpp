@@ -14,6 +14,7 @@
 #include "core/import/importer.h"
 #include "core/scenario/fold_cores.h"
 #include "core/scenario/import_cache.h"
+#include "core/scenario/pseudonyms.h"
 #include "core/scenario/resolve_inline.h"
 #include "core/scenario/workload_sources.h"
 #include "core/workloads/registry.h"
@@ -139,7 +140,7 @@ private:
 
     SharedGraph fitted(SharedGraph graph, bool spansNodes, std::vector<std::string>& warnings) {
         for (const std::uint32_t cores : graph->coreCounts()) mostCores_ = std::max(mostCores_, cores);
-        SharedGraph folded = foldCores(*graph, *scenario_.platform, spansNodes && !scenario_.platform->sharesCores(), warnings);
+        SharedGraph folded = foldCores(*graph, *scenario_.platform, spansNodes, warnings);
         return folded ? std::move(folded) : std::move(graph);
     }
 
@@ -189,6 +190,7 @@ Result<std::uint32_t> resolveGraph(Scenario& scenario, ImportCache* imports) {
     Result<SharedGraph> graph = resolver.all();
     if (!graph) return graph.error();
     scenario.graph = std::move(*graph);
+    if (scenario.file.anonymise) replaceUserNames(scenario);
     return resolver.mostCores();
 }
 

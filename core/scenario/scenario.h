@@ -237,6 +237,7 @@ struct ScenarioFile {
     SecondAttempts secondAttempts;
     std::vector<ProgramSpec> programs;
     std::optional<WallTime> begins;  // what the clock shows at time 0; none: as the workload's file says
+    bool anonymise = false;          // users are called user1, user2 ...: see pseudonyms.h
     Time until = Time::never();  // when the run ends, whatever is left to do; never(): when all is done
     FailurePlan failures;
     RetryPolicy retry;

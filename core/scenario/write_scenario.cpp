@@ -218,6 +218,7 @@ std::string formatScenario(const ScenarioFile& file) {
     putPart(out, "secondAttempts", secondAttemptsJson(file.secondAttempts));
     for (const ProgramSpec& program : file.programs) out["programs"].push_back(programJson(program));
     if (file.begins) out["begins"] = formatWallTime(*file.begins);
+    if (file.anonymise) out["anonymise"] = true;
     if (!file.until.isNever()) out["until"] = timeJson(file.until);
     putPart(out, "failures", failuresJson(file.failures));
     putPart(out, "retry", retryJson(file.retry));

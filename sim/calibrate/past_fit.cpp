@@ -24,8 +24,8 @@ constexpr std::uint64_t kUsualRunsOfFit = 80;
 constexpr int kRoundsOfFit = 4;
 constexpr double kLeastGainOfFit = 0.02;  // a setting that takes less off the error is not made
 constexpr double kNoFitError = std::numeric_limits<double>::infinity();
-constexpr std::array kPoliciesToFit{"fcfs", "easy-count",  "easy-machines", "conservative-count", "conservative-machines",
-                                    "sjf",  "multifactor", "fifo"};
+constexpr std::array kPoliciesToFit{"fcfs", "easy-count", "easy-machines", "conservative-count", "conservative-machines",
+                                    "sjf",  "multifactor"};
 
 // The numbers that are fitted.
 struct FitKnob {
@@ -218,8 +218,13 @@ private:
     [[nodiscard]] std::vector<FitPoint> underEveryPolicy(const FitPoint& point) const {
         std::vector<FitPoint> points{point};
         if (!isFree("scheduler") || !statesReleases(*base_->graph)) return points;
-        for (const std::string policy : kPoliciesToFit)
-            if (policy != base_->file.scheduler.name) points.emplace_back(point).policy = policy;
+        const auto overran = [this](const PastJob& job) {
+            const double estimate = base_->graph->estimate(job.task);
+            return estimate > 0 && job.recorded.run() > estimate + 1e-3;
+        };
+        const std::string options = std::ranges::any_of(jobs_, overran) ? "[overrun=allow]" : "";
+        for (const std::string policy : kPoliciesToFit) points.emplace_back(point).policy = policy + options;
+        points.emplace_back(point).policy = "fifo";
         return points;
     }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/trace/job_times.h"
 #include "sim/calibrate/past_jobs.h"
 
 namespace loom {
@@ -37,6 +38,7 @@ Result<PastReplay> replayPast(const ScenarioPtr& scenario, Progress& progress) {
     std::vector<PastJob> jobs = recordedJobs(*scenario);
     takeSimulatedTimes(run, jobs);
     replay.untimed = scenario->graph->taskCount() - jobs.size();
+    replay.killed = jobCounts(run).killed;
     replay.tolerance = startTolerance(jobs);
     replay.clusterCores = scenario->platform->totalCores();
     replay.use = recordedUseOf(jobs, replay.clusterCores);

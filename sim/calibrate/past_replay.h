@@ -61,6 +61,7 @@ struct PastReplay {
     PastFigures all;                // no jobs where the log has only a makespan
     std::size_t untimed = 0;        // jobs without times in the log
     std::size_t unfinished = 0;     // jobs that have them and do not end in the simulation
+    std::size_t killed = 0;         // jobs that the simulation ends at their estimates
     std::vector<PastGroup> groups;  // by aspect; of queues, users and kinds the ten with the greatest share
     std::optional<PastDifference> firstDifference;
     std::uint64_t clusterCores = 0;

@@ -123,6 +123,8 @@ std::vector<std::string> pastFindings(const PastReplay& replay) {
         findings.emplace_back("no job of the log waited, or it does not say so: it is no test of the scheduler");
     if (replay.unfinished > 0)
         findings.push_back("jobs that do not end in the simulation are left out: " + std::to_string(replay.unfinished));
+    if (replay.killed > 0)
+        findings.push_back("jobs that the simulation kills at their estimates: " + std::to_string(replay.killed));
     if (replay.untimed > 0) findings.push_back("jobs without times in the log are left out: " + std::to_string(replay.untimed));
     if (all.jobs > 0 && (replay.firstDifference || all.runError >= replay.tolerance) && all.waitError + all.runError > 0)
         addWhereDifferenceLies(replay, findings);

@@ -3,6 +3,7 @@
 #include <memory>
 #include <tuple>
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QDir>
@@ -56,6 +57,7 @@ ExportDialog::ExportDialog(Studio* studio, RoomStack* rooms, ExportChoices* choi
       language_(new QComboBox),
       table_(new QComboBox),
       scale_(new QDoubleSpinBox),
+      anonymise_(new QCheckBox(tr("&Replace the names of users"))),
       figure_(new FigureForm(choices->figure)),
       losses_(new QLabel),
       state_(new QLabel),
@@ -168,6 +170,9 @@ QWidget* ExportDialog::makeDetails() {
     named(losses_, "exportLosses", tr("Leaves out"));
     named(file_, "exportFile", tr("File"));
     browse_->setObjectName(QStringLiteral("exportBrowse"));
+    anonymise_->setObjectName(QStringLiteral("exportAnonymise"));
+    anonymise_->setToolTip(tr("Users become user1, user2 and so on, also inside the names of tasks"));
+    anonymise_->setChecked(choices_->anonymise);
     scale_->setRange(1, kMostPictureScale);
     scale_->setDecimals(1);
     scale_->setSingleStep(0.5);
@@ -192,6 +197,7 @@ QWidget* ExportDialog::makeDetails() {
     form_->addRow(tr("Sca&le:"), scale_);
     form_->addRow(tr("Lan&guage:"), language_);
     form_->addRow(tr("Ta&ble:"), table_);
+    form_->addRow(QString(), anonymise_);
     form_->addRow(tr("Leaves out:"), losses_);
     auto* line = new QHBoxLayout;
     line->addWidget(file_, 1);
@@ -282,6 +288,7 @@ void ExportDialog::itemChosen() {
     figure_->showText({});
     show(language_, exporter != nullptr && endings().contains("html"));
     show(table_, exporter != nullptr && exporter->name == "csv");
+    show(anonymise_, scenarioWithUsers() != nullptr);
     show(losses_, exporter != nullptr);
     said_.clear();
     showLosses({});

@@ -9,6 +9,7 @@
 #include "app/views/export/export_items.h"
 #include "app/views/export/figure_order.h"
 
+class QCheckBox;
 class QComboBox;
 class QDoubleSpinBox;
 class QFormLayout;
@@ -28,6 +29,7 @@ struct ExportChoices {
     QString item;  // key; empty: none yet
     QString picture = QStringLiteral("pdf"), table = QStringLiteral("csv");
     double scale = 2;
+    bool anonymise = false;
     FigureStyle figure{};
 };
 
@@ -70,6 +72,7 @@ private:
 
     // export_dialog_write.cpp
     [[nodiscard]] bool mayWrite(QStringList files);
+    [[nodiscard]] ScenarioPtr scenarioWithUsers() const;
     [[nodiscard]] bool figureIsReady() const;
     [[nodiscard]] Result<ChosenFigure> recordChosenFigure(const QString& output);
     void showPreview();
@@ -91,6 +94,7 @@ private:
     QFormLayout* form_;
     QComboBox *format_, *language_, *table_;
     QDoubleSpinBox* scale_;
+    QCheckBox* anonymise_;
     FigureForm* figure_;
     QLabel *losses_, *state_;
     QLineEdit* file_;

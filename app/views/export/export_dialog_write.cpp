@@ -1,5 +1,6 @@
 // What the export dialog does once it is pressed.
 #include <QApplication>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDir>
 #include <QDoubleSpinBox>
@@ -16,9 +17,33 @@
 #include "app/views/save/file_jobs.h"
 #include "app/views/save/save_dialog.h"
 #include "app/words/text.h"
+#include "core/export/without_names.h"
 #include "core/runfile/run_tables.h"
+#include "core/scenario/pseudonyms.h"
 
 namespace loom {
+
+namespace {
+
+TableSnapshot tableWithoutUserNames(TableSnapshot table, const Scenario& scenario) {
+    const auto names = std::make_shared<const Pseudonyms>(*scenario.graph, scenario.file.batch);
+    const auto replaced = [names](const QString& text) { return toQString(names->in(text.toStdString())); };
+    table.cell = [cell = std::move(table.cell), replaced](std::size_t row, int column) {
+        const QVariant value = cell(row, column);
+        return value.typeId() == QMetaType::QString ? QVariant(replaced(value.toString())) : value;
+    };
+    return table;
+}
+
+}  // namespace
+
+// Whose names the chosen item may hold and can do without; null if there are none. A picture is what the window shows.
+ScenarioPtr ExportDialog::scenarioWithUsers() const {
+    if (!chosenIs(ExportGroup::tables) && !chosenIs(ExportGroup::run) && !chosenIs(ExportGroup::workload)) return nullptr;
+    const RunPtr run = studio_->view().run();
+    const ScenarioPtr scenario = run && !chosenIs(ExportGroup::workload) ? run->scenario : studio_->scenario();
+    return scenario && scenario->graph->userCount() > 0 && !scenario->file.anonymise ? scenario : nullptr;
+}
 
 struct ExportDialog::ChosenFigure {
     Sheet sheet;
@@ -89,9 +114,11 @@ Result<Exports::Write> ExportDialog::makeJob(const QString& target, QStringList&
         if (!sheet) return sheet.error();
         return copies ? sheetCopyJob(std::move(*sheet)) : sheetJob(std::move(*sheet), picture);
     }
+    const ScenarioPtr named = anonymise_->isChecked() ? scenarioWithUsers() : nullptr;
     if (chosen.group == ExportGroup::tables) {
         const TableFormat format = extension() == "json" ? TableFormat::json : TableFormat::csv;
-        return copies ? tableCopyJob(reader_->snapshot(), format) : tableJob(reader_->snapshot(), format);
+        TableSnapshot table = named ? tableWithoutUserNames(reader_->snapshot(), *named) : reader_->snapshot();
+        return copies ? tableCopyJob(std::move(table), format) : tableJob(std::move(table), format);
     }
     if (chosen.exporter->folder) {
         files.clear();
@@ -100,7 +127,10 @@ Result<Exports::Write> ExportDialog::makeJob(const QString& target, QStringList&
     ExportSource source = exportSourceFor(*studio_, chosen.exporter->subject);
     source.table = table_->currentText().toStdString();
     source.report = {static_cast<ReportLanguage>(language_->currentData().toInt()), QCoreApplication::applicationVersion().toStdString(), {}};
-    return Exports::jobOf(*chosen.exporter, std::move(source));
+    if (!named) return Exports::jobOf(*chosen.exporter, std::move(source));
+    return Exports::Write([exporter = chosen.exporter, source](const std::string& path, Progress& progress) {
+        return Exports::jobOf(*exporter, withoutUserNames(source))(path, progress);
+    });
 }
 
 void ExportDialog::begin(const QString& target) {
@@ -148,6 +178,7 @@ void ExportDialog::keepChoices() {
     choices_->item = item()->key;
     if (pictureFormatOf(extension())) choices_->picture = extension();
     if (chosenIs(ExportGroup::tables)) choices_->table = extension();
+    choices_->anonymise = anonymise_->isChecked();
     choices_->scale = scale_->value();
     if (const Result<FigureStyle> chosen = figure_->chosenStyle(); chosen && chosenIs(ExportGroup::figures)) {
         choices_->figure = *chosen;

@@ -119,6 +119,7 @@ ExportSource exportSourceFor(Studio& studio, ExportSubject subject) {
         source.run = studio.view().run();
         source.graph = source.run->scenario->graph;
         source.platform = source.run->scenario->platform;
+        source.begins = source.run->scenario->begins();
         source.recordedMakespan = studio.runs().byRun(source.run)->digest->metrics.makespan;
     }
     source.name = studio.document().title().toStdString();

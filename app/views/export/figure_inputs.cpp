@@ -10,6 +10,7 @@
 #include "app/session/studio/studio.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/words/text.h"
+#include "core/export/without_names.h"
 #include "core/runfile/run_file.h"
 #include "core/tournament/tournament_file.h"
 
@@ -30,7 +31,7 @@ struct FilesBeside {
     }
     QString addRun(const QString& role, const RunPtr& run) {
         return add(role + ".loom", [run, version = QApplication::applicationVersion().toStdString()](const std::string& path) {
-            return saveRun(*run, path, version);
+            return saveRun(fitToHandOn(*run), path, version);
         });
     }
     QString addTournament(const QString& file) {
