@@ -93,7 +93,7 @@ private:
             case BarKind::transfer:
                 return transfer(bar, index);
             case BarKind::down:
-                return slice(bar, downTid(bar.node), "\"down\"", "down", "");
+                return slice(bar, downTid(bar.node), jsonText(downWord(bar.down)), "down", "");
             case BarKind::held:
                 return;  // nothing computes there
         }

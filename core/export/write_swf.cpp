@@ -32,6 +32,17 @@ std::string swfComment(std::string_view key, std::string text) {
     return "; " + std::string(key) + ": " + text + "\n";
 }
 
+// By the graph's number of a user or queue: its own name if all are numbers, else that number.
+template <class NameOf>
+std::vector<std::string> swfNumbersOf(std::size_t count, NameOf nameOf) {
+    bool numbers = true;
+    for (std::uint32_t i = 1; i <= count; ++i)
+        numbers = numbers && nameOf(i).size() < 10 && nameOf(i).find_first_not_of("0123456789") == std::string_view::npos;
+    std::vector<std::string> texts{kSwfUnknown};
+    for (std::uint32_t i = 1; i <= count; ++i) texts.push_back(numbers ? std::string(nameOf(i)) : std::to_string(i));
+    return texts;
+}
+
 // What the job waited and how long it ran; never(): not known.
 struct SwfOutcome {
     Time wait = Time::never(), run = Time::never();
@@ -81,7 +92,7 @@ private:
         }
         if (graph_.queueCount() > 0) out += swfComment("MaxQueues", std::to_string(graph_.queueCount()));
         for (std::uint32_t queue = 1; queue <= graph_.queueCount(); ++queue)
-            out += swfComment("Queue", std::to_string(queue) + " " + std::string(graph_.queueName(queue)));
+            out += swfComment("Queue", queues_[queue] + " " + std::string(graph_.queueName(queue)));
         return out;
     }
 
@@ -121,10 +132,10 @@ private:
             swfSeconds(graph_.estimate(task) > 0 ? Time::fromSeconds(graph_.estimate(task)) : Time::never()),
             counted(static_cast<std::uint64_t>(kilobytes)),
             outcome.status,
-            counted(graph_.user(task)),
+            users_[graph_.user(task)],
             kSwfUnknown,  // group
             kSwfUnknown,  // program
-            counted(graph_.queue(task)),
+            queues_[graph_.queue(task)],
             kSwfUnknown,  // partition
             counted(before),
             kSwfUnknown};  // think time
@@ -137,6 +148,10 @@ private:
     std::vector<std::size_t> numbers_;  // by task
     std::vector<Time> submits_;
     std::vector<CommittedSpan> spans_;
+    std::vector<std::string> users_ =
+        swfNumbersOf(graph_.userCount(), [this](std::uint32_t user) { return graph_.userName(user); });
+    std::vector<std::string> queues_ =
+        swfNumbersOf(graph_.queueCount(), [this](std::uint32_t queue) { return graph_.queueName(queue); });
 };
 
 }  // namespace

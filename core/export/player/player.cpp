@@ -25,7 +25,7 @@ void addTotals(PlayerData& data) {
     Time makespan;
     for (std::size_t i = 0; i < trace.size(); ++i) {
         const Record& record = trace[i];
-        if (record.kind == RecordKind::nodeDown) ++downs;
+        if (isNodeFailure(record)) ++downs;
         if (record.kind == RecordKind::messageSent) ++sent;
         if (record.kind == RecordKind::messageLost) ++lost;
         if (record.kind == RecordKind::computeEnd) makespan = record.time;

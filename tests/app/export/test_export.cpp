@@ -160,6 +160,22 @@ private slots:
         QCOMPARE(bytesOf(file("tasks.csv")).count('\n'), 21);  // 4 + 6 + 6 + 4 tasks of four tiles
     }
 
+    void theNamesOfUsersAreReplacedOnRequest() {
+        const char* const text = R"({"clusterloom": 1, "workload": {"tasks": [{"id": "of alice", "work": 1, "user": "alice"}]}})";
+        studio().adopt(std::make_shared<const ScenarioFile>(parseScenario(text, "").value()), {});
+        QVERIFY(waitForRun());
+        QVERIFY(open() && choose("Table of the run"));
+        QTRY_VERIFY(child<QPushButton>("exportWrite")->isEnabled());
+        QVERIFY(write(file("named.csv")) && bytesOf(file("named.csv")).contains("alice"));
+        QTest::mouseClick(child<QCheckBox>("exportAnonymise"), Qt::LeftButton, {}, QPoint(8, 8));
+        QVERIFY(write(file("a.csv")) && bytesOf(file("a.csv")).contains("of user1"));
+        for (const QString name : {"loom", "html", "dot"}) {
+            QVERIFY(choose(QString::fromStdString(exporter(qPrintable(name)).title)) && write(file("a." + name)));
+            QVERIFY2(bytesOf(file("a." + name)).contains("of user1") && !bytesOf(file("a." + name)).contains("alice"), qPrintable(name));
+        }
+        QVERIFY(choose("Window") && !child<QCheckBox>("exportAnonymise")->isVisible());
+    }
+
     void aTwinOfManySlicesIsWritten() {
         studio().adopt(plainScenario("30"), {});
         QVERIFY(waitForRun());
