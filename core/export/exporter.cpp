@@ -34,7 +34,9 @@ std::vector<std::string> graphmlLosses(const ExportSource& s) { return workloadL
 std::vector<std::string> taskListLosses(const ExportSource& s) { return workloadLosses(*s.graph, "the task list", kTaskList); }
 std::vector<std::string> swfLosses(const ExportSource& s) {
     std::vector<std::string> losses = lossesOfSwf(*s.graph);
-    for (std::string& loss : workloadLosses(*s.graph, "SWF", kSwf)) losses.push_back(std::move(loss));
+    bool numbered = true;  // as the importer calls them
+    for (std::size_t t = 0; t < s.graph->taskCount() && numbered; ++t) numbered = s.graph->name(TaskId(t)) == "job" + std::to_string(t + 1);
+    for (std::string& loss : workloadLosses(*s.graph, "SWF", numbered ? kSwf | names : kSwf)) losses.push_back(std::move(loss));
     return losses;
 }
 std::vector<std::string> platformXmlLosses(const ExportSource& s) { return platformLosses(*s.platform, "SimGrid XML"); }

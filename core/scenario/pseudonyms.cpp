@@ -77,18 +77,20 @@ void replaceUserNamesInFile(const Pseudonyms& names, ScenarioFile& file) {
 
 }  // namespace
 
-// A scenario may be resolved again with its rules already renamed. So where rules name users, and where the users are just user1
-// to userN, a name that looks like a pseudonym is taken for one.
+// A scenario may be resolved again with its rules already renamed. So in rules, in the graph where rules name users, and where
+// the users are just user1 to userN, a name that looks like a pseudonym is taken for one.
 Pseudonyms::Pseudonyms(const TaskGraph& graph, const BatchRules& rules) {
     std::vector<std::string_view> users;
-    for (std::uint32_t user = 1; user <= graph.userCount(); ++user) users.push_back(graph.userName(user));
-    for (const UserRule& rule : rules.users)
-        if (rule.name != "*" && !rule.name.empty()) users.emplace_back(rule.name);
     std::set<std::string, std::less<>> kept;
-    for (const std::string_view user : users)
-        if (lengthOfPseudonym(user) == user.size()) kept.emplace(user);
-    for (std::size_t number = 1; number <= users.size() && users.size() == graph.userCount(); ++number)
+    for (std::uint32_t user = 1; user <= graph.userCount(); ++user) {
+        const std::string_view name = users.emplace_back(graph.userName(user));
+        if (lengthOfPseudonym(name) == name.size()) kept.emplace(name);
+    }
+    const bool ruled = std::ranges::any_of(rules.users, [](const UserRule& rule) { return rule.name != "*"; });
+    for (std::size_t number = 1; number <= users.size() && !ruled; ++number)
         if (!kept.contains(numberedUser(number))) kept.clear();
+    for (const UserRule& rule : rules.users)
+        if (rule.name != "*" && lengthOfPseudonym(rule.name) != rule.name.size()) users.emplace_back(rule.name);
     std::size_t next = 1;
     for (const std::string_view user : users) {
         if (kept.contains(user) || byUser_.contains(user)) continue;

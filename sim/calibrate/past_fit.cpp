@@ -78,9 +78,9 @@ public:
     Status search() {
         bestError_ = pastFiguresOf(jobs_, 0).error;
         errors_[""] = bestError_;
-        const FitPoint guess = firstGuess();
+        guess_ = firstGuess();
         std::vector<FitPoint> starts;
-        for (const FitPoint& sized : {guess, guess.with(FitKnob::nodes, given_.values[FitKnob::nodes])})
+        for (const FitPoint& sized : {guess_, guess_.with(FitKnob::nodes, given_.values[FitKnob::nodes])})
             for (const FitPoint& point : underEveryPolicy(sized)) starts.push_back(point);
         moveToBestOf(starts);
         for (int round = 0; round < kRoundsOfFit && goesOn(); ++round) {
@@ -88,7 +88,7 @@ public:
             moveToBestOf(withGuessedDelays());
             for (std::size_t knob = 0; knob < FitKnob::count; ++knob)
                 for (int step = 0; step < 8 && goesOn(); ++step)
-                    if (!moveToBestOf(neighbours(knob, round))) break;
+                    if (!moveToBestOf(plausible(neighbours(knob, round), knob))) break;
             moveToBestOf(underEveryPolicy(best_));
             if (round > 0 && bestError_ == before) break;
         }
@@ -228,6 +228,15 @@ private:
         return points;
     }
 
+    // Far fewer nodes than the log uses, or another speed than its run times show, would only stand in for some other cause.
+    [[nodiscard]] std::vector<FitPoint> plausible(std::vector<FitPoint> points, std::size_t knob) const {
+        std::erase_if(points, [&](const FitPoint& point) {
+            if (knob == FitKnob::speed) return std::abs(point.values[knob] / guess_.values[knob] - 1) > 0.1;
+            return knob == FitKnob::nodes && point.values[knob] < std::min(0.75 * guess_.values[knob], best_.values[knob]);
+        });
+        return points;
+    }
+
     // Steps halve from round to round.
     [[nodiscard]] std::vector<FitPoint> neighbours(std::size_t knob, int round) const {
         const double value = best_.values[knob], share = 0.2 / (1 << round);
@@ -262,7 +271,7 @@ private:
     DelayGuesses delays_ = delayGuessesOf(jobs_);
     const PastFitOptions& options_;
     Progress& progress_;
-    FitPoint given_, best_;
+    FitPoint given_, guess_, best_;
     double bestError_ = kNoFitError, horizon_ = 0;
     std::map<std::string, double> errors_;  // by the text of the settings
     Status status_ = Done{};

@@ -142,9 +142,13 @@ std::string pastFitVerdict(const PastFit& fit) {
     const PastFitPart& judged = fit.judged;
     if (fit.settings.empty())
         return "no other setting comes closer to the first " + std::to_string(fit.fitted.before.jobs) + " jobs of the log";
+    const double stay = judged.after.recordedWait + judged.after.recordedRun;
+    std::string left;
+    if (fit.helps && stay > 0 && judged.after.error > stay / 10)
+        left = "; that is still " + pastPercent(judged.after.error / stay) + " of the time that a job waits and runs";
     return std::string(fit.helps ? "the fit helps" : "the fit does not help") + ": on the " + std::to_string(judged.before.jobs) +
            " jobs that it has not seen, starts and ends are off by " + pastTime(judged.after.error) + " on average, and by " +
-           pastTime(judged.before.error) + " without it";
+           pastTime(judged.before.error) + " without it" + left;
 }
 
 }  // namespace loom

@@ -71,9 +71,8 @@ TEST_F(JobsCli, AnonymiseLeavesNoNameInWhatARunWritesAndKeepsItsSchedule) {
     said("convert out/a.loom out/tables --to csv");
     for (const std::string name : {"w.json", "w.dot", "w.graphml", "w.swf"}) said("convert alice.csv --anonymise out/" + name);
     expectNoNamesIn("out");
-    for (const std::string command : {"run", "info", "explain", "compare --schedulers fcfs,sjf"}) {
-        const CommandResult result = clusterloom(
-            command + " rules.json " + (command == "explain" ? "user1_run" : "") + " --anonymise --json", folder_.path());
+    for (const std::string command : {"run", "info", "explain --task user1_run", "compare --schedulers fcfs,sjf"}) {
+        const CommandResult result = clusterloom(command + " rules.json --anonymise --json", folder_.path());
         EXPECT_EQ(result.status, 0) << result.errors;
         EXPECT_FALSE(holdsAName(result.output + result.errors)) << result.output << result.errors;
     }
@@ -116,7 +115,9 @@ TEST_F(JobsCli, GeneratedJobsRunAsTheDrawnOnesDo) {
     EXPECT_EQ(fingerprintOf("run a.json"), drawn);
     said("generate " + jobs + "a.swf" + begins);
     EXPECT_THAT(readFile(folder_.path() / "a.swf"), HasSubstr("; UnixStartTime: 1772834400\n"));
-    EXPECT_EQ(fingerprintOf("run a.swf" + cluster), drawn);
+    // A log's time begins with its first job, so that only waits are the same.
+    const std::string wait = cluster + " --measure meanWait";
+    EXPECT_EQ(said("run a.swf" + wait), said("run " + jobs + begins + wait));
     const CommandResult wrong = clusterloom("run a.json --begins noon", folder_.path());
     EXPECT_EQ(wrong.status, 2);
     EXPECT_THAT(wrong.errors, HasSubstr("--begins"));
