@@ -89,7 +89,7 @@ TEST_F(JobsCli, ARunThatWasSavedWithNamesIsConvertedWithout) {
 }
 
 TEST_F(JobsCli, ExportsKnowTheFactsOfJobs) {
-    said("run alice.csv --scheduler fcfs --save a.loom");
+    said("run alice.csv --platform 'star[nodes=4]' --scheduler fcfs --save a.loom");
     const std::string table = said("convert a.loom - --table tasks");
     EXPECT_THAT(table, HasSubstr(",release [s],submit [s],wait [s],width,estimate [s],deadline [s],user,queue\r\n"));
     EXPECT_THAT(table, HasSubstr(",0,0,4,200,300,alice,long\r\n"));

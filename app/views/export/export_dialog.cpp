@@ -8,7 +8,7 @@
 #include <QDialogButtonBox>
 #include <QDir>
 #include <QDoubleSpinBox>
-#include <QFileDialog>
+#include <QFileInfo>
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -358,17 +358,6 @@ QString ExportDialog::path() const {
     const QString suffix = QFileInfo(path).suffix();
     const bool chosen = std::any_of(suffix.begin(), suffix.end(), [](QChar letter) { return letter.isLetter(); }) && !suffix.contains(QLatin1Char(' '));
     return chosen && !chosenIs(ExportGroup::figures) ? path : withEnding(path, endings());
-}
-
-void ExportDialog::chooseFile() {
-    const ExportItem* chosen = item();
-    if (chosen == nullptr) return;
-    const bool folder = chosen->exporter != nullptr && chosen->exporter->folder;
-    const QString filter = QStringLiteral("%1 (*.%2)").arg(chosen->title, extension());
-    // Whether an old file is replaced is asked once, when it is written.
-    const QString found = folder ? QFileDialog::getExistingDirectory(this, tr("Folder of the tables"), QFileInfo(path()).absolutePath())
-                                 : QFileDialog::getSaveFileName(this, tr("Export"), path(), filter, nullptr, QFileDialog::DontConfirmOverwrite);
-    if (!found.isEmpty()) file_->setText(QDir::toNativeSeparators(found));
 }
 
 void ExportDialog::say(const QString& sentence, bool wrong) {

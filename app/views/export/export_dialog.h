@@ -63,7 +63,6 @@ private:
     void formatChosen();
     void showLosses(const QStringList& sentences);
     void suggest();
-    void chooseFile();
     [[nodiscard]] QString extension() const;
     [[nodiscard]] QStringList endings() const;
     [[nodiscard]] QString path() const;
@@ -71,6 +70,7 @@ private:
     void showState();
 
     // export_dialog_write.cpp
+    void chooseFile();
     [[nodiscard]] bool mayWrite(QStringList files);
     [[nodiscard]] ScenarioPtr scenarioWithUsers() const;
     [[nodiscard]] bool figureIsReady() const;

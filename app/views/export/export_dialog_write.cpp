@@ -4,7 +4,9 @@
 #include <QComboBox>
 #include <QDir>
 #include <QDoubleSpinBox>
+#include <QFileDialog>
 #include <QFileInfo>
+#include <QLineEdit>
 #include <QMessageBox>
 
 #include "app/frame/room_stack.h"
@@ -49,6 +51,17 @@ struct ExportDialog::ChosenFigure {
     Sheet sheet;
     std::vector<FigureInput> inputs;
 };
+
+void ExportDialog::chooseFile() {
+    const ExportItem* chosen = item();
+    if (chosen == nullptr) return;
+    const bool folder = chosen->exporter != nullptr && chosen->exporter->folder;
+    const QString filter = QStringLiteral("%1 (*.%2)").arg(chosen->title, extension());
+    // Whether an old file is replaced is asked once, when it is written.
+    const QString found = folder ? QFileDialog::getExistingDirectory(this, tr("Folder of the tables"), QFileInfo(path()).absolutePath())
+                                 : QFileDialog::getSaveFileName(this, tr("Export"), path(), filter, nullptr, QFileDialog::DontConfirmOverwrite);
+    if (!found.isEmpty()) file_->setText(QDir::toNativeSeparators(found));
+}
 
 bool ExportDialog::mayWrite(QStringList files) {
     files.removeIf([](const QString& file) { return !QFileInfo::exists(file); });

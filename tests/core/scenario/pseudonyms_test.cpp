@@ -22,7 +22,7 @@ Pseudonyms pseudonymsOfUsers(const std::vector<std::string>& users, const BatchR
 
 TEST(UserPseudonyms, ReplaceNamesInsideTexts) {
     const Pseudonyms names = pseudonymsOfUsers({"anna", "annabel", "li", "12", "user", "王伟"});
-    EXPECT_EQ(names.in("/home/Annabel/annas_run"), "/home/user2/user1s_run");
+    EXPECT_EQ(names.in("runs/Annabel/annas_run"), "runs/user2/user1s_run");
     EXPECT_EQ(names.in("li_3 splits"), "user3_3 splits");
     EXPECT_EQ(names.in("job12 of user 12"), "job12 of user4");
     EXPECT_EQ(names.in("王伟的作业"), "user6的作业");
