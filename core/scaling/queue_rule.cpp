@@ -4,7 +4,7 @@
 
 namespace loom {
 
-ScaleOrder QueueRule::decide(const FleetView& view) {
+ScaleOrder QueueLengthRule::decide(const FleetView& view) {
     const auto busy = static_cast<std::uint32_t>(
         std::ranges::count_if(view.nodes, [](const FleetNode& node) { return !node.starting && !node.isIdle(); }));
     const std::uint32_t forQueue =

@@ -118,8 +118,8 @@ Result<std::unique_ptr<Autoscaler>> makeScalingRule(const std::string& name, con
     if (name == "dask")
         return Rule(std::make_unique<DaskAdaptive>(p.time("targetDuration"), p.count("waitCount"), p.time("period")));
     if (name == "queue")
-        return Rule(
-            std::make_unique<QueueRule>(params.has("length") ? params.number("length") : 0, p.count("spare"), p.time("idle")));
+        return Rule(std::make_unique<QueueLengthRule>(params.has("length") ? params.number("length") : 0, p.count("spare"),
+                                                      p.time("idle")));
     Result<std::vector<WeeklyHours>> hours = parseWeeklyHours(params.text("hours"));
     if (!hours) return failure("parameter 'hours' of timetable: " + hours.error().cause);
     return Rule(std::make_unique<TimetableRule>(std::move(*hours), begins, p.time("lead")));
