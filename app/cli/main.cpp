@@ -8,6 +8,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/cmd_lesson.h"
 #include "app/cli/cmd_measures.h"
+#include "app/cli/cmd_plan.h"
 #include "app/cli/commands.h"
 #include "app/cli/completion.h"
 #include "app/cli/manual_page.h"
@@ -138,7 +139,7 @@ void addSweepCommands(CLI::App& app, int& status) {
     sweepCommand->footer(std::string(kWhichStudy) +
         "PATH names a key of the scenario file or a parameter of a text form in it, e.g. platform.nodes,\n"
         "platform.bandwidth, network.tcp, failures.random.0.mttf, retry.attempts, seed. Values may have units.\n"
-        "cluster.nodes, .cores, .memory, .bandwidth, .mttf and .mttr fit any platform and keep its topology.\n"
+        "cluster.nodes, .cores, .memory, .speed, .bandwidth, .mttf and .mttr fit any platform and keep its topology.\n"
         "Ctrl+C stops and prints the points that were run; the exit status is then 1.\nExamples:\n"
         "  clusterloom sweep SCENARIO --vary platform.nodes=2..64*2 --schedulers fifo,heft --csv\n"
         "  clusterloom sweep SCENARIO --vary cluster.nodes=2..8 --repeat 20 --deadline 6h --price 1.20\n"
@@ -330,6 +331,7 @@ int parseAndRun(int argc, const char* const* argv) {
     int status = kDone;
     addRunCommands(app, status);
     addSweepCommands(app, status);
+    addPlanCommand(app, status, addOverrides);
     addTournamentCommand(app, status);
     addDecisionCommands(app, status);
     addAdversaryCommand(app, status);

@@ -61,7 +61,7 @@ void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven) {
         missing.insert(missing.end(), {"--schedulers", scheduler->second});
     if (!missing.empty())
         reportWarning("the question saved under 'plan' is not applied; it has " + shellLine(missing) +
-                      "; the window gives the whole command in Plan > Command line");
+                      "; 'clusterloom plan' asks it again");
 }
 
 void warnOfNodesThatStayDown(const SweepPlan& plan, const SweepResult& result) {

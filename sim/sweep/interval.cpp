@@ -76,4 +76,16 @@ ShareInterval wilson95(std::size_t hits, std::size_t trials) {
     return {hits == 0 ? 0 : centre - half, hits == trials ? 1 : centre + half};
 }
 
+// Term by term in logarithms: the first underflows from a few hundred trials on.
+double binomialAtMost(std::size_t hits, std::size_t trials, double chance) {
+    if (hits >= trials || chance <= 0) return 1;
+    if (chance >= 1) return 0;
+    double term = static_cast<double>(trials) * std::log1p(-chance), sum = 0;
+    for (std::size_t k = 0; k <= hits; ++k) {
+        sum += std::exp(term);
+        term += std::log(static_cast<double>(trials - k) / static_cast<double>(k + 1) * chance / (1 - chance));
+    }
+    return std::min(sum, 1.0);
+}
+
 }  // namespace loom

@@ -21,5 +21,7 @@ struct ShareInterval {
 };
 // Wilson's 95 % score interval of a probability. At least one trial.
 ShareInterval wilson95(std::size_t hits, std::size_t trials);
+// The probability of at most `hits` in `trials`, each of probability `chance`.
+double binomialAtMost(std::size_t hits, std::size_t trials, double chance);
 
 }  // namespace loom

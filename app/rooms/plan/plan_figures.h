@@ -4,7 +4,7 @@
 #include <QCoreApplication>
 
 #include "app/session/study/plan_answer.h"
-#include "app/views/study/band_chart.h"
+#include "app/views/study/frontier_chart.h"
 #include "app/views/study/heat_map.h"
 
 namespace loom {
@@ -14,6 +14,8 @@ class PlanFigures {
 
 public:
     static BandFigure chart(const PlanAnswerPtr& answer, std::size_t selected);
+    static FrontierFigure frontier(const PlanAnswerPtr& answer, std::size_t selected);
+    static CellTable assumptions(const PlanAnswerPtr& answer);
     static HeatFigure heatMap(const PlanAnswerPtr& answer);
     // "8 nodes, heft".
     static QString cellName(const PlanAnswer& answer, std::size_t cell);
@@ -21,6 +23,10 @@ public:
     static CellTable links(const PlanAnswerPtr& answer);
 
 private:
+    static TwinCell shareCell(const PlanOutcome& outcome);
+    static TwinColumn timeColumn(const PlanAnswer& answer);
+    static TwinColumn shareColumn(const PlanAnswer& answer);
+    static TwinColumn costColumn(const PlanAnswer& answer);
     static CellTable columns(const PlanAnswerPtr& answer, std::size_t selected);
 };
 

@@ -1,5 +1,8 @@
 #include "app/rooms/plan/plan_form.h"
 
+#include <cmath>
+#include <utility>
+
 #include <QAbstractItemView>
 #include <QComboBox>
 #include <QFormLayout>
@@ -15,6 +18,7 @@
 #include "app/views/form/scheduler_names.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"
+#include "core/base/typed_text.h"
 
 namespace loom {
 
@@ -38,6 +42,21 @@ QComboBox* narrowCombo(const QString& name, const QString& label) {
     return combo;
 }
 
+// s; 0: none. With a start, "6:00" is a time of day.
+Result<double> readDeadlineField(const QString& text, const PlanInputs& inputs) {
+    if (text.trimmed().isEmpty()) return 0.0;
+    if (const Result<double> ofDay = parseTimeOfDay(plainTyped(text.trimmed().toStdString())); ofDay && inputs.starts)
+        return inputs.starts->until(*ofDay);
+    return readField(text, kPositiveTime, inputs.deadline > 0 ? fieldText(inputs.deadline, kPositiveTime) : "1 h");
+}
+
+Result<MoneyAmount> readPriceField(const QString& text) {
+    const Result<double> number = readField(text, kPlanPrice);
+    if (number) return MoneyAmount{*number};
+    const Result<MoneyAmount> money = parseMoneyAmount(text.toStdString());
+    return money && money->currency.size() <= 6 ? money : number.error();
+}
+
 }  // namespace
 
 PlanForm::PlanForm(Planner* planner)
@@ -50,8 +69,9 @@ PlanForm::PlanForm(Planner* planner)
     auto* lead = new QVBoxLayout;
     for (QLabel* label : {job_, mistakes_}) lead->addWidget(label);
     form_->addRow(lead);
-    addNumber("planDeadline", tr("Done within"), kPositiveTime, &PlanInputs::deadline);
-    addNumber("planShare", tr("Nights in time"), kPlanShare, &PlanInputs::share);
+    addTimes();
+    addGoals();
+    addObjective();
     addNodeSize();
     addPrice();
     addRule();
@@ -67,7 +87,7 @@ PlanForm::PlanForm(Planner* planner)
     for (QuantityEdit* field : {mttf, mttr}) field->setSpecial(0, tr("never"));
     showRowWhile(mttf, [](const PlanInputs& inputs) { return inputs.axis.path != kClusterMttf; });
     addSchedulers();
-    addNumber("planNights", tr("Nights, at most"), kPlanNights, &PlanInputs::mostNights);
+    nameByRuns(addNumber("planNights", tr("Runs, at most"), kPlanNights, &PlanInputs::mostNights), tr("Nights, at most"), tr("Runs, at most"));
     for (FieldEdit* field : findChildren<FieldEdit*>()) connect(field, &FieldEdit::wrongChanged, this, &PlanForm::showMistakes);
     showMistakes();
 }
@@ -90,19 +110,13 @@ void PlanForm::refresh() {
     shownBasis_ = basis;
 }
 
-QuantityEdit* PlanForm::numberField(const char* name, const QString& label, const NumberRange& range,
-                                    double PlanInputs::*number) {
+QuantityEdit* PlanForm::addNumber(const char* name, const QString& label, const NumberRange& range, double PlanInputs::*number) {
     auto* field = new QuantityEdit(range);
     field->setObjectName(name);
     field->setAccessibleName(label);
     connect(field, &QuantityEdit::valueEdited, this,
             [this, number](double value) { planner_->edit([&](PlanInputs& inputs) { inputs.*number = value; }); });
     refreshers_.emplace_back([field, number](const PlanInputs& inputs) { field->setValue(inputs.*number); });
-    return field;
-}
-
-QuantityEdit* PlanForm::addNumber(const char* name, const QString& label, const NumberRange& range, double PlanInputs::*number) {
-    QuantityEdit* field = numberField(name, label, range, number);
     form_->addRow(label, field);
     return field;
 }
@@ -117,6 +131,92 @@ void PlanForm::addRule() {
     rule->setBackgroundRole(QPalette::Mid);
     rule->setAutoFillBackground(true);
     form_->addRow(rule);
+}
+
+FieldEdit* PlanForm::addTextField(const char* name, const QString& label) {
+    auto* field = new FieldEdit;
+    field->setObjectName(name);
+    field->setAccessibleName(label);
+    form_->addRow(label, field);
+    return field;
+}
+
+void PlanForm::rename(QWidget* field, const QString& label) {
+    field->setAccessibleName(label);
+    static_cast<QLabel*>(form_->labelForField(field))->setText(label);
+}
+
+void PlanForm::nameByRuns(QWidget* field, const QString& ofNights, const QString& ofRuns) {
+    refreshers_.emplace_back([=, this](const PlanInputs& inputs) {
+        rename(field, PlanText::runWord(*planner_->basis(), inputs) == RunWord::night ? ofNights : ofRuns);
+    });
+}
+
+void PlanForm::addTimes() {
+    const auto readStart = [](const QString& text) { return parseWallTime(plainTyped(text.trimmed().toStdString())); };
+    FieldEdit* starts = addTextField("planStarts", tr("Starts"));
+    starts->setPlaceholderText(tr("such as 22:00"));
+    starts->setCheck([readStart](const QString& text) {
+        return text.trimmed().isEmpty() || readStart(text) ? QString() : tr("Write a time of day, such as 22:00.");
+    });
+    connect(starts, &FieldEdit::committed, this, [this, readStart](const QString& text) {
+        planner_->edit([&](PlanInputs& inputs) {
+            const Result<WallTime> typed = readStart(text);
+            // The time of day by which it must be done stays.
+            if (typed && inputs.starts && !PlanText::deadlineOnClock(inputs).isEmpty())
+                inputs.deadline = typed->until(inputs.starts->plus(inputs.deadline).secondsOfDay());
+            inputs.starts = typed ? std::optional(*typed) : planner_->basis()->defaults.starts;
+        });
+    });
+    FieldEdit* deadline = addTextField("planDeadline", tr("Done within"));
+    deadline->setPlaceholderText(tr("any time"));
+    deadline->setCheck([this](const QString& text) {
+        const Result<double> time = readDeadlineField(text, planner_->inputs());
+        return time ? QString() : toQString(time.error().cause);
+    });
+    connect(deadline, &FieldEdit::committed, this, [this](const QString& text) {
+        planner_->edit([&](PlanInputs& inputs) { inputs.deadline = *readDeadlineField(text, inputs); });
+    });
+    refreshers_.emplace_back([this, starts, deadline](const PlanInputs& inputs) {
+        const bool anyDay = inputs.starts && !inputs.starts->dated && inputs.starts->secondsOfWeek() < kSecondsInDay;
+        starts->setShown(!inputs.starts ? QString() : toQString(anyDay ? clockFace(*inputs.starts) : formatWallTime(*inputs.starts)));
+        const QString clock = PlanText::deadlineOnClock(inputs);
+        deadline->setShown(inputs.deadline == 0 ? QString() : clock.isEmpty() ? PlanText::time(inputs.deadline) : clock);
+        rename(deadline, inputs.starts && (inputs.deadline == 0 || !clock.isEmpty()) ? tr("Done by") : tr("Done within"));
+    });
+}
+
+void PlanForm::addGoals() {
+    FieldEdit* goals = addTextField("planGoals", tr("Other goals"));
+    goals->setPlaceholderText("p95(wait) < 10 min");
+    goals->setToolTip(tr("Any measure with a limit, with semicolons between them: %1").arg("p95(wait) < 10 min; cost <= 50 EUR"));
+    goals->setCheck([this](const QString& text) {
+        const PlanBasisPtr basis = planner_->basis();
+        const PlanInputs& inputs = planner_->inputs();
+        for (const std::string& each : basis ? splitAtSemicolons(text.toStdString()) : std::vector<std::string>())
+            if (const auto goal = parsePlanGoal(each, *basis, inputs.starts, basis->priced ? basis->currency : inputs.currency.toStdString()); !goal)
+                return registryText(goal.error().cause);
+        return QString();
+    });
+    connect(goals, &FieldEdit::committed, this,
+            [this](const QString& text) { planner_->edit([&](PlanInputs& inputs) { inputs.goals = text.trimmed().toStdString(); }); });
+    refreshers_.emplace_back([goals](const PlanInputs& inputs) { goals->setShown(toQString(inputs.goals)); });
+    nameByRuns(addNumber("planShare", tr("Nights in time"), kPlanShare, &PlanInputs::share), tr("Nights in time"), tr("Runs that meet them"));
+}
+
+void PlanForm::addObjective() {
+    QComboBox* combo = narrowCombo("planMinimise", tr("Choose the"));
+    combo->addItem(tr("smallest"), QString());
+    for (const auto& [text, measure] : {std::pair(tr("cheapest"), kPlanCost), {tr("fastest"), kPlanEnd}, {tr("shortest waits"), "p95(wait)"}})
+        combo->addItem(text, QString(measure));
+    connect(combo, &QComboBox::activated, this,
+            [this, combo] { planner_->edit([&](PlanInputs& inputs) { inputs.minimise = combo->currentData().toString().toStdString(); }); });
+    refreshers_.emplace_back([combo](const PlanInputs& inputs) {
+        const QString measure = toQString(inputs.minimise);
+        if (!measure.isEmpty() && combo->findData(measure) < 0) combo->addItem(tr("least %1").arg(measure), measure);
+        combo->setCurrentIndex(measure.isEmpty() ? 0 : combo->findData(measure));
+    });
+    form_->addRow(combo->accessibleName(), combo);
 }
 
 void PlanForm::addNodeSize() {
@@ -143,7 +243,23 @@ void PlanForm::addPrice() {
     connect(currency, &FieldEdit::committed, this,
             [this](const QString& text) { planner_->edit([&](PlanInputs& inputs) { inputs.currency = text.trimmed(); }); });
     refreshers_.emplace_back([currency](const PlanInputs& inputs) { currency->setShown(inputs.currency); });
-    form_->addRow(label, fieldsInARow({numberField("planPrice", label, kPlanPrice, &PlanInputs::price), currency}));
+    auto* price = new FieldEdit;
+    price->setObjectName("planPrice");
+    price->setAccessibleName(label);
+    price->setCheck([](const QString& text) {
+        const Result<MoneyAmount> money = readPriceField(text);
+        return money ? QString() : toQString(money.error().cause);
+    });
+    connect(price, &FieldEdit::committed, this, [this](const QString& text) {
+        planner_->edit([money = *readPriceField(text)](PlanInputs& inputs) {
+            inputs.price = money.amount;
+            if (!money.currency.empty()) inputs.currency = toQString(money.currency);
+        });
+    });
+    refreshers_.emplace_back([price](const PlanInputs& inputs) { price->setShown(fieldText(inputs.price, kPlanPrice)); });
+    QWidget* row = fieldsInARow({price, currency});
+    form_->addRow(label, row);
+    showRowWhile(row, [this](const PlanInputs&) { return !planner_->basis()->priced; });
 }
 
 void PlanForm::addSchedulers() {
@@ -163,7 +279,8 @@ void PlanForm::addSchedulers() {
         return list ? QString() : registryText(list.error().text());
     });
     connect(several, &FieldEdit::committed, this, [this](const QString& text) {
-        planner_->edit([&](PlanInputs& inputs) { inputs.schedulers = *readSchedulerList(text); });
+        planner_->edit([&](PlanInputs& inputs) { inputs.schedulers = *readSchedulerList(text);
+for (PlanAxis* axis : {&inputs.axis, &inputs.second}) if (axis->path == kPlanScheduler) axis->listed.clear(); });
     });
     form_->addRow(tr("Scheduler"), one);
     form_->addRow(several);
@@ -204,7 +321,7 @@ void PlanForm::addAxis(const QString& name, const QString& label, PlanAxis PlanI
         field->setObjectName(name + (ends.isEmpty() ? "From" : "To"));
         field->setAccessibleName(labelled(label, word));
         connect(field, &QuantityEdit::valueEdited, this,
-                [this, axis, end](double value) { planner_->edit([&](PlanInputs& inputs) { inputs.*axis.*end = value; }); });
+                [this, axis, end](double value) { planner_->edit([&](PlanInputs& inputs) { inputs.*axis.*end = value; (inputs.*axis).listed.clear(); }); });
         refreshers_.emplace_back([field, axis, end](const PlanInputs& inputs) {
             field->setRange((inputs.*axis).range);
             field->setValue(inputs.*axis.*end);
@@ -216,8 +333,9 @@ void PlanForm::addAxis(const QString& name, const QString& label, PlanAxis PlanI
     refreshers_.emplace_back([this, combo, range, axis](const PlanInputs& inputs) {
         const std::string path = (inputs.*axis).path;
         if (shownBasis_ != planner_->basis()) listNumbers(combo, axis == &PlanInputs::second);
+        if (!path.empty() && combo->findData(toQString(path)) < 0) combo->addItem(toQString(path), toQString(path));
         combo->setCurrentIndex(path.empty() ? 0 : combo->findData(toQString(path)));
-        range->setVisible(!path.empty() && path != kPlanScheduler);
+        range->setVisible(!path.empty() && path != kPlanScheduler && (inputs.*axis).to > 0);
     });
 }
 

@@ -14,6 +14,7 @@ class QLabel;
 
 namespace loom {
 
+class FieldEdit;
 class Planner;
 class QuantityEdit;
 
@@ -28,9 +29,15 @@ public:
 private:
     using Refresher = std::function<void(const PlanInputs&)>;
 
-    QuantityEdit* numberField(const char* name, const QString& label, const NumberRange& range, double PlanInputs::*number);
     QuantityEdit* addNumber(const char* name, const QString& label, const NumberRange& range, double PlanInputs::*number);
     void showRowWhile(QWidget* field, const std::function<bool(const PlanInputs&)>& shown);
+    FieldEdit* addTextField(const char* name, const QString& label);
+    // The field's label speaks of nights where the answer does.
+    void nameByRuns(QWidget* field, const QString& ofNights, const QString& ofRuns);
+    void rename(QWidget* field, const QString& label);
+    void addTimes();
+    void addGoals();
+    void addObjective();
     void addPrice();
     void addNodeSize();
     void addSchedulers();

@@ -17,12 +17,14 @@
 #include "app/rooms/plan/plan_figures.h"
 #include "app/rooms/plan/plan_form.h"
 #include "app/rooms/plan/plan_report.h"
+#include "app/rooms/plan/plan_sentences.h"
 #include "app/rooms/plan/plan_text.h"
 #include "app/session/document/examples.h"
 #include "app/session/studio/studio.h"
 #include "app/session/study/planner.h"
 #include "app/views/form/scrolled.h"
 #include "app/views/study/study_figure.h"
+#include "app/words/marks.h"
 #include "app/words/text.h"
 
 namespace loom {
@@ -50,11 +52,13 @@ PlanPage::PlanPage(Studio* studio)
       heat_(new StudyFigure<HeatMap, Planner>(planner_)),
       report_(new StudyFigure<PlanReport, Planner>(planner_)),
       table_(new CellTableView("planTable", tr("Plan"))),
+      weights_(new CellTableView("planAssumptions", tr("What would change the answer most?"))),
       rates_(new CellTableView("planRates", tr("What if nodes fail more or less often?"))),
       links_(new CellTableView("planLinks", tr("What if the links are faster or slower?"))),
       nights_(headingLabel()),
       sureness_(mutedLabel()),
-      kept_(mutedLabel()) {
+      kept_(mutedLabel()),
+      past_(plainLabel()) {
     kept_->setObjectName("planKept");
     kept_->setTextFormat(Qt::PlainText);
     kept_->setContentsMargins(14, 4, 14, 4);
@@ -67,6 +71,8 @@ PlanPage::PlanPage(Studio* studio)
     row->addWidget(makeFigures(), 1);
     row->addWidget(tables_ = makeTables());
     setBody(body);
+    static_cast<QBoxLayout*>(layout())->insertWidget(1, makePastLine());  // between the tools and the sentence
+    addFold("plan-frontier", [this] { return makeFrontier(); });
     addFold("plan-command", [this] { return makeCommand(); });
     connect(planner_, &Planner::changed, this, &PlanPage::refresh);
     connect(&studio->document(), &Document::modifiedChanged, this, &PlanPage::refresh);
@@ -78,7 +84,7 @@ PlanPage::PlanPage(Studio* studio)
 PlanPage::~PlanPage() {
     // A field that loses the focus commits, and the planner would answer to a page that is half gone.
     planner_->disconnect(this);
-    if (isVisible()) planner_->setWanted(false, false);
+    if (isVisible()) planner_->setWanted(false, {});
 }
 
 void PlanPage::makeTools() {
@@ -93,7 +99,7 @@ void PlanPage::makeTools() {
     badNight_ = addTool("watchBadNight", tr("Watch a bad night"), [this] { watchNight(true); });
     usualNight_ = addTool("watchUsualNight", tr("Watch a usual night"), [this] { watchNight(false); });
     keep_ = addTool("keepPlan", tr("Keep this answer"),
-                    [this] { planner_->keepAnswer(PlanText::headline(*planner_->answer(), planner_->selected()).text); });
+                    [this] { planner_->keepAnswer(PlanSentences::headline(*planner_->answer(), planner_->selected()).text); });
     boss_ = addTool("planReport", tr("One page for the boss…"), [this] {
         reveal("plan-report");
         emit commandRequested("export");
@@ -126,15 +132,11 @@ QWidget* PlanPage::makeFigures() {
     QWidget* figures = stackedWidgets({chart_, heatArea_, reportArea_, kept_}, 0);
     for (const int index : {0, 1}) static_cast<QBoxLayout*>(figures->layout())->setStretch(index, 2 + index);
     reportArea_->hide();
-    const auto select = [this](int column) {
-        heat_->selectTwinRow(-1);
-        planner_->select(column < 0 ? std::nullopt : std::optional<std::size_t>(column));
-    };
-    connect(chart_, &BandChart::columnSelected, this, select);
-    connect(table_, &CellTableView::rowSelected, this, select);
-    connect(chart_, &BandChart::selectionOpened, usualNight_, &QAction::trigger);
-    connect(table_, &QTableView::activated, usualNight_, &QAction::trigger);
-    connect(heat_, &HeatMap::cellOpened, usualNight_, &QAction::trigger);
+    connect(chart_, &BandChart::columnSelected, this, &PlanPage::selectColumn);
+    connect(table_, &CellTableView::rowSelected, this, &PlanPage::selectColumn);
+    connect(chart_, &BandChart::selectionOpened, this, [this] { watchNight(false); });
+    connect(table_, &QTableView::activated, this, [this] { watchNight(false); });
+    connect(heat_, &HeatMap::cellOpened, this, [this] { watchNight(false); });
     connect(heat_, &HeatMap::selectionChanged, this, &PlanPage::showSentence);
     return figures;
 }
@@ -152,6 +154,7 @@ QWidget* PlanPage::makeTables() {
     };
     QWidget* column =
         stackedWidgets({addFoldingView("plan-table", stackedWidgets({table_}, 6)),
+                        addFoldingView("plan-assumptions", stackedWidgets({headingLabel(weights_->accessibleName()), weights_}, 6)),
                         addFoldingView("plan-rates", alternatives(rates_, &PlanAnswer::rates, &PlanInputs::mttf)),
                         addFoldingView("plan-links", alternatives(links_, &PlanAnswer::links, &PlanInputs::bandwidth))},
                        6);
@@ -164,7 +167,7 @@ QWidget* PlanPage::makeTables() {
 QWidget* PlanPage::makeCommand() {
     command_ = new QPlainTextEdit;
     command_->setObjectName("planCommand");
-    command_->setAccessibleName(tr("This command prints the same figures"));
+    command_->setAccessibleName(tr("This command asks the same question"));
     command_->setReadOnly(true);
     command_->setTabChangesFocus(true);
     auto* copy = new QPushButton(tr("Copy"));
@@ -173,10 +176,69 @@ QWidget* PlanPage::makeCommand() {
     return stackedWidgets({headingLabel(command_->accessibleName()), command_, copy}, 8);
 }
 
+QWidget* PlanPage::makeFrontier() {
+    frontier_ = new StudyFigure<FrontierChart, Planner>(planner_);
+    connect(frontier_, &FrontierChart::pointSelected, this, &PlanPage::selectColumn);
+    connect(frontier_, &FrontierChart::selectionOpened, this, [this] { watchNight(false); });
+    showFigures();
+    return frontier_;
+}
+
+QWidget* PlanPage::makePastLine() {
+    past_->setObjectName("planPast");
+    fit_ = linkButton(tr("Fit to the log"));
+    fit_->setObjectName("planFit");
+    fit_->setToolTip(tr("Fits speed, overheads and policy to the first half of the log, and judges them on the rest"));
+    connect(fit_, &QPushButton::clicked, planner_, &Planner::fitToPast);
+    auto* line = new QWidget;
+    line->setAutoFillBackground(true);
+    auto* row = new QHBoxLayout(line);
+    row->setContentsMargins(16, 2, 12, 2);
+    row->addWidget(past_, 1);
+    row->addWidget(fit_);
+    line->hide();
+    return line;
+}
+
+void PlanPage::showPast() {
+    const PlanBasisPtr basis = planner_->basis();
+    past_->parentWidget()->setVisible(basis && basis->past);
+    if (!basis || !basis->past) return;
+    const QString verdict = planner_->fitVerdict();
+    past_->setText(PlanText::past(*basis) + (verdict.isEmpty() ? QString() : '\n' + labelled(tr("Fit"), verdict)));
+    QStringList findings;
+    for (const std::string& finding : basis->past->findings) findings << registryText(finding);
+    past_->setToolTip(plainTip(findings.join('\n')));
+    fit_->setText(planner_->fitting() ? tr("Fitting…") : tr("Fit to the log"));
+    fit_->setEnabled(!planner_->fitting());
+    fit_->setVisible(verdict.isEmpty());
+}
+
+void PlanPage::showFigures() {
+    const PlanAnswerPtr answer = planner_->answer();
+    const BandFigure figure = answer ? PlanFigures::chart(answer, planner_->selected()) : BandFigure{};
+    chart_->setFigure(figure);
+    table_->setTable(figure.table);
+    if (frontier_ != nullptr) frontier_->setFigure(answer ? PlanFigures::frontier(answer, planner_->selected()) : FrontierFigure{});
+    heat_->setFigure(answer ? PlanFigures::heatMap(answer) : HeatFigure{});
+    weights_->setTable(answer ? PlanFigures::assumptions(answer) : CellTable{});
+    rates_->setTable(answer ? PlanFigures::rates(answer) : CellTable{});
+    links_->setTable(answer ? PlanFigures::links(answer) : CellTable{});
+    report_->setAnswer(answer);
+    const Headline evidence = answer ? PlanSentences::evidence(*answer) : Headline{tr("Nothing simulated yet")};
+    nights_->setText(evidence.text);
+    sureness_->setText(evidence.detail);
+}
+
+void PlanPage::selectColumn(int column) {
+    heat_->selectTwinRow(-1);
+    planner_->select(column < 0 ? std::nullopt : std::optional<std::size_t>(column));
+}
+
 void PlanPage::reveal(const QString& key) {
     reportArea_->setVisible(key == "plan-report");
     heatWanted_ = key == "plan-heat-map";
-    refresh();
+    askPlanner();
     Page::reveal(key);
 }
 
@@ -193,7 +255,8 @@ void PlanPage::hideEvent(QHideEvent* event) {
 }
 
 void PlanPage::askPlanner() {
-    planner_->setWanted(isVisible(), !compact() || foldBar()->opened() == "plan-rates");
+    const auto shown = [this](const char* key) { return !compact() || foldBar()->opened() == key; };
+    planner_->setWanted(isVisible(), {shown("plan-assumptions") || !reportArea_->isHidden(), shown("plan-rates")});
     refresh();
 }
 
@@ -210,19 +273,16 @@ void PlanPage::refresh() {
     axes_->setEnabled(known);
     axes_->setCurrent(known ? static_cast<int>(std::ranges::find(kShownAxes, planner_->inputs().axis.path) - kShownAxes.begin())
                             : 0);
-    const BandFigure figure = answer ? PlanFigures::chart(answer, planner_->selected()) : BandFigure{};
-    chart_->setFigure(figure);
-    table_->setTable(figure.table);
-    heat_->setFigure(answer ? PlanFigures::heatMap(answer) : HeatFigure{});
-    rates_->setTable(answer ? PlanFigures::rates(answer) : CellTable{});
-    links_->setTable(answer ? PlanFigures::links(answer) : CellTable{});
-    report_->setAnswer(answer);
-    const Headline evidence = answer ? PlanText::evidence(*answer) : Headline{tr("No night simulated yet")};
-    nights_->setText(evidence.text);
-    sureness_->setText(evidence.detail);
+    showFigures();
+    showPast();
     const QString command = answer && command_ != nullptr ? PlanText::command(*answer, studio().document().state()) : QString();
     if (command_ != nullptr && command_->toPlainText() != command) command_->setPlainText(command);
     for (QAction* action : {badNight_, usualNight_, boss_}) action->setEnabled(answer != nullptr);
+    if (answer) {
+        badNight_->setText(answer->steady() ? tr("Watch this run") : tr("Watch a bad %1").arg(PlanText::oneRun(*answer)));
+        usualNight_->setText(tr("Watch a usual %1").arg(PlanText::oneRun(*answer)));
+        usualNight_->setVisible(!answer->steady());
+    }
     stop_->setText(planner_->stopped() ? tr("Go on") : tr("Stop"));
     stop_->setVisible(planner_->stopped() || planner_->busy());
     open_->setVisible(!planner_->hasJob() || (!reporting && cameWithTheProgram(studio().document().path())));
@@ -241,7 +301,7 @@ void PlanPage::showKeptAnswer() {
     keep_->setEnabled(present);
     const QString sentence = planner_->stored("answer").left(300);
     kept_->setVisible(answer && !sentence.isEmpty());
-    const bool outdated = present && !sentence.isEmpty() && !PlanText::stillHolds(sentence, *answer);
+    const bool outdated = present && !sentence.isEmpty() && !PlanSentences::stillHolds(sentence, *answer);
     kept_->setForegroundRole(outdated ? QPalette::BrightText : QPalette::PlaceholderText);
     kept_->setText((outdated ? tr("⚠ The kept answer differs from the present one: %1 (seeds %2, Clusterloom %3)")
                              : tr("Kept in the scenario: %1 (seeds %2, Clusterloom %3)"))
@@ -256,33 +316,34 @@ void PlanPage::showSentence() {
             {tr("Open a workflow first."), tr("A plan says how many nodes finish a job in time. A spreadsheet with the columns "
                                               "task, duration and depends on will do: open it, or paste its cells.")});
     else if (const std::optional<Error>& error = planner_->error())
-        setSentence({tr("The scenario cannot run."), registryText(error->text())});
+        setSentence({planner_->basis() ? tr("This question has no answer.") : tr("The scenario cannot run."), registryText(error->text())});
     else if (!answer || answer->inputs != planner_->inputs())
-        setSentence({planner_->stopped() ? tr("Stopped.") : tr("Simulating the first nights…"),
+        setSentence({planner_->stopped() ? tr("Stopped.") : tr("Simulating…"),
                      answer ? tr("The chart shows the previous answer.") : QString()});
     else if (cell >= 0 && cell < std::ssize(answer->cells))
-        setSentence(PlanText::outcome(*answer, PlanFigures::cellName(*answer, cell), answer->cells[cell]));
+        setSentence(PlanSentences::outcome(*answer, PlanFigures::cellName(*answer, cell), answer->cells[cell]));
     else
-        setSentence(PlanText::headline(*answer, planner_->selected()));
+        setSentence(PlanSentences::headline(*answer, planner_->selected()));
 }
 
 PlanPage::Advice PlanPage::advice() const {
     const PlanAnswerPtr answer = planner_->answer();
     if (!answer || !answer->settled || answer->inputs != planner_->inputs()) return {};
-    if (PlanText::chainIsTooLong(*answer) || answer->columns[answer->chosen].nodes == 0) return {};
-    if (const PlanAlternative* faster = PlanText::savingLinks(*answer))
-        return {tr("Use faster links"), [value = faster->value](PlanInputs& inputs) { inputs.bandwidth = value; }};
+    const LimitKind limit = answer->limit.kind;
+    if (limit == LimitKind::chain || limit == LimitKind::conflict || (answer->answer().nodes == 0 && !answer->answer().tooSmall)) return {};
+    if (limit == LimitKind::links && !answer->inputs.varies(kClusterBandwidth) && !answer->inputs.variesPlatform())
+        return {tr("Use faster links"), [](PlanInputs& inputs) { inputs.bandwidth *= 10; }};
     if (answer->inputs.axis.path == kClusterNodes) {
         const auto sizes = [](double from, double to) {
             return [=](PlanInputs& inputs) { inputs.axis = {kClusterNodes, kPlanNodes, from, std::min(to, kPlanNodes.high)}; };
         };
         const auto sizeAt = [&](std::size_t column) { return settingNumber(answer->values[column]); };
-        const double step = answer->basis->cluster.nodeStep, chosen = sizeAt(answer->chosen),
+        const double least = leastNodesFor(*answer->basis, answer->inputs.cores), chosen = sizeAt(answer->chosen),
                      largest = sizeAt(answer->values.size() - 1);
-        if (!answer->columns[answer->chosen].enough) return {tr("Try more nodes"), sizes(largest, 4 * largest)};
-        if (answer->chosen == 0 && chosen > step) return {tr("Try fewer nodes"), sizes(step, chosen)};
+        if (!answer->outcomes[answer->chosen].enough) return {tr("Try more nodes"), sizes(largest, 4 * largest)};
+        if (answer->chosen == 0 && chosen > least) return {tr("Try fewer nodes"), sizes(least, chosen)};
     }
-    if (answer->steady)
+    if (answer->steady())
         return {tr("Let nodes fail"), [mttf = answer->basis->noticeableMttf](PlanInputs& inputs) { inputs.mttf = mttf; }};
     return {};
 }
@@ -292,14 +353,14 @@ void PlanPage::watchNight(bool worst) {
     if (!answer) return;
     const int cell = heat_->selectedTwinRow();
     const bool ofCell = cell >= 0 && cell < std::ssize(answer->cells);
-    const PlanOutcome& outcome = ofCell ? answer->cells[cell] : answer->columns[planner_->selected()];
+    const PlanOutcome& outcome = ofCell ? answer->cells[cell] : answer->outcomes[planner_->selected()];
     if (outcome.nodes == 0) {
         emit message(registryText(outcome.failure));
         return;
     }
     const QString name = ofCell ? PlanFigures::cellName(*answer, cell) : PlanText::column(*answer, planner_->selected());
-    planner_->watch(outcome.point, worst ? outcome.worstNight : outcome.medianNight,
-                    (worst ? tr("%1, a bad night") : tr("%1, a usual night")).arg(name));
+    planner_->watch(outcome.point, worst ? outcome.worstRun : outcome.usualRun,
+                    outcome.fixed ? name : (worst ? tr("%1, a bad %2") : tr("%1, a usual %2")).arg(name, PlanText::oneRun(*answer)));
 }
 
 }  // namespace loom

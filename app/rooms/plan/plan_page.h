@@ -7,12 +7,14 @@
 
 class QLabel;
 class QPlainTextEdit;
+class QPushButton;
 class QScrollArea;
 
 namespace loom {
 
 class BandChart;
 class CellTableView;
+class FrontierChart;
 class HeatMap;
 class PlanForm;
 class Planner;
@@ -46,6 +48,11 @@ private:
     QWidget* makeFigures();
     QWidget* makeTables();
     QWidget* makeCommand();
+    QWidget* makeFrontier();
+    QWidget* makePastLine();
+    void showPast();
+    void showFigures();
+    void selectColumn(int column);
     void askPlanner();
     void refresh();
     void showKeptAnswer();
@@ -56,10 +63,12 @@ private:
     Planner* planner_;
     PlanForm* form_;
     BandChart* chart_;
+    FrontierChart* frontier_ = nullptr;
     HeatMap* heat_;
     PlanReport* report_;
-    CellTableView *table_, *rates_, *links_;
-    QLabel *nights_, *sureness_, *kept_;
+    CellTableView *table_, *weights_, *rates_, *links_;
+    QLabel *nights_, *sureness_, *kept_, *past_;
+    QPushButton* fit_ = nullptr;
     QWidget *inputs_ = nullptr, *tables_ = nullptr;
     QScrollArea *heatArea_ = nullptr, *reportArea_ = nullptr;
     QPlainTextEdit* command_ = nullptr;

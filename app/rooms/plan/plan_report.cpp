@@ -5,6 +5,7 @@
 #include <QPainter>
 
 #include "app/rooms/plan/plan_figures.h"
+#include "app/rooms/plan/plan_sentences.h"
 #include "app/rooms/plan/plan_text.h"
 #include "app/style/theme.h"
 #include "app/words/text.h"
@@ -13,14 +14,16 @@ namespace loom {
 
 namespace {
 constexpr int kPageWidth = 760, kPageHeight = 1075;  // the shape of A4
-constexpr int kPageMargin = 36, kPageGap = 14, kLeastChartHeight = 340;
+constexpr int kPageMargin = 36, kPageGap = 14, kLeastChartHeight = 340, kLeastFrontierHeight = 200;
 constexpr double kSentenceScale = 1.7;
 }  // namespace
 
 void PlanReport::setAnswer(const PlanAnswerPtr& answer) {
     figure_ = answer ? PlanFigures::chart(answer, answer->chosen) : BandFigure{};
     figure_.table.marked = figure_.answer;
-    headline_ = answer ? PlanText::headline(*answer, answer->chosen) : Headline{};
+    headline_ = answer ? PlanSentences::headline(*answer, answer->chosen) : Headline{};
+    frontier_ = answer ? PlanFigures::frontier(answer, answer->chosen) : FrontierFigure{};
+    weights_ = answer ? PlanFigures::assumptions(answer) : CellTable{};
     title_ = answer ? nameOf(*answer->basis->file) : QString();
     assumptions_ = answer ? "• " + PlanText::assumptions(*answer).join("\n• ") : QString();
     setFixedSize(kPageWidth,
@@ -30,9 +33,14 @@ void PlanReport::setAnswer(const PlanAnswerPtr& answer) {
 
 QString PlanReport::summary() const { return QStringList{headline_.text, headline_.detail, assumptions_}.join('\n'); }
 
+double PlanReport::tablesHeight() const {
+    const double weights = weights_.rows > 0 ? cellTableHeight(font(), weights_) + kPageGap : 0;
+    return std::max<double>(cellTableHeight(font(), figure_.table), kLeastFrontierHeight) + weights;
+}
+
 double PlanReport::textHeight(double room) const {
     return wrappedHeight(font(), title_, room) + wrappedHeight(emphasised(font(), kSentenceScale), headline_.text, room) +
-           wrappedHeight(font(), headline_.detail, room) + cellTableHeight(font(), figure_.table) +
+           wrappedHeight(font(), headline_.detail, room) + tablesHeight() +
            FigureHeading{tr("Assumptions")}.height(font(), room) + wrappedHeight(font(), assumptions_, room) + 4 * kPageGap;
 }
 
@@ -56,8 +64,15 @@ void PlanReport::paintPage(QPainter& painter, QRectF box) const {
     advance(paintWrapped(painter, box, headline_.detail, colors.text) + kPageGap);
     paintBandFigure(painter, {box.topLeft(), QSizeF(box.width(), chartHeight)}, figure_, figure_.answer);
     advance(chartHeight + kPageGap);
-    paintCellTable(painter, box, figure_.table);
-    advance(cellTableHeight(font(), figure_.table) + kPageGap);
+    const double tableWidth = std::clamp(cellTableWidth(font(), figure_.table), box.width() * 0.45, box.width() * 0.62);
+    const double beside = std::max<double>(cellTableHeight(font(), figure_.table), kLeastFrontierHeight);
+    paintCellTable(painter, {box.topLeft(), QSizeF(tableWidth, beside)}, figure_.table);
+    paintFrontierFigure(painter, QRectF(box.topLeft(), QSizeF(box.width(), beside)).adjusted(tableWidth + kPageGap, 0, 0, 0), frontier_, figure_.answer);
+    advance(beside + kPageGap);
+    if (weights_.rows > 0) {
+        paintCellTable(painter, box, weights_);
+        advance(cellTableHeight(font(), weights_) + kPageGap);
+    }
     const FigureHeading heading{tr("Assumptions")};
     heading.paint(painter, box);
     advance(heading.height(font(), box.width()));

@@ -1,10 +1,10 @@
-// One page for the boss: sentence, chart, table and assumptions.
+// One page for the boss: sentence, chart, table, frontier, what matters most, and the assumptions.
 #pragma once
 
 #include <QStringList>
 
 #include "app/session/study/plan_answer.h"
-#include "app/views/study/band_chart.h"
+#include "app/views/study/frontier_chart.h"
 #include "app/words/headline.h"
 
 namespace loom {
@@ -31,11 +31,14 @@ protected:
 private:
     // Of all that stands above and below the chart.
     [[nodiscard]] double textHeight(double room) const;
+    [[nodiscard]] double tablesHeight() const;
     void paintPage(QPainter& painter, QRectF box) const;
 
     QString title_, assumptions_;
     Headline headline_;
     BandFigure figure_;
+    FrontierFigure frontier_;
+    CellTable weights_;  // of the assumptions
 };
 
 }  // namespace loom

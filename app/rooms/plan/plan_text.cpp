@@ -5,19 +5,21 @@
 
 #include <QFileInfo>
 #include <QLocale>
-#include <QRegularExpression>
 
+#include "app/rooms/plan/plan_sentences.h"
 #include "app/session/document/document.h"
 #include "app/session/document/scenario_numbers.h"
 #include "app/words/import_text.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"
 #include "core/base/shell_text.h"
+#include "core/scenario/billing_tariff.h"
 #include "core/scenario/capacity_question.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload_sources.h"
 #include "core/schedule/scheduler.h"
+#include "sim/plan/sentence.h"
 
 namespace loom {
 
@@ -32,14 +34,6 @@ bool hasAssumedCluster(const ScenarioFile& file) {
     return anyCores == std::get<Spec>(ScenarioFile{}.platform);
 }
 
-// Sorted, because languages order them differently.
-QStringList figuresOfSentence(const QString& sentence) {
-    static const QRegularExpression between("[^0-9]+");
-    QStringList figures = sentence.split(between, Qt::SkipEmptyParts);
-    figures.sort();
-    return figures;
-}
-
 }  // namespace
 
 QString PlanText::axisName(const std::string& path, const ScenarioFile& file) {
@@ -52,7 +46,8 @@ QString PlanText::axisName(const std::string& path, const ScenarioFile& file) {
 }
 
 QString PlanText::tick(const PlanAxis& axis, const std::string& value) {
-    return axis.path == kPlanScheduler ? toQString(value).section('/', -1) : fieldText(settingNumber(value), axis.range);
+    const Result<double> number = parseQuantity(value, axis.range.dimension);
+    return number ? fieldText(*number, axis.range) : toQString(value).section('/', -1);
 }
 
 QString PlanText::value(const PlanAnswer& answer, const PlanAxis& axis, const std::string& text) {
@@ -70,16 +65,52 @@ QString PlanText::time(double seconds) { return fieldText(seconds, kAnyTime); }
 QString PlanText::rate(double mttf) { return mttf > 0 ? tr("every %1").arg(time(mttf)) : tr("never"); }
 
 QString PlanText::share(double part) {
-    const double tenths = std::floor(part * 1000 + 1e-9);
-    return percentText(tenths / 10, std::fmod(tenths, 10) == 0 ? 0 : 1);
+    const double percent = shownPercent(part);
+    return percentText(percent, percent == std::floor(percent) ? 0 : 1);
 }
 
-QString PlanText::money(double amount, const PlanInputs& inputs) {
+QString PlanText::money(double amount, const std::string& currency) {
     if (!std::isfinite(amount)) return QStringLiteral("–");
-    const int decimals =
-        amount >= 100 || amount <= 0 ? 0 : std::clamp(1 - static_cast<int>(std::floor(std::log10(amount))), 2, 9);
-    return (QLocale().toString(amount, 'f', decimals) + ' ' + inputs.currency).trimmed();
+    return (QLocale().toString(amount, 'f', moneyDecimals(amount)) + ' ' + toQString(currency)).trimmed();
 }
+
+QString PlanText::deadlineOnClock(const PlanInputs& inputs) {
+    return inputs.starts && inputs.deadline > 0 ? toQString(clockOfDeadline(*inputs.starts, inputs.deadline)) : QString();
+}
+
+QString PlanText::measured(double value, const PlanMeasure& measure, const PlanQuestion& question) {
+    if (!std::isfinite(value)) return QStringLiteral("–");
+    if (measure.isCost()) return money(value, question.currency);
+    return measure.isTime() && !question.showsOnClock(measure) ? secondsText(value) : toQString(planValueText(value, measure, question));
+}
+
+// Work that is planned without a clock is taken to be a night's.
+RunWord PlanText::runWord(const PlanBasis& basis, const PlanInputs& inputs) {
+    const RunWord word = runWordOf(basis, inputs.starts);
+    return word == RunWord::run && !basis.p95Wait ? RunWord::night : word;
+}
+
+QString PlanText::runs(const PlanAnswer& answer) {
+    const QStringList nouns{tr("runs"), tr("nights"), tr("days"), tr("weeks"), tr("months"), tr("years")};
+    return nouns[static_cast<int>(runWord(*answer.basis, answer.inputs))];
+}
+
+QString PlanText::oneRun(const PlanAnswer& answer) {
+    const QStringList nouns{tr("run"), tr("night"), tr("day"), tr("week"), tr("month"), tr("year")};
+    return nouns[static_cast<int>(runWord(*answer.basis, answer.inputs))];
+}
+
+QString PlanText::assumption(AssumptionKind kind) {
+    const QStringList names{tr("Failure rate"), tr("Time to repair"),     tr("Speed of nodes"), tr("Bandwidth"),
+                            tr("Load"),         tr("Loss of spot nodes"), tr("Start-up time"),  tr("Price")};
+    return names[static_cast<int>(kind)];
+}
+
+QString PlanText::factor(double times) {
+    return times == 2 ? tr("twice") : times == 0.5 ? tr("half") : (times > 1 ? "+" : "−") + percentText(std::abs(times - 1) * 100, 0);
+}
+
+QString PlanText::past(const PlanBasis& basis) { return basis.past ? labelled(tr("The past, replayed"), registryText(basis.past->headline)) : QString(); }
 
 QString PlanText::workflow(const PlanBasis& basis) {
     QStringList files;
@@ -97,123 +128,6 @@ QString PlanText::job(const PlanBasis& basis) {
     return tr("%1, today on %2, %3 in all")
         .arg(tr("%n task(s)", nullptr, static_cast<int>(basis.tasks)), nodes(basis.cluster.nodes),
              tr("%n core(s)", nullptr, static_cast<int>(basis.cores)));
-}
-
-QString PlanText::sentences(QStringList parts) {
-    parts.removeAll(QString());
-    return parts.join(QLocale().language() == QLocale::Chinese ? "" : " ");
-}
-
-Headline PlanText::outcome(const PlanAnswer& answer, const QString& name, const PlanOutcome& outcome) {
-    const QString cause = registryText(outcome.failure).left(300);
-    if (outcome.nodes == 0) return {tr("With %1 the job cannot run.").arg(name), cause};
-    if (outcome.unfinished == outcome.nights) return {tr("With %1 no night finishes.").arg(name), cause};
-    Headline said{tr("With %1 the job is done within %2 in %3 of nights, for %4 a night.")
-                      .arg(name, time(answer.inputs.deadline), share(outcome.share()), money(outcome.cost, answer.inputs))};
-    if (outcome.unfinished > 0)
-        said.detail =
-            tr("%1 of %2 nights do not finish: %3").arg(countText(outcome.unfinished), countText(outcome.nights), cause);
-    else if (outcome.steady)
-        said.detail = tr("It takes %1.").arg(secondsText(outcome.median()));
-    else
-        said.detail = tr("It usually takes %1; 19 of 20 nights take at most %2.")
-                          .arg(secondsText(outcome.median()), secondsText(outcome.done.back()));
-    return said;
-}
-
-const PlanAlternative* PlanText::savingLinks(const PlanAnswer& answer) {
-    const bool saves = !answer.columns[answer.chosen].enough && !answer.links.empty() && answer.links.back().outcome.enough &&
-                       answer.links.back().value > answer.inputs.bandwidth;
-    return saves && !answer.inputs.varies(kClusterBandwidth) && !answer.inputs.variesPlatform() ? &answer.links.back() : nullptr;
-}
-
-Headline PlanText::nothingEnough(const PlanAnswer& answer) {
-    const PlanOutcome& best = answer.columns[answer.chosen];
-    const QString name = column(answer, answer.chosen);
-    Headline said = outcome(answer, name, best);
-    if (answer.columns.size() > 1 &&
-        std::ranges::all_of(answer.columns, [](const PlanOutcome& each) { return each.nodes == 0; })) {
-        const bool tooLittleMemory = answer.inputs.memory > 0 && answer.inputs.memory < answer.basis->taskMemory;
-        said.text = answer.inputs.axis.path == kClusterNodes && tooLittleMemory
-                        ? tr("No number of nodes can run the job: a task needs %1 of memory.")
-                              .arg(quantityText(answer.basis->taskMemory, Dimension::memory))
-                        : tr("The job cannot run with anything that was tried.");
-    }
-    if (best.unfinished == best.nights) return said;
-    if (chainIsTooLong(answer))
-        return {tr("No number of nodes finishes within %1.").arg(time(answer.inputs.deadline)),
-                tr("The longest chain of tasks that wait for each other takes %1. Only shorter tasks or faster cores help.")
-                    .arg(secondsText(answer.basis->longestChain))};
-    const QString lead = answer.inputs.axis.path == kClusterNodes
-                             ? tr("No size up to %1 is enough.").arg(column(answer, answer.values.size() - 1))
-                             : tr("Nothing that was tried is enough.");
-    said.text = sentences(
-        {lead,
-         tr("Even with %1, %2 of %3 nights are late.").arg(name, countText(best.nights - best.inTime), countText(best.nights))});
-    if (const PlanAlternative* faster = savingLinks(answer))
-        said.detail =
-            sentences({said.detail, tr("With links of %1, %2 of nights are in time.")
-                                        .arg(fieldText(faster->value, kPlanBandwidth), share(faster->outcome.share()))});
-    return said;
-}
-
-QString PlanText::neighbours(const PlanAnswer& answer) {
-    const std::vector<PlanOutcome>& columns = answer.columns;
-    QStringList parts;
-    for (const std::size_t near : {answer.chosen - 1, answer.chosen + 1}) {
-        if (near >= columns.size() || columns[near].enough) continue;
-        const PlanOutcome& other = columns[near];
-        if (other.unfinished == other.nights)
-            parts << outcome(answer, column(answer, near), other).text;
-        else if (other.steady)
-            parts << tr("With %1 it takes %2.").arg(column(answer, near), secondsText(other.median()));
-        else
-            parts << tr("With %1, %2 of %3 nights are late.")
-                         .arg(column(answer, near), countText(other.nights - other.inTime), countText(other.nights));
-    }
-    if (answer.inputs.axis.path != kClusterNodes) return sentences(parts);
-    if (answer.chosen == 0 && columns.front().nodes > answer.basis->cluster.nodeStep) parts << tr("Fewer nodes were not tried.");
-    const auto cheapest =
-        std::ranges::min_element(columns, {}, [](const PlanOutcome& each) { return std::pair(!each.enough, each.cost); });
-    if (cheapest->cost * 1.05 < columns[answer.chosen].cost)
-        return sentences(parts << tr("%1 are done sooner and cost less: %2 a night.")
-                                      .arg(nodes(cheapest->nodes), money(cheapest->cost, answer.inputs)));
-    const double fastest = std::ranges::min(columns, {}, &PlanOutcome::median).median();
-    const auto knee = std::ranges::find_if(columns, [&](const PlanOutcome& each) { return each.median() <= fastest * 1.05; });
-    if (knee + 1 != columns.end()) parts << tr("Beyond %1, no size tried gains over 5 %.").arg(nodes(knee->nodes));
-    return sentences(parts);
-}
-
-Headline PlanText::headline(const PlanAnswer& answer, std::size_t selected) {
-    const PlanOutcome& shown = answer.columns[selected];
-    Headline said = outcome(answer, column(answer, selected), shown);
-    if (selected == answer.chosen && !shown.enough) {
-        said = nothingEnough(answer);
-    } else if (selected == answer.chosen) {
-        if (answer.inputs.axis.path == kClusterNodes)
-            said.text = tr("%n node(s) finish within %1 in %2 of nights, %3 a night.", nullptr, static_cast<int>(shown.nodes))
-                            .arg(time(answer.inputs.deadline), share(shown.share()), money(shown.cost, answer.inputs));
-        said.detail =
-            shown.unfinished > 0 ? sentences({neighbours(answer), said.detail}) : sentences({said.detail, neighbours(answer)});
-        said.detail = sentences({nodeSize(answer), said.detail});
-    }
-    if (!answer.settled) said.text = tr("So far: %1").arg(said.text);
-    return said;
-}
-
-bool PlanText::stillHolds(const QString& sentence, const PlanAnswer& answer) {
-    for (std::size_t column = 0; column < answer.columns.size(); ++column)
-        if (figuresOfSentence(headline(answer, column).text) == figuresOfSentence(sentence)) return true;
-    return false;
-}
-
-Headline PlanText::evidence(const PlanAnswer& answer) {
-    const PlanOutcome& chosen = answer.columns[answer.chosen];
-    const QString each = countText(answer.nights());
-    return {tr("%1 nights simulated").arg(countText(answer.nights() * (answer.columns.size() + answer.cells.size()))),
-            answer.steady ? tr("%1 for each column, all alike: nothing fails at random.").arg(each)
-                          : tr("%1 for each column. With %2 the share in time lies between %3 and %4 (95 % interval).")
-                                .arg(each, column(answer, answer.chosen), share(chosen.shareLow), share(chosen.shareHigh))};
 }
 
 QString PlanText::planningOnce(const PlanAnswer& answer) {
@@ -245,11 +159,6 @@ QStringList PlanText::caveats(const PlanAnswer& answer) {
     return lines;
 }
 
-bool PlanText::chainIsTooLong(const PlanAnswer& answer) {
-    return answer.inputs.axis.path == kClusterNodes && answer.basis->longestChain > answer.inputs.deadline &&
-           answer.columns[answer.chosen].inTime == 0;
-}
-
 QString PlanText::nodeSize(const PlanAnswer& answer) {
     const PlanInputs& inputs = answer.inputs;
     const ClusterMeasures& own = answer.basis->cluster;
@@ -273,10 +182,11 @@ QStringList PlanText::addedNodes(const ScenarioFile& file) {
 QStringList PlanText::assumptions(const PlanAnswer& answer) {
     const PlanInputs& inputs = answer.inputs;
     const ScenarioFile& file = *answer.basis->file;
-    QStringList lines{labelled(tr("Job"), workflow(*answer.basis)), nodeSize(answer),
-                      tr("It must be done within %1 in at least %2 of nights.")
-                          .arg(time(inputs.deadline), fieldText(inputs.share, kChanceRange)),
-                      tr("A node costs %1 an hour and is paid until the job is done.").arg(money(inputs.price, inputs))};
+    const QString goals = PlanSentences::goals(answer);
+    QStringList lines{labelled(tr("Job"), workflow(*answer.basis)), past(*answer.basis), nodeSize(answer),
+                      labelled(tr("Goals"), answer.steady() ? goals : tr("%1, in at least %2 of %3").arg(goals, fieldText(inputs.share, kChanceRange), runs(answer))),
+                      !answer.basis->priced ? tr("A node costs %1 an hour and is paid until the job is done.").arg(money(inputs.price, answer.question.currency))
+                      : usesExamples(*answer.basis->scenario) ? tr("The prices are examples.") : tr("The prices are the scenario's.")};
     if (inputs.axis.path == kClusterNodes)
         lines << addedNodes(file);
     else if (!inputs.variesPlatform())
@@ -288,10 +198,12 @@ QStringList PlanText::assumptions(const PlanAnswer& answer) {
         lines << labelled(tr("Mean time to repair"), inputs.mttr > 0 ? time(inputs.mttr) : tr("never"));
     if (inputs.axis.path != kPlanScheduler)
         lines << labelled(tr("Scheduler"), toQString(inputs.scheduler.empty() ? schedulersText(file) : inputs.scheduler));
-    lines << caveats(answer) << labelled(evidence(answer).text, evidence(answer).detail)
+    const Headline evidence = PlanSentences::evidence(answer);
+    const std::uint64_t firstSeed = file.seed + answer.answer().firstRun;
+    lines << caveats(answer) << labelled(evidence.text, evidence.detail)
           << tr("Simulated by Clusterloom %1 with the network model %2, seeds %3 to %4.")
-                 .arg(QCoreApplication::applicationVersion(), toQString(file.network.text()), QString::number(file.seed),
-                      QString::number(file.seed + answer.nights() - 1));
+                 .arg(QCoreApplication::applicationVersion(), toQString(file.network.text()), QString::number(firstSeed),
+                      QString::number(firstSeed + answer.answer().runs - 1));
     lines.removeAll(QString());
     return lines;
 }
@@ -303,14 +215,14 @@ QString PlanText::command(const PlanAnswer& answer, const DocumentState& documen
                                              ? document.saved.file &&
                                                    (*document.saved.file == file || differOnlyInPlan(*document.saved.file, file))
                                              : document.saved == document.model);
-    std::vector<std::string> words{"clusterloom", "sweep", saved ? path : "SCENARIO.json"};
+    std::vector<std::string> words{"clusterloom", "plan", saved ? path : "SCENARIO.json"};
     if (saved && isWorkloadAlone(file, path)) {
-        words.insert(words.end(), {"--network", file.network.text()});
+        words.insert(words.end(), {"--network", file.network.text(), "--scheduler", file.scheduler.text()});
         if (const auto* platform = std::get_if<FileReference>(&file.platform))
             words.insert(words.end(), {"--platform", platform->path});
         if (const auto* platform = std::get_if<Spec>(&file.platform)) words.insert(words.end(), {"--platform", platform->text()});
     }
-    for (std::string& word : sweepOptions(answer)) words.push_back(std::move(word));
+    for (std::string& word : planCommandOptions(answer)) words.push_back(std::move(word));
     return toQString(shellLine(words)) + (saved ? QString() : "  # " + tr("save the scenario under this name first"));
 }
 

@@ -1,11 +1,10 @@
-// A plan's answer in words.
+// The names and figures of a plan in words, and what it assumes.
 #pragma once
 
 #include <QCoreApplication>
 #include <QStringList>
 
 #include "app/session/study/plan_answer.h"
-#include "app/words/headline.h"
 
 namespace loom {
 
@@ -25,34 +24,33 @@ public:
     static QString rate(double mttf);
     // Never rounded up, so that it reaches the share asked for only where it is enough.
     static QString share(double part);
-    static QString money(double amount, const PlanInputs& inputs);
+    static QString money(double amount, const std::string& currency);
+    // "6:00"; empty where the deadline is shown as a duration.
+    static QString deadlineOnClock(const PlanInputs& inputs);
+    // With its unit, or as a time of day where its goal is one.
+    static QString measured(double value, const PlanMeasure& measure, const PlanQuestion& question);
+    static RunWord runWord(const PlanBasis& basis, const PlanInputs& inputs);
+    // "nights", and "night".
+    static QString runs(const PlanAnswer& answer);
+    static QString oneRun(const PlanAnswer& answer);
+    static QString assumption(AssumptionKind kind);
+    // "twice", "+20 %".
+    static QString factor(double times);
+    // How a recorded log and its simulation differ; empty for other work.
+    static QString past(const PlanBasis& basis);
     static QString job(const PlanBasis& basis);
+    static QString nodeSize(const PlanAnswer& answer);
 
-    static Headline headline(const PlanAnswer& answer, std::size_t selected);
-    // The answer has a headline with the figures of `sentence`, which may be in another language.
-    static bool stillHolds(const QString& sentence, const PlanAnswer& answer);
-    // Of any point that is called `name`.
-    static Headline outcome(const PlanAnswer& answer, const QString& name, const PlanOutcome& outcome);
-    // The faster links with which the chosen column would be enough; null if it is, or would not be.
-    static const PlanAlternative* savingLinks(const PlanAnswer& answer);
-    // How many nights were simulated, and how sure that makes the answer.
-    static Headline evidence(const PlanAnswer& answer);
     // What makes the answer less true than it looks, the gravest first.
     static QStringList caveats(const PlanAnswer& answer);
-    // Tasks that wait for each other take longer than the deadline.
-    static bool chainIsTooLong(const PlanAnswer& answer);
     static QStringList assumptions(const PlanAnswer& answer);
     // With a placeholder for the file unless the answer is of the scenario as saved.
     static QString command(const PlanAnswer& answer, const DocumentState& document);
 
 private:
-    static QString sentences(QStringList parts);
-    static Headline nothingEnough(const PlanAnswer& answer);
-    static QString nodeSize(const PlanAnswer& answer);
     static QString workflow(const PlanBasis& basis);
     static QStringList addedNodes(const ScenarioFile& file);
     static QString planningOnce(const PlanAnswer& answer);
-    static QString neighbours(const PlanAnswer& answer);
 };
 
 }  // namespace loom

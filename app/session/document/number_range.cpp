@@ -54,6 +54,7 @@ Result<double> readField(const QString& typed, const NumberRange& range, const Q
     static const QRegularExpression bare("^[0-9.]+$"), withUnit("^[0-9.]+ ?([^0-9.]+)$");
     const auto refuse = [](const QString& sentence) { return failure(sentence.toStdString()); };
     QString text = toQString(plainTyped(typed.toStdString())).trimmed();
+    if (range.dimension == Dimension::time && text.startsWith("every ")) text.remove(0, 6);  // "a node fails every 3 days"
     const bool negative = text.startsWith('-');
     if (negative) text.remove(0, 1);
     // "1,500" could be two numbers and stays refused. "5:30" is minutes and seconds only where the field shows seconds.

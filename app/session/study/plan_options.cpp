@@ -1,8 +1,11 @@
 #include "app/session/study/plan_options.h"
 
+#include <algorithm>
+
 #include <QStringList>
 
 #include "app/words/text.h"
+#include "core/base/join.h"
 
 namespace loom {
 
@@ -29,10 +32,39 @@ constexpr std::pair<const char*, PlanAxis PlanInputs::*> kAxisOptions[]{{"axis",
                                                                         {"second", &PlanInputs::second}};
 
 QStringList optionsOfTheWorkflow(const PlanBasis& basis) {
-    QStringList names{"deadline", "nights"};
+    QStringList names{"deadline", "goals", "nights"};
     if (basis.cluster.mttf == 0) names << "mttr";
     if (basis.leastCores > basis.cluster.cores) names << "cores";
     return names;
+}
+
+// The first two of the command line's.
+void readListedAxes(const std::string& vary, PlanInputs& inputs, const PlanBasis& basis) {
+    const std::vector<std::string> texts = splitAtSemicolons(vary);
+    for (std::size_t i = 0; i < std::min(texts.size(), std::size(kAxisOptions)); ++i) {
+        const Result<Axis> read = parsePlanAxis(texts[i]);
+        if (!read) continue;
+        PlanAxis& axis = inputs.*kAxisOptions[i].second;
+        axis = defaultAxis(read->path, inputs, basis);
+        axis.path = read->path;
+        axis.listed = read->values;
+        if (axis.path == kPlanScheduler) inputs.schedulers = axis.listed;
+        if (const Result<double> from = parseQuantity(axis.listed.front(), axis.range.dimension)) axis.from = *from;
+        if (const Result<double> to = parseQuantity(axis.listed.back(), axis.range.dimension)) axis.to = *to;
+    }
+}
+
+// A goal for the end has a field of its own.
+void readGoalsOfOptions(const std::string& goals, PlanInputs& inputs, const PlanBasis& basis) {
+    std::vector<std::string> further;
+    for (const std::string& text : splitAtSemicolons(goals)) {
+        const Result<PlanGoal> goal = parsePlanGoal(text, basis, inputs.starts, {});
+        if (inputs.deadline == 0 && goal && goal->measure.isEnd() && goal->relation == GoalRelation::atMost)
+            inputs.deadline = goal->limit;
+        else
+            further.push_back(text);
+    }
+    inputs.goals = joinTexts(further, "; ");
 }
 
 }  // namespace
@@ -41,11 +73,18 @@ QMap<QString, QString> everyPlanOption(const PlanInputs& inputs) {
     QStringList schedulers;
     for (const std::string& each : inputs.schedulers) schedulers << toQString(each);
     QMap<QString, QString> options{
-        {"currency", inputs.currency}, {"scheduler", toQString(inputs.scheduler)}, {"schedulers", schedulers.join(',')}};
+        {"currency", inputs.currency}, {"scheduler", toQString(inputs.scheduler)}, {"schedulers", schedulers.join(',')},
+{"goals", toQString(inputs.goals)}, {"minimise", toQString(inputs.minimise)}, {"starts", inputs.starts ? toQString(formatWallTime(*inputs.starts)) : QString()}};
     for (const PlanNumberOption& option : kNumberOptions) options[option.name] = toQString(settingText(inputs.*option.number));
     for (const auto& [name, member] : kAxisOptions) {
         const PlanAxis& axis = inputs.*member;
         options[name] = toQString(axis.path + ":" + settingText(axis.from) + ":" + settingText(axis.to));
+    }
+    if (inputs.deadline == 0) options.remove("deadline");
+    if (inputs.goals.empty()) options.remove("goals");
+    if (!inputs.axis.listed.empty()) {
+        options["vary"] = toQString(axisText(inputs.axis.path, inputs.axis.listed));
+        if (!inputs.second.listed.empty()) options["vary"] += "; " + toQString(axisText(inputs.second.path, inputs.second.listed));
     }
     return options;
 }
@@ -55,7 +94,7 @@ QMap<QString, QString> planOptions(const PlanInputs& inputs, const PlanBasis& ba
     QMap<QString, QString> options = everyPlanOption(inputs);
     const QStringList moving = optionsOfTheWorkflow(basis);
     for (auto each = defaults.begin(); each != defaults.end(); ++each)
-        if (options[each.key()] == each.value() && !moving.contains(each.key())) options.remove(each.key());
+        if (options.value(each.key()) == each.value() && !moving.contains(each.key())) options.remove(each.key());
     return options;
 }
 
@@ -64,6 +103,7 @@ void keepPlanNumbers(PlanInputs& inputs, const PlanInputs& before, const PlanBas
     const QStringList moving = optionsOfTheWorkflow(basis);
     for (const PlanNumberOption& option : kNumberOptions)
         if (stored.contains(option.name) || moving.contains(option.name)) inputs.*option.number = before.*option.number;
+    inputs.goals = before.goals;
 }
 
 PlanInputs planInputsOf(const QMap<QString, QString>& options, const PlanBasis& basis) {
@@ -84,7 +124,19 @@ PlanInputs planInputsOf(const QMap<QString, QString>& options, const PlanBasis& 
         read(text.section(':', -2, -2), axis.range, axis.from);
         read(text.section(':', -1), axis.range, axis.to);
     }
+    readListedAxes(options.value("vary").toStdString(), inputs, basis);
+    if (const Result<WallTime> starts = parseWallTime(options.value("starts").toStdString())) inputs.starts = *starts;
+    inputs.minimise = options.value("minimise").toStdString();
+    if (options.contains("goals") && !options.contains("deadline")) inputs.deadline = 0;
+    if (options.contains("goals") || options.contains("deadline")) readGoalsOfOptions(options.value("goals").toStdString(), inputs, basis);
     return inputs;
+}
+
+Result<PlanQuestion> questionOfInputs(const PlanInputs& inputs, const PlanBasisPtr& basis, const std::vector<Axis>& axes) {
+    PlanKeys keys;
+    for (const auto& [key, value] : everyPlanOption(inputs).toStdMap()) keys[key.toStdString()] = value.toStdString();
+    keys["vary"] = joinTexts(axes, "; ", [](const Axis& axis) { return axisText(axis.path, axis.values); });
+    return planQuestionOf(keys, basis);
 }
 
 }  // namespace loom

@@ -19,5 +19,7 @@ void keepPlanNumbers(PlanInputs& inputs, const PlanInputs& before, const PlanBas
                      const std::map<std::string, std::string>& stored);
 // The defaults with these options; what cannot be read is ignored.
 PlanInputs planInputsOf(const QMap<QString, QString>& options, const PlanBasis& basis);
+// What sim/plan is asked: the inputs with these axes instead of their own.
+Result<PlanQuestion> questionOfInputs(const PlanInputs& inputs, const PlanBasisPtr& basis, const std::vector<Axis>& axes);
 
 }  // namespace loom

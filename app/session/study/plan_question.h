@@ -1,4 +1,4 @@
-// What the planner is asked. All functions are pure. A night is one run under one seed.
+// The inputs of the Plan room. All functions are pure. A night is one run under one seed.
 #pragma once
 
 #include <memory>
@@ -6,14 +6,12 @@
 #include <vector>
 
 #include "app/session/document/number_range.h"
-#include "core/base/progress.h"
-#include "core/scenario/cluster_settings.h"
+#include "sim/plan/question.h"
+#include "sim/plan/round_values.h"
 
 namespace loom {
 
-// As a path of the planner it puts every workload under the scheduler.
-inline constexpr const char* kPlanScheduler = "scheduler";
-inline constexpr std::size_t kMostPlanColumns = 17, kMostPlanRows = 8;
+inline constexpr std::size_t kMostPlanRows = 8;
 inline constexpr NumberRange kPlanNodes{Dimension::number, 1, 100'000, true};
 inline constexpr NumberRange kPlanCores{Dimension::number, 1, kMostClusterCores, true};
 inline constexpr NumberRange kPlanMemory{Dimension::memory, 0, 1e18};
@@ -26,13 +24,17 @@ struct PlanAxis {
     std::string path{};  // empty: no axis
     NumberRange range{};
     double from = 0, to = 0;
+    std::vector<std::string> listed{};  // by a question of the command line, instead of the range
     friend bool operator==(const PlanAxis&, const PlanAxis&) = default;
 };
 
 // In SI base units.
 struct PlanInputs {
-    double deadline = 1;
-    double share = 0.95;  // of nights that must be in time
+    double deadline = 1;     // 0: none
+    std::string goals{};     // further ones, with semicolons between them
+    std::string minimise{};  // a measure; empty: the value on the axis
+    std::optional<WallTime> starts{};
+    double share = 0.95;  // of nights that must meet the goals
     double price = 0.5;   // of a node for an hour
     QString currency = QStringLiteral("EUR");
     double nodes = 1, bandwidth = 1;        // where they are on no axis
@@ -54,24 +56,20 @@ struct PlanInputs {
     friend bool operator==(const PlanInputs&, const PlanInputs&) = default;
 };
 
-// What is known of the scenario before anything is varied.
-struct PlanBasis {
-    std::shared_ptr<const ScenarioFile> file{};
-    std::shared_ptr<const ScenarioVariation> variation{};
-    ClusterMeasures cluster{};
-    std::size_t tasks = 0;
-    std::uint32_t cores = 0;
+// A recorded log, simulated again: sentences of sim/calibrate.
+struct PlanPast {
+    std::string headline{};
+    std::vector<std::string> findings{};
+};
+
+struct PlanBasis : PlanSubject {
     double noticeableMttf = 1;  // s; a node fails in about one night of three
     PlanInputs defaults{};
-    double leastCores = 1;    // of a node, so that the widest task fits
-    double taskMemory = 0;    // B, the most that a task needs
-    double longestChain = 0;  // s; no number of nodes is faster
-    std::vector<std::string> importWarnings{};
+    std::optional<PlanPast> past{};
 };
 using PlanBasisPtr = std::shared_ptr<const PlanBasis>;
-using PlanPoint = std::vector<Setting>;
 
-// Simulates the scenario once.
+// Simulates the scenario once, and a recorded log twice.
 Result<PlanBasisPtr> planBasisOf(const std::shared_ptr<const ScenarioFile>& file, const Progress& progress);
 // For an edited scenario: what was left at its default takes the new one.
 PlanInputs withNewDefaults(PlanInputs inputs, const PlanInputs& before, const PlanBasis& basis);
@@ -79,15 +77,7 @@ PlanInputs withNewDefaults(PlanInputs inputs, const PlanInputs& before, const Pl
 PlanAxis defaultAxis(const std::string& path, const PlanInputs& inputs, const PlanBasis& basis);
 // Ascending, as settings take them.
 std::vector<std::string> axisValues(const PlanAxis& axis, std::size_t most, const PlanInputs& inputs, const PlanBasis& basis);
-std::string settingText(double value);
-double settingNumber(const std::string& text);
-// The next time that people would name: 25 s, 4 min, 3 days.
-double roundedUpTime(double seconds);
 // "heft, min-min[ready=batch]": 1 to kMostPlanRows schedulers.
 Result<std::vector<std::string>> readSchedulerList(const QString& list);
-
-// The inputs that differ from the scenario, then `varied`.
-PlanPoint planPoint(const PlanInputs& inputs, const PlanBasis& basis, const PlanPoint& varied);
-Result<ScenarioFile> nightScenario(const PlanBasis& basis, PlanPoint point, std::size_t night);
 
 }  // namespace loom

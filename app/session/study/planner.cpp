@@ -9,18 +9,18 @@
 #include "app/session/studio/studio.h"
 #include "app/session/study/plan_options.h"
 #include "app/session/study/variant.h"
+#include "app/words/marks.h"
 #include "app/words/text.h"
 #include "core/scenario/capacity_question.h"
 #include "core/scenario/workload_sources.h"
+#include "sim/calibrate/past_sentences.h"
+#include "sim/plan/sentence.h"
 
 namespace loom {
 
-namespace {
-constexpr const char* kKeptAnswerKeys[]{"answer", "seeds", "version"};
-}  // namespace
-
 Planner::Planner(Studio* studio) : studio_(studio) {
     connect(&job_, &StudyJob::busyChanged, this, &Planner::changed);
+    connect(&fitting_, &StudyJob::busyChanged, this, &Planner::changed);
     connect(&studio->document(), &Document::modelChanged, this, [this] {
         if (studio_->original() != file_) update();
     });
@@ -35,10 +35,10 @@ Planner::Planner(Studio* studio) : studio_(studio) {
 
 bool Planner::hasJob() const { return file_ && !hasNoTasks(*file_); }
 
-void Planner::setWanted(bool answer, bool rates) {
-    if (answer == wanted_ && rates == ratesWanted_) return;
+void Planner::setWanted(bool answer, PlanExtras extras) {
+    if (answer == wanted_ && extras == extras_) return;
     wanted_ = answer;
-    ratesWanted_ = rates;
+    extras_ = extras;
     update();
 }
 
@@ -73,7 +73,8 @@ void Planner::showHeatMap() {
 
 void Planner::keepAnswer(const QString& sentence) {
     store({{"answer", sentence.toStdString()},
-           {"seeds", std::to_string(file_->seed) + ".." + std::to_string(file_->seed + answer_->nights() - 1)},
+           {"seeds", seedsOfAnswer(*answer_)},
+{"price", settingText(inputs_.price)},
            {"version", QCoreApplication::applicationVersion().toStdString()}},
           tr("keep the answer"));
 }
@@ -105,6 +106,10 @@ void Planner::store(StoredPlan plan, const QString& what) {
 void Planner::ask(PlanInputs inputs) {
     inputs.cores = std::max(inputs.cores, basis_->leastCores);
     inputs.nodes = std::ceil(inputs.nodes / basis_->cluster.nodeStep) * basis_->cluster.nodeStep;
+    if (inputs.deadline == 0 && inputs.goals.empty()) {
+        inputs.deadline = defaults_.deadline;
+        inputs.goals = defaults_.goals;
+    }
     if (inputs.axis.path.empty()) inputs.axis = defaults_.axis;
     if (inputs.second.path == inputs.axis.path) inputs.second = {};
     inputs_ = std::move(inputs);
@@ -161,9 +166,9 @@ void Planner::update() {
         return;
     }
     if (!basis_) return findBasis();
-    job_.start([this, basis = basis_, inputs = inputs_, rates = ratesWanted_, cache = cache_](Progress& progress,
+    job_.start([this, basis = basis_, inputs = inputs_, extras = extras_, book = book_](Progress& progress,
                                                                                               const StudyJob::Post& post) {
-        const Status done = answerPlan(basis, inputs, rates, *cache, progress, [&](PlanAnswerPtr answer) {
+        const Status done = answerPlan(basis, inputs, extras, *book, progress, [&](PlanAnswerPtr answer) {
             post([this, answer = std::move(answer)] {
                 if (answer->basis != basis_) return;
                 answer_ = answer;
@@ -185,7 +190,7 @@ void Planner::findBasis() {
                 return;
             }
             basis_ = *basis;
-            cache_ = std::make_shared<NightCache>();
+            book_ = std::make_shared<RunBook>();
             PlanInputs inputs = withNewDefaults(inputs_, std::exchange(defaults_, basis_->defaults), *basis_);
             if (!stored_.empty()) keepPlanNumbers(inputs, inputs_, *basis_, stored_);
             ask(std::move(inputs));
@@ -195,13 +200,38 @@ void Planner::findBasis() {
 
 void Planner::watch(const PlanPoint& point, std::size_t night, const QString& title) {
     opening_.start([this, basis = answer_->basis, of = file_, point, night, title](Progress&, const StudyJob::Post& post) {
-        Result<ScenarioFile> file = nightScenario(*basis, point, night);
+        Result<ScenarioFile> file = scenarioOfRun(*basis, point, night);
         if (!file) return post([this, error = file.error()] { emit studio_->failed(registryText(error.text())); });
         file->plan = of->plan;
         post([this, of, title, made = std::make_shared<const ScenarioFile>(std::move(*file))] {
             studio_->showVariant(made, of, title);
         });
     });
+}
+
+void Planner::fitToPast() {
+    if (!basis_ || !basis_->past) return;
+    fitting_.start([this, basis = basis_](Progress& progress, const StudyJob::Post& post) {
+        const Result<PastFit> fit = fitPast(basis->scenario, {}, progress);
+        if (progress.cancelled()) return;
+        post([this, basis, fit] {
+            if (basis != basis_) return;
+            fitted_ = file_;
+            fitVerdict_ = registryText(fit ? pastFitVerdict(*fit) : fit.error().cause);
+            if (!fit || !fit->helps) return;
+            QStringList settings;
+            for (const FittedSetting& each : fit->settings) settings << toQString(settingsText({&each.setting, 1}));
+            fitVerdict_ += " (" + listed(settings) + ")";
+            auto file = std::make_shared<ScenarioFile>(fit->scenario->file);
+            file->plan = file_->plan;
+            fitted_ = file;
+            studio_->document().edit({std::move(file), {}}, tr("fit to the log"));
+        });
+    });
+}
+
+QString Planner::fitVerdict() const {
+    return fitted_ && file_ && (*fitted_ == *file_ || differOnlyInPlan(*fitted_, *file_)) ? fitVerdict_ : QString();
 }
 
 }  // namespace loom

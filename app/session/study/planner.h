@@ -22,8 +22,8 @@ class Planner : public QObject {
 public:
     explicit Planner(Studio* studio);
 
-    // Nothing is computed while it is not wanted. Other failure rates cost the most.
-    void setWanted(bool answer, bool rates);
+    // Nothing is computed while it is not wanted.
+    void setWanted(bool answer, PlanExtras extras);
     // Null without tasks, and until the scenario has run once.
     [[nodiscard]] const PlanBasisPtr& basis() const { return basis_; }
     [[nodiscard]] const PlanInputs& inputs() const { return inputs_; }
@@ -51,11 +51,16 @@ public:
     [[nodiscard]] std::size_t selected() const;
     void select(std::optional<std::size_t> column);
 
-    [[nodiscard]] bool busy() const { return job_.busy() || opening_.busy(); }
+    [[nodiscard]] bool busy() const { return job_.busy() || opening_.busy() || fitting_.busy(); }
     [[nodiscard]] bool stopped() const { return stopped_; }
     void setStopped(bool stopped);
     // Shows that night of the answer in Watch.
     void watch(const PlanPoint& point, std::size_t night, const QString& title);
+    // Fits speed, overheads and policy to the first half of a recorded log. Where that helps on the rest it is an undoable edit.
+    void fitToPast();
+    [[nodiscard]] bool fitting() const { return fitting_.busy(); }
+    // What the fit of this scenario has found; empty without one.
+    [[nodiscard]] QString fitVerdict() const;
 
 signals:
     void changed();
@@ -72,15 +77,18 @@ private:
     Studio* studio_;
     std::shared_ptr<const ScenarioFile> file_;
     PlanBasisPtr basis_;
-    std::shared_ptr<NightCache> cache_;  // used by the job alone
+    std::shared_ptr<RunBook> book_;  // used by the job alone
     PlanInputs inputs_, defaults_;
     QMap<QString, QString> awaitedOptions_;
     StoredPlan stored_;  // the key "plan" as `inputs_` knows it
     PlanAnswerPtr answer_;
     std::optional<Error> error_;
     std::string selected_;  // a value of the axis
-    bool wanted_ = false, ratesWanted_ = false, stopped_ = false;
-    StudyJob job_, opening_;
+    PlanExtras extras_;
+    QString fitVerdict_;
+    std::shared_ptr<const ScenarioFile> fitted_;  // the scenario that it speaks of
+    bool wanted_ = false, stopped_ = false;
+    StudyJob job_, opening_, fitting_;
 };
 
 }  // namespace loom

@@ -39,8 +39,7 @@ struct BandLayout {
         const double bottom = box.bottom() - 2 * line - 8, barsTop = bottom - (withBars ? box.height() * 0.15 : 0);
         const double top = box.top() + figure.heading.height(font, box.width()) + line + 8;
         const double height = std::max(1.0, barsTop - top - (withBars ? figure.barHeading.height(font, box.width()) + 12 : 0));
-        ticks =
-            timeTicks(Time::fromSeconds(low), Time::fromSeconds(high), std::clamp(static_cast<int>(height / (2 * line)), 2, 10));
+        ticks = ticksOfClockOrDuration(low, high, std::clamp(static_cast<int>(height / (2 * line)), 2, 10), figure.clock);
         double gutter = 30;
         for (const TimeTick& tick : ticks) gutter = std::max(gutter, metrics.horizontalAdvance(tick.label) + 12);
         plot = {box.left() + gutter, top, std::max(1.0, box.width() - gutter), height};
@@ -153,7 +152,8 @@ void paintBandFigure(QPainter& painter, const QRectF& box, const BandFigure& fig
     const BandLayout layout(font, box, figure);
     const QRectF& plot = layout.plot;
     figure.heading.paint(painter, box);
-    painter.fillRect(QRectF(plot.topLeft(), QPointF(plot.right(), layout.y(figure.limit))), tintOfPanel(lateColor(), 0.06));
+    if (!figure.limitText.isEmpty())
+        painter.fillRect(QRectF(plot.topLeft(), QPointF(plot.right(), layout.y(figure.limit))), tintOfPanel(lateColor(), 0.06));
     for (const TimeTick& tick : layout.ticks) {
         const double y = layout.y(tick.at.seconds());
         painter.setPen(colors.grid);
@@ -170,7 +170,7 @@ void paintBandFigure(QPainter& painter, const QRectF& box, const BandFigure& fig
     paintBarsAndTicks(painter, layout, figure, marked);
     painter.setFont(emphasised(font));
     paintBands(painter, layout, figure, marked);
-    paintLimit(painter, layout, figure);
+    if (!figure.limitText.isEmpty()) paintLimit(painter, layout, figure);
     if (marked >= 0) {
         const QString& title = figure.columns[marked].title;
         paintIfFits(painter, labelBox(painter, layout, title, layout.x(marked), layout.column(marked).top()), title,

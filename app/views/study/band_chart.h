@@ -2,10 +2,12 @@
 #pragma once
 
 #include <array>
+#include <optional>
 #include <vector>
 
 #include "app/views/study/cell_table.h"
 #include "app/views/study/figure_text.h"
+#include "core/base/wall_time.h"
 
 namespace loom {
 
@@ -19,11 +21,12 @@ struct BandColumn {
 struct BandFigure {
     FigureHeading heading{}, barHeading{};
     QString axisTitle{}, limitText{};
-    double limit = 0;    // s
+    double limit = 0;    // s; drawn where it has a text
     bool joined = true;  // the categories have an order
     std::vector<BandColumn> columns{};
     int answer = -1;    // the column that an export points out
     CellTable table{};  // a row a column; its marked row is the selection
+    std::optional<WallTime> clock{};  // at time 0, where times are shown as times of day
 };
 
 void paintBandFigure(QPainter& painter, const QRectF& box, const BandFigure& figure, int marked);

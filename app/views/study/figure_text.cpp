@@ -1,6 +1,7 @@
 #include "app/views/study/figure_text.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include <QFontMetricsF>
 #include <QPainter>
@@ -83,6 +84,22 @@ void FigureHeading::paint(QPainter& painter, const QRectF& box) const {
     const double taken = paintWrapped(painter, box, title, colors.text), indent = noteIndent(*this, font, box.width());
     painter.setFont(font);
     paintWrapped(painter, box.adjusted(indent, indent > 0 ? 2 : taken, 0, 0), note, colors.mutedText);
+}
+
+std::vector<TimeTick> ticksOfClockOrDuration(double low, double high, int most, std::optional<WallTime> clock) {
+    std::vector<TimeTick> ticks;
+    for (const double minutes : {1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720}) {
+        const double step = 60 * minutes;
+        if (!clock || (high - low) / step > most || high - low < 120) continue;
+        const double offset = clock->secondsOfDay();
+        for (auto i = static_cast<long long>(std::ceil((low + offset) / step)); static_cast<double>(i) * step <= high + offset; ++i) {
+            const double at = static_cast<double>(i) * step;
+            const QString face = QString::fromStdString(formatTimeOfDay(std::fmod(at, kSecondsInDay)));
+            ticks.push_back({Time::fromSeconds(at - offset), face.startsWith('0') ? face.mid(1) : face});
+        }
+        return ticks;
+    }
+    return timeTicks(Time::fromSeconds(low), Time::fromSeconds(high), most);
 }
 
 void paintFitted(QPainter& painter, const QRect& target, const QFont& font, QSizeF least,

@@ -2,11 +2,16 @@
 #pragma once
 
 #include <functional>
+#include <optional>
+#include <vector>
 
 #include <QColor>
 #include <QFont>
 #include <QRectF>
 #include <QString>
+
+#include "app/views/canvas/time_axis.h"
+#include "core/base/wall_time.h"
 
 class QPainter;
 
@@ -32,6 +37,9 @@ struct FigureHeading {
     [[nodiscard]] double height(const QFont& font, double width) const;
     void paint(QPainter& painter, const QRectF& box) const;
 };
+
+// At most `most` ticks from `low` to `high` s. With `clock`, which is that of time 0, they are times of day: "6:00".
+std::vector<TimeTick> ticksOfClockOrDuration(double low, double high, int most, std::optional<WallTime> clock);
 
 // Fills `target` and calls `paint` with the origin at its corner, scaled down where it is smaller than `least`.
 void paintFitted(QPainter& painter, const QRect& target, const QFont& font, QSizeF least,

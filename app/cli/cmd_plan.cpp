@@ -1,0 +1,270 @@
+#include "app/cli/cmd_plan.h"
+
+#include <unistd.h>
+
+#include <chrono>
+#include <cstdio>
+#include <filesystem>
+#include <tuple>
+#include <utility>
+
+#include <nlohmann/json.hpp>
+
+#include "app/cli/arguments.h"
+#include "app/cli/output.h"
+#include "app/cli/past_report.h"
+#include "app/cli/plan_report.h"
+#include "app/cli/sweep_report.h"
+#include "app/cli/watched.h"
+#include "app/common/version.h"
+#include "core/base/join.h"
+#include "core/scenario/input_kind.h"
+#include "core/scenario/workload_sources.h"
+#include "sim/plan/sentence.h"
+
+namespace loom::cli {
+
+namespace {
+
+constexpr std::size_t kCheckingRuns = 1000;
+
+struct PlanCommandOptions {
+    std::string input;
+    Overrides overrides;
+    std::vector<std::string> goals, vary, fitFixed;
+    std::string share, minimise, price, starts, fitShare, keepAs;
+    unsigned runs = 0, jobs = 0;
+    bool check = false, fit = false, keep = false, brief = false, all = false, json = false, csv = false;
+};
+
+// The question that the scenario keeps, unless there are goals; then what the options say.
+PlanKeys keysOfCommand(const PlanCommandOptions& options, const ScenarioFile& file) {
+    PlanKeys keys = options.goals.empty() ? file.plan : PlanKeys();
+    for (const char* key : kKeptAnswerKeys) keys.erase(key);
+    if (keys.empty()) keys["minimise"] = kPlanCost;
+    for (const auto& [key, value] : {std::pair("goals", joinTexts(options.goals, "; ")),
+                                     {"vary", joinTexts(options.vary, "; ")},
+                                     {"share", options.share},
+                                     {"minimise", options.minimise},
+                                     {"price", options.price},
+                                     {"starts", options.starts},
+                                     {"nights", options.runs > 0 ? std::to_string(options.runs) : std::string()}})
+        if (!value.empty()) keys[key] = value;
+    if (!options.vary.empty()) keys.erase("axis");
+    if (!options.overrides.scheduler.empty()) keys.erase("scheduler");
+    // The key "plan" holds a price as a number.
+    if (const Result<MoneyAmount> price = parseMoneyAmount(options.price)) {
+        keys["price"] = exactNumber(price->amount);
+        if (!price->currency.empty()) keys["currency"] = price->currency;
+    }
+    return keys;
+}
+
+// Under the name of the option, where one has given the member.
+Error errorOfQuestion(const Error& error, const PlanCommandOptions& options) {
+    for (const auto& [key, option, given] : {std::tuple("goals", "--goal", !options.goals.empty()),
+                                             {"vary", "--vary", !options.vary.empty()},
+                                             {"share", "--share", !options.share.empty()},
+                                             {"minimise", "--minimise", !options.minimise.empty()},
+                                             {"price", "--price", !options.price.empty()},
+                                             {"starts", "--starts", !options.starts.empty()}})
+        if (given && error.place == key) return Error{option, {}, error.cause};
+    return Error{options.input, "plan." + error.place, error.cause};
+}
+
+Status checkKeeping(const PlanCommandOptions& options, const ScenarioFile& file) {
+    if (!options.keepAs.empty()) {
+        if (const Status output = checkOutput(options.keepAs, true); !output) return output;
+        return checkReplacesNone(options.keepAs, filesRead(options.input, file));
+    }
+    if (!options.keep) return Done{};
+    std::error_code failed;
+    if (!std::filesystem::is_regular_file(options.input, failed) || isWorkloadAlone(file, options.input) ||
+        std::filesystem::path(options.input).extension() != ".json")
+        return failure("--keep: the input is no scenario file; --keep-as FILE writes one");
+    if (!overrideWords(options.overrides, {}).empty() || options.overrides.seed || options.fit)
+        return failure("--keep: the options change the scenario; --keep-as FILE writes it with the answer");
+    return Done{};
+}
+
+class PlanCommand {
+public:
+    explicit PlanCommand(const PlanCommandOptions& options) : options_(options), book_(options.jobs) {
+        report_.input = options.input;
+        report_.overrides = options.overrides;
+    }
+
+    int run() {
+        if (options_.json && options_.csv) return reportError(failure("give either --json or --csv"));
+        Overrides overrides = options_.overrides;
+        overrides.variesCores = true;
+        const Result<ScenarioPtr> scenario = loadScenario(options_.input, overrides);
+        if (!scenario) return reportError(scenario.error());
+        if (hasNoTasks((*scenario)->file)) return reportError(failure("has no tasks to plan for").in(options_.input));
+        if (const Status keeping = checkKeeping(options_, (*scenario)->file); !keeping) return reportError(keeping.error());
+        if (options_.fit && !hasPast(**scenario)) return reportError(failure("--fit: the workload is no log that says when its jobs ran"));
+        const Status status = study(*scenario);
+        if (!status && !progress_.cancelled()) return reportError(status.error());
+        if (!report_.result) return reportError(failure("interrupted before the first cell was simulated"), kRunFailed);
+        if (options_.json) {
+            json_.update(planJson(report_));
+            printJson(json_);
+        }
+        if (options_.csv) printCsv(planCellsJson(report_));
+        if (progress_.cancelled()) return reportError(failure("interrupted; this is the answer so far"), kRunFailed);
+        if (const Status kept = keep(); !kept) return reportError(kept.error(), kRunFailed);
+        return report_.result->answer().enough && (!report_.check || report_.check->holds) ? kDone : kRunFailed;
+    }
+
+private:
+    [[nodiscard]] bool printsText() const { return !options_.json && !options_.csv; }
+
+    template <class Work>
+    auto watched(const char* label, Work work) {
+        std::fflush(stdout);
+        const Watched watching(progress_, label);
+        return work();
+    }
+
+    Result<PlanQuestion> questionAbout(const ScenarioPtr& scenario) {
+        const std::shared_ptr<const ScenarioFile> file(scenario, &scenario->file);
+        Result<PlanSubject> subject = watched("simulating", [&] { return planSubjectOf(file, progress_); });
+        if (!subject) return subject.error().in(options_.input);
+        keys_ = keysOfCommand(options_, *file);
+        report_.usualGoal = !keys_.contains("goals") && !keys_.contains("deadline");
+        if (report_.usualGoal) keys_["goals"] = usualGoal(*subject);
+        if (subject->priced && !options_.price.empty()) reportWarning("--price is not used: the scenario has prices");
+        Result<PlanQuestion> question = planQuestionOf(keys_, std::make_shared<const PlanSubject>(std::move(*subject)));
+        return question ? question : errorOfQuestion(question.error(), options_);
+    }
+
+    // The scenario to plan with.
+    Result<ScenarioPtr> replayAndFit(const ScenarioPtr& scenario) {
+        if (!hasPast(*scenario) || (options_.csv && !options_.fit)) return scenario;
+        const Result<PastReplay> replay = watched("replaying the past", [&] { return replayPast(scenario, progress_); });
+        if (!replay) return replay.error().in(options_.input);
+        json_["past"] = pastJson(*replay);
+        if (printsText()) printPast(*replay, report_.usualGoal);
+        if (printsText()) std::puts("");
+        if (!options_.fit) return scenario;
+        PastFitOptions terms{.fixed = options_.fitFixed, .threads = options_.jobs};
+        if (!options_.overrides.scheduler.empty()) terms.fixed.emplace_back("scheduler");
+        if (!options_.fitShare.empty()) {
+            const Result<double> share = parseQuantity(options_.fitShare, Dimension::number);
+            if (!share || *share <= 0 || *share >= 1) return failure("--fit-share: expected a share between 0 and 1, such as 50 %");
+            terms.share = *share;
+        }
+        const Result<PastFit> fit = watched("fitting", [&] { return fitPast(scenario, terms, progress_); });
+        if (!fit) return fit.error().in(options_.input);
+        json_["fit"] = pastFitJson(*fit);
+        if (printsText()) printPastFit(*fit);
+        if (printsText()) std::puts(fit->helps ? "The plan counts with the fitted values.\n" : "The plan counts without them.\n");
+        if (!fit->helps) return scenario;
+        for (const FittedSetting& each : fit->settings) report_.fitted.push_back(each.setting);
+        return fit->scenario;
+    }
+
+    // On a terminal every new answer is said while the search goes on.
+    Status search(const PlanQuestion& question) {
+        using Clock = std::chrono::steady_clock;
+        Clock::time_point next = Clock::now() + std::chrono::milliseconds(300);
+        std::string said;
+        return searchPlan(question, book_, progress_, [&](const PlanResult& better) {
+            report_.result = better;
+            if (better.settled || ::isatty(STDERR_FILENO) == 0 || Clock::now() < next) return;
+            if (const std::string cell = settingsText(better.answer().point); std::exchange(said, cell) != cell)
+                std::fprintf(stderr, "\r\033[K%s\n", oneLine(planSentence(better)).c_str());
+            next = Clock::now() + std::chrono::seconds(1);
+        });
+    }
+
+    Status study(const ScenarioPtr& given) {
+        Result<PlanQuestion> question = questionAbout(given);
+        if (!question) return question.error();
+        const Result<ScenarioPtr> scenario = replayAndFit(given);
+        if (!scenario) return scenario.error();
+        if (*scenario != given) question = questionAbout(*scenario);
+        if (!question) return question.error();
+        if (const Status found = watched("planning", [&] { return search(*question); }); !found) return found.error().in(options_.input);
+        if (!report_.result) return Done{};
+        const PlanResult& result = *report_.result;
+        PlanRunner runner(result.question, book_, progress_);
+        if (result.settled && !result.answer().enough)
+            report_.limit = watched("looking for the limit", [&] { return findPlanLimit(result, runner); });
+        if (runner.stopped()) report_.limit.reset();
+        if (printsText()) printPlanAnswer(report_);
+        if (options_.check && result.settled) report_.check = watched("checking", [&] { return checkPlan(result, kCheckingRuns, runner); });
+        if (printsText()) printPlanCells(report_, options_.all);
+        if (!runner.status() || !result.settled || options_.brief || options_.csv) return runner.status();
+        Result<std::vector<PlanAssumption>> ranked = watched("weighing the assumptions", [&] { return rankAssumptions(result, book_, progress_); });
+        if (!ranked) return ranked.error();
+        report_.assumptions = std::move(*ranked);
+        if (printsText()) printPlanAssumptions(report_);
+        return Done{};
+    }
+
+    Status keep() {
+        if (!options_.keep && options_.keepAs.empty()) return Done{};
+        const PlanResult& result = *report_.result;
+        ScenarioFile file = *result.question.subject->file;
+        file.plan = keys_;
+        file.plan["nights"] = std::to_string(result.question.mostRuns);
+        file.plan["answer"] = planSentence(result);
+        file.plan["seeds"] = seedsOfAnswer(result);
+        file.plan["version"] = programVersion();
+        const std::string path = options_.keepAs.empty() ? options_.input : options_.keepAs;
+        Status saved = saveScenarioFile(file, path);
+        if (saved && printsText()) std::printf("\nQuestion and answer are kept in %s.\n", oneLine(path).c_str());
+        return saved;
+    }
+
+    const PlanCommandOptions& options_;
+    Progress progress_;
+    RunBook book_;
+    PlanKeys keys_;
+    PlanPrintout report_;
+    nlohmann::ordered_json json_ = nlohmann::ordered_json::object();
+};
+
+}  // namespace
+
+void addPlanCommand(CLI::App& app, int& status, const std::function<void(CLI::App&, Overrides&)>& addOverrides) {
+    static PlanCommandOptions options;
+    CLI::App* command = app.add_subcommand("plan", "The cheapest cluster that meets your goals, in one sentence");
+    command->add_option("INPUT", options.input, "scenario, job log, workload file or generator")->required()->transform(inputFile());
+    const auto addList = [command](const char* name, std::vector<std::string>& words, const char* help) {
+        return command->add_option(name, words, help)->take_all()->allow_extra_args(false)->check(notEmpty());
+    };
+    const auto addText = [command](const char* name, std::string& text, const char* help) {
+        return command->add_option(name, text, help)->check(notEmpty());
+    };
+    addList("--goal", options.goals, "'p95(wait) < 10 min', 'end before 06:00', 'cost <= 50 EUR'; any measure; repeatable");
+    addText("--share", options.share, "of the runs that must meet all goals (default: 95 %)");
+    addText("--minimise,--minimize", options.minimise, "cost (default), nodes, any other measure, or a varied path");
+    addList("--vary", options.vary, "PATH=a..b or PATH=a,b,c as in sweep; several make a grid (default: the number of nodes)");
+    addText("--price", options.price, "of a node for an hour, such as '0.48 EUR', where the scenario has no prices");
+    addText("--starts", options.starts, "what the clock shows when the work starts, such as 22:00 (default: as the input says)");
+    addOverrides(*command, options.overrides);
+    command->add_option("--runs,--repeat", options.runs, "runs of one cell, at most (default: 1000)")->transform(wholeNumber(1, kMostRunsOfCell));
+    command->add_flag("--check", options.check, "run the answer under 1000 fresh seeds and compare");
+    CLI::Option* fit = command->add_flag("--fit", options.fit, "fit speed, overheads and policy on the first part of a log, judge them on the rest, and plan with them");
+    addText("--fit-share", options.fitShare, "of the jobs that the fit sees (default: 50 %)")->needs(fit);
+    addList("--fit-fixed", options.fitFixed, "a path that the fit leaves as it is, such as cluster.nodes; repeatable")->needs(fit);
+    command->add_flag("--keep", options.keep, "write question and answer into the scenario");
+    command->add_option("--keep-as", options.keepAs, "write the scenario with question and answer to this file")->transform(outputFile());
+    command->add_flag("--no-assumptions", options.brief, "do not weigh the assumptions, which may take longer than the answer");
+    command->add_flag("--all", options.all, "print every cell of a large grid");
+    command->add_option("--jobs", options.jobs, "threads (default: one a core); results are the same for any number")->transform(wholeNumber(1, 1024));
+    command->add_flag("--json", options.json, "one JSON object");
+    command->add_flag("--csv", options.csv, "the cells as comma-separated values with a heading");
+    command->footer(
+        "Without --goal it asks the question that the scenario keeps, or else a usual one. A recorded log is replayed first.\n"
+        "Ctrl+C stops and prints the answer so far. Exit status: 0 the goals can be met; 1 they cannot, or it was interrupted.\n"
+        "Examples:\n"
+        "  clusterloom plan SCENARIO --starts 22:00 --goal 'end before 06:00' --price '0.48 EUR' --check\n"
+        "  clusterloom plan LOG --platform 'star[nodes=32]' --goal 'p95(wait) < 10 min' --vary nodes=32..64 --vary scheduler=fcfs,easy-count\n"
+        "  clusterloom plan SCENARIO --goal 'cost <= 50 EUR' --minimise 'p95(wait)' --vary autoscaler.max=4..32 --keep");
+    command->callback([&status] { status = PlanCommand(options).run(); });
+}
+
+}  // namespace loom::cli

@@ -1,0 +1,53 @@
+// How far an answer hangs on what was assumed, and what stands in the way where there is none.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/plan/search.h"
+
+namespace loom {
+
+enum class AssumptionKind : std::uint8_t { failures, repair, speed, links, load, spotLosses, startUp, price };
+
+// The answer if one assumption were off.
+struct AssumptionCase {
+    double factor = 1;      // of the failure rate, time to repair, speed, bandwidth, load, start-up time or price
+    PlanOutcome outcome{};  // of the answer's cell
+    // The least size that would be enough, all else as in the answer; 0: none up to four times the answer's; none: the number
+    // of nodes is not varied.
+    std::optional<double> nodes{};
+    double cost = PlanOutcome::kNone;  // of a run with that many
+};
+
+struct PlanAssumption {
+    AssumptionKind kind{};
+    std::array<AssumptionCase, 2> cases{};  // the worse, the better
+    // How much they differ from the answer: in nodes, then in the share that meets the goals, then in time and cost.
+    std::array<double, 3> weight{};
+};
+
+// Those that the scenario has, the weightiest first. Empty where the answer is not enough, and after a cancel.
+Result<std::vector<PlanAssumption>> rankAssumptions(const PlanResult& result, RunBook& book, Progress& progress);
+
+enum class LimitKind : std::uint8_t {
+    cannotRun,  // no cell runs to its end
+    chain,      // tasks that wait for each other take longer than the deadline
+    conflict,   // each goal is met by some cell, but none meets all
+    nodes,      // the nearest cell with four times the nodes is enough
+    links,      // with ten times the bandwidth
+    failures,   // without random failures
+    speed,      // with twice the speed
+    unknown,
+};
+struct PlanLimit {
+    LimitKind kind = LimitKind::unknown;
+    PlanOutcome lifted{};  // from `nodes` on: the nearest cell without that limit
+};
+// Of a result whose answer is not enough.
+PlanLimit findPlanLimit(const PlanResult& result, PlanRunner& runner);
+
+}  // namespace loom

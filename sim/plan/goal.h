@@ -1,0 +1,58 @@
+// What a run must achieve, read from what people type.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "sim/plan/subject.h"
+
+namespace loom {
+
+inline constexpr const char* kPlanEnd = "makespan";
+// By the scenario's prices, else by a price of a node for an hour, else in node-hours.
+inline constexpr const char* kPlanCost = "cost";
+
+struct PlanMeasure {
+    std::string name{};  // as RunMeasures takes it, or kPlanCost
+    MeasureUnit unit{};
+    [[nodiscard]] bool isCost() const { return name == kPlanCost; }
+    [[nodiscard]] bool isEnd() const { return name == kPlanEnd; }
+    [[nodiscard]] bool isTime() const { return !isCost() && unit == MeasureUnit::seconds; }
+    friend bool operator==(const PlanMeasure&, const PlanMeasure&) = default;
+};
+// In any letter case; "end" is the makespan. The error names the nearest measure.
+Result<PlanMeasure> planMeasureOf(std::string_view word, const PlanSubject& subject);
+
+enum class GoalRelation : std::uint8_t { below, atMost, equal, atLeast, above };
+
+struct PlanGoal {
+    PlanMeasure measure{};
+    GoalRelation relation = GoalRelation::atMost;
+    double limit = 0;    // SI base unit; a time on the clock is in s from the beginning
+    std::string clock{};  // the limit as the clock shows it, "6:00"; empty: it is no time on the clock
+    // False for NaN.
+    [[nodiscard]] bool isMetBy(double value) const;
+    [[nodiscard]] bool wantsLess() const { return relation <= GoalRelation::equal; }
+    friend bool operator==(const PlanGoal&, const PlanGoal&) = default;
+};
+
+// "p95(wait) < 10 min", "end before 06:00", "cost <= 50 EUR", "missedDeadlines below 1 %", "utilisation at least 80 %".
+// `currency` is that of costs; empty: they are node-hours.
+Result<PlanGoal> parsePlanGoal(std::string_view text, const PlanSubject& subject, std::optional<WallTime> begins,
+                               const std::string& currency);
+
+struct MoneyAmount {
+    double amount = 0;
+    std::string currency{};  // "EUR" also for "€"; may be empty
+};
+// "50", "50 EUR", "$50", "0.48 EUR/h".
+Result<MoneyAmount> parseMoneyAmount(std::string_view text);
+
+// "6:00", without a leading zero and without seconds.
+std::string clockFace(WallTime time);
+// The same of a deadline, in s from `begins`; empty where it is more than a day away or no whole minute.
+std::string clockOfDeadline(WallTime begins, double deadline);
+
+}  // namespace loom

@@ -1,0 +1,307 @@
+#include "sim/plan/question.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "core/base/join.h"
+#include "core/base/trim.h"
+#include "core/base/typed_text.h"
+#include "core/scenario/scheduler_choice.h"
+#include "core/tournament/tournament.h"
+#include "sim/plan/round_values.h"
+
+namespace loom {
+
+namespace {
+
+bool isPathOfSize(const std::string& path) { return path == kClusterNodes || path == "platform.nodes"; }
+
+class QuestionReader {
+public:
+    QuestionReader(const PlanKeys& keys, const PlanSubjectPtr& subject) : keys_(keys), subject_(*subject), question_{subject} {}
+
+    Result<PlanQuestion> read() {
+        for (const auto step : {&QuestionReader::readTerms, &QuestionReader::readPrice, &QuestionReader::readGoals,
+                                &QuestionReader::readAxes, &QuestionReader::readObjective, &QuestionReader::readSettings,
+                                &QuestionReader::checkValues})
+            if (const Status status = (this->*step)(); !status) return status.error();
+        return std::move(question_);
+    }
+
+private:
+    [[nodiscard]] std::string text(const char* key) const { return keys_.contains(key) ? keys_.at(key) : std::string(); }
+
+    [[nodiscard]] Result<double> number(const char* key, Dimension dimension, double otherwise) const {
+        if (text(key).empty()) return otherwise;
+        const Result<double> value = parseQuantity(text(key), dimension);
+        return value ? value : failureAt(key, value.error().cause);
+    }
+
+    [[nodiscard]] double coresOfNode() const {
+        const Result<double> cores = number("cores", Dimension::number, subject_.cluster.cores);
+        return std::max(cores ? *cores : 1, subject_.leastCores);
+    }
+
+    Status readTerms() {
+        const Result<double> share = number("share", Dimension::number, question_.share);
+        if (!share) return share.error();
+        if (*share <= 0 || *share > 1) return failureAt("share", "must be above 0 and at most 100 %; write it as 95 % or 0.95");
+        question_.share = *share;
+        const Result<double> runs = number("nights", Dimension::number, static_cast<double>(question_.mostRuns));
+        if (!runs) return runs.error();
+        question_.mostRuns = static_cast<std::size_t>(std::clamp(*runs, 1.0, static_cast<double>(kMostRunsOfCell)));
+        question_.begins = subject_.scenario->begins();
+        if (text("starts").empty()) return Done{};
+        const Result<WallTime> starts = parseWallTime(text("starts"));
+        if (!starts) return failureAt("starts", starts.error().cause);
+        if (question_.begins != *starts) question_.settings.push_back({"begins", formatWallTime(*starts)});
+        question_.begins = *starts;
+        return Done{};
+    }
+
+    Status readPrice() {
+        question_.byPrices = subject_.priced;
+        question_.currency = subject_.currency;
+        if (subject_.priced || text("price").empty()) return Done{};
+        const Result<MoneyAmount> price = parseMoneyAmount(text("price"));
+        if (!price) return failureAt("price", price.error().cause);
+        question_.price = price->amount;
+        question_.currency = !price->currency.empty() ? price->currency : !text("currency").empty() ? text("currency") : "EUR";
+        return Done{};
+    }
+
+    Status readGoals() {
+        const Result<double> deadline = number("deadline", Dimension::time, 0);
+        if (!deadline) return deadline.error();
+        if (*deadline > 0) {
+            question_.goals.push_back({{kPlanEnd, MeasureUnit::seconds},
+                                       GoalRelation::atMost,
+                                       *deadline,
+                                       question_.begins ? clockOfDeadline(*question_.begins, *deadline) : ""});
+        }
+        std::vector<std::string> texts = splitAtSemicolons(text("goals"));
+        if (texts.empty() && *deadline == 0) texts.push_back(usualGoal(subject_));
+        for (const std::string& each : texts) {
+            const Result<PlanGoal> goal = parsePlanGoal(each, subject_, question_.begins, question_.currency);
+            if (!goal) return failureAt("goals", "'" + each.substr(0, 200) + "': " + goal.error().cause);
+            question_.goals.push_back(*goal);
+        }
+        return Done{};
+    }
+
+    // "PATH:FROM:TO", as the Plan room writes its axis.
+    Status readRangeOfRoom(const std::string& written) {
+        const std::size_t second = written.rfind(':'), first = written.rfind(':', second - 1);
+        Axis axis{written.substr(0, first), {}};
+        if (axis.path == kPlanScheduler) {
+            axis.values = splitList(text("schedulers").empty() ? kUsualSchedulers : text("schedulers"));
+            const std::string own = schedulersInUse(*subject_.file).front().text();
+            if (text("schedulers").empty() && std::ranges::count(axis.values, own) == 0) axis.values.insert(axis.values.begin(), own);
+        } else {
+            if (first == std::string::npos || first == second) return failureAt("axis", "expected PATH:FROM:TO");
+            const double from = settingNumber(written.substr(first + 1, second - first - 1));
+            const double to = settingNumber(written.substr(second + 1));
+            if (std::isnan(from) || std::isnan(to)) return failureAt("axis", "expected PATH:FROM:TO");
+            const Dimension dimension = axis.path == kClusterBandwidth ? Dimension::bandwidth
+                                        : axis.path == kClusterMttf    ? Dimension::time
+                                                                       : Dimension::number;
+            const bool whole = from == std::floor(from) && to == std::floor(to);
+            question_.fillsSizes = axis.path == kClusterNodes;
+            axis.values = question_.fillsSizes ? sizesOver(from, to, kMostPlanColumns, subject_)
+                                               : valuesOver({from, to, dimension, whole ? 1.0 : 0.0}, kMostPlanColumns);
+        }
+        question_.axes.push_back(std::move(axis));
+        return Done{};
+    }
+
+    Status readAxes() {
+        std::size_t cells = 1;
+        for (const std::string& each : splitAtSemicolons(text("vary"))) {
+            Result<Axis> axis = parsePlanAxis(each);
+            if (!axis) return failureAt("vary", axis.error().text());
+            if (axis->path == "seed") return failureAt("vary", "a plan chooses its seeds itself; the first is the scenario's");
+            if (std::ranges::count(question_.axes, axis->path, &Axis::path) > 0) return failureAt("vary", axis->path + " is varied twice");
+            cells *= axis->values.size();
+            if (cells > kMostPlanCells) return failureAt("vary", "more than " + std::to_string(kMostPlanCells) + " cells");
+            question_.axes.push_back(std::move(*axis));
+        }
+        if (!question_.axes.empty()) return Done{};
+        if (!text("axis").empty() && !text("axis").starts_with(':')) return readRangeOfRoom(text("axis"));
+        const ValueRange sizes = usualSizes(subject_, coresOfNode());
+        question_.axes.push_back({kClusterNodes, sizesOver(sizes.from, sizes.to, kMostPlanColumns, subject_)});
+        question_.fillsSizes = question_.growsSizes = true;
+        return Done{};
+    }
+
+    // A varied path may be minimised as well: it becomes the first axis.
+    Status readObjective() {
+        const std::string word = text("minimise");
+        std::vector<Axis>& axes = question_.axes;
+        if (word.empty()) {
+            if (axes.front().path == kPlanScheduler) question_.objective = PlanMeasure{kPlanEnd, MeasureUnit::seconds};
+            return Done{};
+        }
+        if (const auto varied = std::ranges::find(axes, word, &Axis::path); varied != axes.end()) {
+            std::rotate(axes.begin(), varied, varied + 1);
+            return Done{};
+        }
+        const Result<PlanMeasure> measure = planMeasureOf(word, subject_);
+        if (!measure) return failureAt("minimise", measure.error().cause);
+        question_.objective = *measure;
+        return Done{};
+    }
+
+    [[nodiscard]] bool variesPlatformBy(std::string_view ending) const {
+        return std::ranges::any_of(question_.axes, [&](const Axis& axis) {
+            return axis.path.starts_with("platform.") && axis.path.ends_with(ending);
+        });
+    }
+
+    // What the keys say otherwise than the scenario. A varied number of the platform takes the place of size and links.
+    Status readSettings() {
+        struct Input {
+            const char *key, *path;
+            Dimension dimension;
+            double own;
+            const char* overruledBy;
+        };
+        const ClusterMeasures& own = subject_.cluster;
+        for (const Input& input : {Input{"nodes", kClusterNodes, Dimension::number, static_cast<double>(own.nodes), ""},
+                                   {"link", kClusterBandwidth, Dimension::bandwidth, own.bandwidth, ""},
+                                   {"cores", kClusterCores, Dimension::number, static_cast<double>(own.cores), "cores"},
+                                   {"memory", kClusterMemory, Dimension::memory, own.memory, "memory"},
+                                   {"mttf", kClusterMttf, Dimension::time, own.mttf, "/"},
+                                   {"mttr", kClusterMttr, Dimension::time, own.mttr, "/"}}) {
+            const Result<double> value = number(input.key, input.dimension, input.own);
+            if (!value) return value.error();
+            const bool ofCores = input.key == std::string_view("cores");
+            const std::string wanted = settingText(ofCores ? coresOfNode() : *value);
+            const bool moot = (input.key == std::string_view("mttr") && !failsAtRandom()) || variesPlatformBy(input.overruledBy) ||
+                              (ofCores && std::ranges::count(question_.axes, "platform", &Axis::path) > 0);
+            if (wanted != settingText(input.own) && !moot) question_.settings.push_back({input.path, wanted});
+        }
+        if (!text("scheduler").empty()) question_.settings.push_back({kPlanScheduler, text("scheduler")});
+        limitFailingRuns();
+        return Done{};
+    }
+
+    [[nodiscard]] bool failsAtRandom() const {
+        const Result<double> mttf = number("mttf", Dimension::time, subject_.cluster.mttf);
+        return (mttf && *mttf > 0) || std::ranges::count(question_.axes, kClusterMttf, &Axis::path) > 0;
+    }
+
+    // Nodes that fail faster than tasks end would never let a run finish. A power of ten keeps runs of use across deadlines.
+    void limitFailingRuns() {
+        if (!failsAtRandom() || !subject_.file->until.isNever()) return;
+        double longest = subject_.makespan * (subject_.p95Wait ? 3 : 1);
+        for (const PlanGoal& goal : question_.goals)
+            if (goal.measure.isTime()) longest = std::max(longest, goal.limit);
+        question_.settings.push_back({"until", settingText(std::min(std::pow(10, std::ceil(std::log10(10 * longest))), 9e9))});
+    }
+
+    // Each behind the first values of the axes before it: "network=max-min" gives "network.tcp" its meaning.
+    Status checkValues() {
+        PlanPoint varied;
+        for (const Axis& axis : question_.axes) {
+            varied.push_back({axis.path, {}});
+            for (const std::string& value : axis.values) {
+                varied.back().value = value;
+                const Result<ScenarioFile> file = scenarioOfRun(subject_, question_.pointWith(varied), 0);
+                if (!file) return failureAt("vary", file.error().text());
+            }
+            varied.back().value = axis.values.front();
+        }
+        return Done{};
+    }
+
+    const PlanKeys& keys_;
+    const PlanSubject& subject_;
+    PlanQuestion question_;
+};
+
+}  // namespace
+
+const Axis* PlanQuestion::sizeAxis() const {
+    const auto found = std::ranges::find_if(axes, isPathOfSize, &Axis::path);
+    return found == axes.end() ? nullptr : &*found;
+}
+
+PlanPoint PlanQuestion::pointWith(const PlanPoint& varied) const { return changedPoint(settings, varied); }
+
+const PlanGoal* PlanQuestion::timeGoal() const {
+    const auto found = std::ranges::find_if(goals, [](const PlanGoal& goal) { return goal.measure.isTime() && goal.wantsLess(); });
+    return found == goals.end() ? nullptr : &*found;
+}
+
+PlanMeasure PlanQuestion::timeMeasure() const {
+    return timeGoal() != nullptr ? timeGoal()->measure : PlanMeasure{kPlanEnd, MeasureUnit::seconds};
+}
+
+bool PlanQuestion::showsOnClock(const PlanMeasure& measure) const {
+    return std::ranges::any_of(goals, [&](const PlanGoal& goal) { return goal.measure == measure && !goal.clock.empty(); });
+}
+
+Result<PlanQuestion> planQuestionOf(const PlanKeys& keys, const PlanSubjectPtr& subject) { return QuestionReader(keys, subject).read(); }
+
+std::string usualGoal(const PlanSubject& subject) {
+    const double limit = roundedUpTime(subject.p95Wait ? std::max(*subject.p95Wait / 2, std::min(60.0, subject.makespan / 100))
+                                                       : subject.makespan * 1.05);
+    return (subject.p95Wait ? "p95(wait) < " : "end within ") + formatQuantity(limit, Dimension::time);
+}
+
+std::vector<std::string> splitAtSemicolons(std::string_view text) {
+    std::vector<std::string> parts(1);
+    int depth = 0;
+    for (const char c : plainTyped(text)) {
+        depth += c == '[' || c == '{' ? 1 : c == ']' || c == '}' ? -1 : 0;
+        if (c == ';' && depth == 0)
+            parts.emplace_back();
+        else
+            parts.back() += c;
+    }
+    for (std::string& part : parts) part = std::string(trim(part));
+    std::erase(parts, "");
+    return parts;
+}
+
+Result<Axis> parsePlanAxis(std::string_view text) {
+    Result<Axis> axis = parseAxis(text);
+    for (const char* word : {"nodes", "cores", "memory", "speed", "bandwidth", "mttf", "mttr"})
+        if (axis && axis->path == word) axis->path.insert(0, "cluster.");
+    return axis;
+}
+
+std::string axisText(const std::string& path, const std::vector<std::string>& values) { return path + "=" + joinTexts(values, ","); }
+
+PlanPoint changedPoint(PlanPoint point, const PlanPoint& changes) {
+    for (const Setting& change : changes) {
+        const auto same = std::ranges::find(point, change.path, &Setting::path);
+        if (same == point.end())
+            point.push_back(change);
+        else
+            same->value = change.value;
+    }
+    return point;
+}
+
+Result<ScenarioFile> scenarioOfRun(const PlanSubject& subject, PlanPoint point, std::size_t run) {
+    std::optional<Spec> scheduler;
+    const auto chosen = std::ranges::find(point, kPlanScheduler, &Setting::path);
+    if (chosen != point.end() && !subject.file->workloads.empty()) {
+        const Result<Spec> spec = parseSpec(chosen->value);
+        if (!spec) return spec.error();
+        scheduler = *spec;
+        point.erase(chosen);
+        for (const Setting& setting : point)
+            if (setting.path.starts_with("scheduler.") || setting.path.find(".scheduler.") != std::string::npos)
+                return failureAt(setting.path, "belongs to the scenario's own scheduler");
+    }
+    Result<ScenarioFile> file = subject.variation->with(point);
+    if (!file) return file;
+    if (scheduler) useScheduler(*file, *scheduler);
+    file->seed += run;
+    return file;
+}
+
+}  // namespace loom

@@ -1,0 +1,69 @@
+// What the planner is asked, and its form as the scenario's key "plan". A cell is one combination of the varied values.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "sim/plan/goal.h"
+#include "sim/sweep/axis.h"
+
+namespace loom {
+
+// As a path of the planner it puts every workload under the scheduler.
+inline constexpr const char* kPlanScheduler = "scheduler";
+inline constexpr std::size_t kMostPlanCells = 100'000, kMostRunsOfCell = 10'000;
+// The members of the key "plan" that hold an answer.
+inline constexpr const char* kKeptAnswerKeys[]{"answer", "seeds", "version"};
+
+using PlanPoint = std::vector<Setting>;
+using PlanKeys = std::map<std::string, std::string>;
+
+struct PlanQuestion {
+    PlanSubjectPtr subject{};
+    std::vector<PlanGoal> goals{};  // at least one; a run must meet all
+    double share = 0.95;            // of the runs that must
+    // Its mean is minimised. None: the answer is the least value of the first axis that is enough.
+    std::optional<PlanMeasure> objective{};
+    bool byPrices = false;   // a cost is the measure `cost` times `price`, not node-hours times `price`
+    double price = 1;
+    std::string currency{};  // empty: costs are node-hours
+    std::optional<WallTime> begins{};
+    PlanPoint settings{};        // of every cell
+    std::vector<Axis> axes{};    // at least one
+    bool fillsSizes = false;     // the one axis is a range of sizes, and those next to the answer are tried too
+    bool growsSizes = false;     // and larger ones while none is enough
+    std::size_t leastRuns = 1;   // of a cell, before it may be dropped
+    std::size_t mostRuns = 1000;
+
+    // The axis of the number of nodes; null without one.
+    [[nodiscard]] const Axis* sizeAxis() const;
+    // `settings`, with `varied` in their place or behind them.
+    [[nodiscard]] PlanPoint pointWith(const PlanPoint& varied) const;
+    // The goal whose measure charts and the frontier show as time; null: they show the end.
+    [[nodiscard]] const PlanGoal* timeGoal() const;
+    [[nodiscard]] PlanMeasure timeMeasure() const;
+    // Its goal is a time on the clock.
+    [[nodiscard]] bool showsOnClock(const PlanMeasure& measure) const;
+};
+
+// Reads the members that sim/plan/plan.md lists. An error's place is the member's name.
+Result<PlanQuestion> planQuestionOf(const PlanKeys& keys, const PlanSubjectPtr& subject);
+// What is asked where nobody has named a goal: of jobs that arrive half of today's wait, else about today's end.
+std::string usualGoal(const PlanSubject& subject);
+// Several goals or axes are one text with semicolons between them; those in brackets belong to a value.
+std::vector<std::string> splitAtSemicolons(std::string_view text);
+// As parseAxis; "nodes", "cores", "mttf" and the like stand for the paths of the cluster.
+Result<Axis> parsePlanAxis(std::string_view text);
+// "PATH=a,b,c".
+std::string axisText(const std::string& path, const std::vector<std::string>& values);
+
+// `point` with `changes` in the place of settings of the same path, or behind them.
+PlanPoint changedPoint(PlanPoint point, const PlanPoint& changes);
+// The scenario of a point under the seed that is `run` after its own.
+Result<ScenarioFile> scenarioOfRun(const PlanSubject& subject, PlanPoint point, std::size_t run);
+
+}  // namespace loom

@@ -1,0 +1,36 @@
+// The values that a plan tries where only the ends of a range are given.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "core/base/units.h"
+#include "sim/plan/subject.h"
+
+namespace loom {
+
+inline constexpr std::size_t kMostPlanColumns = 17;
+
+// A number as a setting's value, and back; NaN for other text.
+std::string settingText(double value);
+double settingNumber(const std::string& text);
+// The next time that people would name: 25 s, 4 min, 3 days.
+double roundedUpTime(double seconds);
+
+struct ValueRange {
+    double from = 0, to = 0;
+    Dimension dimension = Dimension::number;
+    double step = 0;  // values are multiples of it; 0: any
+};
+// Ascending. Every step where there are at most `most`; else both ends and round values between.
+std::vector<std::string> valuesOver(const ValueRange& range, std::size_t most);
+
+// Half to twice today's number of nodes, and no fewer than the widest job needs.
+ValueRange usualSizes(const PlanSubject& subject, double cores);
+// Of jobs that arrive also today's size and ten nodes more, where the range holds them.
+std::vector<std::string> sizesOver(double from, double to, std::size_t most, const PlanSubject& subject);
+// Ten nodes more than today, in whole racks.
+double tenNodesMore(const PlanSubject& subject);
+
+}  // namespace loom

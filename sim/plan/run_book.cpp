@@ -1,0 +1,184 @@
+#include "sim/plan/run_book.h"
+
+#include <algorithm>
+#include <atomic>
+#include <cmath>
+#include <exception>
+#include <mutex>
+#include <set>
+#include <utility>
+
+#include "core/base/draw_count.h"
+#include "core/graph/graph_builder.h"
+#include "core/platform/computing_nodes.h"
+#include "sim/plan/round_values.h"
+#include "sim/session/session.h"
+#include "sim/sweep/batch.h"
+
+namespace loom {
+
+namespace {
+
+constexpr std::size_t kMostKeptPages = 2000;
+
+struct TriedRun {
+    RunSample sample{};
+    std::uint32_t nodes = 0;
+    bool tooSmall = false;
+    std::string failure{}, lack{};
+};
+
+// Why a job was cut down to fit, and would do a part of its work and look fast; empty where none was. GPUs that today's
+// cluster lacks as well do not count.
+std::string cutDownIn(const Scenario& scenario, const PlanSubject& subject) {
+    const auto warning = [](const Scenario& of, const char* words) {
+        const auto found = std::ranges::find_if(of.warnings, [&](const std::string& each) { return each.find(words) != std::string::npos; });
+        return found == of.warnings.end() ? std::string() : found->substr(0, found->find(';'));
+    };
+    const std::string cores = warning(scenario, " for more cores than ");
+    if (!cores.empty() || !warning(*subject.scenario, " for more GPUs than ").empty()) return cores;
+    return warning(scenario, " for more GPUs than ");
+}
+
+// The same independent jobs, `load` times as densely.
+Result<ScenarioPtr> withDenserArrivals(const Scenario& scenario, double load) {
+    GraphBuilder builder;
+    builder.reserve(scenario.graph->taskCount(), 0);
+    for (std::size_t task = 0; task < scenario.graph->taskCount(); ++task) {
+        TaskAttributes job = attributesOf(*scenario.graph, TaskId(task));
+        job.release /= load;
+        builder.addTask(job);
+    }
+    Result<TaskGraph> graph = builder.build();
+    if (!graph) return graph.error();
+    auto denser = std::make_shared<Scenario>(scenario);
+    denser->graph = std::make_shared<const TaskGraph>(std::move(*graph));
+    return ScenarioPtr(std::move(denser));
+}
+
+// `last` is the thread's previous scenario. A first run shares nothing with it, so that all its draws are counted.
+Result<ScenarioPtr> resolvedRun(const PlanSubject& subject, PlanPoint point, std::size_t run, ScenarioPtr& last) {
+    const auto load = std::ranges::find(point, kPlanArrivals, &Setting::path);
+    const double density = load == point.end() ? 1 : settingNumber(load->value);
+    if (load != point.end()) point.erase(load);
+    Result<ScenarioFile> file = scenarioOfRun(subject, std::move(point), run);
+    if (!file) return file.error();
+    Result<ScenarioPtr> scenario = resolveScenario(std::move(*file), run == 0 ? nullptr : last.get(), *subject.imports);
+    if (!scenario) return scenario;
+    last = *scenario;
+    return density == 1 ? scenario : withDenserArrivals(*last, density);
+}
+
+void readMeasuresInto(TriedRun& tried, const RunMeasures& measures, const std::vector<std::string>& names) {
+    for (const std::string& name : names) {
+        const Result<MeasureValue> found = measures.value(name);
+        tried.sample.values.push_back(found ? found->value : std::nan(""));
+        if (!found) tried.lack = found.error().cause;
+    }
+    if (!measures.run().scenario->file.autoscaling.rule) return;
+    if (const Result<MeasureValue> paid = measures.value("nodeSeconds")) tried.sample.nodeSeconds = paid->value;
+}
+
+TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const std::vector<std::string>& names, RunControl& control) {
+    if (std::string cause = cutDownIn(*scenario, subject); !cause.empty()) return {.tooSmall = true, .failure = std::move(cause)};
+    const bool scales = scenario->file.autoscaling.rule.has_value();
+    RecordDetail detail = scales ? RecordDetail::tasks : RecordDetail::none;
+    for (const std::string& name : names) detail = std::min({detail, RecordDetail::tasks, detailToMeasure(*scenario, name)});
+    const Result<RunPtr> simulated = simulate(scenario, control, {}, detail);
+    if (!simulated) return {.failure = simulated.error().text()};
+    const Run& run = **simulated;
+    TriedRun tried{.nodes = static_cast<std::uint32_t>(computingNodeCount(*scenario->platform))};
+    if (!run.complete()) {
+        tried.failure = run.failure.empty() ? "the run did not finish" : run.failure;
+        return tried;
+    }
+    tried.sample.makespan = run.totals.lastCommit.seconds();
+    tried.sample.nodeSeconds = tried.nodes * tried.sample.makespan;
+    if (detail != RecordDetail::none) readMeasuresInto(tried, RunMeasures(run), names);
+    return tried;
+}
+
+}  // namespace
+
+void RunBook::openFor(const PlanQuestion& question) {
+    std::set<std::string> wanted;
+    for (const PlanGoal& goal : question.goals) wanted.insert(goal.measure.name);
+    if (question.objective) wanted.insert(question.objective->name);
+    wanted.erase(kPlanEnd);
+    wanted.erase(kPlanCost);
+    if (question.byPrices) wanted.insert(kPlanCost);
+    if (std::ranges::includes(measures_, wanted) && pages_.size() <= kMostKeptPages) return;
+    measures_.assign(wanted.begin(), wanted.end());
+    pages_.clear();
+}
+
+bool RunBook::lacks(std::span<const RunRequest> requests) const {
+    return std::ranges::any_of(requests, [&](const RunRequest& request) {
+        const auto found = pages_.find(settingsText(request.point));
+        if (found == pages_.end()) return true;
+        return !found->second.fixed && !found->second.runs.contains(request.first + request.count - 1);
+    });
+}
+
+// The first run of a point comes before the others, because it tells whether there are any others.
+Status RunBook::fill(const PlanSubject& subject, std::span<const RunRequest> requests, Progress& progress) {
+    for (const bool firstRuns : {true, false}) {
+        std::vector<Missing> missing;
+        std::set<std::pair<const RunPage*, std::size_t>> listed;
+        for (const RunRequest& request : requests) {
+            RunPage& page = pages_[settingsText(request.point)];
+            const std::size_t first = firstRuns ? 0 : request.first, end = firstRuns ? 1 : first + request.count;
+            for (std::size_t run = first; run < end && !page.fixed; ++run)
+                if (!page.runs.contains(run) && listed.emplace(&page, run).second) missing.push_back({&request.point, &page, run});
+        }
+        if (const Status status = simulateAll(subject, missing, progress); !status || progress.cancelled()) return status;
+    }
+    return Done{};
+}
+
+Status RunBook::simulateAll(const PlanSubject& subject, std::span<const Missing> missing, Progress& progress) {
+    if (missing.empty()) return Done{};
+    progress.begin(missing.size());
+    std::atomic<std::size_t> next{0};
+    std::mutex writing;
+    Status status = Done{};
+    const auto simulateOne = [&](const Missing& one, ScenarioPtr& last, RunControl& control) {
+        const std::uint64_t drawsBefore = drawsOfThisThread();
+        const Result<ScenarioPtr> scenario = resolvedRun(subject, *one.point, one.run, last);
+        TriedRun tried = scenario ? tryRun(subject, *scenario, measures_, control) : TriedRun{.failure = scenario.error().text()};
+        if (progress.cancelled()) return;  // it may have been cut short
+        const std::lock_guard lock(writing);
+        RunPage& page = *one.page;
+        if (one.run == 0) page = {{}, tried.nodes, drawsOfThisThread() == drawsBefore, tried.tooSmall, {}, tried.lack};
+        page.nodes = std::max(page.nodes, tried.nodes);
+        if (!tried.failure.empty()) page.failures[one.run] = std::move(tried.failure);
+        page.runs[one.run] = std::move(tried.sample);
+        ++simulated_;
+        progress.add(1);
+    };
+    const Status started = runOnThreads(threads_, missing.size(), [&] {
+        RunControl control;
+        control.progress.isPartOf(progress);
+        ScenarioPtr last;
+        try {
+            for (std::size_t i = next++; i < missing.size() && !progress.cancelled(); i = next++) simulateOne(missing[i], last, control);
+        } catch (const std::exception& problem) {
+            next = missing.size();
+            const std::lock_guard lock(writing);
+            status = failure(std::string("out of resources: ") + problem.what());
+        }
+    });
+    return started ? status : started;
+}
+
+const RunPage& RunBook::page(const PlanPoint& point) const { return pages_.at(settingsText(point)); }
+
+double RunBook::value(const RunSample& sample, const PlanMeasure& measure, const PlanQuestion& question) const {
+    if (!sample.finished()) return std::nan("");
+    if (measure.isEnd()) return sample.makespan;
+    if (measure.isCost() && !question.byPrices) return sample.nodeSeconds / 3600 * question.price;
+    const double found = sample.values[static_cast<std::size_t>(std::ranges::find(measures_, measure.name) - measures_.begin())];
+    return measure.isCost() ? found * question.price : found;
+}
+
+}  // namespace loom

@@ -1,0 +1,358 @@
+#include "sim/plan/search.h"
+
+#include <algorithm>
+#include <bit>
+#include <cmath>
+#include <numeric>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "sim/plan/round_values.h"
+
+namespace loom {
+
+namespace {
+
+// A cell is looked at a dozen times at most, so one that is enough is dropped with a probability of about 1 % at most.
+constexpr double kHopelessLevel = 0.001;
+constexpr double kWiderInterval = 1.7;  // from 95 % to 99.9 %, for the same reason
+constexpr double kIndifference = 0.01;  // no runs are spent to find a gain below this share of the objective
+constexpr double kShareSureWithin = 0.02;
+constexpr std::size_t kLeastPairedRuns = 8, kRivalRuns = 200;
+constexpr double kMostGrowth = 64, kMostGrownSize = 100'000;
+
+std::size_t strideOfAxis(const std::vector<Axis>& axes, std::size_t axis) {
+    std::size_t stride = 1;
+    for (std::size_t later = axis + 1; later < axes.size(); ++later) stride *= axes[later].values.size();
+    return stride;
+}
+
+std::size_t indexOnAxis(const std::vector<Axis>& axes, std::size_t axis, std::size_t cell) {
+    return cell / strideOfAxis(axes, axis) % axes[axis].values.size();
+}
+
+// The mean of one cell's objective minus another's under the same seeds, and half its 95 % interval.
+struct ObjectiveGap {
+    double mean = 0, half95 = 0;
+};
+
+// Each step returns false when the runner has stopped.
+class CellRace {
+public:
+    CellRace(const PlanQuestion& question, RunBook& book, Progress& progress, std::function<void(const PlanResult&)> publish)
+        : result_{question}, runner_(result_.question, book, progress), publish_(std::move(publish)) {}
+
+    Status run() {
+        const double largest = question().growsSizes ? settingNumber(question().axes.front().values.back()) : 0;
+        while (!result_.settled && runEveryCellOnce()) {
+            if (const Status measured = checkMeasuresExist(); !measured) return measured;
+            if (!race()) break;
+            if (addSizes(largest)) continue;
+            if (!confirm()) break;
+        }
+        publishNews();
+        return runner_.status();
+    }
+
+private:
+    [[nodiscard]] const PlanQuestion& question() const { return result_.question; }
+    [[nodiscard]] std::string keyOf(std::size_t cell) const { return settingsText(cells_[cell].point); }
+
+    // Only before it has to simulate, so that steps whose runs are known do not flicker.
+    void publishNews() {
+        if (!std::exchange(news_, false)) return;
+        result_.outcomes = cells_;
+        result_.runs = result_.searchedRuns = 0;
+        for (std::size_t cell = 0; cell < cells_.size(); ++cell) {
+            result_.runs += cells_[cell].runs;
+            result_.searchedRuns = std::max(result_.searchedRuns, cells_[cell].runs);
+            const auto fresh = confirmed_.empty() ? confirmed_.end() : confirmed_.find(keyOf(cell));
+            if (fresh == confirmed_.end()) continue;
+            result_.outcomes[cell] = fresh->second;
+            result_.runs += fresh->second.runs;
+        }
+        publish_(result_);
+    }
+
+    bool extend(const std::vector<std::pair<std::size_t, std::size_t>>& runsOfCells) {
+        std::vector<RunRequest> requests;
+        requests.reserve(runsOfCells.size());
+        for (const auto& [cell, runs] : runsOfCells) requests.push_back({cells_[cell].point, 0, runs});
+        if (runner_.book().lacks(requests)) publishNews();
+        std::vector<PlanOutcome> outcomes = runner_.outcomes(requests);
+        if (runner_.stopped()) return false;
+        for (std::size_t i = 0; i < outcomes.size(); ++i) cells_[runsOfCells[i].first] = std::move(outcomes[i]);
+        choose();
+        news_ = true;
+        return true;
+    }
+
+    // Coarse to fine over the grid, so that an early answer is near the last.
+    bool runEveryCellOnce() {
+        const std::size_t count = strideOfAxis(question().axes, 0) * question().axes.front().values.size();
+        std::map<std::string, PlanOutcome> known;
+        for (PlanOutcome& cell : cells_) known[settingsText(cell.point)] = std::move(cell);
+        cells_.assign(count, {});
+        for (std::size_t cell = 0; cell < count; ++cell) {
+            cells_[cell].point = question().pointWith(result_.varied(cell));
+            if (const auto found = known.find(keyOf(cell)); found != known.end()) cells_[cell] = std::move(found->second);
+        }
+        if (!known.empty()) choose();
+        for (std::size_t stride = known.empty() ? std::bit_floor(count) : 1; stride > 0; stride /= 2) {
+            std::vector<std::pair<std::size_t, std::size_t>> some;
+            for (std::size_t back = 0; back < count; back += stride)
+                if (cells_[count - 1 - back].runs == 0) some.emplace_back(count - 1 - back, 1);
+            if (!extend(some)) return false;
+        }
+        return true;
+    }
+
+    Status checkMeasuresExist() {
+        std::string lack;
+        for (const PlanOutcome& cell : cells_) {
+            const RunPage& page = runner_.book().page(cell.point);
+            if (page.lack.empty() && page.at(0).finished()) return Done{};
+            if (!page.lack.empty()) lack = page.lack;
+        }
+        return lack.empty() ? Status(Done{}) : failure(lack);
+    }
+
+    // The place of a cell among those of equal objective. Where more of the first axis takes longer, more of it is preferred.
+    [[nodiscard]] std::tuple<double, std::uint32_t, std::size_t> preference(std::size_t cell) const {
+        if (question().objective) return {0, cells_[cell].nodes, cell};
+        const Axis& first = question().axes.front();
+        const auto index = static_cast<double>(indexOnAxis(question().axes, 0, cell));
+        const bool listedDownwards = settingNumber(first.values.front()) > settingNumber(first.values.back());
+        return {listedDownwards != moreTakesLonger_ ? -index : index, cells_[cell].nodes, cell};
+    }
+
+    [[nodiscard]] ObjectiveGap gap(std::size_t cell, std::size_t other) const {
+        if (!question().objective) return {preference(cell) < preference(other) ? -1.0 : 1.0};
+        const RunBook& book = runner_.book();
+        const RunPage &a = book.page(cells_[cell].point), &b = book.page(cells_[other].point);
+        const std::size_t runs = a.fixed || b.fixed ? std::max(cells_[cell].runs, cells_[other].runs)
+                                                    : std::min(cells_[cell].runs, cells_[other].runs);
+        std::vector<double> differences;
+        for (std::size_t run = 0; run < runs; ++run) {
+            const double mine = book.value(a.at(run), *question().objective, question());
+            const double difference = mine - book.value(b.at(run), *question().objective, question());
+            if (!std::isnan(difference)) differences.push_back(std::abs(difference) < 1e-9 * std::abs(mine) ? 0 : difference);
+        }
+        return {mean(differences), halfWidth95(differences)};
+    }
+
+    [[nodiscard]] bool rejected(std::size_t cell) const { return !rejected_.empty() && rejected_.contains(keyOf(cell)); }
+
+    // How far the usual run is from the goals, in shares of their limits.
+    [[nodiscard]] double shortfall(const PlanOutcome& cell) const {
+        double sum = 0;
+        for (std::size_t i = 0; i < cell.goals.size(); ++i) {
+            const PlanGoal& goal = question().goals[i];
+            if (!goal.isMetBy(cell.goals[i].median()) || !std::isfinite(cell.goals[i].median()))
+                sum += std::abs(cell.goals[i].median() - goal.limit) / (goal.limit > 0 ? goal.limit : 1);
+        }
+        return sum;
+    }
+
+    // A cell takes the lead from a preferred one only where it is shown to be better.
+    void choose() {
+        const PlanOutcome &front = cells_.front(), &back = cells_.back();
+        moreTakesLonger_ = question().axes.size() == 1 && !isClusterSetting({question().axes.front().path, {}}) &&
+                           question().sizeAxis() == nullptr && front.enough && back.runs > 0 && front.median() < back.median();
+        std::vector<std::size_t> order;
+        for (std::size_t cell = 0; cell < cells_.size(); ++cell)
+            if (cells_[cell].runs > 0) order.push_back(cell);
+        std::ranges::sort(order, {}, [&](std::size_t cell) { return preference(cell); });
+        leader_.reset();
+        for (const std::size_t cell : order) {
+            if (!cells_[cell].enough || rejected(cell)) continue;
+            const ObjectiveGap against = leader_ ? gap(cell, *leader_) : ObjectiveGap{-1};
+            if (against.mean + against.half95 < 0) leader_ = cell;
+        }
+        result_.chosen = leader_ ? *leader_ : *std::ranges::min_element(order, {}, [&](std::size_t cell) {
+            const PlanOutcome& each = rejected(cell) ? confirmed_.at(keyOf(cell)) : cells_[cell];
+            return std::tuple(each.nodes == 0, each.met == 0 ? 0 : -each.interval.low, shortfall(each));
+        });
+    }
+
+    // Whether more runs of the cell could change the answer. One that is passed over comes back when the leader falls.
+    [[nodiscard]] bool isOpen(std::size_t cell) const {
+        const PlanOutcome& own = cells_[cell];
+        if (own.fixed || own.runs >= question().mostRuns) return false;
+        if (own.runs < question().leastRuns) return true;
+        if (rejected(cell) || binomialAtMost(own.met, own.runs, question().share) < kHopelessLevel) return false;
+        if (!leader_) return true;
+        if (cell == *leader_) return own.interval.low < question().share;
+        if (!question().objective || question().objective->name == "nodes") return gap(cell, *leader_).mean < 0;
+        if (own.runs < kLeastPairedRuns) return true;
+        const ObjectiveGap against = gap(cell, *leader_);
+        const double bestCase = against.mean - kWiderInterval * against.half95;
+        if (preference(cell) < preference(*leader_) && !own.enough) return bestCase <= 0;
+        return bestCase < -kIndifference * std::abs(cells_[*leader_].objective);
+    }
+
+    bool race() {
+        for (;;) {
+            std::vector<std::pair<std::size_t, std::size_t>> more;
+            std::size_t longest = 0;
+            for (std::size_t cell = 0; cell < cells_.size(); ++cell) {
+                if (!isOpen(cell)) continue;
+                const std::size_t runs = cells_[cell].runs;
+                const std::size_t most = runs < question().leastRuns ? question().leastRuns : question().mostRuns;
+                more.emplace_back(cell, std::min({most, question().mostRuns, std::max<std::size_t>(4, 2 * runs)}));
+                longest = std::max(longest, more.back().second);
+            }
+            if (more.empty()) return true;
+            if (leader_ && question().objective && cells_[*leader_].runs < longest) more.emplace_back(*leader_, longest);
+            if (!extend(more)) return false;
+        }
+    }
+
+    // Halves the gaps beside the answer; or doubles the largest size while none is enough and the last ones still gained.
+    bool addSizes(double largestGiven) {
+        if (!question().fillsSizes) return false;
+        std::vector<std::string>& sizes = result_.question.axes.front().values;
+        if (!leader_) {
+            const double next = 2 * settingNumber(sizes.back());
+            const PlanOutcome &last = cells_.back(), &before = cells_[cells_.size() - std::min<std::size_t>(cells_.size(), 2)];
+            const bool gains = last.tooSmall || last.share() > before.share() || shortfall(last) < 0.99 * shortfall(before);
+            if ((doubled_ && !gains) || next > std::min(kMostGrowth * largestGiven, kMostGrownSize)) return false;
+            sizes.push_back(settingText(next));
+            doubled_ = true;
+            return true;
+        }
+        const std::size_t before = sizes.size();
+        const double step = question().subject->cluster.nodeStep;
+        const bool largerMayBeBetter = question().objective && question().objective->name != "nodes";
+        for (const std::size_t upper : {*leader_ + 1, *leader_}) {
+            if (upper == 0 || upper >= before || (upper > *leader_ && !largerMayBeBetter)) continue;
+            const double below = settingNumber(sizes[upper - 1]);
+            const double half = std::floor((settingNumber(sizes[upper]) - below) / step / 2) * step;
+            if (half > 0) sizes.insert(sizes.begin() + static_cast<std::ptrdiff_t>(upper), settingText(below + half));
+        }
+        if (const double least = leastNodesFor(*question().subject, question().subject->cluster.cores);
+            question().growsSizes && *leader_ == 0 && settingNumber(sizes.front()) > least)
+            sizes.insert(sizes.begin(), settingText(least));
+        return sizes.size() > before;
+    }
+
+    // Fixed before they are made, from what the search saw: their share is then free of the choice and of when to stop.
+    [[nodiscard]] std::size_t freshRunsFor(const PlanOutcome& cell) const {
+        const double share = (static_cast<double>(cell.met) + 0.5) / (static_cast<double>(cell.runs) + 1);
+        std::size_t runs = 100;
+        for (; runs < question().mostRuns; runs += 100) {
+            const ShareInterval expected = wilson95(static_cast<std::size_t>(std::lround(share * static_cast<double>(runs))), runs);
+            if (expected.high - expected.low <= 2 * kShareSureWithin && expected.low >= question().share) break;
+        }
+        return std::min(runs, question().mostRuns);
+    }
+
+    [[nodiscard]] std::optional<std::size_t> rivalOf(std::size_t cell) const {
+        const std::vector<Axis>& axes = question().axes;
+        const auto axis = question().sizeAxis() == nullptr ? 0 : static_cast<std::size_t>(question().sizeAxis() - axes.data());
+        const std::size_t index = indexOnAxis(axes, axis, cell);
+        for (const std::size_t value : {index - 1, index + 1}) {
+            if (value >= axes[axis].values.size()) continue;
+            const std::size_t other = result_.along(cell, axis, value);
+            const bool smaller = question().sizeAxis() == nullptr || cells_[other].nodes < cells_[cell].nodes;
+            if (smaller && (!cells_[other].enough || rejected(other))) return other;
+        }
+        return std::nullopt;
+    }
+
+    bool runFresh(std::size_t cell, std::size_t runs) {
+        if (cells_[cell].fixed || confirmed_.contains(keyOf(cell))) return true;
+        const std::vector<RunRequest> request{{cells_[cell].point, kFirstConfirmingRun, runs}};
+        if (runner_.book().lacks(request)) publishNews();
+        const std::optional<PlanOutcome> fresh = runner_.outcome(request.front());
+        if (fresh) confirmed_[keyOf(cell)] = *fresh;
+        news_ = news_ || fresh.has_value();
+        return fresh.has_value();
+    }
+
+    // The best of many looks better than it is, so what is said of it comes from runs that did not help to choose it.
+    bool confirm() {
+        if (leader_) {
+            const std::size_t cell = *leader_;
+            if (!runFresh(cell, freshRunsFor(cells_[cell]))) return false;
+            if (!cells_[cell].fixed && !confirmed_.at(keyOf(cell)).enough) {
+                rejected_.insert(keyOf(cell));
+                choose();
+                return true;
+            }
+            result_.rival = rivalOf(cell);
+            if (result_.rival && !sharpen(*result_.rival)) return false;
+        } else if (!sharpen(result_.chosen)) {
+            return false;
+        }
+        result_.settled = news_ = true;
+        return true;
+    }
+
+    // A cell that was dropped early has too few runs to be spoken of.
+    bool sharpen(std::size_t cell) {
+        const std::size_t runs = std::min(cells_[cell].met == 0 ? kRivalRuns / 10 : kRivalRuns, question().mostRuns);
+        if (cells_[cell].fixed || cells_[cell].runs >= runs) return true;
+        std::optional<PlanOutcome> more = runner_.outcome({cells_[cell].point, 0, runs});
+        if (more && !more->enough) cells_[cell] = std::move(*more);
+        return !runner_.stopped();
+    }
+
+    PlanResult result_;
+    PlanRunner runner_;
+    std::function<void(const PlanResult&)> publish_;
+    std::vector<PlanOutcome> cells_;  // of the search's own runs
+    std::optional<std::size_t> leader_;
+    std::map<std::string, PlanOutcome> confirmed_;  // of fresh runs, by point
+    std::set<std::string> rejected_;                // whose fresh runs were not enough
+    bool moreTakesLonger_ = false, doubled_ = false, news_ = false;
+};
+
+}  // namespace
+
+bool PlanResult::steady() const {
+    return std::ranges::all_of(outcomes, [](const PlanOutcome& cell) { return cell.fixed || cell.runs == 0; });
+}
+
+PlanPoint PlanResult::varied(std::size_t cell) const {
+    PlanPoint point;
+    for (std::size_t axis = 0; axis < question.axes.size(); ++axis)
+        point.push_back({question.axes[axis].path, question.axes[axis].values[indexOnAxis(question.axes, axis, cell)]});
+    return point;
+}
+
+std::size_t PlanResult::along(std::size_t cell, std::size_t axis, std::size_t value) const {
+    const std::size_t stride = strideOfAxis(question.axes, axis);
+    return cell - indexOnAxis(question.axes, axis, cell) * stride + value * stride;
+}
+
+std::vector<std::size_t> PlanResult::frontier() const {
+    std::vector<std::size_t> order(outcomes.size()), front;
+    std::iota(order.begin(), order.end(), 0);
+    std::erase_if(order, [&](std::size_t cell) { return outcomes[cell].runs == 0 || !std::isfinite(outcomes[cell].median()); });
+    // Costs that differ by rounding alone are equal.
+    std::ranges::stable_sort(order, {}, [&](std::size_t cell) { return std::pair(static_cast<float>(outcomes[cell].cost), outcomes[cell].median()); });
+    for (const std::size_t cell : order)
+        if (front.empty() || outcomes[cell].median() < outcomes[front.back()].median()) front.push_back(cell);
+    return front;
+}
+
+Status searchPlan(const PlanQuestion& question, RunBook& book, Progress& progress,
+                  const std::function<void(const PlanResult&)>& publish) {
+    book.openFor(question);
+    return CellRace(question, book, progress, publish).run();
+}
+
+// Newcombe's interval of a difference of two shares (Statistics in Medicine 17, 1998, method 10) must hold 0.
+std::optional<PlanCheck> checkPlan(const PlanResult& result, std::size_t runs, PlanRunner& runner) {
+    const PlanOutcome& said = result.answer();
+    const std::optional<PlanOutcome> fresh = runner.outcome({said.point, kFirstCheckingRun, runs});
+    if (!fresh) return std::nullopt;
+    const PlanOutcome &high = said.share() > fresh->share() ? said : *fresh, &low = &high == &said ? *fresh : said;
+    const double allowed = std::hypot(high.share() - high.interval.low, low.interval.high - low.share());
+    return PlanCheck{*fresh, said.interval.low <= fresh->share() && fresh->share() <= said.interval.high,
+                     high.share() - low.share() <= allowed};
+}
+
+}  // namespace loom

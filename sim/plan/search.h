@@ -1,0 +1,51 @@
+// The search for the best cell that meets the goals. sim/plan/plan.md explains the method.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "sim/plan/outcome.h"
+
+namespace loom {
+
+// Runs from here on take no part in the search: they give the answer its figures, and check them.
+inline constexpr std::size_t kFirstConfirmingRun = 100'000, kFirstCheckingRun = 200'000;
+
+struct PlanResult {
+    PlanQuestion question{};  // its axis holds the sizes that were added
+    // By cell; the last axis changes fastest. That of the answer is of fresh runs once it is settled.
+    std::vector<PlanOutcome> outcomes{};
+    std::size_t chosen = 0;              // the best cell that is enough, or else the nearest to it
+    std::optional<std::size_t> rival{};  // the cell one step short of the answer, if it is not enough
+    bool settled = false;
+    std::size_t runs = 0;          // that the search rests on
+    std::size_t searchedRuns = 0;  // the most of one cell before the fresh ones
+
+    [[nodiscard]] const PlanOutcome& answer() const { return outcomes[chosen]; }
+    // No cell has anything random.
+    [[nodiscard]] bool steady() const;
+    // The values of a cell, one an axis.
+    [[nodiscard]] PlanPoint varied(std::size_t cell) const;
+    // The cell that has the `value`-th value of an axis, and else is like `cell`.
+    [[nodiscard]] std::size_t along(std::size_t cell, std::size_t axis, std::size_t value) const;
+    // The cells that no other beats in both cost and time, cheapest first.
+    [[nodiscard]] std::vector<std::size_t> frontier() const;
+};
+
+// Blocks. `publish` gets every better result; the last depends on the question alone, and is settled unless `progress` was
+// cancelled. An Error where no run has a measure of the question, or memory or threads run out.
+Status searchPlan(const PlanQuestion& question, RunBook& book, Progress& progress,
+                  const std::function<void(const PlanResult&)>& publish);
+
+struct PlanCheck {
+    PlanOutcome fresh{};
+    bool inside = false;  // its share lies in the answer's interval
+    bool holds = false;   // the two shares differ by no more than chance explains (95 %)
+};
+// Runs the answer under seeds that it has not seen. None once the runner has stopped.
+std::optional<PlanCheck> checkPlan(const PlanResult& result, std::size_t runs, PlanRunner& runner);
+
+}  // namespace loom

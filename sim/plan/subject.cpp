@@ -1,0 +1,102 @@
+#include "sim/plan/subject.h"
+
+#include <algorithm>
+#include <cmath>
+#include <filesystem>
+
+#include "core/scenario/billing_tariff.h"
+#include "core/scenario/workload_sources.h"
+#include "core/workloads/registry.h"
+#include "sim/session/measured_run.h"
+
+namespace loom {
+
+namespace {
+
+// A run cuts an imported task that is too wide down to what there is, for the same time. A plan must not, so the files are asked.
+void readDemandsOfTasks(PlanSubject& subject, const TaskGraph& graph) {
+    const auto widest = [](const TaskGraph& tasks, bool whole) {
+        double most = 1;
+        for (std::size_t i = 0; i < tasks.taskCount(); ++i)
+            most = std::max(most, static_cast<double>(tasks.cores(TaskId(i))) * (whole ? tasks.terms(TaskId(i)).parts : 1));
+        return most;
+    };
+    for (std::size_t task = 0; task < graph.taskCount(); ++task) {
+        subject.taskMemory = std::max(subject.taskMemory, graph.memory(TaskId(task)));
+        subject.arrivalSpan = std::max(subject.arrivalSpan, graph.release(TaskId(task)));
+    }
+    bool spans = false;
+    forEachWorkloadSource(*subject.file, [&](const WorkloadSource& source, const std::string&) {
+        if (const auto* drawn = std::get_if<Spec>(&source); drawn != nullptr && drawsBatchJobs(*drawn)) {
+            subject.widestJob = std::max(subject.widestJob, widest(graph, true));
+            spans = true;
+        }
+        const auto* reference = std::get_if<FileReference>(&source);
+        if (reference == nullptr) return;
+        const std::string path = (std::filesystem::path(subject.file->baseFolder) / reference->path).string();
+        const Result<ImportedWorkload> read = subject.imports->read(path, reference->assume);
+        if (!read) return;
+        const bool inParts = read->spansNodes && !subject.scenario->platform->sharesCores();
+        double& demand = inParts ? subject.widestJob : subject.leastCores;
+        demand = std::max(demand, widest(*read->graph, read->spansNodes));
+        spans = spans || inParts;
+        subject.importWarnings.insert(subject.importWarnings.end(), read->warnings.begin(), read->warnings.end());
+    });
+    if (!spans) subject.leastCores = std::max(subject.leastCores, widest(graph, false));
+    subject.leastCores = std::min(subject.leastCores, kMostClusterCores);
+}
+
+void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
+    if (measures.metrics().makespan > 0) subject.makespan = measures.metrics().makespan;
+    subject.longestChain = measures.metrics().criticalPathSeconds;
+    subject.priced = !subject.file->billing.prices.empty();
+    if (subject.priced) subject.currency = currencyOf(*subject.scenario);
+    if (const Result<MeasureValue> wait = measures.value("p95(wait)"); wait && statesReleases(*subject.scenario->graph))
+        subject.p95Wait = wait->value;
+    for (const std::string& name : measures.names())
+        if (name.find('.') != std::string::npos)
+            if (const Result<MeasureValue> figure = measures.value(name)) subject.partUnits[name] = figure->unit;
+}
+
+}  // namespace
+
+Result<PlanSubject> planSubjectOf(const std::shared_ptr<const ScenarioFile>& file, const Progress& progress) {
+    PlanSubject subject{.file = file, .imports = std::make_shared<ImportCache>()};
+    const Result<ScenarioPtr> scenario = resolveScenario(*file, nullptr, *subject.imports);
+    if (!scenario) return scenario.error();
+    const Result<ClusterMeasures> cluster = measureCluster(*file);
+    if (!cluster) return cluster.error();
+    RunControl control;
+    control.progress.isPartOf(progress);
+    const Result<MeasuredRun> run = simulateMeasured(*scenario, control, RecordDetail::tasks);
+    if (!run) return run.error();
+    subject.scenario = *scenario;
+    subject.variation = std::make_shared<const ScenarioVariation>(*file);
+    subject.cluster = *cluster;
+    subject.tasks = (*scenario)->graph->taskCount();
+    subject.cores = (*scenario)->platform->totalCores();
+    readDemandsOfTasks(subject, *(*scenario)->graph);
+    readFiguresOfRun(subject, run->measures);
+    return subject;
+}
+
+double leastNodesFor(const PlanSubject& subject, double cores) {
+    const double step = subject.cluster.nodeStep;
+    return std::max(1.0, std::ceil(subject.widestJob / std::max(cores, 1.0) / step)) * step;
+}
+
+RunWord runWordOf(const PlanSubject& subject, std::optional<WallTime> begins) {
+    struct Span {
+        double least, most;  // days
+        RunWord word;
+    };
+    const double days = subject.arrivalSpan / kSecondsInDay;
+    for (const Span& span :
+         {Span{0.75, 1.25, RunWord::day}, {6, 8, RunWord::week}, {26, 34, RunWord::month}, {340, 390, RunWord::year}})
+        if (span.least <= days && days <= span.most) return span.word;
+    if (!begins || days > 1) return RunWord::run;
+    const double hour = begins->secondsOfDay() / 3600;
+    return hour >= 17 || hour < 4 ? RunWord::night : RunWord::day;
+}
+
+}  // namespace loom

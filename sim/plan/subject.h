@@ -1,0 +1,52 @@
+// What is known of a scenario before anything is varied.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/progress.h"
+#include "core/measures/measures.h"
+#include "core/scenario/cluster_settings.h"
+#include "core/scenario/import_cache.h"
+
+namespace loom {
+
+// What people call one run of it.
+enum class RunWord : std::uint8_t { run, night, day, week, month, year };
+
+// Immutable but for `imports`; shared by all threads.
+struct PlanSubject {
+    std::shared_ptr<const ScenarioFile> file{};
+    ScenarioPtr scenario{};
+    std::shared_ptr<const ScenarioVariation> variation{};
+    std::shared_ptr<ImportCache> imports{};
+    ClusterMeasures cluster{};
+    std::size_t tasks = 0;
+    std::uint32_t cores = 0;
+    double makespan = 1;                 // s, as it stands; positive
+    double longestChain = 0;             // s; no number of nodes is faster
+    std::optional<double> p95Wait{};     // s, as it stands; none unless the tasks are jobs that arrive
+    double arrivalSpan = 0;              // s until the last of them has arrived
+    double leastCores = 1;               // of a node, so that the widest task fits
+    double widestJob = 0;                // cores of the widest job that may span nodes
+    double taskMemory = 0;               // B, the most that a task needs
+    bool priced = false;                 // the scenario has prices, so runs have the measure `cost`
+    std::string currency{};              // of those prices
+    std::map<std::string, MeasureUnit> partUnits{};  // the figures of its programs and workloads
+    std::vector<std::string> importWarnings{};
+};
+using PlanSubjectPtr = std::shared_ptr<const PlanSubject>;
+
+// Simulates the scenario once.
+Result<PlanSubject> planSubjectOf(const std::shared_ptr<const ScenarioFile>& file, const Progress& progress);
+
+// The least number of nodes with `cores` each on which the widest job is not cut down.
+double leastNodesFor(const PlanSubject& subject, double cores);
+// By the time over which jobs arrive, else by the hour at which the work begins.
+RunWord runWordOf(const PlanSubject& subject, std::optional<WallTime> begins);
+
+}  // namespace loom
