@@ -6,6 +6,8 @@
 #include <CLI/CLI.hpp>
 
 #include "app/cli/arguments.h"
+#include "app/cli/bill_report.h"
+#include "app/cli/cmd_generate.h"
 #include "app/cli/cmd_lesson.h"
 #include "app/cli/cmd_measures.h"
 #include "app/cli/cmd_plan.h"
@@ -13,6 +15,7 @@
 #include "app/cli/completion.h"
 #include "app/cli/manual_page.h"
 #include "app/cli/output.h"
+#include "app/cli/scaling_report.h"
 #include "app/cli/tournament_command.h"
 #include "app/cli/usage.h"
 #include "app/common/version.h"
@@ -32,12 +35,24 @@ void addInput(CLI::App& command, std::string& input) {
     command.add_option("INPUT", input, "scenario, workload file or generator such as cholesky[tiles=7]; - is standard input")->required()->transform(inputFile());
 }
 
+// They are the first of the settings, so that --set reaches into what they give.
+void addSheet(CLI::App& command, Overrides& overrides, const std::string& key, const std::string& help) {
+    const auto set = [&overrides, key](const std::string& word) {
+        const loom::Result<std::string> setting = sheetSetting(key, word);
+        if (!setting) throw CLI::ValidationError("--" + key, setting.error().cause);
+        overrides.settings.insert(overrides.settings.begin(), *setting);
+    };
+    command.add_option_function<std::string>("--" + key, set, help)->type_name("FILE")->check(notEmpty());
+}
+
 // What every command that resolves a scenario can replace in it.
 void addConditions(CLI::App& command, Overrides& overrides) {
     command.add_option("--compute", overrides.compute, "slots or sharing[degree=4]; see 'clusterloom compute'")->check(notEmpty());
     command.add_option("--seed", overrides.seed, "seed of every random stream")->transform(wholeNumber(0, UINT64_MAX));
     addAssume(command, overrides.assume);
     addSettings(command, overrides);
+    addSheet(command, overrides, "prices", "a file of prices, example:cloud, example:spot, example:owned, or none");
+    addSheet(command, overrides, "power", "a file of watts, PUE and carbon, example:server, example:hp-ml110-g5 ..., or none");
 }
 
 void addSurroundings(CLI::App& command, Overrides& overrides) {
@@ -105,6 +120,8 @@ void addGridOptions(CLI::App& command, Options& options) {
     command.add_option("--networks,--network", options.networks, "comma-separated network models, or 'all'")->check(notEmpty());
     addConditions(command, options.overrides);
     command.add_option("--repeat,--seeds", options.repeat, "seeds per case, for a 95 % interval (default: 1)")->transform(wholeNumber(1, 100'000));
+    command.add_option("--measure", options.measures, "another column, with its 95 % interval; repeatable; see 'clusterloom measures'")
+        ->take_all()->allow_extra_args(false);
     command.add_option("--jobs", options.jobs, "threads (default: one a core); results are the same for any number")->transform(wholeNumber(1, 1024));
     command.add_flag("--json", options.json, "one JSON object");
     command.add_flag("--csv", options.csv, "comma-separated values with a heading");
@@ -245,16 +262,17 @@ void addFileCommands(CLI::App& app, int& status) {
     addExample(*validateCommand, "*.json");
     validateCommand->callback([&status] { status = validate(validatePaths, overrides, validateJson); });
 
-    static std::string workload, output;
+    static std::string workload, output, begins;
     static std::uint64_t seed = 1;
     static bool generateJson = false;
-    CLI::App* generateCommand = app.add_subcommand("generate", "Write a generated workload as a scenario file, or as .txt, .dot or .graphml");
+    CLI::App* generateCommand = app.add_subcommand("generate", "Write a generated workload as a scenario file, or as .swf, .txt, .dot or .graphml");
     generateCommand->add_option("WORKLOAD", workload, "e.g. cholesky[tiles=7]; see 'clusterloom workloads'")->required();
     generateCommand->add_option("OUT", output, "file to write; - is standard output")->required()->transform(outputFile());
     generateCommand->add_option("--seed", seed, "seed of random generators")->transform(wholeNumber(0, UINT64_MAX));
+    addBegins(*generateCommand, [](const std::string& word) { begins = word; });
     generateCommand->add_flag("--json", generateJson, "one JSON object");
     addExample(*generateCommand, "'cholesky[tiles=7]' cholesky.json");
-    generateCommand->callback([&status] { status = generate(workload, output, seed, generateJson); });
+    generateCommand->callback([&status] { status = generate(workload, output, seed, begins, generateJson); });
 }
 
 void addConvertCommand(CLI::App& app, int& status) {
@@ -299,6 +317,13 @@ void addRegistryCommands(CLI::App& app, int& status) {
         command->add_flag("--json", json, "one JSON object");
         command->callback([&status, which = which] { status = registry(which, name, json); });
     }
+    static std::string use;
+    CLI::App* scalers = app.add_subcommand("autoscalers", "List the autoscalers with their parameters");
+    scalers->add_option("NAME", name, "only this one; with --use its parameters too");
+    scalers->add_option("--use", use, "what hpa wants for replicas with this use, in per cent; u: not ready, m: no metric, p: pending, x: failed")->check(notEmpty());
+    scalers->add_flag("--json", json, "one JSON object");
+    addExample(*scalers, "'hpa[target=30]' --use u30,50,70");
+    scalers->callback([&status] { status = use.empty() ? registry("autoscalers", name, json) : adviseReplicas(name, use, json); });
     CLI::App* command = app.add_subcommand("measures", "List the named measures of a run");
     command->add_option("NAME", name, "only this one");
     command->add_flag("--json", json, "one JSON object");

@@ -1,13 +1,14 @@
 #include "core/scenario/scenario_keys.h"
 
 #include "core/scenario/autoscaling_file.h"
+#include "core/scenario/batch_file.h"
 #include "core/scenario/billing_file.h"
 
 namespace loom {
 
 namespace keys {
-const Keys scenario{"clusterloom", "name",     "description", "translations", "seed",      "scheduler", "network", "compute", "platform",
-                    "workload",    "additions", "workloads", "sharing", "secondAttempts", "programs", "begins", "until", "failures", "retry",       "information",  "viewDelay", "fetch",     "disks",   "real",
+const Keys scenario{"clusterloom", "name",     "description", "translations", "seed",      "scheduler", "queues", "users", "network", "compute", "platform",
+                    "workload",    "additions", "workloads", "sharing", "secondAttempts", "programs", "begins", "anonymise", "until", "failures", "retry",       "information",  "viewDelay", "fetch",     "disks",   "real",
                     "autoscaler", "prices", "power", "plan"};
 const Keys translation{"name", "description"};
 const Keys file{"file"};
@@ -31,7 +32,7 @@ const Keys position{"id", "x", "y"};
 const Keys linkProfiles{"link", "bandwidth", "latency", "state"};
 const Keys profile{"points", "loopAfter"};
 const Keys network{"latency", "bandwidth"};
-const Keys failures{"crashes", "random", "slowdowns", "cuts", "randomCuts", "messages", "partitions", "stallTimeout"};
+const Keys failures{"crashes", "random", "slowdowns", "cuts", "randomCuts", "messages", "partitions", "spot", "stallTimeout"};
 const Keys messageFault{"from", "to", "at", "duration", "loss", "duplicate", "delay", "jitter", "most"};
 const Keys partition{"at", "duration", "groups", "oneWay"};
 const Keys workloadSpec{"name", "workload", "scheduler", "submit", "priority", "most", "secondAttempts", "additions"};
@@ -94,7 +95,7 @@ std::vector<KeyTable> scenarioKeyTables() {
         {"real", &keys::real},
         {"plan", &keys::plan},
     };
-    for (const std::vector<KeyTable>& more : {autoscalingKeyTables(), billingKeyTables()}) tables.insert(tables.end(), more.begin(), more.end());
+    for (const std::vector<KeyTable>& more : {batchKeyTables(), autoscalingKeyTables(), billingKeyTables()}) tables.insert(tables.end(), more.begin(), more.end());
     return tables;
 }
 
