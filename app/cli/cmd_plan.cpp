@@ -32,7 +32,7 @@ struct PlanCommandOptions {
     std::string input;
     Overrides overrides;
     std::vector<std::string> goals, vary, fitFixed;
-    std::string share, minimise, price, starts, fitShare, keepAs;
+    std::string share, minimise, price, fitShare, keepAs;
     unsigned runs = 0, jobs = 0;
     bool check = false, fit = false, keep = false, brief = false, all = false, json = false, csv = false;
 };
@@ -47,10 +47,10 @@ PlanKeys keysOfCommand(const PlanCommandOptions& options, const ScenarioFile& fi
                                      {"share", options.share},
                                      {"minimise", options.minimise},
                                      {"price", options.price},
-                                     {"starts", options.starts},
                                      {"nights", options.runs > 0 ? std::to_string(options.runs) : std::string()}})
         if (!value.empty()) keys[key] = value;
     if (!options.vary.empty()) keys.erase("axis");
+    if (options.overrides.sets("begins")) keys.erase("starts");
     if (!options.overrides.scheduler.empty()) keys.erase("scheduler");
     // The key "plan" holds a price as a number.
     if (const Result<MoneyAmount> price = parseMoneyAmount(options.price)) {
@@ -66,8 +66,7 @@ Error errorOfQuestion(const Error& error, const PlanCommandOptions& options) {
                                              {"vary", "--vary", !options.vary.empty()},
                                              {"share", "--share", !options.share.empty()},
                                              {"minimise", "--minimise", !options.minimise.empty()},
-                                             {"price", "--price", !options.price.empty()},
-                                             {"starts", "--starts", !options.starts.empty()}})
+                                             {"price", "--price", !options.price.empty()}})
         if (given && error.place == key) return Error{option, {}, error.cause};
     return Error{options.input, "plan." + error.place, error.cause};
 }
@@ -102,7 +101,8 @@ public:
         if (!scenario) return reportError(scenario.error());
         if (hasNoTasks((*scenario)->file)) return reportError(failure("has no tasks to plan for").in(options_.input));
         if (const Status keeping = checkKeeping(options_, (*scenario)->file); !keeping) return reportError(keeping.error());
-        if (options_.fit && !hasPast(**scenario)) return reportError(failure("--fit: the workload is no log that says when its jobs ran"));
+        if (options_.fit && !hasPast(**scenario))
+            return reportError(failure("--fit: the workload is no log that says when its jobs ran"));
         const Status status = study(*scenario);
         if (!status && !progress_.cancelled()) return reportError(status.error());
         if (!report_.result) return reportError(failure("interrupted before the first cell was simulated"), kRunFailed);
@@ -151,7 +151,8 @@ private:
         if (!options_.overrides.scheduler.empty()) terms.fixed.emplace_back("scheduler");
         if (!options_.fitShare.empty()) {
             const Result<double> share = parseQuantity(options_.fitShare, Dimension::number);
-            if (!share || *share <= 0 || *share >= 1) return failure("--fit-share: expected a share between 0 and 1, such as 50 %");
+            if (!share || *share <= 0 || *share >= 1)
+                return failure("--fit-share: expected a share between 0 and 1, such as 50 %");
             terms.share = *share;
         }
         const Result<PastFit> fit = watched("fitting", [&] { return fitPast(scenario, terms, progress_); });
@@ -185,7 +186,8 @@ private:
         if (!scenario) return scenario.error();
         if (*scenario != given) question = questionAbout(*scenario);
         if (!question) return question.error();
-        if (const Status found = watched("planning", [&] { return search(*question); }); !found) return found.error().in(options_.input);
+        if (const Status found = watched("planning", [&] { return search(*question); }); !found)
+            return found.error().in(options_.input);
         if (!report_.result) return Done{};
         const PlanResult& result = *report_.result;
         PlanRunner runner(result.question, book_, progress_);
@@ -193,10 +195,12 @@ private:
             report_.limit = watched("looking for the limit", [&] { return findPlanLimit(result, runner); });
         if (runner.stopped()) report_.limit.reset();
         if (printsText()) printPlanAnswer(report_);
-        if (options_.check && result.settled) report_.check = watched("checking", [&] { return checkPlan(result, kCheckingRuns, runner); });
+        if (options_.check && result.settled)
+            report_.check = watched("checking", [&] { return checkPlan(result, kCheckingRuns, runner); });
         if (printsText()) printPlanCells(report_, options_.all);
         if (!runner.status() || !result.settled || options_.brief || options_.csv) return runner.status();
-        Result<std::vector<PlanAssumption>> ranked = watched("weighing the assumptions", [&] { return rankAssumptions(result, book_, progress_); });
+        Result<std::vector<PlanAssumption>> ranked =
+            watched("weighing the assumptions", [&] { return rankAssumptions(result, book_, progress_); });
         if (!ranked) return ranked.error();
         report_.assumptions = std::move(*ranked);
         if (printsText()) printPlanAssumptions(report_);
@@ -231,7 +235,9 @@ private:
 void addPlanCommand(CLI::App& app, int& status, const std::function<void(CLI::App&, Overrides&)>& addOverrides) {
     static PlanCommandOptions options;
     CLI::App* command = app.add_subcommand("plan", "The cheapest cluster that meets your goals, in one sentence");
-    command->add_option("INPUT", options.input, "scenario, job log, workload file or generator")->required()->transform(inputFile());
+    command->add_option("INPUT", options.input, "scenario, job log, workload file or generator")
+        ->required()
+        ->transform(inputFile());
     const auto addList = [command](const char* name, std::vector<std::string>& words, const char* help) {
         return command->add_option(name, words, help)->take_all()->allow_extra_args(false)->check(notEmpty());
     };
@@ -243,26 +249,32 @@ void addPlanCommand(CLI::App& app, int& status, const std::function<void(CLI::Ap
     addText("--minimise,--minimize", options.minimise, "cost (default), nodes, any other measure, or a varied path");
     addList("--vary", options.vary, "PATH=a..b or PATH=a,b,c as in sweep; several make a grid (default: the number of nodes)");
     addText("--price", options.price, "of a node for an hour, such as '0.48 EUR', where the scenario has no prices");
-    addText("--starts", options.starts, "what the clock shows when the work starts, such as 22:00 (default: as the input says)");
     addOverrides(*command, options.overrides);
-    command->add_option("--runs,--repeat", options.runs, "runs of one cell, at most (default: 1000)")->transform(wholeNumber(1, kMostRunsOfCell));
+    command->add_option("--runs,--repeat", options.runs, "runs of one cell, at most (default: 1000)")
+        ->transform(wholeNumber(1, kMostRunsOfCell));
     command->add_flag("--check", options.check, "run the answer under 1000 fresh seeds and compare");
-    CLI::Option* fit = command->add_flag("--fit", options.fit, "fit speed, overheads and policy on the first part of a log, judge them on the rest, and plan with them");
+    CLI::Option* fit = command->add_flag(
+        "--fit", options.fit,
+        "fit speed, overheads and policy on the first part of a log, judge them on the rest, and plan with them");
     addText("--fit-share", options.fitShare, "of the jobs that the fit sees (default: 50 %)")->needs(fit);
-    addList("--fit-fixed", options.fitFixed, "a path that the fit leaves as it is, such as cluster.nodes; repeatable")->needs(fit);
+    addList("--fit-fixed", options.fitFixed, "a path that the fit leaves as it is, such as cluster.nodes; repeatable")
+        ->needs(fit);
     command->add_flag("--keep", options.keep, "write question and answer into the scenario");
-    command->add_option("--keep-as", options.keepAs, "write the scenario with question and answer to this file")->transform(outputFile());
+    command->add_option("--keep-as", options.keepAs, "write the scenario with question and answer to this file")
+        ->transform(outputFile());
     command->add_flag("--no-assumptions", options.brief, "do not weigh the assumptions, which may take longer than the answer");
     command->add_flag("--all", options.all, "print every cell of a large grid");
-    command->add_option("--jobs", options.jobs, "threads (default: one a core); results are the same for any number")->transform(wholeNumber(1, 1024));
+    command->add_option("--jobs", options.jobs, "threads (default: one a core); results are the same for any number")
+        ->transform(wholeNumber(1, 1024));
     command->add_flag("--json", options.json, "one JSON object");
     command->add_flag("--csv", options.csv, "the cells as comma-separated values with a heading");
     command->footer(
         "Without --goal it asks the question that the scenario keeps, or else a usual one. A recorded log is replayed first.\n"
         "Ctrl+C stops and prints the answer so far. Exit status: 0 the goals can be met; 1 they cannot, or it was interrupted.\n"
         "Examples:\n"
-        "  clusterloom plan SCENARIO --starts 22:00 --goal 'end before 06:00' --price '0.48 EUR' --check\n"
-        "  clusterloom plan LOG --platform 'star[nodes=32]' --goal 'p95(wait) < 10 min' --vary nodes=32..64 --vary scheduler=fcfs,easy-count\n"
+        "  clusterloom plan SCENARIO --begins 22:00 --goal 'end before 06:00' --price '0.48 EUR' --check\n"
+        "  clusterloom plan LOG --platform 'star[nodes=32]' --goal 'p95(wait) < 10 min' --vary nodes=32..64 --vary "
+        "scheduler=fcfs,easy-count\n"
         "  clusterloom plan SCENARIO --goal 'cost <= 50 EUR' --minimise 'p95(wait)' --vary autoscaler.max=4..32 --keep");
     command->callback([&status] { status = PlanCommand(options).run(); });
 }

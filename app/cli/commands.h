@@ -133,7 +133,6 @@ int route(const RouteOptions& options);
 int validate(const std::vector<std::string>& paths, const Overrides& overrides, bool json);
 int convert(const ConvertOptions& options);
 std::string formatsHelp();  // every format convert writes, a line each
-int generate(const std::string& workload, const std::string& output, std::uint64_t seed, bool json);
 // One of schedulers, workloads, platforms, kernels, networks, compute, protocols; `name` empty: every entry.
 int registry(const std::string& which, const std::string& name, bool json);
 

@@ -76,8 +76,10 @@ void printTableOfCells(const PlanResult& result, const std::set<std::size_t>& sh
             row.push_back(planValueText(cell.median(), time, question));
             if (random) row.push_back(planValueText(cell.time.back(), time, question));
             for (std::size_t i = 0; i < question.goals.size(); ++i)
-                if (hasColumn(question.goals[i].measure)) row.push_back(planValueText(cell.goals[i].median(), question.goals[i].measure, question));
-            if (ofObjective && hasColumn(*question.objective)) row.push_back(planValueText(cell.objective, *question.objective, question));
+                if (hasColumn(question.goals[i].measure))
+                    row.push_back(planValueText(cell.goals[i].median(), question.goals[i].measure, question));
+            if (ofObjective && hasColumn(*question.objective))
+                row.push_back(planValueText(cell.objective, *question.objective, question));
             if (random) row.insert(row.end(), {shareOfCell(cell), std::to_string(cell.runs)});
             row.push_back(planValueText(cell.cost, {kPlanCost}, question));
         }
@@ -110,7 +112,8 @@ std::vector<std::string> notesOfPlan(const PlanPrintout& plan, const PlanResult&
     std::vector<std::string> notes;
     if (plan.usualGoal) notes.push_back("No goal was given, so this is for --goal '" + usualGoal(subject) + "'.");
     if (const auto cores = std::ranges::find(question.settings, kClusterCores, &Setting::path); cores != question.settings.end())
-        notes.push_back("A node has " + cores->value + " cores" + (settingNumber(cores->value) == subject.leastCores ? ", which the widest task needs." : "."));
+        notes.push_back("A node has " + cores->value + " cores" +
+                        (settingNumber(cores->value) == subject.leastCores ? ", which the widest task needs." : "."));
     if (question.byPrices && usesExamples(*subject.scenario)) notes.emplace_back("The prices are examples.");
     if (result.settled && answer.enough && answer.interval.low < question.share)
         notes.push_back("The interval reaches below the " + formatNumber(question.share * 100) + " % asked for; " +
@@ -129,7 +132,11 @@ std::vector<std::string> notesOfPlan(const PlanPrintout& plan, const PlanResult&
 PlanJson finiteOrNull(double value) { return std::isfinite(value) ? PlanJson(value) : PlanJson(); }
 
 PlanJson jsonOfShare(const PlanOutcome& cell) {
-    return {{"runs", cell.runs}, {"met", cell.met}, {"share", cell.share()}, {"shareLow", cell.interval.low}, {"shareHigh", cell.interval.high}};
+    return {{"runs", cell.runs},
+            {"met", cell.met},
+            {"share", cell.share()},
+            {"shareLow", cell.interval.low},
+            {"shareHigh", cell.interval.high}};
 }
 
 PlanJson jsonOfAssumptions(const PlanPrintout& plan) {
@@ -151,9 +158,12 @@ PlanJson jsonOfAssumptions(const PlanPrintout& plan) {
 
 std::vector<std::string> overrideWords(const Overrides& overrides, const PlanPoint& point) {
     std::vector<std::string> words;
-    for (const auto& [key, word] : {std::pair("platform", &overrides.platform), {"scheduler", &overrides.scheduler},
-                                    {"network", &overrides.network}, {"compute", &overrides.compute}})
-        if (!word->empty() && std::ranges::count(point, key, &Setting::path) == 0) words.insert(words.end(), {std::string("--") + key, *word});
+    for (const auto& [key, word] : {std::pair("platform", &overrides.platform),
+                                    {"scheduler", &overrides.scheduler},
+                                    {"network", &overrides.network},
+                                    {"compute", &overrides.compute}})
+        if (!word->empty() && std::ranges::count(point, key, &Setting::path) == 0)
+            words.insert(words.end(), {std::string("--") + key, *word});
     for (const std::string& word : overrides.assume) words.insert(words.end(), {"--assume", word});
     for (const std::string& word : overrides.settings) words.insert(words.end(), {"--set", word});
     return words;
@@ -184,14 +194,16 @@ void printPlanCells(const PlanPrintout& plan, bool all) {
     std::puts("");
     printTableOfCells(result, shown);
     if (shown.size() < result.outcomes.size())
-        std::printf("These are the %zu of %zu cells next to the answer; --all or --csv prints all.\n", shown.size(), result.outcomes.size());
+        std::printf("These are the %zu of %zu cells next to the answer; --all or --csv prints all.\n", shown.size(),
+                    result.outcomes.size());
     printFrontierOfPlan(result);
     const PlanOutcome& answer = result.answer();
     if (answer.nodes == 0) return;
     const PlanSubject& subject = *result.question.subject;
     const std::string noun = runNoun(result.question, false);
     std::printf("\n%s (--csv has the command of every cell):\n",
-                (answer.fixed ? "This opens it as a run" : "A usual " + noun + " and the worst of " + std::to_string(answer.runs)).c_str());
+                (answer.fixed ? "This opens it as a run" : "A usual " + noun + " and the worst of " + std::to_string(answer.runs))
+                    .c_str());
     printPlanLine("  " + commandOfRun(plan, subject, answer, answer.usualRun));
     if (!answer.fixed) printPlanLine("  " + commandOfRun(plan, subject, answer, answer.worstRun));
 }
@@ -207,9 +219,12 @@ void printPlanAssumptions(const PlanPrintout& plan) {
     Table table(heading);
     for (const PlanAssumption& assumption : plan.assumptions)
         for (const AssumptionCase& each : assumption.cases) {
-            std::vector<std::string> row{&each == assumption.cases.data() ? assumptionName(assumption.kind) : "", factorPhrase(each.factor),
-                                         planValueText(each.outcome.median(), time, question), shareOfCell(each.outcome)};
-            if (each.nodes) row.push_back(*each.nodes > 0 ? formatNumber(*each.nodes) + (*each.nodes == 1 ? " node" : " nodes") : "none tried");
+            std::vector<std::string> row{&each == assumption.cases.data() ? assumptionName(assumption.kind) : "",
+                                         factorPhrase(each.factor), planValueText(each.outcome.median(), time, question),
+                                         shareOfCell(each.outcome)};
+            if (each.nodes)
+                row.push_back(*each.nodes > 0 ? formatNumber(*each.nodes) + (*each.nodes == 1 ? " node" : " nodes")
+                                              : "none tried");
             row.push_back(each.nodes == 0.0 ? kNoFigure : planValueText(each.cost, {kPlanCost}, question));
             table.add(std::move(row));
         }
@@ -228,14 +243,17 @@ PlanJson planCellsJson(const PlanPrintout& plan) {
         for (const Setting& setting : result.varied(index)) {
             const double number = settingNumber(setting.value);
             const bool whole = number == std::floor(number) && number < 1e15;
-            row[setting.path] = whole ? PlanJson(std::llround(number)) : std::isnan(number) ? PlanJson(setting.value) : PlanJson(number);
+            row[setting.path] = whole                ? PlanJson(std::llround(number))
+                                : std::isnan(number) ? PlanJson(setting.value)
+                                                     : PlanJson(number);
         }
         row["verdict"] = verdictOfCell(result, index);
         row["enough"] = cell.enough;
         row["frontier"] = std::ranges::count(frontier, index) > 0;
         row["nodes"] = cell.nodes;
         row.update(jsonOfShare(cell));
-        for (std::size_t i = 0; i < cell.goals.size(); ++i) row[question.goals[i].measure.name] = finiteOrNull(cell.goals[i].median());
+        for (std::size_t i = 0; i < cell.goals.size(); ++i)
+            row[question.goals[i].measure.name] = finiteOrNull(cell.goals[i].median());
         if (question.objective && cell.runs > 0) row["objective"] = finiteOrNull(cell.objective);
         row["time"] = cell.runs > 0 ? finiteOrNull(cell.median()) : PlanJson();
         row["time95"] = cell.runs > 0 ? finiteOrNull(cell.time.back()) : PlanJson();
@@ -251,11 +269,18 @@ PlanJson planJson(const PlanPrintout& plan) {
     if (!plan.result) return PlanJson::object();
     const PlanResult& result = *plan.result;
     const PlanQuestion& question = result.question;
-    PlanJson json{{"scenario", question.subject->file->name}, {"sentence", planSentence(result)}, {"met", result.answer().enough},
-                  {"settled", result.settled}, {"random", !result.steady()}, {"share", question.share}, {"goals", PlanJson::array()}};
+    PlanJson json{{"scenario", question.subject->file->name},
+                  {"sentence", planSentence(result)},
+                  {"met", result.answer().enough},
+                  {"settled", result.settled},
+                  {"random", !result.steady()},
+                  {"share", question.share},
+                  {"goals", PlanJson::array()}};
     constexpr const char* kSigns[]{"<", "<=", "=", ">=", ">"};
     for (const PlanGoal& goal : question.goals)
-        json["goals"].push_back({{"measure", goal.measure.name}, {"relation", kSigns[static_cast<std::size_t>(goal.relation)]}, {"limit", goal.limit}});
+        json["goals"].push_back({{"measure", goal.measure.name},
+                                 {"relation", kSigns[static_cast<std::size_t>(goal.relation)]},
+                                 {"limit", goal.limit}});
     json["minimise"] = question.objective ? question.objective->name : question.axes.front().path;
     json["time"] = question.timeMeasure().name;
     json["currency"] = question.currency.empty() ? PlanJson() : PlanJson(question.currency);

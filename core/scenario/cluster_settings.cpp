@@ -274,10 +274,10 @@ Result<ClusterMeasures> measureCluster(ScenarioFile file) {
 bool isClusterSetting(const Setting& setting) { return setting.path.starts_with("cluster."); }
 
 Status applyClusterSettings(ScenarioFile& file, std::span<const Setting> settings) {
-    const std::vector<std::string> paths{kClusterNodes, kClusterBandwidth, kClusterMttf,
-                                         kClusterMttr,  kClusterCores,     kClusterMemory, kClusterSpeed};
-    constexpr Dimension kDimensions[]{Dimension::number, Dimension::bandwidth, Dimension::time,
-                                      Dimension::time,   Dimension::number,    Dimension::memory, Dimension::speed};
+    const std::vector<std::string> paths{kClusterNodes, kClusterBandwidth, kClusterMttf, kClusterMttr,
+                                         kClusterCores, kClusterMemory,    kClusterSpeed};
+    constexpr Dimension kDimensions[]{Dimension::number, Dimension::bandwidth, Dimension::time, Dimension::time,
+                                      Dimension::number, Dimension::memory,    Dimension::speed};
     std::optional<double> values[7];
     for (const Setting& setting : settings) {
         if (!isClusterSetting(setting)) continue;

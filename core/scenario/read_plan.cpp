@@ -7,9 +7,9 @@
 
 namespace loom {
 
-const keys::Keys keys::plan{"deadline", "share",    "price",     "nodes",      "cores", "memory", "link",   "mttf",  "mttr",
-                            "nights",   "currency", "scheduler", "schedulers", "axis",  "second", "answer", "seeds", "version",
-"goals", "minimise", "vary", "starts"};
+const keys::Keys keys::plan{"deadline", "share",   "price",    "nodes",     "cores",      "memory", "link",   "mttf",
+                            "mttr",     "nights",  "currency", "scheduler", "schedulers", "axis",   "second", "answer",
+                            "seeds",    "version", "goals",    "minimise",  "vary",       "starts"};
 
 // Values are checked, and kept as written.
 Result<std::map<std::string, std::string>> readCapacityQuestion(const Json& value, const std::string& path) {

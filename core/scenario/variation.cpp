@@ -1,3 +1,5 @@
+#include "core/scaling/autoscaler.h"
+#include "core/scenario/autoscaling_file.h"
 #include "core/scenario/variation.h"
 
 #include <algorithm>
@@ -95,7 +97,7 @@ Result<List*> element(List& array, const std::string& owner, const std::string& 
 // A parameter's name alone, "nodes", where its owner was forgotten: "platform.nodes". Empty: no registry text of the file has it.
 std::string ownerOf(const std::string& name, const Json& root) {
     for (const auto& [owner, table] : {std::pair("platform", &platformRegistry()), {"scheduler", &schedulerRegistry()}, {"workload", &workloadRegistry()},
-                                       {"network", &networkRegistry()}, {"compute", &computeRegistry()}}) {
+                                       {"network", &networkRegistry()}, {"compute", &computeRegistry()}, {"autoscaler", &autoscalerRegistry()}}) {
         const auto text = root.find(owner);
         if (text == root.end() || !text->is_string()) continue;
         const Result<Spec> spec = parseSpec(text->get<std::string>());
@@ -161,6 +163,7 @@ Status setAt(Json& root, const std::vector<std::string>& parts, const std::strin
         const bool last = i + 1 == parts.size();
         if (at->is_null()) *at = absentValue(owner, part);
         if (i == 2 && parts[0] == "programs" && at->contains("run") && std::ranges::count(keys::program, part) == 0) at = &(*at)["run"];
+        if (i == 1 && parts[0] == "autoscaler" && at->contains("use") && std::ranges::count(keys::autoscaler, part) == 0) at = &(*at)["use"];
         parent = at;
         if (at->is_array()) {
             if (!value->is_null() && addsElement(*at, parts, i, all)) at->push_back(nullptr);
@@ -204,7 +207,8 @@ Result<std::string> parameterOf(const Json& text, const std::string& owner, cons
     if (const std::string* written = spec->find(key)) return *written;
     for (const auto& [name, table] : {std::pair("platform", &platformRegistry()), {"scheduler", &schedulerRegistry()}, {"use", &schedulerRegistry()},
                                       {"workload", &workloadRegistry()}, {"network", &networkRegistry()}, {"compute", &computeRegistry()},
-                                      {"information", &informationRegistry()}, {"run", &programEntries()}}) {
+                                      {"information", &informationRegistry()}, {"run", &programEntries()},
+                                      {"autoscaler", &autoscalerRegistry()}}) {
         if (owner != name) continue;
         const Result<const RegistryEntry*> entry = findEntry(*table, spec->name, owner);
         if (!entry) break;
@@ -222,8 +226,9 @@ Result<std::string> textAt(const Json& root, const std::vector<std::string>& par
     const Json* at = &root;
     std::string owner;
     for (const std::string& part : parts) {
+        if (owner == "autoscaler" && at->contains("use") && std::ranges::count(keys::autoscaler, part) == 0) at = &(*at)["use"];
         for (const auto& [key, own] : {std::pair("use", &keys::schedulerHost), {"run", &keys::program}})
-            if (at->contains(key) && std::ranges::count(*own, part) == 0) {
+            if (owner != "autoscaler" && at->contains(key) && std::ranges::count(*own, part) == 0) {
                 at = &(*at)[key];
                 owner = key;
             }

@@ -67,7 +67,8 @@ public:
         const double step = path_ == kClusterNodes ? result.question.subject->cluster.nodeStep : 1;
         for (int i = 1; i * step <= kMostTimesTheSize * least_; ++i) sizes_.push_back(settingText(i * step));
         for (std::size_t value = 0; value < axis->values.size(); ++value)
-            if (result.outcomes[result.along(result.chosen, index, value)].enough) least_ = std::min(least_, settingNumber(axis->values[value]));
+            if (result.outcomes[result.along(result.chosen, index, value)].enough)
+                least_ = std::min(least_, settingNumber(axis->values[value]));
         near_ = static_cast<std::size_t>(least_ / step) - 1;
     }
 
@@ -88,11 +89,13 @@ private:
     std::optional<AssumptionCase> tryCase(const PlanQuestion& question, const PlanPoint& point) {
         PlanRunner runner(question, book_, progress_);
         const std::optional<PlanOutcome> outcome = runner.outcome({point, 0, runs_});
-        const std::optional<PlanOutcome> least = sizes_.empty() ? outcome : runner.leastEnough(point, path_, sizes_, near_, runs_);
+        const std::optional<PlanOutcome> least =
+            sizes_.empty() ? outcome : runner.leastEnough(point, path_, sizes_, near_, runs_);
         if (!runner.status()) status_ = runner.status();
         if (!outcome || !least) return std::nullopt;
         AssumptionCase tried{1, *outcome, std::nullopt, least->cost};
-        if (!sizes_.empty()) tried.nodes = least->enough ? settingNumber(std::ranges::find(least->point, path_, &Setting::path)->value) : 0;
+        if (!sizes_.empty())
+            tried.nodes = least->enough ? settingNumber(std::ranges::find(least->point, path_, &Setting::path)->value) : 0;
         return tried;
     }
 
@@ -117,8 +120,8 @@ private:
                 assumption.weight[0] += std::abs((*nodes > 0 ? *nodes : kMostTimesTheSize * least_) - least_);
             }
             assumption.weight[1] += std::abs(tried->outcome.share() - base.outcome.share());
-            assumption.weight[2] +=
-                relativeChange(tried->outcome.median(), base.outcome.median()) + relativeChange(tried->outcome.cost, base.outcome.cost);
+            assumption.weight[2] += relativeChange(tried->outcome.median(), base.outcome.median()) +
+                                    relativeChange(tried->outcome.cost, base.outcome.cost);
             assumption.cases[side] = std::move(*tried);
         }
         return assumption;

@@ -25,20 +25,24 @@ struct RelationWord {
     bool ofClock = false;
 };
 // Of two that begin at the same place the longer comes first.
-constexpr RelationWord kRelationWords[]{
-    {"<=", GoalRelation::atMost},          {"=<", GoalRelation::atMost},         {"≤", GoalRelation::atMost},
-    {">=", GoalRelation::atLeast},         {"≥", GoalRelation::atLeast},         {"<", GoalRelation::below},
-    {">", GoalRelation::above},            {"==", GoalRelation::equal},          {"=", GoalRelation::equal},
-    {" before ", GoalRelation::atMost, true}, {" by ", GoalRelation::atMost, true}, {" within ", GoalRelation::atMost},
-    {" at most ", GoalRelation::atMost},   {" no more than ", GoalRelation::atMost}, {" below ", GoalRelation::below},
-    {" under ", GoalRelation::below},      {" less than ", GoalRelation::below}, {" at least ", GoalRelation::atLeast},
-    {" above ", GoalRelation::above},      {" over ", GoalRelation::above},      {" more than ", GoalRelation::above}};
+constexpr RelationWord kRelationWords[]{{"<=", GoalRelation::atMost},         {"=<", GoalRelation::atMost},
+                                        {"≤", GoalRelation::atMost},          {">=", GoalRelation::atLeast},
+                                        {"≥", GoalRelation::atLeast},         {"<", GoalRelation::below},
+                                        {">", GoalRelation::above},           {"==", GoalRelation::equal},
+                                        {"=", GoalRelation::equal},           {" before ", GoalRelation::atMost, true},
+                                        {" by ", GoalRelation::atMost, true}, {" within ", GoalRelation::atMost},
+                                        {" at most ", GoalRelation::atMost},  {" no more than ", GoalRelation::atMost},
+                                        {" below ", GoalRelation::below},     {" under ", GoalRelation::below},
+                                        {" less than ", GoalRelation::below}, {" at least ", GoalRelation::atLeast},
+                                        {" above ", GoalRelation::above},     {" over ", GoalRelation::above},
+                                        {" more than ", GoalRelation::above}};
 
 bool isDigitOrPoint(char c) { return std::isdigit(static_cast<unsigned char>(c)) != 0 || c == '.'; }
 
 std::string currencyCode(std::string_view word) {
     const std::string small = lowerCase(word);
-    for (const auto& [sign, code] : {std::pair("€", "EUR"), {"euro", "EUR"}, {"euros", "EUR"}, {"$", "USD"}, {"£", "GBP"}, {"元", "CNY"}})
+    for (const auto& [sign, code] :
+         {std::pair("€", "EUR"), {"euro", "EUR"}, {"euros", "EUR"}, {"$", "USD"}, {"£", "GBP"}, {"元", "CNY"}})
         if (small == sign) return code;
     std::string code(word);
     if (code.size() == 3)
@@ -59,7 +63,8 @@ Result<double> parseCostLimit(std::string_view text, const std::string& currency
         const Result<double> time = parseTimeOfMany(text);
         return time ? Result<double>(*time / 3600) : time;
     }
-    if (currency.empty()) return failure("a cost needs 'prices' in the scenario or the price of a node for an hour; or write node-hours");
+    if (currency.empty())
+        return failure("a cost needs 'prices' in the scenario or the price of a node for an hour; or write node-hours");
     const Result<MoneyAmount> money = parseMoneyAmount(text);
     if (!money) return money.error();
     if (!money->currency.empty() && money->currency != currencyCode(currency))
@@ -73,7 +78,8 @@ Result<double> parseScaled(std::string_view text, std::initializer_list<std::pai
     if (!number || *number == 0) return number;
     for (const auto& [unit, size] : units)
         if (sameWord(trim(text.substr(end)), unit)) return *number * size;
-    return failure("'" + std::string(text) + "' needs one of the units " + joinTexts(units, ", ", [](const auto& unit) { return unit.first; }));
+    return failure("'" + std::string(text) + "' needs one of the units " +
+                   joinTexts(units, ", ", [](const auto& unit) { return unit.first; }));
 }
 
 Result<double> parseMeasureLimit(std::string_view text, MeasureUnit unit) {
@@ -98,7 +104,9 @@ Result<double> parseMeasureLimit(std::string_view text, MeasureUnit unit) {
             return !count ? count : !time ? time : Result<double>(*count / *time);
         }
         case MeasureUnit::joules:
-            return parseScaled(text, {{"J", 1}, {"kJ", 1e3}, {"MJ", 1e6}, {"GJ", 1e9}, {"Wh", 3600}, {"kWh", 3.6e6}, {"MWh", 3.6e9}, {"GWh", 3.6e12}});
+            return parseScaled(
+                text,
+                {{"J", 1}, {"kJ", 1e3}, {"MJ", 1e6}, {"GJ", 1e9}, {"Wh", 3600}, {"kWh", 3.6e6}, {"MWh", 3.6e9}, {"GWh", 3.6e12}});
         case MeasureUnit::watts:
             return parseScaled(text, {{"W", 1}, {"kW", 1e3}, {"MW", 1e6}});
         case MeasureUnit::grams:
@@ -125,7 +133,8 @@ Result<bool> readClockLimit(std::string_view text, std::optional<WallTime> begin
     const Result<double> ofDay = parseClockTime(text);
     const Result<WallTime> moment = parseWallTime(text);
     if (!ofDay && !moment) return false;
-    if (!begins) return failure("a time of day needs the time at which the work starts (--starts 22:00, or 'begins' in the scenario)");
+    if (!begins)
+        return failure("a time of day needs the time at which the work begins (--begins 22:00, or 'begins' in the scenario)");
     if (ofDay) {
         goal.limit = begins->until(*ofDay);
         goal.clock = clockFace(begins->plus(goal.limit));
@@ -185,7 +194,8 @@ Result<PlanMeasure> planMeasureOf(std::string_view typed, const PlanSubject& sub
     for (const char* quantity : {"(wait)", "(response)", "(slowdown)", "(boundedSlowdown)"})
         known.push_back((parseTaskStatistic(statistic + quantity) ? statistic : "p95") + quantity);
     const std::string hint = didYouMean(word, known);
-    return failure("unknown measure '" + word.substr(0, 80) + "'" + (hint.empty() ? "; 'clusterloom measures' lists them" : hint));
+    return failure("unknown measure '" + word.substr(0, 80) + "'" +
+                   (hint.empty() ? "; 'clusterloom measures' lists them" : hint));
 }
 
 bool PlanGoal::isMetBy(double value) const {

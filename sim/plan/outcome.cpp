@@ -90,7 +90,8 @@ std::optional<PlanOutcome> PlanRunner::outcome(const RunRequest& request) {
 std::optional<PlanOutcome> PlanRunner::outcomeUnlessShort(const PlanPoint& point, std::size_t runs) {
     for (std::size_t some = std::min<std::size_t>(runs, 8);; some = std::min(runs, 2 * some)) {
         std::optional<PlanOutcome> tried = outcome({point, 0, some});
-        if (!tried || tried->fixed || some == runs || !reachesShare(tried->met + runs - some, runs, question_->share)) return tried;
+        if (!tried || tried->fixed || some == runs || !reachesShare(tried->met + runs - some, runs, question_->share))
+            return tried;
     }
 }
 
@@ -101,11 +102,14 @@ std::optional<PlanOutcome> PlanRunner::leastEnough(const PlanPoint& point, const
     std::ptrdiff_t tooFew = -1, enough = count, at = std::min(static_cast<std::ptrdiff_t>(near), count - 1);
     std::optional<PlanOutcome> best;
     for (std::ptrdiff_t stride = 1; enough - tooFew > 1; stride *= 2) {
-        std::optional<PlanOutcome> tried = outcomeUnlessShort(changedPoint(point, {{path, sizes[static_cast<std::size_t>(at)]}}), runs);
+        std::optional<PlanOutcome> tried =
+            outcomeUnlessShort(changedPoint(point, {{path, sizes[static_cast<std::size_t>(at)]}}), runs);
         if (!tried) return tried;
         (tried->enough ? enough : tooFew) = at;
         if (tried->enough || enough == count) best = std::move(tried);
-        at = enough == count ? std::min(count - 1, at + stride) : tooFew < 0 ? std::max<std::ptrdiff_t>(0, at - stride) : (tooFew + enough) / 2;
+        at = enough == count ? std::min(count - 1, at + stride)
+             : tooFew < 0    ? std::max<std::ptrdiff_t>(0, at - stride)
+                             : (tooFew + enough) / 2;
     }
     return best;
 }

@@ -27,7 +27,7 @@ struct PlanOutcome {
     static constexpr double kNone = std::numeric_limits<double>::infinity();
 
     PlanPoint point{};
-    std::size_t firstRun = 0, runs = 0;  // 0 runs: not simulated yet
+    std::size_t firstRun = 0, runs = 0;   // 0 runs: not simulated yet
     std::size_t met = 0, unfinished = 0;  // runs that meet all goals; runs that do not end
     ShareInterval interval{};             // 95 %, of the share that meets them
     bool enough = false;                  // that share is at least the one asked for
@@ -61,7 +61,8 @@ public:
     // The least of the ascending `sizes` at `path` that is enough, or else the largest. It begins at `near`, and takes it that
     // more nodes do no harm.
     [[nodiscard]] std::optional<PlanOutcome> leastEnough(const PlanPoint& point, const std::string& path,
-                                                         const std::vector<std::string>& sizes, std::size_t near, std::size_t runs);
+                                                         const std::vector<std::string>& sizes, std::size_t near,
+                                                         std::size_t runs);
 
     [[nodiscard]] bool stopped() const { return !status_ || progress_->cancelled(); }
     [[nodiscard]] const Status& status() const { return status_; }

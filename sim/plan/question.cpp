@@ -22,9 +22,9 @@ public:
     QuestionReader(const PlanKeys& keys, const PlanSubjectPtr& subject) : keys_(keys), subject_(*subject), question_{subject} {}
 
     Result<PlanQuestion> read() {
-        for (const auto step : {&QuestionReader::readTerms, &QuestionReader::readPrice, &QuestionReader::readGoals,
-                                &QuestionReader::readAxes, &QuestionReader::readObjective, &QuestionReader::readSettings,
-                                &QuestionReader::checkValues})
+        for (const auto step :
+             {&QuestionReader::readTerms, &QuestionReader::readPrice, &QuestionReader::readGoals, &QuestionReader::readAxes,
+              &QuestionReader::readObjective, &QuestionReader::readSettings, &QuestionReader::checkValues})
             if (const Status status = (this->*step)(); !status) return status.error();
         return std::move(question_);
     }
@@ -97,7 +97,8 @@ private:
         if (axis.path == kPlanScheduler) {
             axis.values = splitList(text("schedulers").empty() ? kUsualSchedulers : text("schedulers"));
             const std::string own = schedulersInUse(*subject_.file).front().text();
-            if (text("schedulers").empty() && std::ranges::count(axis.values, own) == 0) axis.values.insert(axis.values.begin(), own);
+            if (text("schedulers").empty() && std::ranges::count(axis.values, own) == 0)
+                axis.values.insert(axis.values.begin(), own);
         } else {
             if (first == std::string::npos || first == second) return failureAt("axis", "expected PATH:FROM:TO");
             const double from = settingNumber(written.substr(first + 1, second - first - 1));
@@ -121,7 +122,8 @@ private:
             Result<Axis> axis = parsePlanAxis(each);
             if (!axis) return failureAt("vary", axis.error().text());
             if (axis->path == "seed") return failureAt("vary", "a plan chooses its seeds itself; the first is the scenario's");
-            if (std::ranges::count(question_.axes, axis->path, &Axis::path) > 0) return failureAt("vary", axis->path + " is varied twice");
+            if (std::ranges::count(question_.axes, axis->path, &Axis::path) > 0)
+                return failureAt("vary", axis->path + " is varied twice");
             cells *= axis->values.size();
             if (cells > kMostPlanCells) return failureAt("vary", "more than " + std::to_string(kMostPlanCells) + " cells");
             question_.axes.push_back(std::move(*axis));
@@ -153,9 +155,8 @@ private:
     }
 
     [[nodiscard]] bool variesPlatformBy(std::string_view ending) const {
-        return std::ranges::any_of(question_.axes, [&](const Axis& axis) {
-            return axis.path.starts_with("platform.") && axis.path.ends_with(ending);
-        });
+        return std::ranges::any_of(
+            question_.axes, [&](const Axis& axis) { return axis.path.starts_with("platform.") && axis.path.ends_with(ending); });
     }
 
     // What the keys say otherwise than the scenario. A varied number of the platform takes the place of size and links.
@@ -177,7 +178,8 @@ private:
             if (!value) return value.error();
             const bool ofCores = input.key == std::string_view("cores");
             const std::string wanted = settingText(ofCores ? coresOfNode() : *value);
-            const bool moot = (input.key == std::string_view("mttr") && !failsAtRandom()) || variesPlatformBy(input.overruledBy) ||
+            const bool moot = (input.key == std::string_view("mttr") && !failsAtRandom()) ||
+                              variesPlatformBy(input.overruledBy) ||
                               (ofCores && std::ranges::count(question_.axes, "platform", &Axis::path) > 0);
             if (wanted != settingText(input.own) && !moot) question_.settings.push_back({input.path, wanted});
         }
@@ -230,7 +232,8 @@ const Axis* PlanQuestion::sizeAxis() const {
 PlanPoint PlanQuestion::pointWith(const PlanPoint& varied) const { return changedPoint(settings, varied); }
 
 const PlanGoal* PlanQuestion::timeGoal() const {
-    const auto found = std::ranges::find_if(goals, [](const PlanGoal& goal) { return goal.measure.isTime() && goal.wantsLess(); });
+    const auto found =
+        std::ranges::find_if(goals, [](const PlanGoal& goal) { return goal.measure.isTime() && goal.wantsLess(); });
     return found == goals.end() ? nullptr : &*found;
 }
 
@@ -242,7 +245,9 @@ bool PlanQuestion::showsOnClock(const PlanMeasure& measure) const {
     return std::ranges::any_of(goals, [&](const PlanGoal& goal) { return goal.measure == measure && !goal.clock.empty(); });
 }
 
-Result<PlanQuestion> planQuestionOf(const PlanKeys& keys, const PlanSubjectPtr& subject) { return QuestionReader(keys, subject).read(); }
+Result<PlanQuestion> planQuestionOf(const PlanKeys& keys, const PlanSubjectPtr& subject) {
+    return QuestionReader(keys, subject).read();
+}
 
 std::string usualGoal(const PlanSubject& subject) {
     const double limit = roundedUpTime(subject.p95Wait ? std::max(*subject.p95Wait / 2, std::min(60.0, subject.makespan / 100))
@@ -272,7 +277,9 @@ Result<Axis> parsePlanAxis(std::string_view text) {
     return axis;
 }
 
-std::string axisText(const std::string& path, const std::vector<std::string>& values) { return path + "=" + joinTexts(values, ","); }
+std::string axisText(const std::string& path, const std::vector<std::string>& values) {
+    return path + "=" + joinTexts(values, ",");
+}
 
 PlanPoint changedPoint(PlanPoint point, const PlanPoint& changes) {
     for (const Setting& change : changes) {

@@ -28,15 +28,15 @@ struct PlanQuestion {
     double share = 0.95;            // of the runs that must
     // Its mean is minimised. None: the answer is the least value of the first axis that is enough.
     std::optional<PlanMeasure> objective{};
-    bool byPrices = false;   // a cost is the measure `cost` times `price`, not node-hours times `price`
+    bool byPrices = false;  // a cost is the measure `cost` times `price`, not node-hours times `price`
     double price = 1;
     std::string currency{};  // empty: costs are node-hours
     std::optional<WallTime> begins{};
-    PlanPoint settings{};        // of every cell
-    std::vector<Axis> axes{};    // at least one
-    bool fillsSizes = false;     // the one axis is a range of sizes, and those next to the answer are tried too
-    bool growsSizes = false;     // and larger ones while none is enough
-    std::size_t leastRuns = 1;   // of a cell, before it may be dropped
+    PlanPoint settings{};       // of every cell
+    std::vector<Axis> axes{};   // at least one
+    bool fillsSizes = false;    // the one axis is a range of sizes, and those next to the answer are tried too
+    bool growsSizes = false;    // and larger ones while none is enough
+    std::size_t leastRuns = 1;  // of a cell, before it may be dropped
     std::size_t mostRuns = 1000;
 
     // The axis of the number of nodes; null without one.

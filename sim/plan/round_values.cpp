@@ -54,7 +54,8 @@ std::vector<std::string> valuesOver(const ValueRange& range, std::size_t most) {
     else
         values = spreadValues(from, to, most >= 13 ? 13 : 7, range.dimension);
     std::vector<std::string> texts;
-    for (const double value : values) texts.push_back(settingText(step > 0 ? std::ceil(value / step - 1e-9) * step + 0.0 : value));
+    for (const double value : values)
+        texts.push_back(settingText(step > 0 ? std::ceil(value / step - 1e-9) * step + 0.0 : value));
     texts.erase(std::unique(texts.begin(), texts.end()), texts.end());
     return texts;
 }
@@ -66,7 +67,8 @@ ValueRange usualSizes(const PlanSubject& subject, double cores) {
 }
 
 std::vector<std::string> sizesOver(double from, double to, std::size_t most, const PlanSubject& subject) {
-    std::vector<std::string> sizes = valuesOver({from, to, Dimension::number, static_cast<double>(subject.cluster.nodeStep)}, most);
+    std::vector<std::string> sizes =
+        valuesOver({from, to, Dimension::number, static_cast<double>(subject.cluster.nodeStep)}, most);
     if (!subject.p95Wait || most < kMostPlanColumns) return sizes;
     for (const double size : {static_cast<double>(subject.cluster.nodes), tenNodesMore(subject)}) {
         const auto next = std::ranges::lower_bound(sizes, size, {}, settingNumber);

@@ -32,12 +32,29 @@ struct TriedRun {
 // cluster lacks as well do not count.
 std::string cutDownIn(const Scenario& scenario, const PlanSubject& subject) {
     const auto warning = [](const Scenario& of, const char* words) {
-        const auto found = std::ranges::find_if(of.warnings, [&](const std::string& each) { return each.find(words) != std::string::npos; });
+        const auto found =
+            std::ranges::find_if(of.warnings, [&](const std::string& each) { return each.find(words) != std::string::npos; });
         return found == of.warnings.end() ? std::string() : found->substr(0, found->find(';'));
     };
     const std::string cores = warning(scenario, " for more cores than ");
     if (!cores.empty() || !warning(*subject.scenario, " for more GPUs than ").empty()) return cores;
     return warning(scenario, " for more GPUs than ");
+}
+
+// Jobs that outlast their estimate on today's nodes: a policy that kills them does so whatever the cell.
+std::size_t overrunsToday(const TaskGraph& graph, const PlanSubject& subject) {
+    std::size_t count = 0;
+    for (std::size_t i = 0; i < graph.taskCount(); ++i) {
+        const double estimate = graph.estimate(TaskId(i));
+        count += estimate > 0 && graph.work(TaskId(i)) / subject.cluster.speed >= estimate ? 1 : 0;
+    }
+    return std::max(count, subject.killedJobs);
+}
+
+bool statesEstimates(const TaskGraph& graph) {
+    for (std::size_t i = 0; i < graph.taskCount(); ++i)
+        if (graph.estimate(TaskId(i)) > 0) return true;
+    return false;
 }
 
 // The same independent jobs, `load` times as densely.
@@ -79,10 +96,12 @@ void readMeasuresInto(TriedRun& tried, const RunMeasures& measures, const std::v
     if (const Result<MeasureValue> paid = measures.value("nodeSeconds")) tried.sample.nodeSeconds = paid->value;
 }
 
-TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const std::vector<std::string>& names, RunControl& control) {
+TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const std::vector<std::string>& names,
+                RunControl& control) {
     if (std::string cause = cutDownIn(*scenario, subject); !cause.empty()) return {.tooSmall = true, .failure = std::move(cause)};
     const bool scales = scenario->file.autoscaling.rule.has_value();
-    RecordDetail detail = scales ? RecordDetail::tasks : RecordDetail::none;
+    const bool mayKill = statesEstimates(*scenario->graph);
+    RecordDetail detail = scales || mayKill ? RecordDetail::tasks : RecordDetail::none;
     for (const std::string& name : names) detail = std::min({detail, RecordDetail::tasks, detailToMeasure(*scenario, name)});
     const Result<RunPtr> simulated = simulate(scenario, control, {}, detail);
     if (!simulated) return {.failure = simulated.error().text()};
@@ -92,9 +111,15 @@ TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const s
         tried.failure = run.failure.empty() ? "the run did not finish" : run.failure;
         return tried;
     }
+    // A job that is killed frees its nodes early, which would make slow nodes look good.
+    if (const std::size_t killed = mayKill ? jobCounts(run).killed : 0;
+        killed > 0 && killed > overrunsToday(*scenario->graph, subject)) {
+        tried.failure = "jobs that end in time today are killed at their estimate, " + std::to_string(killed) + " in all";
+        return tried;
+    }
     tried.sample.makespan = run.totals.lastCommit.seconds();
     tried.sample.nodeSeconds = tried.nodes * tried.sample.makespan;
-    if (detail != RecordDetail::none) readMeasuresInto(tried, RunMeasures(run), names);
+    if (scales || !names.empty()) readMeasuresInto(tried, RunMeasures(run), names);
     return tried;
 }
 
@@ -129,7 +154,8 @@ Status RunBook::fill(const PlanSubject& subject, std::span<const RunRequest> req
             RunPage& page = pages_[settingsText(request.point)];
             const std::size_t first = firstRuns ? 0 : request.first, end = firstRuns ? 1 : first + request.count;
             for (std::size_t run = first; run < end && !page.fixed; ++run)
-                if (!page.runs.contains(run) && listed.emplace(&page, run).second) missing.push_back({&request.point, &page, run});
+                if (!page.runs.contains(run) && listed.emplace(&page, run).second)
+                    missing.push_back({&request.point, &page, run});
         }
         if (const Status status = simulateAll(subject, missing, progress); !status || progress.cancelled()) return status;
     }
@@ -161,7 +187,8 @@ Status RunBook::simulateAll(const PlanSubject& subject, std::span<const Missing>
         control.progress.isPartOf(progress);
         ScenarioPtr last;
         try {
-            for (std::size_t i = next++; i < missing.size() && !progress.cancelled(); i = next++) simulateOne(missing[i], last, control);
+            for (std::size_t i = next++; i < missing.size() && !progress.cancelled(); i = next++)
+                simulateOne(missing[i], last, control);
         } catch (const std::exception& problem) {
             next = missing.size();
             const std::lock_guard lock(writing);

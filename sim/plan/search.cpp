@@ -242,7 +242,8 @@ private:
         const double share = (static_cast<double>(cell.met) + 0.5) / (static_cast<double>(cell.runs) + 1);
         std::size_t runs = 100;
         for (; runs < question().mostRuns; runs += 100) {
-            const ShareInterval expected = wilson95(static_cast<std::size_t>(std::lround(share * static_cast<double>(runs))), runs);
+            const ShareInterval expected =
+                wilson95(static_cast<std::size_t>(std::lround(share * static_cast<double>(runs))), runs);
             if (expected.high - expected.low <= 2 * kShareSureWithin && expected.low >= question().share) break;
         }
         return std::min(runs, question().mostRuns);
@@ -332,7 +333,8 @@ std::vector<std::size_t> PlanResult::frontier() const {
     std::iota(order.begin(), order.end(), 0);
     std::erase_if(order, [&](std::size_t cell) { return outcomes[cell].runs == 0 || !std::isfinite(outcomes[cell].median()); });
     // Costs that differ by rounding alone are equal.
-    std::ranges::stable_sort(order, {}, [&](std::size_t cell) { return std::pair(static_cast<float>(outcomes[cell].cost), outcomes[cell].median()); });
+    std::ranges::stable_sort(
+        order, {}, [&](std::size_t cell) { return std::pair(static_cast<float>(outcomes[cell].cost), outcomes[cell].median()); });
     for (const std::size_t cell : order)
         if (front.empty() || outcomes[cell].median() < outcomes[front.back()].median()) front.push_back(cell);
     return front;

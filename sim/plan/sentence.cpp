@@ -50,7 +50,8 @@ std::string shortOfGoalsPhrase(const PlanQuestion& question, const PlanOutcome& 
     if (cell.unfinished == cell.runs) return (cell.nodes == 0 ? "cannot run: " : "never get to the end: ") + cell.failure;
     const std::size_t weakest = cell.weakestGoal();
     const PlanGoal& goal = question.goals[weakest];
-    if (cell.fixed) return (goal.measure.isEnd() ? are + " " : singular ? "gives " : "give ") + standingPhrase(question, cell, weakest);
+    if (cell.fixed)
+        return (goal.measure.isEnd() ? are + " " : singular ? "gives " : "give ") + standingPhrase(question, cell, weakest);
     if (goal.measure.isEnd()) return are + " late " + missPhrase(question, cell);
     return (singular ? "misses " : "miss ") + (question.goals.size() == 1 ? "that" : "the goal for " + goal.measure.name) + " " +
            missPhrase(question, cell);
@@ -63,8 +64,9 @@ std::string rivalPhrase(const PlanResult& result) {
         const PlanPoint varied = result.varied(*result.rival);
         return "; with " + settingsText({varied.data(), 1}) + " they " + shortOfGoalsPhrase(result.question, rival, false);
     }
-    const std::string size =
-        rival.nodes > 0 ? std::to_string(rival.nodes) : std::ranges::find(rival.point, result.question.sizeAxis()->path, &Setting::path)->value;
+    const std::string size = rival.nodes > 0
+                                 ? std::to_string(rival.nodes)
+                                 : std::ranges::find(rival.point, result.question.sizeAxis()->path, &Setting::path)->value;
     return "; " + size + " " + shortOfGoalsPhrase(result.question, rival, size == "1");
 }
 
@@ -75,15 +77,16 @@ std::string enoughSentence(const PlanResult& result) {
     for (std::size_t i = 0; i < question.goals.size(); ++i) {
         const PlanGoal& goal = question.goals[i];
         goals.push_back(goalPhrase(goal, question, cell.nodes == 1));
-        if (cell.fixed && !goal.measure.isCost()) goals.back() += " (" + planValueText(cell.goals[i].median(), goal.measure, question) + ")";
+        if (cell.fixed && !goal.measure.isCost())
+            goals.back() += " (" + planValueText(cell.goals[i].median(), goal.measure, question) + ")";
     }
     std::string text = cellPhrase(result, result.chosen) + " " + listPhrase(goals);
     const std::string cost = planValueText(cell.cost, {kPlanCost}, question);
     if (cell.fixed)
         text += ", for " + cost;
     else
-        text += " in " + percentPhrase(cell.share()) + " of " + runNoun(question, true) + " (" + intervalPhrase(cell.interval) + "), " +
-                cost + " a " + runNoun(question, false);
+        text += " in " + percentPhrase(cell.share()) + " of " + runNoun(question, true) + " (" + intervalPhrase(cell.interval) +
+                "), " + cost + " a " + runNoun(question, false);
     if (const std::optional<PlanMeasure>& least = question.objective; least && !least->isCost() && least->name != "nodes")
         text += ", with the least " + least->name + " (" + planValueText(cell.objective, *least, question) + ")";
     return text + rivalPhrase(result) + ".";
@@ -111,7 +114,8 @@ std::string planValueText(double value, const PlanMeasure& measure, const PlanQu
         return digits + (" " + question.currency);
     }
     if (question.showsOnClock(measure) && question.begins)
-        return value <= kSecondsInDay ? clockFace(question.begins->plus(value)) : formatWallTime(question.begins->plus(std::ceil(value / 60) * 60));
+        return value <= kSecondsInDay ? clockFace(question.begins->plus(value))
+                                      : formatWallTime(question.begins->plus(std::ceil(value / 60) * 60));
     switch (measure.unit) {
         case MeasureUnit::coreSeconds:
             return formatNumber(value / 3600, 4) + " core-hours";
@@ -134,9 +138,12 @@ std::string cellPhrase(const PlanResult& result, std::size_t cell) {
     const PlanOutcome& outcome = result.outcomes[cell];
     PlanPoint varied = result.varied(cell);
     if (outcome.nodes == 0) return settingsText(varied);
-    if (const Axis* size = result.question.sizeAxis()) std::erase_if(varied, [&](const Setting& each) { return each.path == size->path; });
-    if (result.question.sizeAxis() == nullptr && result.question.subject->file->autoscaling.rule) return "Nodes with " + settingsText(varied);
-    return std::to_string(outcome.nodes) + (outcome.nodes == 1 ? " node" : " nodes") + (varied.empty() ? "" : " with " + settingsText(varied));
+    if (const Axis* size = result.question.sizeAxis())
+        std::erase_if(varied, [&](const Setting& each) { return each.path == size->path; });
+    if (result.question.sizeAxis() == nullptr && result.question.subject->file->autoscaling.rule)
+        return "Nodes with " + settingsText(varied);
+    return std::to_string(outcome.nodes) + (outcome.nodes == 1 ? " node" : " nodes") +
+           (varied.empty() ? "" : " with " + settingsText(varied));
 }
 
 std::string planSentence(const PlanResult& result) {
@@ -148,8 +155,9 @@ std::string planSentence(const PlanResult& result) {
     goals.reserve(question.goals.size());
     for (const PlanGoal& goal : question.goals) goals.push_back(goalPhrase(goal, question));
     const bool onlySize = question.axes.size() == 1 && question.sizeAxis() != nullptr && cell.nodes > 0;
-    const std::string none = onlySize ? "No size up to " + std::to_string(std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes) + " nodes"
-                                      : "Nothing that was tried";
+    const std::string none =
+        onlySize ? "No size up to " + std::to_string(std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes) + " nodes"
+                 : "Nothing that was tried";
     return lead + none + " can " + listPhrase(goals) +
            (cell.fixed ? "" : " in " + formatNumber(question.share * 100) + " % of " + runNoun(question, true)) + "; at best, " +
            cellPhrase(result, result.chosen) + " " + shortOfGoalsPhrase(question, cell, cell.nodes == 1) + ".";
@@ -158,7 +166,8 @@ std::string planSentence(const PlanResult& result) {
 std::string limitSentence(const PlanResult& result, const PlanLimit& limit) {
     const PlanQuestion& question = result.question;
     const std::string met = limit.lifted.fixed ? " the goals are met."
-                                               : " the goals are met in " + percentPhrase(limit.lifted.share()) + " of " + runNoun(question, true) + ".";
+                                               : " the goals are met in " + percentPhrase(limit.lifted.share()) + " of " +
+                                                     runNoun(question, true) + ".";
     switch (limit.kind) {
         case LimitKind::cannotRun:
             return {};
@@ -198,12 +207,15 @@ std::string seedsOfAnswer(const PlanResult& result) {
 }
 
 const char* assumptionName(AssumptionKind kind) {
-    constexpr const char* kAssumptionNames[]{"failure rate", "time to repair", "node speed", "link bandwidth", "load", "loss of spot nodes", "start-up time", "price"};
+    constexpr const char* kAssumptionNames[]{"failure rate", "time to repair",     "node speed",    "link bandwidth",
+                                             "load",         "loss of spot nodes", "start-up time", "price"};
     return kAssumptionNames[static_cast<std::size_t>(kind)];
 }
 
 std::string factorPhrase(double factor) {
-    return factor == 2 ? "twice" : factor == 0.5 ? "half" : (factor > 1 ? "+" : "-") + formatNumber(std::abs(factor - 1) * 100, 3) + " %";
+    return factor == 2     ? "twice"
+           : factor == 0.5 ? "half"
+                           : (factor > 1 ? "+" : "-") + formatNumber(std::abs(factor - 1) * 100, 3) + " %";
 }
 
 }  // namespace loom

@@ -49,6 +49,7 @@ void readDemandsOfTasks(PlanSubject& subject, const TaskGraph& graph) {
 void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     if (measures.metrics().makespan > 0) subject.makespan = measures.metrics().makespan;
     subject.longestChain = measures.metrics().criticalPathSeconds;
+    subject.killedJobs = jobCounts(measures.run()).killed;
     subject.priced = !subject.file->billing.prices.empty();
     if (subject.priced) subject.currency = currencyOf(*subject.scenario);
     if (const Result<MeasureValue> wait = measures.value("p95(wait)"); wait && statesReleases(*subject.scenario->graph))

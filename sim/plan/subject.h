@@ -27,15 +27,16 @@ struct PlanSubject {
     ClusterMeasures cluster{};
     std::size_t tasks = 0;
     std::uint32_t cores = 0;
-    double makespan = 1;                 // s, as it stands; positive
-    double longestChain = 0;             // s; no number of nodes is faster
-    std::optional<double> p95Wait{};     // s, as it stands; none unless the tasks are jobs that arrive
-    double arrivalSpan = 0;              // s until the last of them has arrived
-    double leastCores = 1;               // of a node, so that the widest task fits
-    double widestJob = 0;                // cores of the widest job that may span nodes
-    double taskMemory = 0;               // B, the most that a task needs
-    bool priced = false;                 // the scenario has prices, so runs have the measure `cost`
-    std::string currency{};              // of those prices
+    double makespan = 1;                             // s, as it stands; positive
+    double longestChain = 0;                         // s; no number of nodes is faster
+    std::optional<double> p95Wait{};                 // s, as it stands; none unless the tasks are jobs that arrive
+    double arrivalSpan = 0;                          // s until the last of them has arrived
+    double leastCores = 1;                           // of a node, so that the widest task fits
+    double widestJob = 0;                            // cores of the widest job that may span nodes
+    double taskMemory = 0;                           // B, the most that a task needs
+    std::size_t killedJobs = 0;                      // at their estimate, as it stands
+    bool priced = false;                             // the scenario has prices, so runs have the measure `cost`
+    std::string currency{};                          // of those prices
     std::map<std::string, MeasureUnit> partUnits{};  // the figures of its programs and workloads
     std::vector<std::string> importWarnings{};
 };

@@ -27,7 +27,9 @@ public:
     [[nodiscard]] TwinCell cell(double seconds) const {
         const PlanQuestion& question = answer_->question;
         const PlanMeasure time = question.timeMeasure();
-        return numberCell(question.showsOnClock(time) ? PlanText::measured(seconds, time, question) : secondsTextBeside(seconds, longest_), seconds);
+        return numberCell(
+            question.showsOnClock(time) ? PlanText::measured(seconds, time, question) : secondsTextBeside(seconds, longest_),
+            seconds);
     }
 
 private:
@@ -35,7 +37,9 @@ private:
     double longest_ = 0;  // s, of the medians
 };
 
-double limitOfTime(const PlanAnswer& answer) { return answer.question.timeGoal() != nullptr ? answer.question.timeGoal()->limit : 0; }
+double limitOfTime(const PlanAnswer& answer) {
+    return answer.question.timeGoal() != nullptr ? answer.question.timeGoal()->limit : 0;
+}
 
 // Where most nights are alike, the middle half of them is hidden by the line of the medians.
 bool showsDarkBand(const PlanAnswer& answer) {
@@ -52,7 +56,9 @@ bool showsDarkBand(const PlanAnswer& answer) {
     return widest > kLeastShare * (high - low);
 }
 
-TwinCell costCell(double cost, const PlanAnswer& answer) { return numberCell(PlanText::money(cost, answer.question.currency), cost); }
+TwinCell costCell(double cost, const PlanAnswer& answer) {
+    return numberCell(PlanText::money(cost, answer.question.currency), cost);
+}
 
 QString outcomeTip(const PlanAnswer& answer, const QString& name, const PlanOutcome& outcome) {
     const Headline said = PlanSentences::outcome(answer, name, outcome);
@@ -76,7 +82,9 @@ TwinColumn PlanFigures::timeColumn(const PlanAnswer& answer) {
     return {!time.isEnd() ? toQString(time.name) : answer.steady() ? tr("Done") : tr("Usually done"), "s"};
 }
 
-TwinColumn PlanFigures::shareColumn(const PlanAnswer& answer) { return {PlanSentences::asksForEndAlone(answer) ? tr("In time") : tr("Goals met")}; }
+TwinColumn PlanFigures::shareColumn(const PlanAnswer& answer) {
+    return {PlanSentences::asksForEndAlone(answer) ? tr("In time") : tr("Goals met")};
+}
 
 TwinColumn PlanFigures::costColumn(const PlanAnswer& answer) {
     return {answer.steady() ? tr("Cost") : tr("A %1").arg(PlanText::oneRun(answer)), toQString(answer.question.currency)};
@@ -101,18 +109,17 @@ BandFigure PlanFigures::chart(const PlanAnswerPtr& answer, std::size_t selected)
     const PlanQuestion& question = answer->question;
     const PlanMeasure time = question.timeMeasure();
     const QString runs = PlanText::runs(*answer);
-    BandFigure figure{
-        {time.isEnd() ? tr("When the job is done") : toQString(time.name),
-         answer->steady()         ? tr("nothing is random")
-         : showsDarkBand(*answer) ? tr("band: 9 of 10 %1; dark band: every second; dots: the median").arg(runs)
-                                  : tr("band: 9 of 10 %1; dots: the median").arg(runs)},
-        {answer->steady() ? tr("What it costs") : tr("What a %1 costs").arg(PlanText::oneRun(*answer)),
-         question.byPrices ? tr("in %1, by the scenario's prices").arg(toQString(question.currency))
-                           : tr("at %1 for a node and hour").arg(PlanText::money(inputs.price, question.currency))},
-        PlanText::axisName(inputs.axis.path, *answer->basis->file),
-        question.timeGoal() != nullptr ? PlanSentences::demand(*answer, *question.timeGoal()) : QString(),
-        limitOfTime(*answer),
-        inputs.axis.path != kPlanScheduler && inputs.axis.to > 0};
+    BandFigure figure{{time.isEnd() ? tr("When the job is done") : toQString(time.name),
+                       answer->steady()         ? tr("nothing is random")
+                       : showsDarkBand(*answer) ? tr("band: 9 of 10 %1; dark band: every second; dots: the median").arg(runs)
+                                                : tr("band: 9 of 10 %1; dots: the median").arg(runs)},
+                      {answer->steady() ? tr("What it costs") : tr("What a %1 costs").arg(PlanText::oneRun(*answer)),
+                       question.byPrices ? tr("in %1, by the scenario's prices").arg(toQString(question.currency))
+                                         : tr("at %1 for a node and hour").arg(PlanText::money(inputs.price, question.currency))},
+                      PlanText::axisName(inputs.axis.path, *answer->basis->file),
+                      question.timeGoal() != nullptr ? PlanSentences::demand(*answer, *question.timeGoal()) : QString(),
+                      limitOfTime(*answer),
+                      inputs.axis.path != kPlanScheduler && inputs.axis.to > 0};
     if (question.showsOnClock(time)) figure.clock = question.begins;
     for (std::size_t i = 0; i < answer->outcomes.size(); ++i) {
         const PlanOutcome& outcome = answer->outcomes[i];
@@ -148,7 +155,8 @@ CellTable PlanFigures::assumptions(const PlanAnswerPtr& answer) {
         }
         return cells;
     };
-    return {{{tr("Assumption")}, {tr("If it is worse")}, {tr("If it is better")}}, static_cast<int>(answer->assumptions.size()), row};
+    return {
+        {{tr("Assumption")}, {tr("If it is worse")}, {tr("If it is better")}}, static_cast<int>(answer->assumptions.size()), row};
 }
 
 QString PlanFigures::cellName(const PlanAnswer& answer, std::size_t cell) {
@@ -159,12 +167,11 @@ QString PlanFigures::cellName(const PlanAnswer& answer, std::size_t cell) {
 HeatFigure PlanFigures::heatMap(const PlanAnswerPtr& answer) {
     if (answer->cells.empty()) return {};
     const PlanInputs& inputs = answer->inputs;
-    HeatFigure figure{
-        {answer->question.timeMeasure().isEnd() ? tr("When the job is usually done") : timeColumn(*answer).title,
-         tr("bold on blue: enough")},
-        PlanText::axisName(inputs.second.path, *answer->basis->file),
-        PlanText::axisName(inputs.axis.path, *answer->basis->file),
-        timeColumn(*answer)};
+    HeatFigure figure{{answer->question.timeMeasure().isEnd() ? tr("When the job is usually done") : timeColumn(*answer).title,
+                       tr("bold on blue: enough")},
+                      PlanText::axisName(inputs.second.path, *answer->basis->file),
+                      PlanText::axisName(inputs.axis.path, *answer->basis->file),
+                      timeColumn(*answer)};
     for (const std::string& value : answer->secondValues) figure.rows << PlanText::tick(inputs.second, value);
     for (const std::string& value : answer->values) figure.columns << PlanText::tick(inputs.axis, value);
     figure.cell = [answer, times = TimesOfTable(answer, answer->cells)](int row, int column) {
@@ -172,7 +179,8 @@ HeatFigure PlanFigures::heatMap(const PlanAnswerPtr& answer) {
         const PlanOutcome& outcome = answer->cells[cell];
         return HeatCell{times.cell(outcome.median()), outcome.fixed ? QString() : PlanText::share(outcome.share()),
                         outcomeTip(*answer, cellName(*answer, cell), outcome),
-                        0.15 + std::log2(std::max(outcome.median() / std::max(limitOfTime(*answer), 1e-9), 1e-9)) / 2, outcome.enough};
+                        0.15 + std::log2(std::max(outcome.median() / std::max(limitOfTime(*answer), 1e-9), 1e-9)) / 2,
+                        outcome.enough};
     };
     return figure;
 }
@@ -183,7 +191,8 @@ CellTable PlanFigures::rates(const PlanAnswerPtr& answer) {
         if (!outcome.enough) return {{PlanText::rate(mttf)}, {tr("no size tried")}, {QStringLiteral("–")}, {QStringLiteral("–")}};
         return {{PlanText::rate(mttf)},
                 {PlanText::nodes(outcome.nodes), outcome.nodes},
-                outcome.fixed ? shareCell(outcome) : TwinCell{tr("%1 of %2").arg(countText(outcome.met), countText(outcome.runs)), outcome.share()},
+                outcome.fixed ? shareCell(outcome)
+                              : TwinCell{tr("%1 of %2").arg(countText(outcome.met), countText(outcome.runs)), outcome.share()},
                 costCell(outcome.cost, *answer)};
     };
     return {{{tr("A node fails")}, {tr("Enough")}, shareColumn(*answer), costColumn(*answer)},
@@ -193,7 +202,8 @@ CellTable PlanFigures::rates(const PlanAnswerPtr& answer) {
 }
 
 CellTable PlanFigures::links(const PlanAnswerPtr& answer) {
-    const auto row = [answer, times = TimesOfTable(answer, answer->links, &PlanAlternative::outcome)](int index) -> QList<TwinCell> {
+    const auto row = [answer,
+                      times = TimesOfTable(answer, answer->links, &PlanAlternative::outcome)](int index) -> QList<TwinCell> {
         const auto& [bandwidth, outcome] = answer->links[index];
         return {{fieldText(bandwidth, kPlanBandwidth), bandwidth}, times.cell(outcome.median()), shareCell(outcome)};
     };

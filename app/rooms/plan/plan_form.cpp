@@ -87,7 +87,8 @@ PlanForm::PlanForm(Planner* planner)
     for (QuantityEdit* field : {mttf, mttr}) field->setSpecial(0, tr("never"));
     showRowWhile(mttf, [](const PlanInputs& inputs) { return inputs.axis.path != kClusterMttf; });
     addSchedulers();
-    nameByRuns(addNumber("planNights", tr("Runs, at most"), kPlanNights, &PlanInputs::mostNights), tr("Nights, at most"), tr("Runs, at most"));
+    nameByRuns(addNumber("planNights", tr("Runs, at most"), kPlanNights, &PlanInputs::mostNights), tr("Nights, at most"),
+               tr("Runs, at most"));
     for (FieldEdit* field : findChildren<FieldEdit*>()) connect(field, &FieldEdit::wrongChanged, this, &PlanForm::showMistakes);
     showMistakes();
 }
@@ -179,7 +180,8 @@ void PlanForm::addTimes() {
     });
     refreshers_.emplace_back([this, starts, deadline](const PlanInputs& inputs) {
         const bool anyDay = inputs.starts && !inputs.starts->dated && inputs.starts->secondsOfWeek() < kSecondsInDay;
-        starts->setShown(!inputs.starts ? QString() : toQString(anyDay ? clockFace(*inputs.starts) : formatWallTime(*inputs.starts)));
+        starts->setShown(!inputs.starts ? QString()
+                                        : toQString(anyDay ? clockFace(*inputs.starts) : formatWallTime(*inputs.starts)));
         const QString clock = PlanText::deadlineOnClock(inputs);
         deadline->setShown(inputs.deadline == 0 ? QString() : clock.isEmpty() ? PlanText::time(inputs.deadline) : clock);
         rename(deadline, inputs.starts && (inputs.deadline == 0 || !clock.isEmpty()) ? tr("Done by") : tr("Done within"));
@@ -194,23 +196,29 @@ void PlanForm::addGoals() {
         const PlanBasisPtr basis = planner_->basis();
         const PlanInputs& inputs = planner_->inputs();
         for (const std::string& each : basis ? splitAtSemicolons(text.toStdString()) : std::vector<std::string>())
-            if (const auto goal = parsePlanGoal(each, *basis, inputs.starts, basis->priced ? basis->currency : inputs.currency.toStdString()); !goal)
+            if (const auto goal =
+                    parsePlanGoal(each, *basis, inputs.starts, basis->priced ? basis->currency : inputs.currency.toStdString());
+                !goal)
                 return registryText(goal.error().cause);
         return QString();
     });
-    connect(goals, &FieldEdit::committed, this,
-            [this](const QString& text) { planner_->edit([&](PlanInputs& inputs) { inputs.goals = text.trimmed().toStdString(); }); });
+    connect(goals, &FieldEdit::committed, this, [this](const QString& text) {
+        planner_->edit([&](PlanInputs& inputs) { inputs.goals = text.trimmed().toStdString(); });
+    });
     refreshers_.emplace_back([goals](const PlanInputs& inputs) { goals->setShown(toQString(inputs.goals)); });
-    nameByRuns(addNumber("planShare", tr("Nights in time"), kPlanShare, &PlanInputs::share), tr("Nights in time"), tr("Runs that meet them"));
+    nameByRuns(addNumber("planShare", tr("Nights in time"), kPlanShare, &PlanInputs::share), tr("Nights in time"),
+               tr("Runs that meet them"));
 }
 
 void PlanForm::addObjective() {
     QComboBox* combo = narrowCombo("planMinimise", tr("Choose the"));
     combo->addItem(tr("smallest"), QString());
-    for (const auto& [text, measure] : {std::pair(tr("cheapest"), kPlanCost), {tr("fastest"), kPlanEnd}, {tr("shortest waits"), "p95(wait)"}})
+    for (const auto& [text, measure] :
+         {std::pair(tr("cheapest"), kPlanCost), {tr("fastest"), kPlanEnd}, {tr("shortest waits"), "p95(wait)"}})
         combo->addItem(text, QString(measure));
-    connect(combo, &QComboBox::activated, this,
-            [this, combo] { planner_->edit([&](PlanInputs& inputs) { inputs.minimise = combo->currentData().toString().toStdString(); }); });
+    connect(combo, &QComboBox::activated, this, [this, combo] {
+        planner_->edit([&](PlanInputs& inputs) { inputs.minimise = combo->currentData().toString().toStdString(); });
+    });
     refreshers_.emplace_back([combo](const PlanInputs& inputs) {
         const QString measure = toQString(inputs.minimise);
         if (!measure.isEmpty() && combo->findData(measure) < 0) combo->addItem(tr("least %1").arg(measure), measure);
@@ -279,8 +287,11 @@ void PlanForm::addSchedulers() {
         return list ? QString() : registryText(list.error().text());
     });
     connect(several, &FieldEdit::committed, this, [this](const QString& text) {
-        planner_->edit([&](PlanInputs& inputs) { inputs.schedulers = *readSchedulerList(text);
-for (PlanAxis* axis : {&inputs.axis, &inputs.second}) if (axis->path == kPlanScheduler) axis->listed.clear(); });
+        planner_->edit([&](PlanInputs& inputs) {
+            inputs.schedulers = *readSchedulerList(text);
+            for (PlanAxis* axis : {&inputs.axis, &inputs.second})
+                if (axis->path == kPlanScheduler) axis->listed.clear();
+        });
     });
     form_->addRow(tr("Scheduler"), one);
     form_->addRow(several);
@@ -320,8 +331,12 @@ void PlanForm::addAxis(const QString& name, const QString& label, PlanAxis PlanI
         auto* field = new QuantityEdit(kPlanNodes);
         field->setObjectName(name + (ends.isEmpty() ? "From" : "To"));
         field->setAccessibleName(labelled(label, word));
-        connect(field, &QuantityEdit::valueEdited, this,
-                [this, axis, end](double value) { planner_->edit([&](PlanInputs& inputs) { inputs.*axis.*end = value; (inputs.*axis).listed.clear(); }); });
+        connect(field, &QuantityEdit::valueEdited, this, [this, axis, end](double value) {
+            planner_->edit([&](PlanInputs& inputs) {
+                inputs.*axis.*end = value;
+                (inputs.*axis).listed.clear();
+            });
+        });
         refreshers_.emplace_back([field, axis, end](const PlanInputs& inputs) {
             field->setRange((inputs.*axis).range);
             field->setValue(inputs.*axis.*end);

@@ -152,12 +152,12 @@ QWidget* PlanPage::makeTables() {
         });
         return stackedWidgets({headingLabel(table->accessibleName()), table}, 6);
     };
-    QWidget* column =
-        stackedWidgets({addFoldingView("plan-table", stackedWidgets({table_}, 6)),
-                        addFoldingView("plan-assumptions", stackedWidgets({headingLabel(weights_->accessibleName()), weights_}, 6)),
-                        addFoldingView("plan-rates", alternatives(rates_, &PlanAnswer::rates, &PlanInputs::mttf)),
-                        addFoldingView("plan-links", alternatives(links_, &PlanAnswer::links, &PlanInputs::bandwidth))},
-                       6);
+    QWidget* column = stackedWidgets(
+        {addFoldingView("plan-table", stackedWidgets({table_}, 6)),
+         addFoldingView("plan-assumptions", stackedWidgets({headingLabel(weights_->accessibleName()), weights_}, 6)),
+         addFoldingView("plan-rates", alternatives(rates_, &PlanAnswer::rates, &PlanInputs::mttf)),
+         addFoldingView("plan-links", alternatives(links_, &PlanAnswer::links, &PlanInputs::bandwidth))},
+        6);
     static_cast<QBoxLayout*>(column->layout())->addStretch(1);
     QScrollArea* area = squeezable(column);
     area->setFixedWidth(500);
@@ -219,7 +219,8 @@ void PlanPage::showFigures() {
     const BandFigure figure = answer ? PlanFigures::chart(answer, planner_->selected()) : BandFigure{};
     chart_->setFigure(figure);
     table_->setTable(figure.table);
-    if (frontier_ != nullptr) frontier_->setFigure(answer ? PlanFigures::frontier(answer, planner_->selected()) : FrontierFigure{});
+    if (frontier_ != nullptr)
+        frontier_->setFigure(answer ? PlanFigures::frontier(answer, planner_->selected()) : FrontierFigure{});
     heat_->setFigure(answer ? PlanFigures::heatMap(answer) : HeatFigure{});
     weights_->setTable(answer ? PlanFigures::assumptions(answer) : CellTable{});
     rates_->setTable(answer ? PlanFigures::rates(answer) : CellTable{});
@@ -316,7 +317,8 @@ void PlanPage::showSentence() {
             {tr("Open a workflow first."), tr("A plan says how many nodes finish a job in time. A spreadsheet with the columns "
                                               "task, duration and depends on will do: open it, or paste its cells.")});
     else if (const std::optional<Error>& error = planner_->error())
-        setSentence({planner_->basis() ? tr("This question has no answer.") : tr("The scenario cannot run."), registryText(error->text())});
+        setSentence({planner_->basis() ? tr("This question has no answer.") : tr("The scenario cannot run."),
+                     registryText(error->text())});
     else if (!answer || answer->inputs != planner_->inputs())
         setSentence({planner_->stopped() ? tr("Stopped.") : tr("Simulating…"),
                      answer ? tr("The chart shows the previous answer.") : QString()});
@@ -330,7 +332,8 @@ PlanPage::Advice PlanPage::advice() const {
     const PlanAnswerPtr answer = planner_->answer();
     if (!answer || !answer->settled || answer->inputs != planner_->inputs()) return {};
     const LimitKind limit = answer->limit.kind;
-    if (limit == LimitKind::chain || limit == LimitKind::conflict || (answer->answer().nodes == 0 && !answer->answer().tooSmall)) return {};
+    if (limit == LimitKind::chain || limit == LimitKind::conflict || (answer->answer().nodes == 0 && !answer->answer().tooSmall))
+        return {};
     if (limit == LimitKind::links && !answer->inputs.varies(kClusterBandwidth) && !answer->inputs.variesPlatform())
         return {tr("Use faster links"), [](PlanInputs& inputs) { inputs.bandwidth *= 10; }};
     if (answer->inputs.axis.path == kClusterNodes) {
@@ -359,8 +362,9 @@ void PlanPage::watchNight(bool worst) {
         return;
     }
     const QString name = ofCell ? PlanFigures::cellName(*answer, cell) : PlanText::column(*answer, planner_->selected());
-    planner_->watch(outcome.point, worst ? outcome.worstRun : outcome.usualRun,
-                    outcome.fixed ? name : (worst ? tr("%1, a bad %2") : tr("%1, a usual %2")).arg(name, PlanText::oneRun(*answer)));
+    planner_->watch(
+        outcome.point, worst ? outcome.worstRun : outcome.usualRun,
+        outcome.fixed ? name : (worst ? tr("%1, a bad %2") : tr("%1, a usual %2")).arg(name, PlanText::oneRun(*answer)));
 }
 
 }  // namespace loom

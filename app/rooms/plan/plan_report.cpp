@@ -67,7 +67,8 @@ void PlanReport::paintPage(QPainter& painter, QRectF box) const {
     const double tableWidth = std::clamp(cellTableWidth(font(), figure_.table), box.width() * 0.45, box.width() * 0.62);
     const double beside = std::max<double>(cellTableHeight(font(), figure_.table), kLeastFrontierHeight);
     paintCellTable(painter, {box.topLeft(), QSizeF(tableWidth, beside)}, figure_.table);
-    paintFrontierFigure(painter, QRectF(box.topLeft(), QSizeF(box.width(), beside)).adjusted(tableWidth + kPageGap, 0, 0, 0), frontier_, figure_.answer);
+    paintFrontierFigure(painter, QRectF(box.topLeft(), QSizeF(box.width(), beside)).adjusted(tableWidth + kPageGap, 0, 0, 0),
+                        frontier_, figure_.answer);
     advance(beside + kPageGap);
     if (weights_.rows > 0) {
         paintCellTable(painter, box, weights_);

@@ -37,11 +37,14 @@ QString PlanSentences::together(const QStringList& parts) {
     return text;
 }
 
-bool PlanSentences::asksForEndAlone(const PlanAnswer& answer) { return std::ranges::all_of(answer.question.goals, isDeadlineGoal); }
+bool PlanSentences::asksForEndAlone(const PlanAnswer& answer) {
+    return std::ranges::all_of(answer.question.goals, isDeadlineGoal);
+}
 
 QString PlanSentences::bound(const PlanAnswer& answer, const PlanGoal& goal) {
     if (!goal.clock.empty() && goal.wantsLess()) return tr("by %1").arg(toQString(goal.clock));
-    const QString limit = goal.measure.isTime() ? PlanText::time(goal.limit) : PlanText::measured(goal.limit, goal.measure, answer.question);
+    const QString limit =
+        goal.measure.isTime() ? PlanText::time(goal.limit) : PlanText::measured(goal.limit, goal.measure, answer.question);
     if (isDeadlineGoal(goal)) return tr("within %1").arg(limit);
     const QStringList relations{tr("below %1"), tr("at most %1"), tr("exactly %1"), tr("at least %1"), tr("above %1")};
     return relations[static_cast<int>(goal.relation)].arg(limit);
@@ -75,7 +78,8 @@ QString PlanSentences::standing(const PlanAnswer& answer, const PlanOutcome& out
 QString PlanSentences::withFigures(const PlanAnswer& answer, const QString& claim, const PlanOutcome& outcome) {
     const QString cost = PlanText::money(outcome.cost, answer.question.currency);
     if (outcome.fixed) return tr("%1, for %2.").arg(claim, cost);
-    return tr("%1 in %2 of %3, %4 a %5.").arg(claim, PlanText::share(outcome.share()), PlanText::runs(answer), cost, PlanText::oneRun(answer));
+    return tr("%1 in %2 of %3, %4 a %5.")
+        .arg(claim, PlanText::share(outcome.share()), PlanText::runs(answer), cost, PlanText::oneRun(answer));
 }
 
 Headline PlanSentences::outcome(const PlanAnswer& answer, const QString& name, const PlanOutcome& outcome) {
@@ -83,11 +87,13 @@ Headline PlanSentences::outcome(const PlanAnswer& answer, const QString& name, c
     if (outcome.tooSmall) return {tr("With %1 the widest job does not fit.").arg(name), cause};
     if (outcome.nodes == 0) return {tr("With %1 the job cannot run.").arg(name), cause};
     if (outcome.unfinished == outcome.runs) return {tr("With %1 the job does not finish.").arg(name), cause};
-    Headline said{withFigures(answer, tr("With %1 %2").arg(name, outcome.fixed ? standing(answer, outcome) : goals(answer)), outcome)};
+    Headline said{
+        withFigures(answer, tr("With %1 %2").arg(name, outcome.fixed ? standing(answer, outcome) : goals(answer)), outcome)};
     if (outcome.fixed)
         said.detail = outcome.enough ? tr("That is enough.") : tr("That is not enough.");
     else if (outcome.unfinished > 0)
-        said.detail = tr("%1 of %2 %3 do not finish: %4").arg(countText(outcome.unfinished), countText(outcome.runs), PlanText::runs(answer), cause);
+        said.detail = tr("%1 of %2 %3 do not finish: %4")
+                          .arg(countText(outcome.unfinished), countText(outcome.runs), PlanText::runs(answer), cause);
     else
         said.detail = tr("Usually %1.").arg(standing(answer, outcome));
     return said;
@@ -98,8 +104,9 @@ QString PlanSentences::sizeIsEnough(const PlanAnswer& answer) {
     const bool one = chosen.nodes == 1;
     QStringList parts;
     for (const PlanGoal& goal : answer.question.goals)
-        parts << (isDeadlineGoal(goal) ? (one ? tr("finishes %1") : tr("finish %1")).arg(bound(answer, goal))
-                                       : (one ? tr("keeps %1 %2") : tr("keep %1 %2")).arg(toQString(goal.measure.name), bound(answer, goal)));
+        parts << (isDeadlineGoal(goal)
+                      ? (one ? tr("finishes %1") : tr("finish %1")).arg(bound(answer, goal))
+                      : (one ? tr("keeps %1 %2") : tr("keep %1 %2")).arg(toQString(goal.measure.name), bound(answer, goal)));
     return withFigures(answer, PlanText::nodes(chosen.nodes) + ' ' + together(parts), chosen);
 }
 
@@ -135,7 +142,8 @@ Headline PlanSentences::nothingEnough(const PlanAnswer& answer) {
     const PlanOutcome& best = answer.answer();
     Headline said = outcome(answer, PlanText::column(answer, answer.chosen), best);
     const bool ofSizes = answer.inputs.axis.path == kClusterNodes;
-    if (answer.outcomes.size() > 1 && std::ranges::all_of(answer.outcomes, [](const PlanOutcome& each) { return each.nodes == 0; })) {
+    if (answer.outcomes.size() > 1 &&
+        std::ranges::all_of(answer.outcomes, [](const PlanOutcome& each) { return each.nodes == 0; })) {
         const bool tooLittleMemory = answer.inputs.memory > 0 && answer.inputs.memory < answer.basis->taskMemory;
         said.text = ofSizes && tooLittleMemory ? tr("No number of nodes can run the job: a task needs %1 of memory.")
                                                      .arg(quantityText(answer.basis->taskMemory, Dimension::memory))
@@ -143,7 +151,8 @@ Headline PlanSentences::nothingEnough(const PlanAnswer& answer) {
     }
     if (best.unfinished == best.runs) return said;
     if (answer.limit.kind == LimitKind::chain)
-        return {tr("No number of nodes finishes %1.").arg(bound(answer, *std::ranges::find_if(answer.question.goals, isDeadlineGoal))),
+        return {tr("No number of nodes finishes %1.")
+                    .arg(bound(answer, *std::ranges::find_if(answer.question.goals, isDeadlineGoal))),
                 tr("The longest chain of tasks that wait for each other takes %1. Only shorter tasks or faster cores help.")
                     .arg(secondsText(answer.basis->longestChain))};
     const QString lead = ofSizes ? tr("No size up to %1 is enough.").arg(PlanText::column(answer, answer.values.size() - 1))
@@ -155,12 +164,14 @@ Headline PlanSentences::nothingEnough(const PlanAnswer& answer) {
 QString PlanSentences::tenMore(const PlanAnswer& answer) {
     if (!answer.basis->p95Wait || answer.inputs.axis.path != kClusterNodes) return {};
     const auto ofSize = [&](double nodes) {
-        return std::ranges::find_if(answer.outcomes, [&](const PlanOutcome& each) { return each.nodes == nodes && std::isfinite(each.median()); });
+        return std::ranges::find_if(answer.outcomes,
+                                    [&](const PlanOutcome& each) { return each.nodes == nodes && std::isfinite(each.median()); });
     };
     const auto today = ofSize(answer.basis->cluster.nodes), more = ofSize(tenNodesMore(*answer.basis));
     if (today == answer.outcomes.end() || more == answer.outcomes.end()) return {};
     return tr("With today's %1 %2; with %3 more %4.")
-        .arg(PlanText::nodes(today->nodes), standing(answer, *today), countText(more->nodes - today->nodes), standing(answer, *more));
+        .arg(PlanText::nodes(today->nodes), standing(answer, *today), countText(more->nodes - today->nodes),
+             standing(answer, *more));
 }
 
 QString PlanSentences::neighbours(const PlanAnswer& answer) {
@@ -171,13 +182,16 @@ QString PlanSentences::neighbours(const PlanAnswer& answer) {
     if (answer.inputs.axis.path != kClusterNodes) return sentences(parts);
     if (answer.chosen == 0 && columns.front().nodes > leastNodesFor(*answer.basis, answer.inputs.cores))
         parts << tr("Fewer nodes were not tried.");
-    const auto cheapest = std::ranges::min_element(columns, {}, [](const PlanOutcome& each) { return std::pair(!each.enough, each.cost); });
+    const auto cheapest =
+        std::ranges::min_element(columns, {}, [](const PlanOutcome& each) { return std::pair(!each.enough, each.cost); });
     if (cheapest->cost * 1.05 < columns[answer.chosen].cost)
-        return sentences(parts << tr("%1 are enough too and cost less: %2.")
-                                      .arg(PlanText::nodes(cheapest->nodes), PlanText::money(cheapest->cost, answer.question.currency)));
+        return sentences(
+            parts << tr("%1 are enough too and cost less: %2.")
+                         .arg(PlanText::nodes(cheapest->nodes), PlanText::money(cheapest->cost, answer.question.currency)));
     const double fastest = std::ranges::min(columns, {}, &PlanOutcome::median).median();
     const auto knee = std::ranges::find_if(columns, [&](const PlanOutcome& each) { return each.median() <= fastest * 1.05; });
-    if (knee + 1 != columns.end() && !answer.basis->p95Wait) parts << tr("Beyond %1, no size tried gains over 5 %.").arg(PlanText::nodes(knee->nodes));
+    if (knee + 1 != columns.end() && !answer.basis->p95Wait)
+        parts << tr("Beyond %1, no size tried gains over 5 %.").arg(PlanText::nodes(knee->nodes));
     return sentences(parts);
 }
 
@@ -191,9 +205,8 @@ Headline PlanSentences::headline(const PlanAnswer& answer, std::size_t selected)
             said.text = sizeIsEnough(answer);
             if (shown.fixed) said.detail = tr("With %1 %2.").arg(PlanText::column(answer, selected), standing(answer, shown));
         }
-        said.detail = answer.basis->p95Wait
-                          ? sentences({tenMore(answer), said.detail, neighbours(answer)})
-                          : sentences({PlanText::nodeSize(answer), neighbours(answer), said.detail});
+        said.detail = answer.basis->p95Wait ? sentences({tenMore(answer), said.detail, neighbours(answer)})
+                                            : sentences({PlanText::nodeSize(answer), neighbours(answer), said.detail});
     }
     if (!answer.settled) said.text = tr("So far: %1").arg(said.text);
     return said;
@@ -203,7 +216,8 @@ bool PlanSentences::stillHolds(const QString& sentence, const PlanAnswer& answer
     const QStringList kept = figuresOfSentence(sentence);
     for (std::size_t column = 0; column < answer.outcomes.size(); ++column) {
         const QStringList present = figuresOfSentence(headline(answer, column).text);
-        if (present == kept || (column == answer.chosen && answer.answer().enough && std::ranges::includes(kept, present))) return true;
+        if (present == kept || (column == answer.chosen && answer.answer().enough && std::ranges::includes(kept, present)))
+            return true;
     }
     return false;
 }
@@ -214,8 +228,10 @@ Headline PlanSentences::evidence(const PlanAnswer& answer) {
     const QString interval = tr("With %1 the share lies between %2 and %3 (95 % interval).")
                                  .arg(PlanText::column(answer, answer.chosen), PlanText::share(chosen.interval.low),
                                       PlanText::share(std::min(1.0, std::ceil(chosen.interval.high * 100 - 1e-9) / 100)));
-    return {tr("%1 %2 simulated").arg(countText(answer.runs), PlanText::runs(answer)),
-            sentences({interval, chosen.firstRun > 0 ? tr("It is of %1 that had no part in the choice.").arg(countText(chosen.runs)) : QString()})};
+    return {
+        tr("%1 %2 simulated").arg(countText(answer.runs), PlanText::runs(answer)),
+        sentences({interval, chosen.firstRun > 0 ? tr("It is of %1 that had no part in the choice.").arg(countText(chosen.runs))
+                                                 : QString()})};
 }
 
 }  // namespace loom

@@ -81,7 +81,8 @@ QString PlanText::deadlineOnClock(const PlanInputs& inputs) {
 QString PlanText::measured(double value, const PlanMeasure& measure, const PlanQuestion& question) {
     if (!std::isfinite(value)) return QStringLiteral("–");
     if (measure.isCost()) return money(value, question.currency);
-    return measure.isTime() && !question.showsOnClock(measure) ? secondsText(value) : toQString(planValueText(value, measure, question));
+    return measure.isTime() && !question.showsOnClock(measure) ? secondsText(value)
+                                                               : toQString(planValueText(value, measure, question));
 }
 
 // Work that is planned without a clock is taken to be a night's.
@@ -107,10 +108,14 @@ QString PlanText::assumption(AssumptionKind kind) {
 }
 
 QString PlanText::factor(double times) {
-    return times == 2 ? tr("twice") : times == 0.5 ? tr("half") : (times > 1 ? "+" : "−") + percentText(std::abs(times - 1) * 100, 0);
+    return times == 2     ? tr("twice")
+           : times == 0.5 ? tr("half")
+                          : (times > 1 ? "+" : "−") + percentText(std::abs(times - 1) * 100, 0);
 }
 
-QString PlanText::past(const PlanBasis& basis) { return basis.past ? labelled(tr("The past, replayed"), registryText(basis.past->headline)) : QString(); }
+QString PlanText::past(const PlanBasis& basis) {
+    return basis.past ? labelled(tr("The past, replayed"), registryText(basis.past->headline)) : QString();
+}
 
 QString PlanText::workflow(const PlanBasis& basis) {
     QStringList files;
@@ -183,10 +188,16 @@ QStringList PlanText::assumptions(const PlanAnswer& answer) {
     const PlanInputs& inputs = answer.inputs;
     const ScenarioFile& file = *answer.basis->file;
     const QString goals = PlanSentences::goals(answer);
-    QStringList lines{labelled(tr("Job"), workflow(*answer.basis)), past(*answer.basis), nodeSize(answer),
-                      labelled(tr("Goals"), answer.steady() ? goals : tr("%1, in at least %2 of %3").arg(goals, fieldText(inputs.share, kChanceRange), runs(answer))),
-                      !answer.basis->priced ? tr("A node costs %1 an hour and is paid until the job is done.").arg(money(inputs.price, answer.question.currency))
-                      : usesExamples(*answer.basis->scenario) ? tr("The prices are examples.") : tr("The prices are the scenario's.")};
+    QStringList lines{
+        labelled(tr("Job"), workflow(*answer.basis)), past(*answer.basis), nodeSize(answer),
+        labelled(tr("Goals"),
+                 answer.steady()
+                     ? goals
+                     : tr("%1, in at least %2 of %3").arg(goals, fieldText(inputs.share, kChanceRange), runs(answer))),
+        !answer.basis->priced
+            ? tr("A node costs %1 an hour and is paid until the job is done.").arg(money(inputs.price, answer.question.currency))
+        : usesExamples(*answer.basis->scenario) ? tr("The prices are examples.")
+                                                : tr("The prices are the scenario's.")};
     if (inputs.axis.path == kClusterNodes)
         lines << addedNodes(file);
     else if (!inputs.variesPlatform())

@@ -51,7 +51,8 @@ private:
     bool search() {
         const PlanInputs& inputs = answer_.inputs;
         published_ = book_->simulated();
-        std::optional<PlanQuestion> question = ask(inputs, {{inputs.axis.path, axisValues(inputs.axis, kMostPlanColumns, inputs, *answer_.basis)}});
+        std::optional<PlanQuestion> question =
+            ask(inputs, {{inputs.axis.path, axisValues(inputs.axis, kMostPlanColumns, inputs, *answer_.basis)}});
         if (!question) return false;
         question->fillsSizes = inputs.axis.path == kClusterNodes && inputs.axis.listed.empty();
         question->leastRuns = kNightsOfFigure;
@@ -71,7 +72,8 @@ private:
         const PlanInputs& inputs = answer_.inputs;
         const std::vector<std::string> seconds = axisValues(inputs.second, kMostPlanRows, inputs, *answer_.basis);
         if (seconds.empty()) return true;
-        const std::optional<PlanQuestion> question = ask(inputs, {{inputs.axis.path, answer_.values}, {inputs.second.path, seconds}});
+        const std::optional<PlanQuestion> question =
+            ask(inputs, {{inputs.axis.path, answer_.values}, {inputs.second.path, seconds}});
         if (!question) return false;
         PlanRunner runner(*question, *book_, *progress_);
         for (const std::size_t some : {std::size_t{1}, std::min<std::size_t>(nights(), 20), nights()}) {
@@ -93,7 +95,8 @@ private:
             const std::optional<PlanOutcome> outcome =
                 factor == 1 && answer_.inputs.axis.path == kClusterNodes
                     ? answer_.answer()
-                    : runner.outcome({changedPoint(answer_.answer().point, {{kClusterBandwidth, settingText(bandwidth)}}), 0, nights()});
+                    : runner.outcome(
+                          {changedPoint(answer_.answer().point, {{kClusterBandwidth, settingText(bandwidth)}}), 0, nights()});
             if (outcome) answer_.links.push_back({bandwidth, *outcome});
         }
         return stepEnds(runner.status());
@@ -119,8 +122,9 @@ private:
             if (!question) return false;
             PlanRunner runner(*question, *book_, *progress_);
             const std::optional<PlanOutcome> least =
-                ofSizes && mttf == own ? (inputs.minimise.empty() || firstEnough == answer_.outcomes.end() ? answer_.answer() : *firstEnough)
-                                       : runner.leastEnough(question->settings, kClusterNodes, sizes, ofSizes ? answer_.chosen : 0, nights());
+                ofSizes && mttf == own
+                    ? (inputs.minimise.empty() || firstEnough == answer_.outcomes.end() ? answer_.answer() : *firstEnough)
+                    : runner.leastEnough(question->settings, kClusterNodes, sizes, ofSizes ? answer_.chosen : 0, nights());
             if (least) answer_.rates.push_back({mttf, *least});
             if (!stepEnds(runner.status())) return false;
         }

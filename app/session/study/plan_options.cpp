@@ -72,9 +72,12 @@ void readGoalsOfOptions(const std::string& goals, PlanInputs& inputs, const Plan
 QMap<QString, QString> everyPlanOption(const PlanInputs& inputs) {
     QStringList schedulers;
     for (const std::string& each : inputs.schedulers) schedulers << toQString(each);
-    QMap<QString, QString> options{
-        {"currency", inputs.currency}, {"scheduler", toQString(inputs.scheduler)}, {"schedulers", schedulers.join(',')},
-{"goals", toQString(inputs.goals)}, {"minimise", toQString(inputs.minimise)}, {"starts", inputs.starts ? toQString(formatWallTime(*inputs.starts)) : QString()}};
+    QMap<QString, QString> options{{"currency", inputs.currency},
+                                   {"scheduler", toQString(inputs.scheduler)},
+                                   {"schedulers", schedulers.join(',')},
+                                   {"goals", toQString(inputs.goals)},
+                                   {"minimise", toQString(inputs.minimise)},
+                                   {"starts", inputs.starts ? toQString(formatWallTime(*inputs.starts)) : QString()}};
     for (const PlanNumberOption& option : kNumberOptions) options[option.name] = toQString(settingText(inputs.*option.number));
     for (const auto& [name, member] : kAxisOptions) {
         const PlanAxis& axis = inputs.*member;
@@ -84,7 +87,8 @@ QMap<QString, QString> everyPlanOption(const PlanInputs& inputs) {
     if (inputs.goals.empty()) options.remove("goals");
     if (!inputs.axis.listed.empty()) {
         options["vary"] = toQString(axisText(inputs.axis.path, inputs.axis.listed));
-        if (!inputs.second.listed.empty()) options["vary"] += "; " + toQString(axisText(inputs.second.path, inputs.second.listed));
+        if (!inputs.second.listed.empty())
+            options["vary"] += "; " + toQString(axisText(inputs.second.path, inputs.second.listed));
     }
     return options;
 }
@@ -128,7 +132,8 @@ PlanInputs planInputsOf(const QMap<QString, QString>& options, const PlanBasis& 
     if (const Result<WallTime> starts = parseWallTime(options.value("starts").toStdString())) inputs.starts = *starts;
     inputs.minimise = options.value("minimise").toStdString();
     if (options.contains("goals") && !options.contains("deadline")) inputs.deadline = 0;
-    if (options.contains("goals") || options.contains("deadline")) readGoalsOfOptions(options.value("goals").toStdString(), inputs, basis);
+    if (options.contains("goals") || options.contains("deadline"))
+        readGoalsOfOptions(options.value("goals").toStdString(), inputs, basis);
     return inputs;
 }
 

@@ -23,8 +23,8 @@ PlanInputs defaultInputs(const PlanBasis& basis) {
     const double nodes = cluster.nodes, makespan = basis.makespan;
     const std::size_t size = basis.tasks + basis.scenario->graph->edgeCount() + cluster.nodes;
     PlanInputs inputs{.deadline = basis.p95Wait ? 0 : roundedUpTime(makespan * 1.05),
-.goals = basis.p95Wait ? usualGoal(basis) : "",
-.starts = basis.scenario->begins(),
+                      .goals = basis.p95Wait ? usualGoal(basis) : "",
+                      .starts = basis.scenario->begins(),
                       .nodes = nodes,
                       .bandwidth = cluster.bandwidth,
                       .cores = std::max<double>(cluster.cores, basis.leastCores),
@@ -67,7 +67,9 @@ PlanInputs withNewDefaults(PlanInputs inputs, const PlanInputs& before, const Pl
     if (inputs.goals == before.goals) inputs.goals = now.goals;
     if (inputs.starts == before.starts) inputs.starts = now.starts;
     if (inputs.schedulers == before.schedulers) inputs.schedulers = now.schedulers;
-    const auto gone = [&](const PlanAxis& axis) { return axis.listed.empty() && defaultAxis(axis.path, inputs, basis).path.empty(); };
+    const auto gone = [&](const PlanAxis& axis) {
+        return axis.listed.empty() && defaultAxis(axis.path, inputs, basis).path.empty();
+    };
     if (inputs.axis == before.axis || gone(inputs.axis)) inputs.axis = now.axis;
     if (gone(inputs.second) || inputs.second.path == inputs.axis.path) inputs.second = {};
     return inputs;

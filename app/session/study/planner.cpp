@@ -74,7 +74,7 @@ void Planner::showHeatMap() {
 void Planner::keepAnswer(const QString& sentence) {
     store({{"answer", sentence.toStdString()},
            {"seeds", seedsOfAnswer(*answer_)},
-{"price", settingText(inputs_.price)},
+           {"price", settingText(inputs_.price)},
            {"version", QCoreApplication::applicationVersion().toStdString()}},
           tr("keep the answer"));
 }
@@ -166,17 +166,17 @@ void Planner::update() {
         return;
     }
     if (!basis_) return findBasis();
-    job_.start([this, basis = basis_, inputs = inputs_, extras = extras_, book = book_](Progress& progress,
-                                                                                              const StudyJob::Post& post) {
-        const Status done = answerPlan(basis, inputs, extras, *book, progress, [&](PlanAnswerPtr answer) {
-            post([this, answer = std::move(answer)] {
-                if (answer->basis != basis_) return;
-                answer_ = answer;
-                emit changed();
+    job_.start(
+        [this, basis = basis_, inputs = inputs_, extras = extras_, book = book_](Progress& progress, const StudyJob::Post& post) {
+            const Status done = answerPlan(basis, inputs, extras, *book, progress, [&](PlanAnswerPtr answer) {
+                post([this, answer = std::move(answer)] {
+                    if (answer->basis != basis_) return;
+                    answer_ = answer;
+                    emit changed();
+                });
             });
+            if (!done) post([this, done] { error_ = done.error(); });
         });
-        if (!done) post([this, done] { error_ = done.error(); });
-    });
 }
 
 void Planner::findBasis() {

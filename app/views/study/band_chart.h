@@ -24,8 +24,8 @@ struct BandFigure {
     double limit = 0;    // s; drawn where it has a text
     bool joined = true;  // the categories have an order
     std::vector<BandColumn> columns{};
-    int answer = -1;    // the column that an export points out
-    CellTable table{};  // a row a column; its marked row is the selection
+    int answer = -1;                  // the column that an export points out
+    CellTable table{};                // a row a column; its marked row is the selection
     std::optional<WallTime> clock{};  // at time 0, where times are shown as times of day
 };
 

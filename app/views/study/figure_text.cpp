@@ -92,7 +92,8 @@ std::vector<TimeTick> ticksOfClockOrDuration(double low, double high, int most, 
         const double step = 60 * minutes;
         if (!clock || (high - low) / step > most || high - low < 120) continue;
         const double offset = clock->secondsOfDay();
-        for (auto i = static_cast<long long>(std::ceil((low + offset) / step)); static_cast<double>(i) * step <= high + offset; ++i) {
+        for (auto i = static_cast<long long>(std::ceil((low + offset) / step)); static_cast<double>(i) * step <= high + offset;
+             ++i) {
             const double at = static_cast<double>(i) * step;
             const QString face = QString::fromStdString(formatTimeOfDay(std::fmod(at, kSecondsInDay)));
             ticks.push_back({Time::fromSeconds(at - offset), face.startsWith('0') ? face.mid(1) : face});

@@ -33,7 +33,8 @@ struct FrontierLayout {
             dear = std::max(dear, column.bar);
         }
         if (late < early) return;
-        const double sideways = std::max({(late - early) * 0.06, late * 0.02, 1e-9}), upwards = std::max({(dear - cheap) * 0.15, dear * 0.05, 1e-9});
+        const double sideways = std::max({(late - early) * 0.06, late * 0.02, 1e-9}),
+                     upwards = std::max({(dear - cheap) * 0.15, dear * 0.05, 1e-9});
         early = std::max(0.0, early - sideways);
         late += sideways;
         cheap = std::max(0.0, cheap - upwards);
@@ -50,7 +51,8 @@ struct FrontierLayout {
 void paintFrontierAxes(QPainter& painter, const QRectF& box, const FrontierLayout& layout, const FrontierFigure& figure) {
     const ThemeColors& colors = Theme::instance().colors();
     const QRectF& plot = layout.plot;
-    if (const double x = std::max(plot.left(), layout.x(figure.bands.limit)); !figure.bands.limitText.isEmpty() && x < plot.right()) {
+    if (const double x = std::max(plot.left(), layout.x(figure.bands.limit));
+        !figure.bands.limitText.isEmpty() && x < plot.right()) {
         painter.fillRect(QRectF(QPointF(x, plot.top()), plot.bottomRight()), tintOfPanel(lateColor(), 0.06));
         painter.setPen(QPen(lateColor(), 2, Qt::DashLine));
         if (x > plot.left()) painter.drawLine(QPointF(x, plot.top()), QPointF(x, plot.bottom()));
@@ -63,7 +65,9 @@ void paintFrontierAxes(QPainter& painter, const QRectF& box, const FrontierLayou
         paintIfFits(painter, {x - 35, plot.bottom() + 4, 70, layout.line}, tick.label, colors.mutedText);
     }
     const double rough = (layout.dear - layout.cheap) / std::clamp(plot.height() / (2 * layout.line), 2.0, 6.0);
-    const double power = std::pow(10, std::floor(std::log10(rough))), step = power * (rough <= 2 * power ? 2 : rough <= 5 * power ? 5 : 10);
+    const double power = std::pow(10, std::floor(std::log10(rough))), step = power * (rough <= 2 * power   ? 2
+                                                                                      : rough <= 5 * power ? 5
+                                                                                                           : 10);
     for (auto i = static_cast<long long>(std::ceil(layout.cheap / step)); static_cast<double>(i) * step <= layout.dear; ++i) {
         const double cost = static_cast<double>(i) * step, y = layout.y(cost);
         painter.setPen(colors.grid);
@@ -97,7 +101,8 @@ void paintFrontierFigure(QPainter& painter, const QRectF& box, const FrontierFig
         painter.setBrush(figure.filled(index) ? colors.accent : colors.panel);
         painter.drawEllipse(centre, radius, radius);
         const double width = QFontMetricsF(painter.font()).horizontalAdvance(columns[index].tick) + 4;
-        const QRectF label(std::min(centre.x() - width / 2, box.right() - width), centre.y() - radius - layout.line, width, layout.line);
+        const QRectF label(std::min(centre.x() - width / 2, box.right() - width), centre.y() - radius - layout.line, width,
+                           layout.line);
         if (std::ranges::any_of(labels, [&](const QRectF& other) { return other.intersects(label); })) continue;
         labels << label;
         paintIfFits(painter, label, columns[index].tick, index == marked ? colors.accent : colors.text);
@@ -110,13 +115,15 @@ void FrontierChart::setFigure(FrontierFigure figure) {
 }
 
 void FrontierChart::paintCanvas(QPainter& painter) {
-    paintFitted(painter, rect(), font(), {},
-                [&](QSizeF size) { paintFrontierFigure(painter, QRectF({}, size) - kFrontierMargins, figure_, selectedTwinRow()); });
+    paintFitted(painter, rect(), font(), {}, [&](QSizeF size) {
+        paintFrontierFigure(painter, QRectF({}, size) - kFrontierMargins, figure_, selectedTwinRow());
+    });
 }
 
 void FrontierChart::paintVector(QPainter& painter, const QRect& target) {
-    paintFitted(painter, target, font(), {360, 180},
-                [&](QSizeF size) { paintFrontierFigure(painter, QRectF({}, size) - kFrontierMargins, figure_, figure_.bands.answer); });
+    paintFitted(painter, target, font(), {360, 180}, [&](QSizeF size) {
+        paintFrontierFigure(painter, QRectF({}, size) - kFrontierMargins, figure_, figure_.bands.answer);
+    });
 }
 
 QRectF FrontierChart::twinRect(int row) const {
@@ -139,7 +146,9 @@ QString FrontierChart::tipAt(QPointF position) const {
     return point < 0 ? QString() : figure_.bands.columns[point].tip;
 }
 
-QString FrontierChart::summary() const { return selectedTwinRow() < 0 ? QString() : figure_.bands.columns[selectedTwinRow()].tip; }
+QString FrontierChart::summary() const {
+    return selectedTwinRow() < 0 ? QString() : figure_.bands.columns[selectedTwinRow()].tip;
+}
 
 void FrontierChart::doubleClicked(const CanvasPointer& pointer) {
     if (pointAt(pointer.position) < 0) return;

@@ -43,7 +43,9 @@ protected:
     void paintCanvas(QPainter& painter) override;
     void clicked(const CanvasPointer& pointer) override { selectTwinRow(pointAt(pointer.position)); }
     void doubleClicked(const CanvasPointer& pointer) override;
-    Qt::CursorShape pointedAt(QPointF position) override { return pointAt(position) < 0 ? Qt::ArrowCursor : Qt::PointingHandCursor; }
+    Qt::CursorShape pointedAt(QPointF position) override {
+        return pointAt(position) < 0 ? Qt::ArrowCursor : Qt::PointingHandCursor;
+    }
     bool openSelected() override;
 
 private:

@@ -98,10 +98,10 @@ private slots:
 
     void theLeastSizeIsNamedAndEveryColumnOpens() {
         open<PlanPage>(twelveHours());
-        QCOMPARE(said(), "3 nodes finish within 4 h in 100 % of nights, 6.00 EUR a night.");
+        QCOMPARE(said(), "3 nodes finish within 4 h, for 6.00 EUR.");
         const QImage figure = figureOf(canvas("plan-chart"));
         click("plan-chart", 0);
-        QCOMPARE(said(), "With 2 nodes the job is done within 4 h in 0 % of nights, for 6.00 EUR a night.");
+        QCOMPARE(said(), "With 2 nodes the job takes 6 h, for 6.00 EUR.");
         QCOMPARE(figureOf(canvas("plan-chart")), figure);
         const PlanBasisPtr basis = studio_->part<Planner>().basis();
         press("watchBadNight");
@@ -110,10 +110,10 @@ private slots:
         studio_->document().undoStack().undo();
         QVERIFY(!studio_->document().modified());
         type("planDeadline", "90 min");
-        QCOMPARE(said(), "No size up to 8 nodes is enough. Even with 6 nodes, 20 of 20 nights are late.");
+        QCOMPARE(said(), "No size up to 8 nodes is enough. With 6 nodes the job takes 2 h.");
         press("planAdvice");
         type("planPrice", "2");
-        QCOMPARE(said(), "12 nodes finish within 90 min in 100 % of nights, 24.00 EUR a night.");
+        QCOMPARE(said(), "12 nodes finish within 90 min, for 24 EUR.");
         const FigureOptions options = canvas("plan-report")->figureOptions();
         const QImage report = figureOf(canvas("plan-report"));
         open<PlanPage>(twelveHours());
@@ -132,7 +132,7 @@ private slots:
         const PlanBasisPtr basis = studio_->part<Planner>().basis();
         type("planDeadline", "2:30");
         type("planPrice", "1,25");
-        const QString answer = "6 nodes finish within 2.5 h in 100 % of nights, 15.00 EUR a night.";
+        const QString answer = "6 nodes finish within 2.5 h, for 15.00 EUR.";
         QCOMPARE(said(), answer);
         press("keepPlan");
         type("planPrice", "9");
@@ -150,7 +150,7 @@ private slots:
             std::make_shared<const ScenarioFile>(*parseScenario(formatScenario(*studio_->document().effective()), "")));
         QCOMPARE(said(), answer);
         QCOMPARE(studio_->part<Planner>().stored("answer"), answer);
-        QCOMPARE(studio_->part<Planner>().stored("seeds"), "1..20");
+        QCOMPARE(studio_->part<Planner>().stored("seeds"), "1..1");
         page_->reveal("plan-heat-map");
         QVERIFY(!studio_->document().modified());
         open<PlanPage>(nullptr);
@@ -176,7 +176,7 @@ private slots:
         QCOMPARE(said(), "No number of nodes finishes within 2 h.");
     }
 
-    void theSweepCommandRepeatsNightsWithFailures() {
+    void aSweepRepeatsTheNightsOfTheCommand() {
         open<PlanPage>(twelveHours());
         type("planNights", "40");
         type("planMttf", "1 day");
@@ -184,12 +184,12 @@ private slots:
         settle();
         const PlanAnswerPtr answer = studio_->part<Planner>().answer();
         QCOMPARE(answer->rates.at(0).outcome.nodes, 3u);
-        QCOMPARE(answer->rates.at(2).outcome.nodes, answer->columns[answer->chosen].nodes);
+        QCOMPARE(answer->rates.at(2).outcome.nodes, answer->outcomes[answer->chosen].nodes);
         page_->reveal("plan-command");
         SweepPlan plan{*resolveScenario(*twelveHours()), {}, {}, {}, 40};
         QVERIFY(page_->findChild<QPlainTextEdit*>("planCommand")
                     ->toPlainText()
-                    .contains("--repeat 40 --deadline 14400s --price 0.5"));
+                    .contains("--minimise cluster.nodes --share 0.95 --runs 40 --price '0.5 EUR'"));
         for (const QString& word : page_->findChild<QPlainTextEdit*>("planCommand")->toPlainText().split(' '))
             if (word.contains('=')) plan.axes.push_back(*parseAxis(word.toStdString()));
         Progress progress;
@@ -199,8 +199,8 @@ private slots:
         QCOMPARE(three.size(), 40u);
         std::ranges::sort(three);
         QVERIFY(three.front() < three.back());
-        QCOMPARE(answer->columns[1].done[4], three[37]);
-        QCOMPARE(answer->columns[1].inTime, static_cast<std::size_t>(std::ranges::count(three, 4 * 3600.0)));
+        QCOMPARE(answer->outcomes[1].time[4], three[37]);
+        QCOMPARE(answer->outcomes[1].met, static_cast<std::size_t>(std::ranges::count(three, 4 * 3600.0)));
         click("plan-chart", 1);
         press("watchBadNight");
         QCOMPARE(watchedSeconds(), three.back());
@@ -218,7 +218,7 @@ private slots:
         QCOMPARE(watchedSeconds(), 3 * 3600.0);  // 2 nodes of 2 cores
         open<PlanPage>(twelveHours());
         QTest::mouseClick(page_->findChild<Segments*>()->button(2), Qt::LeftButton);
-        QCOMPARE(said(), "With fifo the job is done within 4 h in 100 % of nights, for 6.00 EUR a night.");
+        QCOMPARE(said(), "With fifo the job takes 4 h, for 6.00 EUR.");
         QCOMPARE(studio_->part<Planner>().inputs().nodes, 3.0);
     }
 
@@ -239,13 +239,13 @@ private slots:
                 loadScenarioFile(LOOM_SOURCE_DIR "/examples/" + name.toStdString() + "/scenario.json");
             if (!file || hasNoTasks(*file)) continue;
             Progress progress;
-            NightCache cache;
+            RunBook book;
             PlanAnswerPtr answer;
             const PlanBasisPtr basis = *planBasisOf(std::make_shared<const ScenarioFile>(*file), progress);
             PlanInputs inputs = basis->defaults;
             inputs.mostNights = 1;
-            QVERIFY(answerPlan(basis, inputs, false, cache, progress, [&](const PlanAnswerPtr& better) { answer = better; }));
-            QVERIFY2(answer->columns[answer->chosen].enough && answer->columns.back().unfinished == 0, qPrintable(name));
+            QVERIFY(answerPlan(basis, inputs, {}, book, progress, [&](const PlanAnswerPtr& better) { answer = better; }));
+            QVERIFY2(answer->outcomes[answer->chosen].enough && answer->outcomes.back().unfinished == 0, qPrintable(name));
         }
     }
 

@@ -1,0 +1,137 @@
+// The Plan room with times of day, further goals and job logs, clicked.
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QtTest>
+
+#include "app/rooms/plan/plan_page.h"
+#include "app/session/studio/studio.h"
+#include "app/session/study/planner.h"
+#include "app/style/theme.h"
+#include "app/views/canvas/canvas.h"
+#include "app/words/language.h"
+#include "core/base/file.h"
+#include "tests/app/support/twelve_hours.h"
+
+using namespace loom;
+using loom::test::twelveHours;
+
+class TestPlanGoals : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir folder_;
+    std::unique_ptr<Studio> studio_;
+    std::unique_ptr<PlanPage> page_;
+
+    void open(const FilePtr& file) {
+        cleanup();
+        studio_ = std::make_unique<Studio>();
+        studio_->adopt(file, {});
+        page_ = std::make_unique<PlanPage>(studio_.get());
+        page_->resize(1280, 660);
+        page_->setCompact(true);
+        page_->show();
+        said();
+    }
+    QString said() {
+        const bool idle = QTest::qWaitFor([&] { return page_->idle(); }, 120'000);
+        QCoreApplication::processEvents();
+        return idle ? page_->sentence().text : QString();
+    }
+    QLineEdit* field(const char* name) { return page_->findChild<QLineEdit*>(name); }
+    void type(const char* name, const QString& text) {
+        field(name)->selectAll();
+        QTest::keyClicks(field(name), text + '\r');
+    }
+    Canvas* canvas(const char* key) { return qobject_cast<Canvas*>(page_->view(key)); }
+
+private slots:
+    void initTestCase() {
+        qputenv("XDG_STATE_HOME", folder_.path().toUtf8());
+        Theme::instance().setDark(false);
+        installLanguage("en");
+    }
+    void cleanup() {
+        page_.reset();
+        studio_.reset();
+    }
+
+    void timesAreTimesOfDayAndNumbersHaveTheirUnits() {
+        open(twelveHours());
+        type("planStarts", "22:00");
+        type("planDeadline", "1:00");
+        type("planPrice", "0.25 USD/h");
+        QCOMPARE(said(), "4 nodes finish by 1:00, for 3.00 USD.");
+        type("planStarts", "23:00");
+        QCOMPARE(said(), "6 nodes finish by 1:00, for 3.00 USD.");
+        QCOMPARE(canvas("plan-chart")->twinCell(0, 1).text, "5:00");
+        type("planDeadline", "3:30");
+        type("planNights", "100");
+        type("planMttf", "every 3 days");
+        QVERIFY2(said().startsWith("4 nodes finish by 3:30 in ") && said().endsWith(" USD a night."), qPrintable(said()));
+        QVERIFY2(page_->sentence().detail.contains("With 3 nodes it is late one night in "),
+                 qPrintable(page_->sentence().detail));
+        page_->reveal("plan-assumptions");
+        said();
+        QCOMPARE(studio_->part<Planner>().answer()->assumptions.size(), 4u);
+    }
+
+    void furtherGoalsTheObjectiveAndTheFrontier() {
+        open(twelveHours());
+        type("planGoals", "max(wiat) < 1 h");
+        QVERIFY(page_->findChild<QLabel*>("planMistakes")->text().contains("did you mean 'max(wait)'"));
+        type("planGoals", "cost <= 6 EUR");
+        QTest::keyClick(page_->findChild<QComboBox*>("planMinimise"), Qt::Key_Down);
+        QTest::keyClick(page_->findChild<QComboBox*>("planMinimise"), Qt::Key_Down);
+        QCOMPARE(said(), "6 nodes finish within 4 h and keep cost at most 6.00 EUR, for 6.00 EUR.");
+        page_->reveal("plan-frontier");
+        said();
+        QTest::mouseClick(canvas("plan-frontier"), Qt::LeftButton, {}, canvas("plan-frontier")->twinRect(0).center().toPoint());
+        QVERIFY2(said().startsWith("With 2 nodes the job takes 6 h"), qPrintable(said()));
+    }
+
+    void aQuestionOfTheCommandLineIsShown() {
+        auto file = std::make_shared<ScenarioFile>(*twelveHours());
+        file->begins = *parseWallTime("22:00");
+        file->plan = {{"goals", "end before 1:00"},
+                      {"vary", "nodes=2,5,8"},
+                      {"minimise", "cost"},
+                      {"price", "1"},
+                      {"answer", "5 nodes finish by 1:00 (1:00), for 15.00 EUR; 2 are done at 4:00."}};
+        open(file);
+        QCOMPARE(said(), "5 nodes finish by 1:00, for 15.00 EUR.");
+        QCOMPARE(field("planDeadline")->text(), "1:00");
+        QVERIFY(page_->findChild<QLabel*>("planKept")->text().startsWith("Kept in the scenario"));
+    }
+
+    // Forty jobs of 100 s, 10 s apart, that ran on four nodes. The scenario's are half as fast.
+    void aLogIsReplayedFittedAndAskedForItsWaits() {
+        std::string log;
+        for (int job = 0; job < 40; ++job)
+            log += QString("%1 %2 %3 100 1 -1 -1 1 -1 -1 1 1 1 1 1 1 -1 -1\n")
+                       .arg(job + 1)
+                       .arg(10 * job)
+                       .arg(job / 4 * 60)
+                       .toStdString();
+        QVERIFY(writeFileAtomically(folder_.filePath("jobs.swf").toStdString(), log));
+        ScenarioFile file;
+        file.workload = FileReference{folder_.filePath("jobs.swf").toStdString()};
+        file.scheduler = {"fcfs", {}};
+        file.platform = *parseSpec("star[nodes=4,speed=0.5Gf]");
+        open(std::make_shared<const ScenarioFile>(file));
+        QVERIFY2(said().contains("nodes keep p95(wait) below") && !said().contains("night"), qPrintable(said()));
+        QVERIFY2(page_->sentence().detail.startsWith("With today's 4 nodes p95(wait) is 24 min; with 10 more"),
+                 qPrintable(page_->sentence().detail));
+        const auto* past = page_->findChild<QLabel*>("planPast");
+        QVERIFY2(past->isVisible() && past->text().contains("later"), qPrintable(past->text()));
+        QTest::mouseClick(page_->findChild<QPushButton*>("planFit"), Qt::LeftButton);
+        said();
+        QVERIFY2(past->text().contains("cluster.speed") && !past->text().contains("later"), qPrintable(past->text()));
+        QVERIFY2(page_->sentence().detail.startsWith("With today's 4 nodes p95(wait) is 9 min"),
+                 qPrintable(page_->sentence().detail));
+    }
+};
+
+QTEST_MAIN(TestPlanGoals)
+#include "test_plan_goals.moc"

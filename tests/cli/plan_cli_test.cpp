@@ -1,0 +1,74 @@
+// `plan` as a user calls it.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <nlohmann/json.hpp>
+
+#include "tests/support/run_command.h"
+#include "tests/support/shared_data.h"
+
+namespace loom::test {
+namespace {
+
+using testing::HasSubstr;
+
+class PlanCli : public testing::Test {
+protected:
+    // Twelve tasks of 1 h side by side.
+    PlanCli() {
+        folder_.write("s.json", R"({"clusterloom": 1, "scheduler": "fifo", "begins": "22:00",
+            "workload": "arrivals[tasks=12,work=3600Gflop,sizes=fixed,gaps=fixed,gap=1ms]"})");
+    }
+    [[nodiscard]] CommandResult call(const std::string& words) const { return clusterloom(words, folder_.path()); }
+    ScratchFolder folder_;
+};
+
+TEST_F(PlanCli, TheExitStatusSaysWhetherTheGoalsCanBeMet) {
+    const CommandResult met = call("plan s.json --goal 'end before 02:30' --price '0.5 USD/h' --minimize nodes");
+    EXPECT_EQ(met.status, 0) << met.errors;
+    EXPECT_THAT(met.output, testing::StartsWith("3 nodes finish by 2:30 (2:00), for 6.00 USD; 2 are done at 4:00.\n"));
+    const CommandResult missed = call("plan s.json --goal 'end before 22:30'");
+    EXPECT_EQ(missed.status, 1);
+    EXPECT_THAT(missed.output, HasSubstr("longest chain"));
+    for (const char* wrong :
+         {"--goal 'p95(wiat) < 1 h'", "--vary nodse=1..2", "--share 95", "--minimise costt", "--price x", "--fit"})
+        EXPECT_EQ(call(std::string("plan s.json ") + wrong).status, 2) << wrong;
+}
+
+TEST_F(PlanCli, TheCommandOfACellRepeatsItsRun) {
+    const nlohmann::json plan =
+        nlohmann::json::parse(call("plan s.json --json --goal 'end within 5 h' --vary nodes=3,4 --vary scheduler=fifo,heft --set "
+                                   "cluster.mttf=4h --set cluster.mttr=10min --runs 20")
+                                  .output);
+    ASSERT_EQ(plan["cells"].size(), 4u);
+    for (const nlohmann::json& cell : plan["cells"]) {
+        const std::string command = cell["command"].get<std::string>().substr(std::string("clusterloom ").size());
+        EXPECT_EQ(nlohmann::json::parse(call(command + " --json").output)["makespan"], cell["time"]) << command;
+    }
+}
+
+TEST_F(PlanCli, AKeptQuestionIsAskedAgain) {
+    const CommandResult first =
+        call("plan s.json --goal 'end before 1:30' --goal 'cost < 9 EUR' --vary nodes=2..6 --price 0.5 --keep");
+    const std::string sentence = first.output.substr(0, first.output.find('\n'));
+    EXPECT_THAT(sentence, testing::StartsWith("4 nodes"));
+    EXPECT_EQ(nlohmann::json::parse(readFile(folder_.path() / "s.json"))["plan"]["answer"], sentence);
+    EXPECT_THAT(call("plan s.json").output, testing::StartsWith(sentence + "\n\n"));
+    EXPECT_THAT(call("plan s.json --keep --network max-min").errors, HasSubstr("--keep-as"));
+    EXPECT_THAT(call("plan '" LOOM_SOURCE_DIR "/tests/cli/saved-question.json' --runs 5 --csv").output,
+                HasSubstr("cluster.cores=16"));
+}
+
+TEST_F(PlanCli, ALogIsReplayedFirst) {
+    LOOM_NEEDS_SHARED("cases/batch/batsim-medium-late.csv");
+    const nlohmann::json plan = nlohmann::json::parse(call("plan --json --no-assumptions --platform 'star[nodes=32]' --scheduler "
+                                                           "easy-machines --goal 'p95(wait) < 1 d' --vary nodes=16,32,42 '" +
+                                                           (sharedFolder() / "cases/batch/batsim-medium-late.csv").string() + "'")
+                                                          .output);
+    EXPECT_TRUE(plan.contains("past"));
+    EXPECT_EQ(plan["runs"], 3);
+    EXPECT_EQ(plan["cells"][0]["verdict"], "too small");
+    EXPECT_LT(plan["cells"][2]["time"], plan["cells"][1]["time"]);
+}
+
+}  // namespace
+}  // namespace loom::test
