@@ -63,10 +63,9 @@ private:
     void publishNews() {
         if (!std::exchange(news_, false)) return;
         result_.outcomes = cells_;
-        result_.runs = result_.searchedRuns = 0;
+        result_.runs = 0;
         for (std::size_t cell = 0; cell < cells_.size(); ++cell) {
             result_.runs += cells_[cell].runs;
-            result_.searchedRuns = std::max(result_.searchedRuns, cells_[cell].runs);
             const auto fresh = confirmed_.empty() ? confirmed_.end() : confirmed_.find(keyOf(cell));
             if (fresh == confirmed_.end()) continue;
             result_.outcomes[cell] = fresh->second;
@@ -272,8 +271,16 @@ private:
         return fresh.has_value();
     }
 
-    // The best of many looks better than it is, so what is said of it comes from runs that did not help to choose it.
+    // The best of many looks better than it is, so what is said of it comes from runs that did not help to choose it. Leaves
+    // the result unsettled where the race must go on.
     bool confirm() {
+        const std::optional<std::size_t> rival = leader_ ? rivalOf(*leader_) : std::nullopt;
+        // One that was dropped early has too few runs to be spoken of.
+        if (const std::optional<std::size_t> named = leader_ ? rival : result_.chosen) {
+            const PlanOutcome& cell = cells_[*named];
+            const std::size_t runs = std::min(cell.met == 0 ? kRivalRuns / 10 : kRivalRuns, question().mostRuns);
+            if (!cell.fixed && cell.runs < runs) return extend({{*named, runs}});
+        }
         if (leader_) {
             const std::size_t cell = *leader_;
             if (!runFresh(cell, freshRunsFor(cells_[cell]))) return false;
@@ -282,22 +289,10 @@ private:
                 choose();
                 return true;
             }
-            result_.rival = rivalOf(cell);
-            if (result_.rival && !sharpen(*result_.rival)) return false;
-        } else if (!sharpen(result_.chosen)) {
-            return false;
         }
+        result_.rival = rival;
         result_.settled = news_ = true;
         return true;
-    }
-
-    // A cell that was dropped early has too few runs to be spoken of.
-    bool sharpen(std::size_t cell) {
-        const std::size_t runs = std::min(cells_[cell].met == 0 ? kRivalRuns / 10 : kRivalRuns, question().mostRuns);
-        if (cells_[cell].fixed || cells_[cell].runs >= runs) return true;
-        std::optional<PlanOutcome> more = runner_.outcome({cells_[cell].point, 0, runs});
-        if (more && !more->enough) cells_[cell] = std::move(*more);
-        return !runner_.stopped();
     }
 
     PlanResult result_;

@@ -22,7 +22,6 @@ struct PlanResult {
     std::optional<std::size_t> rival{};  // the cell one step short of the answer, if it is not enough
     bool settled = false;
     std::size_t runs = 0;          // that the search rests on
-    std::size_t searchedRuns = 0;  // the most of one cell before the fresh ones
 
     [[nodiscard]] const PlanOutcome& answer() const { return outcomes[chosen]; }
     // No cell has anything random.

@@ -79,7 +79,7 @@ TwinCell PlanFigures::shareCell(const PlanOutcome& outcome) {
 
 TwinColumn PlanFigures::timeColumn(const PlanAnswer& answer) {
     const PlanMeasure time = answer.question.timeMeasure();
-    return {!time.isEnd() ? toQString(time.name) : answer.steady() ? tr("Done") : tr("Usually done"), "s"};
+    return {!time.isEnd() ? toQString(time.name) : answer.steady() ? tr("Job done") : tr("Usually done"), "s"};
 }
 
 TwinColumn PlanFigures::shareColumn(const PlanAnswer& answer) {
