@@ -27,6 +27,7 @@ namespace loom::cli {
 namespace {
 
 constexpr std::size_t kCheckingRuns = 1000;
+constexpr std::size_t kCellsOfSmallGrid = 40, kRunsOfRow = 16;  // so that a row of the table rests on more than one run
 
 struct PlanCommandOptions {
     std::string input;
@@ -135,7 +136,11 @@ private:
         if (report_.usualGoal) keys_["goals"] = usualGoal(*subject);
         if (subject->priced && !options_.price.empty()) reportWarning("--price is not used: the scenario has prices");
         Result<PlanQuestion> question = planQuestionOf(keys_, std::make_shared<const PlanSubject>(std::move(*subject)));
-        return question ? question : errorOfQuestion(question.error(), options_);
+        if (!question) return errorOfQuestion(question.error(), options_);
+        std::size_t cells = 1;
+        for (const Axis& axis : question->axes) cells *= axis.values.size();
+        question->leastRuns = cells <= kCellsOfSmallGrid ? kRunsOfRow : 1;
+        return question;
     }
 
     // The scenario to plan with.

@@ -252,7 +252,7 @@ Result<PlanQuestion> planQuestionOf(const PlanKeys& keys, const PlanSubjectPtr& 
 std::string usualGoal(const PlanSubject& subject) {
     const double limit = roundedUpTime(subject.p95Wait ? std::max(*subject.p95Wait / 2, std::min(60.0, subject.makespan / 100))
                                                        : subject.makespan * 1.05);
-    return (subject.p95Wait ? "p95(wait) < " : "end within ") + formatQuantity(limit, Dimension::time);
+    return (subject.p95Wait ? "p95(wait) < " : "end within ") + durationPhrase(limit);
 }
 
 std::vector<std::string> splitAtSemicolons(std::string_view text) {

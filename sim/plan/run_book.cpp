@@ -46,7 +46,7 @@ std::size_t overrunsToday(const TaskGraph& graph, const PlanSubject& subject) {
     std::size_t count = 0;
     for (std::size_t i = 0; i < graph.taskCount(); ++i) {
         const double estimate = graph.estimate(TaskId(i));
-        count += estimate > 0 && graph.work(TaskId(i)) / subject.cluster.speed >= estimate ? 1 : 0;
+        count += estimate > 0 && graph.work(TaskId(i)) / subject.cluster.speed > estimate * (1 + 1e-9) ? 1 : 0;
     }
     return std::max(count, subject.killedJobs);
 }

@@ -21,7 +21,7 @@ struct PlanResult {
     std::size_t chosen = 0;              // the best cell that is enough, or else the nearest to it
     std::optional<std::size_t> rival{};  // the cell one step short of the answer, if it is not enough
     bool settled = false;
-    std::size_t runs = 0;          // that the search rests on
+    std::size_t runs = 0;  // that the search rests on
 
     [[nodiscard]] const PlanOutcome& answer() const { return outcomes[chosen]; }
     // No cell has anything random.

@@ -7,6 +7,7 @@
 
 #include "core/base/join.h"
 #include "core/base/units.h"
+#include "sim/plan/round_values.h"
 
 namespace loom {
 
@@ -117,6 +118,8 @@ std::string planValueText(double value, const PlanMeasure& measure, const PlanQu
         return value <= kSecondsInDay ? clockFace(question.begins->plus(value))
                                       : formatWallTime(question.begins->plus(std::ceil(value / 60) * 60));
     switch (measure.unit) {
+        case MeasureUnit::seconds:
+            return durationPhrase(value);
         case MeasureUnit::coreSeconds:
             return formatNumber(value / 3600, 4) + " core-hours";
         case MeasureUnit::nodeSeconds:
@@ -172,7 +175,7 @@ std::string limitSentence(const PlanResult& result, const PlanLimit& limit) {
         case LimitKind::cannotRun:
             return {};
         case LimitKind::chain:
-            return "The limit is the longest chain of tasks, " + formatQuantity(question.subject->longestChain, Dimension::time) +
+            return "The limit is the longest chain of tasks, " + durationPhrase(question.subject->longestChain) +
                    " from the start: only shorter tasks or faster cores help.";
         case LimitKind::conflict:
             return "The goals exclude each other: each is met by some cell, but no cell meets all.";
