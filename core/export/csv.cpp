@@ -39,30 +39,28 @@ private:
     bool first_ = true;
 };
 
-// Puts what a batch system knows behind the columns of each task.
+// Puts what people look for in a table of jobs behind the columns of each task.
 class JobColumnsSink final : public CsvSink {
 public:
     JobColumnsSink(std::string& out, const Run& run) : CsvSink(out), graph_(*run.scenario->graph), spans_(committedSpans(run)) {}
 
     Status endRow() override {
         if (rows_++ == 0) {
-            for (const char* heading : {"submit [s]", "wait [s]", "width", "estimate [s]", "deadline [s]", "user", "queue"}) text(heading);
+            for (const char* heading : {"submit [s]", "wait [s]", "width"}) text(heading);
             return CsvSink::endRow();
         }
         const TaskId task(rows_ - 2);
         const Time start = spans_[task.index()].start;
         real(graph_.release(task));
-        realIf(!start.isNever(), start.isNever() ? 0 : (start - Time::fromSeconds(graph_.release(task))).seconds());
+        if (start.isNever())
+            null();
+        else
+            real((start - Time::fromSeconds(graph_.release(task))).seconds());
         integer(std::int64_t{graph_.cores(task)} * graph_.terms(task).parts);
-        for (const double seconds : {graph_.estimate(task), graph_.deadline(task)}) realIf(seconds > 0, seconds);
-        text(graph_.userName(graph_.user(task)));
-        text(graph_.queueName(graph_.queue(task)));
         return CsvSink::endRow();
     }
 
 private:
-    void realIf(bool known, double value) { known ? real(value) : null(); }
-
     const TaskGraph& graph_;
     std::vector<CommittedSpan> spans_;
     std::size_t rows_ = 0;

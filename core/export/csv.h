@@ -10,7 +10,7 @@
 namespace loom {
 
 // The whole table; a column with a unit is headed "begin [s]", no value is an empty field, numbers read back exactly.
-// Tasks that have release times or job facts also get submit, wait, width (all cores), estimate, deadline, user and queue.
+// Tasks that have release times or job facts also get submit, wait and width (all cores).
 Result<std::string> csvTable(const Run& run, const RunTableDef& table);
 
 // Every table as NAME.csv in `folder`, which is made if need be: all of them or none, also when cancelled. Progress counts

@@ -91,9 +91,9 @@ TEST_F(JobsCli, ARunThatWasSavedWithNamesIsConvertedWithout) {
 TEST_F(JobsCli, ExportsKnowTheFactsOfJobs) {
     said("run alice.csv --platform 'star[nodes=4]' --scheduler fcfs --save a.loom");
     const std::string table = said("convert a.loom - --table tasks");
-    EXPECT_THAT(table, HasSubstr(",release [s],submit [s],wait [s],width,estimate [s],deadline [s],user,queue\r\n"));
-    EXPECT_THAT(table, HasSubstr(",0,0,4,200,300,alice,long\r\n"));
-    EXPECT_THAT(table, HasSubstr(",1,99,2,60,,alice,long\r\n"));
+    EXPECT_THAT(table, HasSubstr(",release [s],estimate [s],deadline [s],user,queue,submit [s],wait [s],width\r\n"));
+    EXPECT_THAT(table, HasSubstr(",200,300,alice,long,0,0,4\r\n"));
+    EXPECT_THAT(table, HasSubstr(",60,,alice,long,1,99,2\r\n"));
     const std::string log = said("convert a.loom - --to swf-log");
     EXPECT_THAT(log, HasSubstr("; MaxProcs: 4\n"));
     EXPECT_THAT(log, HasSubstr("; Queue: 1 long\n"));
