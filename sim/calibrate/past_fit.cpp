@@ -10,6 +10,7 @@
 
 #include "core/base/nearest.h"
 #include "core/scenario/cluster_settings.h"
+#include "core/scenario/import_cache.h"
 
 #include "core/trace/job_times.h"
 #include "sim/calibrate/past_guesses.h"
@@ -23,8 +24,8 @@ constexpr std::uint64_t kUsualRunsOfFit = 80;
 constexpr int kRoundsOfFit = 4;
 constexpr double kLeastGainOfFit = 0.02;  // a setting that takes less off the error is not made
 constexpr double kNoFitError = std::numeric_limits<double>::infinity();
-constexpr std::array kPoliciesToFit{"fcfs", "easy-count",  "easy-machines", "conservative-count", "conservative-machines",
-                                    "sjf",  "multifactor", "fifo"};
+constexpr std::array kPoliciesToFit{"fcfs", "easy-count", "easy-machines", "conservative-count", "conservative-machines",
+                                    "sjf",  "multifactor"};
 
 // The numbers that are fitted.
 struct FitKnob {
@@ -77,9 +78,9 @@ public:
     Status search() {
         bestError_ = pastFiguresOf(jobs_, 0).error;
         errors_[""] = bestError_;
-        const FitPoint guess = firstGuess();
+        guess_ = firstGuess();
         std::vector<FitPoint> starts;
-        for (const FitPoint& sized : {guess, guess.with(FitKnob::nodes, given_.values[FitKnob::nodes])})
+        for (const FitPoint& sized : {guess_, guess_.with(FitKnob::nodes, given_.values[FitKnob::nodes])})
             for (const FitPoint& point : underEveryPolicy(sized)) starts.push_back(point);
         moveToBestOf(starts);
         for (int round = 0; round < kRoundsOfFit && goesOn(); ++round) {
@@ -87,7 +88,7 @@ public:
             moveToBestOf(withGuessedDelays());
             for (std::size_t knob = 0; knob < FitKnob::count; ++knob)
                 for (int step = 0; step < 8 && goesOn(); ++step)
-                    if (!moveToBestOf(neighbours(knob, round))) break;
+                    if (!moveToBestOf(plausible(neighbours(knob, round), knob))) break;
             moveToBestOf(underEveryPolicy(best_));
             if (round > 0 && bestError_ == before) break;
         }
@@ -124,7 +125,7 @@ private:
         Result<ScenarioFile> file = variation_.with(plainSettingsOf(point));
         if (!file) return file.error();
         if (trial) file->until = std::min(file->until, Time::fromSeconds(horizon_));
-        return resolveScenario(std::move(*file), *base_);
+        return resolveScenario(std::move(*file), base_.get(), imports_);
     }
 
     [[nodiscard]] double errorOf(const FitPoint& point) const {
@@ -217,8 +218,22 @@ private:
     [[nodiscard]] std::vector<FitPoint> underEveryPolicy(const FitPoint& point) const {
         std::vector<FitPoint> points{point};
         if (!isFree("scheduler") || !statesReleases(*base_->graph)) return points;
-        for (const std::string policy : kPoliciesToFit)
-            if (policy != base_->file.scheduler.name) points.emplace_back(point).policy = policy;
+        const auto overran = [this](const PastJob& job) {
+            const double estimate = base_->graph->estimate(job.task);
+            return estimate > 0 && job.recorded.run() > estimate + 1e-3;
+        };
+        const std::string options = std::ranges::any_of(jobs_, overran) ? "[overrun=allow]" : "";
+        for (const std::string policy : kPoliciesToFit) points.emplace_back(point).policy = policy + options;
+        points.emplace_back(point).policy = "fifo";
+        return points;
+    }
+
+    // Far fewer nodes than the log uses, or another speed than its run times show, would only stand in for some other cause.
+    [[nodiscard]] std::vector<FitPoint> plausible(std::vector<FitPoint> points, std::size_t knob) const {
+        std::erase_if(points, [&](const FitPoint& point) {
+            if (knob == FitKnob::speed) return std::abs(point.values[knob] / guess_.values[knob] - 1) > 0.1;
+            return knob == FitKnob::nodes && point.values[knob] < std::min(0.75 * guess_.values[knob], best_.values[knob]);
+        });
         return points;
     }
 
@@ -250,12 +265,13 @@ private:
 
     ScenarioPtr base_;
     ScenarioVariation variation_;
+    mutable ImportCache imports_;
     ClusterMeasures cluster_;
     std::vector<PastJob> jobs_;  // with the times of the scenario as it was given
     DelayGuesses delays_ = delayGuessesOf(jobs_);
     const PastFitOptions& options_;
     Progress& progress_;
-    FitPoint given_, best_;
+    FitPoint given_, guess_, best_;
     double bestError_ = kNoFitError, horizon_ = 0;
     std::map<std::string, double> errors_;  // by the text of the settings
     Status status_ = Done{};

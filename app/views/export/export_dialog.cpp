@@ -3,11 +3,12 @@
 #include <memory>
 #include <tuple>
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QDir>
 #include <QDoubleSpinBox>
-#include <QFileDialog>
+#include <QFileInfo>
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -56,6 +57,7 @@ ExportDialog::ExportDialog(Studio* studio, RoomStack* rooms, ExportChoices* choi
       language_(new QComboBox),
       table_(new QComboBox),
       scale_(new QDoubleSpinBox),
+      anonymise_(new QCheckBox(tr("&Replace the names of users"))),
       figure_(new FigureForm(choices->figure)),
       losses_(new QLabel),
       state_(new QLabel),
@@ -168,6 +170,9 @@ QWidget* ExportDialog::makeDetails() {
     named(losses_, "exportLosses", tr("Leaves out"));
     named(file_, "exportFile", tr("File"));
     browse_->setObjectName(QStringLiteral("exportBrowse"));
+    anonymise_->setObjectName(QStringLiteral("exportAnonymise"));
+    anonymise_->setToolTip(tr("Users become user1, user2 and so on, also inside the names of tasks"));
+    anonymise_->setChecked(choices_->anonymise);
     scale_->setRange(1, kMostPictureScale);
     scale_->setDecimals(1);
     scale_->setSingleStep(0.5);
@@ -192,6 +197,7 @@ QWidget* ExportDialog::makeDetails() {
     form_->addRow(tr("Sca&le:"), scale_);
     form_->addRow(tr("Lan&guage:"), language_);
     form_->addRow(tr("Ta&ble:"), table_);
+    form_->addRow(QString(), anonymise_);
     form_->addRow(tr("Leaves out:"), losses_);
     auto* line = new QHBoxLayout;
     line->addWidget(file_, 1);
@@ -282,6 +288,7 @@ void ExportDialog::itemChosen() {
     figure_->showText({});
     show(language_, exporter != nullptr && endings().contains("html"));
     show(table_, exporter != nullptr && exporter->name == "csv");
+    show(anonymise_, scenarioWithUsers() != nullptr);
     show(losses_, exporter != nullptr);
     said_.clear();
     showLosses({});
@@ -351,17 +358,6 @@ QString ExportDialog::path() const {
     const QString suffix = QFileInfo(path).suffix();
     const bool chosen = std::any_of(suffix.begin(), suffix.end(), [](QChar letter) { return letter.isLetter(); }) && !suffix.contains(QLatin1Char(' '));
     return chosen && !chosenIs(ExportGroup::figures) ? path : withEnding(path, endings());
-}
-
-void ExportDialog::chooseFile() {
-    const ExportItem* chosen = item();
-    if (chosen == nullptr) return;
-    const bool folder = chosen->exporter != nullptr && chosen->exporter->folder;
-    const QString filter = QStringLiteral("%1 (*.%2)").arg(chosen->title, extension());
-    // Whether an old file is replaced is asked once, when it is written.
-    const QString found = folder ? QFileDialog::getExistingDirectory(this, tr("Folder of the tables"), QFileInfo(path()).absolutePath())
-                                 : QFileDialog::getSaveFileName(this, tr("Export"), path(), filter, nullptr, QFileDialog::DontConfirmOverwrite);
-    if (!found.isEmpty()) file_->setText(QDir::toNativeSeparators(found));
 }
 
 void ExportDialog::say(const QString& sentence, bool wrong) {

@@ -9,6 +9,7 @@
 #include "app/views/export/export_items.h"
 #include "app/views/export/figure_order.h"
 
+class QCheckBox;
 class QComboBox;
 class QDoubleSpinBox;
 class QFormLayout;
@@ -28,6 +29,7 @@ struct ExportChoices {
     QString item;  // key; empty: none yet
     QString picture = QStringLiteral("pdf"), table = QStringLiteral("csv");
     double scale = 2;
+    bool anonymise = false;
     FigureStyle figure{};
 };
 
@@ -61,7 +63,6 @@ private:
     void formatChosen();
     void showLosses(const QStringList& sentences);
     void suggest();
-    void chooseFile();
     [[nodiscard]] QString extension() const;
     [[nodiscard]] QStringList endings() const;
     [[nodiscard]] QString path() const;
@@ -69,7 +70,9 @@ private:
     void showState();
 
     // export_dialog_write.cpp
+    void chooseFile();
     [[nodiscard]] bool mayWrite(QStringList files);
+    [[nodiscard]] ScenarioPtr scenarioWithUsers() const;
     [[nodiscard]] bool figureIsReady() const;
     [[nodiscard]] Result<ChosenFigure> recordChosenFigure(const QString& output);
     void showPreview();
@@ -91,6 +94,7 @@ private:
     QFormLayout* form_;
     QComboBox *format_, *language_, *table_;
     QDoubleSpinBox* scale_;
+    QCheckBox* anonymise_;
     FigureForm* figure_;
     QLabel *losses_, *state_;
     QLineEdit* file_;
