@@ -53,7 +53,7 @@ TEST(ScalingReference, HpaWalksDownBA15) {
     const json& policies = setup["policies"];
     HpaBehaviour behaviour(HpaBehaviour::kUp,
                            {policies[0]["pods"], policies[1]["percent"], Time::fromSeconds(policies[0]["every_s"]), {}});
-    json replicas{setup["replicas"]};
+    json replicas = json::array({setup["replicas"]});
     for (int second = 0; second < 3600; second += 15) {
         const std::uint32_t next = behaviour.step(Time::fromSeconds(second), replicas.back(), setup["wanted"], 1, 100).replicas;
         if (replicas.back() == next) continue;

@@ -77,7 +77,8 @@ TEST(Autoscaling, ClusterAutoscalerEvictsUnlessItMustNot) {
 TEST(Autoscaling, ExpandersChooseAmongPools) {
     const auto firstOrdered = [](const std::string& expander) {
         const RunPtr run = runScaled(
-            R"("scheduler": "fifo", "platform": {"nodes": [{"id": "a", "cores": 2}, {"id": "b", "cores": 16}]},
+            R"("scheduler": "fifo", "platform": {"nodes": [{"id": "a", "cores": 2}, {"id": "b", "cores": 16}],
+            "links": {"star": {"bandwidth": 1}}},
             "autoscaler": {"use": "cluster-autoscaler[expander=)" +
             expander + R"(]", "pools": [{"nodes": "a"}, {"nodes": "b", "priority": 1}]},)" + scaledBag(2, R"("work": 1)"));
         std::size_t i = 0;
@@ -170,7 +171,7 @@ TEST(Spot, ComesAtItsMeanRate) {
 
 TEST(Autoscaling, SaysWhatItCannotDo) {
     const std::string bag = scaledBag(1, R"("work": 1)");
-    for (const auto& [rule, cause] : {std::pair("hap", "did you mean 'hpa'"),
+    for (const auto& [rule, cause] : {std::pair("hap", "known: hpa"),
                                       {"hpa[min=9]", "can have only 4"},
                                       {"queue[min=3,max=2]", "more than max"},
                                       {"queue[nodes=gpu]", "'gpu'"},
