@@ -67,7 +67,8 @@ Status checkGeneratedSize(const ScenarioFile& file) {
         const Result<Params> params = entry ? checkParams(*spec, **entry) : entry.error();
         if (!params) return;
         for (const ParamDef& param : (*entry)->params)
-            if (param.type == ParamType::integer && param.high == kMostTasks && params->integer(param.name) > kMostLessonTasks)
+            if (param.type == ParamType::integer && param.high == kMostTasks && params->has(param.name) &&
+                params->integer(param.name) > kMostLessonTasks)
                 status = failureAt(place, "a lesson takes at most " + std::to_string(kMostLessonTasks) + " tasks");
     });
     return status;
