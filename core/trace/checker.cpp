@@ -139,7 +139,6 @@ void Judge::dispatch(const Record& record) {
         case RecordKind::scaleStep:
             return checkStep(record);
         case RecordKind::nodeDown:
-            readScaling(record);
             return nodeDown(record);
         case RecordKind::nodeUp:
             readScaling(record);
@@ -333,21 +332,6 @@ void Judge::end(const Record& record) {
 void Judge::retry(const Record& record) {
     if (std::exchange(tasks_[record.subject].committed, false)) touchGang(record.task(), Gang::retried);
     leavePlace(record.task());
-}
-
-void Judge::nodeDown(const Record& record) {
-    readPrograms(record);
-    NodeFacts& node = nodes_[record.subject];
-    if (!node.up) return;
-    node.up = false;
-    anyDown_ = true;
-    node.downSince = record.time;
-    ++node.life;
-    use_[record.subject].clear();
-    work_.nodeDown(record.node());
-    // An attempt that had lanes here leaves its other nodes, too.
-    held_.nodeDown(record.node(), record.time, [this](TaskId task, std::span<const HeldLanes> lanes) { free(task, lanes); });
-    if (record.node() != platform_.storage()) copies_.wipe(record.node());
 }
 
 void Judge::runEnd(const Record& record) {

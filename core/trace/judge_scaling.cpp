@@ -1,4 +1,4 @@
-// Nodes that are ordered, cordoned and given back.
+// Nodes that go down, and those that are ordered, cordoned and given back.
 #include <utility>
 
 #include "core/scenario/managed_nodes.h"
@@ -36,6 +36,22 @@ void Judge::readScaling(const Record& record) {
         node.off = managed && reason == Reason::scaledIn;
         node.orderedAt = node.cordonedSince = Time::never();
     }
+}
+
+void Judge::nodeDown(const Record& record) {
+    readScaling(record);
+    readPrograms(record);
+    NodeFacts& node = nodes_[record.subject];
+    if (!node.up) return;
+    node.up = false;
+    anyDown_ = true;
+    node.downSince = record.time;
+    ++node.life;
+    use_[record.subject].clear();
+    work_.nodeDown(record.node());
+    // An attempt that had lanes here leaves its other nodes, too.
+    held_.nodeDown(record.node(), record.time, [this](TaskId task, std::span<const HeldLanes> lanes) { free(task, lanes); });
+    if (record.node() != platform_.storage()) copies_.wipe(record.node());
 }
 
 void Judge::checkStart(const Record& record) {
