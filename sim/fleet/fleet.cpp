@@ -35,6 +35,8 @@ void Fleet::handle(const Event& event, Context&) {
 }
 
 void Fleet::read(const Record& record) {
+    // A refusal changes nothing, and a workload beside others may earn one in every round that the fleet itself asks for.
+    if (record.kind == RecordKind::placementRefused) return;
     calm_ = false;
     if (rowOf(record.kind).subject == Noun::task) lastTaskNews_ = record.time;
     if (scaler_) scaler_->read(record);

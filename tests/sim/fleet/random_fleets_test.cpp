@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdlib>
+#include <numeric>
 
 #include "core/scenario/workload_sources.h"
 #include "core/schedule/scheduler.h"
@@ -51,7 +52,10 @@ TEST(RandomFleets, WhatEndsOnTheWholeClusterEndsUnderAnAutoscaler) {
                                 "queue[period=1s,startup=1s,idle=0s,length=3]",
                                 "timetable[hours=00:00-00:00:04 99; 00:00:07-00:00:09 1; 00:00:12-24:00 99,startup=1s]"};
     std::size_t ran = 0;
-    for (std::uint64_t seed = 0; seed < fleetSeeds(); ++seed) {
+    std::vector<std::uint64_t> seeds(fleetSeeds());
+    std::iota(seeds.begin(), seeds.end(), 0);
+    seeds.push_back(613);  // a workload is refused in every round of an instant
+    for (const std::uint64_t seed : seeds) {
         SCOPED_TRACE("seed " + std::to_string(seed));
         ScenarioFile file = fleetBase(seed);
         useOnlineSchedulers(file, seed / 2);
