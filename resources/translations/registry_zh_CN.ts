@@ -915,6 +915,470 @@
             <source>no earlier file is called %1, so it is a new input of %2</source>
             <translation>此前没有名为 %1 的文件，所以把它当作大小为 %2 的新输入</translation>
         </message>
+        <message>
+            <source>the log names its cluster: %1</source>
+            <translation>日志给出了它的集群：%1</translation>
+        </message>
+        <message>
+            <source>the jobs of the log fit on %1</source>
+            <translation>日志中的作业可以放进 %1</translation>
+        </message>
+        <message>
+            <source>the platform is the default, %1; --platform %2 has the size of the log's cluster</source>
+            <translation>当前是默认平台 %1；--platform %2 与日志的集群规模相同</translation>
+        </message>
+        <message>
+            <source>the machine of the log is one node with all processors; %1 has its nodes</source>
+            <translation>日志中的机器被当作拥有全部处理器的一个节点；%1 则按节点划分</translation>
+        </message>
+        <message>
+            <source>the log does not name its cluster; %1 is the least on which its jobs fit</source>
+            <translation>日志没有给出集群；%1 是能容纳其作业的最小集群</translation>
+        </message>
+        <message>
+            <source>left out: groups, programs and CPU time; SWF says nothing of data</source>
+            <translation>未读取：用户组、程序和 CPU 时间；SWF 不包含数据信息</translation>
+        </message>
+        <message>
+            <source>a job could ask for at most %1</source>
+            <translation>一个作业最多可以申请 %1</translation>
+        </message>
+        <message>
+            <source>queues go by their numbers: %1</source>
+            <translation>队列以编号命名：%1</translation>
+        </message>
+        <message>
+            <source>times of day are those of UTC, unless the scenario says when it %1</source>
+            <translation>时刻按 UTC 计，除非场景用 %1 指定开始时间</translation>
+        </message>
+        <message>
+            <source>%1 job has no submission time; its start counts</source>
+            <translation>%1 个作业没有提交时间，以开始时间为准</translation>
+        </message>
+        <message>
+            <source>%1 jobs have no submission time; their starts count</source>
+            <translation>%1 个作业没有提交时间，以开始时间为准</translation>
+        </message>
+        <message>
+            <source>%1 job started before it was submitted; its start counts</source>
+            <translation>%1 个作业的开始时间早于提交时间，以开始时间为准</translation>
+        </message>
+        <message>
+            <source>%1 jobs started before they were submitted; their starts count</source>
+            <translation>%1 个作业的开始时间早于提交时间，以开始时间为准</translation>
+        </message>
+        <message>
+            <source>%1 job has cores that do not divide among its GPUs; each GPU gets the whole share, at least one</source>
+            <translation>%1 个作业的核数不能被 GPU 数整除；每个 GPU 分到的核数向下取整，至少为一</translation>
+        </message>
+        <message>
+            <source>%1 jobs have cores that do not divide among their GPUs; each GPU gets the whole share, at least one</source>
+            <translation>%1 个作业的核数不能被 GPU 数整除；每个 GPU 分到的核数向下取整，至少为一</translation>
+        </message>
+        <message>
+            <source>%1 job asks for more GPUs than fit; it runs without any for the recorded time</source>
+            <translation>%1 个作业申请的 GPU 放不下，改为不用 GPU 按记录的时间运行</translation>
+        </message>
+        <message>
+            <source>%1 jobs ask for more GPUs than fit; they run without any for the recorded time</source>
+            <translation>%1 个作业申请的 GPU 放不下，改为不用 GPU 按记录的时间运行</translation>
+        </message>
+        <message>
+            <source>%1 task has no deadline and is due %2 after submission</source>
+            <translation>%1 个任务没有截止时间，按提交后 %2 计</translation>
+        </message>
+        <message>
+            <source>%1 tasks have no deadline and are due %2 after submission</source>
+            <translation>%1 个任务没有截止时间，按提交后 %2 计</translation>
+        </message>
+        <message>
+            <source>left out: dependencies and data, of which a table of jobs says nothing</source>
+            <translation>未包含：依赖关系和数据，作业表中没有这些信息</translation>
+        </message>
+        <message>
+            <source>no column says when the jobs were submitted: all are there from the beginning</source>
+            <translation>没有提交时间列：所有作业从一开始就已提交</translation>
+        </message>
+        <message>
+            <source>no column says how long the jobs ran: their estimates count, upper bounds</source>
+            <translation>没有运行时间列：以预估时间为准，这是上界</translation>
+        </message>
+        <message>
+            <source>%1 job states no cores and takes one for each node or GPU</source>
+            <translation>%1 个作业没有给出核数，按每个节点或 GPU 一个核计</translation>
+        </message>
+        <message>
+            <source>%1 jobs state no cores and take one for each node or GPU</source>
+            <translation>%1 个作业没有给出核数，按每个节点或 GPU 一个核计</translation>
+        </message>
+        <message>
+            <source>the times look like a spreadsheet's numbers of days but count as seconds; format those cells as dates</source>
+            <translation>这些时间像是电子表格的日期序号，但按秒计；请把这些单元格设为日期格式</translation>
+        </message>
+        <message>
+            <source>%1 counts from each job's submission</source>
+            <translation>%1 从各作业提交时算起</translation>
+        </message>
+        <message>
+            <source>%1 is a point in time</source>
+            <translation>%1 是一个时间点</translation>
+        </message>
+        <message>
+            <source>%1 line is a total or a note, not a job</source>
+            <translation>%1 行是合计或备注，不是作业</translation>
+        </message>
+        <message>
+            <source>%1 lines are totals or notes, not jobs</source>
+            <translation>%1 行是合计或备注，不是作业</translation>
+        </message>
+        <message>
+            <source>%1 job did not run to an end and is no task</source>
+            <translation>%1 个作业没有运行结束，不算任务</translation>
+        </message>
+        <message>
+            <source>%1 jobs did not run to an end and are no tasks</source>
+            <translation>%1 个作业没有运行结束，不算任务</translation>
+        </message>
+        <message>
+            <source>%1 job has neither submission nor start and is ignored</source>
+            <translation>%1 个作业既没有提交时间也没有开始时间，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 jobs have neither submission nor start and are ignored</source>
+            <translation>%1 个作业既没有提交时间也没有开始时间，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 deadline does not follow a submission and is ignored</source>
+            <translation>%1 个截止时间不在提交时间之后，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 deadlines do not follow a submission and are ignored</source>
+            <translation>%1 个截止时间不在提交时间之后，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 priority is no number and is ignored</source>
+            <translation>%1 个优先级不是数字，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 priorities are no numbers and are ignored</source>
+            <translation>%1 个优先级不是数字，已忽略</translation>
+        </message>
+        <message>
+            <source>left out: dependencies, reservations, limits of accounts, and which nodes belong to a job's partition</source>
+            <translation>未包含：依赖关系、预留、账户限额，以及作业所在分区有哪些节点</translation>
+        </message>
+        <message>
+            <source>%1 line is a step of a job and counts nothing</source>
+            <translation>%1 行是作业步，不计入</translation>
+        </message>
+        <message>
+            <source>%1 lines are steps of jobs and count nothing</source>
+            <translation>%1 行是作业步，不计入</translation>
+        </message>
+        <message>
+            <source>%1 job never ran and is no task</source>
+            <translation>%1 个作业从未运行，不算任务</translation>
+        </message>
+        <message>
+            <source>%1 jobs never ran and are no tasks</source>
+            <translation>%1 个作业从未运行，不算任务</translation>
+        </message>
+        <message>
+            <source>%1 job was still running and is no task</source>
+            <translation>%1 个作业仍在运行，不算任务</translation>
+        </message>
+        <message>
+            <source>%1 jobs were still running and are no tasks</source>
+            <translation>%1 个作业仍在运行，不算任务</translation>
+        </message>
+        <message>
+            <source>%1 attempt was interrupted and is left out; the job's last one counts</source>
+            <translation>%1 次尝试被中断，已略去；以作业的最后一次为准</translation>
+        </message>
+        <message>
+            <source>%1 attempts were interrupted and are left out; the last one of each job counts</source>
+            <translation>%1 次尝试被中断，已略去；以作业的最后一次为准</translation>
+        </message>
+        <message>
+            <source>%1 cell is cut off and ignored; sacct -P prints it whole</source>
+            <translation>%1 个单元格被截断，已忽略；sacct -P 会完整输出</translation>
+        </message>
+        <message>
+            <source>%1 cells are cut off and ignored; sacct -P prints them whole</source>
+            <translation>%1 个单元格被截断，已忽略；sacct -P 会完整输出</translation>
+        </message>
+        <message>
+            <source>%1 job was held or waited for another; it is submitted when it became eligible</source>
+            <translation>%1 个作业曾被挂起或等待其他作业，以可调度的时刻为提交时间</translation>
+        </message>
+        <message>
+            <source>%1 jobs were held or waited for others; they are submitted when they became eligible</source>
+            <translation>%1 个作业曾被挂起或等待其他作业，以可调度的时刻为提交时间</translation>
+        </message>
+        <message>
+            <source>%1 component of a heterogeneous job is a job of its own</source>
+            <translation>%1 个异构作业的组成部分被当作独立作业</translation>
+        </message>
+        <message>
+            <source>%1 components of heterogeneous jobs are jobs of their own</source>
+            <translation>%1 个异构作业的组成部分被当作独立作业</translation>
+        </message>
+        <message>
+            <source>a Nextflow trace has no dependencies and no files: each task is released when it was submitted</source>
+            <translation>Nextflow 跟踪文件没有依赖关系和文件：每个任务在其提交时释放</translation>
+        </message>
+        <message>
+            <source>a Nextflow trace has no dependencies and no files: all tasks can run at once</source>
+            <translation>Nextflow 跟踪文件没有依赖关系和文件：所有任务可以同时运行</translation>
+        </message>
+        <message>
+            <source>%1 attempt failed or was aborted and is no task</source>
+            <translation>%1 次尝试失败或被中止，不算任务</translation>
+        </message>
+        <message>
+            <source>%1 attempts failed or were aborted and are no tasks</source>
+            <translation>%1 次尝试失败或被中止，不算任务</translation>
+        </message>
+        <message>
+            <source>%1 task was taken from the cache and did not run</source>
+            <translation>%1 个任务取自缓存，没有运行</translation>
+        </message>
+        <message>
+            <source>%1 tasks were taken from the cache and did not run</source>
+            <translation>%1 个任务取自缓存，没有运行</translation>
+        </message>
+        <message>
+            <source>%1 task has no realtime; its duration counts, with the time in the queue</source>
+            <translation>%1 个任务没有 realtime，以含排队时间的 duration 为准</translation>
+        </message>
+        <message>
+            <source>%1 tasks have no realtime; their durations count, with the time in the queue</source>
+            <translation>%1 个任务没有 realtime，以含排队时间的 duration 为准</translation>
+        </message>
+        <message>
+            <source>left out: what the resources of a job send each other, and I/O; a resource is one core</source>
+            <translation>未包含：作业的各资源之间的通信和 I/O；一个资源算一个核</translation>
+        </message>
+        <message>
+            <source>a delay is a runtime on cores of %1 Gflop/s; faster ones shorten it, unlike in Batsim</source>
+            <translation>delay 是在 %1 Gflop/s 的核上的运行时间；与 Batsim 不同，更快的核会缩短它</translation>
+        </message>
+        <message>
+            <source>%1 job communicates or does I/O, which takes no time here</source>
+            <translation>%1 个作业有通信或 I/O，这里不计其时间</translation>
+        </message>
+        <message>
+            <source>%1 jobs communicate or do I/O, which takes no time here</source>
+            <translation>%1 个作业有通信或 I/O，这里不计其时间</translation>
+        </message>
+        <message>
+            <source>%1 job has a profile whose time is not in the file; its walltime counts, an upper bound</source>
+            <translation>%1 个作业的 profile 的时间不在文件中，以 walltime 为准，这是上界</translation>
+        </message>
+        <message>
+            <source>%1 jobs have profiles whose time is not in the file; their walltimes count, upper bounds</source>
+            <translation>%1 个作业的 profile 的时间不在文件中，以 walltime 为准，这是上界</translation>
+        </message>
+        <message>
+            <source>%1 job takes longer than its walltime; only batch policies end it there</source>
+            <translation>%1 个作业超过了 walltime；只有批处理策略会到时终止它们</translation>
+        </message>
+        <message>
+            <source>%1 jobs take longer than their walltimes; only batch policies end them there</source>
+            <translation>%1 个作业超过了 walltime；只有批处理策略会到时终止它们</translation>
+        </message>
+        <message>
+            <source>requests for CPU and memory are shares of an unknown machine and are left out: each task takes one core</source>
+            <translation>CPU 和内存请求是某台未知机器的份额，未读取：每个任务占一个核</translation>
+        </message>
+        <message>
+            <source>%1 attempt was evicted, failed or was killed and is no task</source>
+            <translation>%1 次尝试被驱逐、失败或被终止，不算任务</translation>
+        </message>
+        <message>
+            <source>%1 attempts were evicted, failed or were killed and are no tasks</source>
+            <translation>%1 次尝试被驱逐、失败或被终止，不算任务</translation>
+        </message>
+        <message>
+            <source>%1 task ended without finishing and is ignored</source>
+            <translation>%1 个任务未完成就结束了，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 tasks ended without finishing and are ignored</source>
+            <translation>%1 个任务未完成就结束了，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 task waits or runs when the file ends and is ignored</source>
+            <translation>%1 个任务在文件结束时仍在等待或运行，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 tasks wait or run when the file ends and are ignored</source>
+            <translation>%1 个任务在文件结束时仍在等待或运行，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 task began before the file does and is ignored</source>
+            <translation>%1 个任务在文件开始前就已开始，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 tasks began before the file does and are ignored</source>
+            <translation>%1 个任务在文件开始前就已开始，已忽略</translation>
+        </message>
+        <message>
+            <source>the last line is cut off and ignored</source>
+            <translation>最后一行不完整，已忽略</translation>
+        </message>
+        <message>
+            <source>left out: sites, containers, catalogues in other files, and the jobs that Pegasus adds when it plans</source>
+            <translation>未包含：站点、容器、其他文件中的目录，以及 Pegasus 规划时添加的作业</translation>
+        </message>
+        <message>
+            <source>%1 profile or size is no number and is ignored</source>
+            <translation>%1 个 profile 或大小不是数字，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 profiles or sizes are no numbers and are ignored</source>
+            <translation>%1 个 profile 或大小不是数字，已忽略</translation>
+        </message>
+        <message>
+            <source>the file holds %1 workflows; only the first is read</source>
+            <translation>文件包含 %1 个工作流，只读取第一个</translation>
+        </message>
+        <message>
+            <source>left out: artifacts, GPUs, limits of parallelism, and the time that a pod takes to start</source>
+            <translation>未包含：制品、GPU、并行度限制和 Pod 的启动时间</translation>
+        </message>
+        <message>
+            <source>the status holds no finished run and is ignored; the tasks are those of the templates</source>
+            <translation>status 中没有已结束的运行，已忽略；任务取自模板</translation>
+        </message>
+        <message>
+            <source>the tasks are the pods of the recorded run</source>
+            <translation>任务是所记录运行中的各个 Pod</translation>
+        </message>
+        <message>
+            <source>%1 step has a condition and counts as if it ran</source>
+            <translation>%1 个步骤带有条件，按会运行计</translation>
+        </message>
+        <message>
+            <source>%1 steps have conditions and count as if they ran</source>
+            <translation>%1 个步骤带有条件，按会运行计</translation>
+        </message>
+        <message>
+            <source>%1 loop gets its items during the run and counts once</source>
+            <translation>%1 个循环的条目在运行时才确定，按一次计</translation>
+        </message>
+        <message>
+            <source>%1 loops get their items during the run and count once</source>
+            <translation>%1 个循环的条目在运行时才确定，按一次计</translation>
+        </message>
+        <message>
+            <source>%1 step runs a template from another file and counts as one task</source>
+            <translation>%1 个步骤使用其他文件中的模板，各算一个任务</translation>
+        </message>
+        <message>
+            <source>%1 steps run templates from other files and count as one task each</source>
+            <translation>%1 个步骤使用其他文件中的模板，各算一个任务</translation>
+        </message>
+        <message>
+            <source>%1 step calls a template from within itself and is left out</source>
+            <translation>%1 个步骤递归调用模板，已略去</translation>
+        </message>
+        <message>
+            <source>%1 steps call templates from within themselves and are left out</source>
+            <translation>%1 个步骤递归调用模板，已略去</translation>
+        </message>
+        <message>
+            <source>Slurm states neither speeds nor the network: cores of %1 Gflop/s on a star of %2 and %3 stand in</source>
+            <translation>Slurm 没有给出速度和网络：按 %1 Gflop/s 的核和 %2、%3 的星形网络计</translation>
+        </message>
+        <message>
+            <source>%1 node states no cores and has one; %2 states them</source>
+            <translation>%1 个节点没有给出核数，各按一个核计；%2 会给出核数</translation>
+        </message>
+        <message>
+            <source>%1 nodes state no cores and have one each; %2 states them</source>
+            <translation>%1 个节点没有给出核数，各按一个核计；%2 会给出核数</translation>
+        </message>
+        <message>
+            <source>%1 node is down or drained; it takes part all the same, with the label %2</source>
+            <translation>%1 个节点已宕机或已排空，但仍参与运行，并带有标签 %2</translation>
+        </message>
+        <message>
+            <source>%1 nodes are down or drained; they take part all the same, with the label %2</source>
+            <translation>%1 个节点已宕机或已排空，但仍参与运行，并带有标签 %2</translation>
+        </message>
+        <message>
+            <source>%1 row stands for unlike nodes, which all count as the smallest; sinfo -N tells them apart</source>
+            <translation>%1 行代表配置不同的节点，均按最小的计；sinfo -N 可以区分它们</translation>
+        </message>
+        <message>
+            <source>%1 rows stand for unlike nodes, which all count as the smallest; sinfo -N tells them apart</source>
+            <translation>%1 行代表配置不同的节点，均按最小的计；sinfo -N 可以区分它们</translation>
+        </message>
+        <message>
+            <source>%1 row names no nodes; those in several partitions count several times</source>
+            <translation>%1 行没有节点名；属于多个分区的节点会被重复计算</translation>
+        </message>
+        <message>
+            <source>%1 rows name no nodes; those in several partitions count several times</source>
+            <translation>%1 行没有节点名；属于多个分区的节点会被重复计算</translation>
+        </message>
+        <message>
+            <source>%1 job has an estimate of its time</source>
+            <translation>%1 个作业有申请时长</translation>
+        </message>
+        <message>
+            <source>%1 jobs have estimates of their time</source>
+            <translation>%1 个作业有申请时长</translation>
+        </message>
+        <message>
+            <source>%1 job has a deadline</source>
+            <translation>%1 个作业有截止时间</translation>
+        </message>
+        <message>
+            <source>%1 jobs have deadlines</source>
+            <translation>%1 个作业有截止时间</translation>
+        </message>
+        <message>
+            <source>%1 job belongs to a user</source>
+            <translation>%1 个作业有所属用户</translation>
+        </message>
+        <message>
+            <source>%1 jobs belong to users</source>
+            <translation>%1 个作业有所属用户</translation>
+        </message>
+        <message>
+            <source>%1 job belongs to a queue</source>
+            <translation>%1 个作业有所属队列</translation>
+        </message>
+        <message>
+            <source>%1 jobs belong to queues</source>
+            <translation>%1 个作业有所属队列</translation>
+        </message>
+        <message>
+            <source>%1 task waits for several others; one of them is written</source>
+            <translation>%1 个任务依赖多个任务；只写出其中一个</translation>
+        </message>
+        <message>
+            <source>%1 tasks wait for several others; one of them is written</source>
+            <translation>%1 个任务依赖多个任务；只写出其中一个</translation>
+        </message>
+        <message>
+            <source>%1 dependency carries data</source>
+            <translation>%1 个依赖带有数据</translation>
+        </message>
+        <message>
+            <source>%1 dependencies carry data</source>
+            <translation>%1 个依赖带有数据</translation>
+        </message>
+        <message>
+            <source>%1 task says where or with whom it runs</source>
+            <translation>%1 个任务指定了在哪里或与谁一起运行</translation>
+        </message>
+        <message>
+            <source>%1 tasks say where or with whom they run</source>
+            <translation>%1 个任务指定了在哪里或与谁一起运行</translation>
+        </message>
     </context>
     <context>
         <name>QAbstractFileIconProvider</name>
@@ -4104,6 +4568,978 @@
         <message>
             <source>names no workload</source>
             <translation>没有任何工作负载</translation>
+        </message>
+        <message>
+            <source>estimate</source>
+            <translation>申请时长</translation>
+        </message>
+        <message>
+            <source>deadline</source>
+            <translation>截止时间</translation>
+        </message>
+        <message>
+            <source>user</source>
+            <translation>用户</translation>
+        </message>
+        <message>
+            <source>queue</source>
+            <translation>队列</translation>
+        </message>
+        <message>
+            <source>payer</source>
+            <translation>付费方</translation>
+        </message>
+        <message>
+            <source>cost</source>
+            <translation>费用</translation>
+        </message>
+        <message>
+            <source>energy</source>
+            <translation>能耗</translation>
+        </message>
+        <message>
+            <source>carbon</source>
+            <translation>碳排放</translation>
+        </message>
+        <message>
+            <source>example</source>
+            <translation>示例</translation>
+        </message>
+        <message>
+            <source>part</source>
+            <translation>类别</translation>
+        </message>
+        <message>
+            <source>terms</source>
+            <translation>计费方式</translation>
+        </message>
+        <message>
+            <source>nodes</source>
+            <translation>节点数</translation>
+        </message>
+        <message>
+            <source>quantity</source>
+            <translation>用量</translation>
+        </message>
+        <message>
+            <source>unit</source>
+            <translation>单位</translation>
+        </message>
+        <message>
+            <source>currency</source>
+            <translation>币种</translation>
+        </message>
+        <message>
+            <source>date</source>
+            <translation>日期</translation>
+        </message>
+        <message>
+            <source>CSV, one table a file (tasks, attempts, transfers, nodes, links, metrics, decisions, parts, workloads, additions, bill, payers, incumbents, records)</source>
+            <translation>CSV，每个文件一张表（tasks、attempts、transfers、nodes、links、metrics、decisions、parts、workloads、additions、bill、payers、incumbents、records）</translation>
+        </message>
+        <message>
+            <source>It is first in the queue and has no room (cores needed: %1, free: %2).</source>
+            <translation>它排在队首，但空位不够（需要 %1 个核心，空闲 %2 个）。</translation>
+        </message>
+        <message>
+            <source>It is first in the queue and has no room (cores needed: %1, free: %2) until %3 should end at %4.</source>
+            <translation>它排在队首，但空位不够（需要 %1 个核心，空闲 %2 个），要等 %3 结束，预计在 %4。</translation>
+        </message>
+        <message>
+            <source>It is first in the queue and has no room (cores needed: %1, free: %2) until %3 should end at %4. Reserved for it: %5.</source>
+            <translation>它排在队首，但空位不够（需要 %1 个核心，空闲 %2 个），要等 %3 结束，预计在 %4。已为它预留：%5。</translation>
+        </message>
+        <message>
+            <source>It stands behind %1, which has no room and which no job may pass.</source>
+            <translation>它排在 %1 后面；那个作业空位不够，又不允许插队。</translation>
+        </message>
+        <message>
+            <source>It has no room (cores needed: %1, free: %2).</source>
+            <translation>空位不够（需要 %1 个核心，空闲 %2 个）。</translation>
+        </message>
+        <message>
+            <source>It would fit, but the scheduler holds cores back for %1 until %2 (it needs %3), and the estimate of %4 ends later.</source>
+            <translation>它放得下，但调度器为 %1 把核心预留到 %2（那个作业需要 %3 个），而按申请时长 %4，它结束得更晚。</translation>
+        </message>
+        <message>
+            <source>It would fit, but the scheduler holds %3 back for %1 until %2, and its estimate of %4 ends later.</source>
+            <translation>它放得下，但调度器为 %1 把 %3 预留到 %2，而按申请时长 %4，它结束得更晚。</translation>
+        </message>
+        <message>
+            <source>It has a reservation for %1; any earlier start would delay another job.</source>
+            <translation>它预留在 %1 开始；再早就会耽误别的作业。</translation>
+        </message>
+        <message>
+            <source>It has a reservation of %2 for %1; any earlier start would delay another job.</source>
+            <translation>它预留了 %2，在 %1 开始；再早就会耽误别的作业。</translation>
+        </message>
+        <message>
+            <source>It has no reservation yet: only %1 jobs get one.</source>
+            <translation>它还没有预留：只有 %1 个作业能得到预留。</translation>
+        </message>
+        <message>
+            <source>Its queue %1 runs as much as its limits allow.</source>
+            <translation>它所在的队列 %1 已达到运行上限。</translation>
+        </message>
+        <message>
+            <source>Its user runs as much as their limits allow.</source>
+            <translation>它的用户已达到运行上限。</translation>
+        </message>
+        <message>
+            <source>The nodes that are up are not enough for it (cores needed: %1).</source>
+            <translation>在线的节点不够它用（需要 %1 个核心）。</translation>
+        </message>
+        <message>
+            <source>It starts ahead of %1, which waits for more than running jobs.</source>
+            <translation>它先于 %1 开始；那个作业等的不只是正在运行的作业。</translation>
+        </message>
+        <message>
+            <source>It starts ahead of %1: its estimate of %3 ends before that job can start at %2.</source>
+            <translation>它先于 %1 开始：按申请时长 %3，它会在那个作业能开始（%2）之前结束。</translation>
+        </message>
+        <message>
+            <source>It starts ahead of %1, on cores that this job does not need at %2.</source>
+            <translation>它先于 %1 开始，用的是那个作业在 %2 不需要的核心。</translation>
+        </message>
+        <message>
+            <source>%1 has a lower priority and is stopped for it.</source>
+            <translation>%1 的优先级较低，被它抢占。</translation>
+        </message>
+        <message>
+            <source>%2 jobs of lower priority are stopped for it, among them %1.</source>
+            <translation>它抢占了 %2 个优先级较低的作业，其中有 %1。</translation>
+        </message>
+        <message>
+            <source>It is stopped and requeued for %1, which has a higher priority.</source>
+            <translation>它被优先级更高的 %1 抢占，重新排队。</translation>
+        </message>
+        <message>
+            <source>At %1 it had to leave %2 for a job of higher priority, and was requeued.</source>
+            <translation>%1 时它把 %2 让给优先级更高的作业，重新排队。</translation>
+        </message>
+        <message>
+            <source>At %1 it had outlasted its estimate and was killed before it was done.</source>
+            <translation>%1 时它超过了申请时长，未完成就被终止。</translation>
+        </message>
+        <message>
+            <source>wait</source>
+            <translation>等待</translation>
+        </message>
+        <message>
+            <source>run time</source>
+            <translation>运行时间</translation>
+        </message>
+        <message>
+            <source>killed at its limit</source>
+            <translation>因超时被终止</translation>
+        </message>
+        <message>
+            <source>unfinished</source>
+            <translation>未完成</translation>
+        </message>
+        <message>
+            <source>missed its deadline</source>
+            <translation>错过截止时间</translation>
+        </message>
+        <message>
+            <source>batch queues</source>
+            <translation>批处理队列</translation>
+        </message>
+        <message>
+            <source>batch: first come first served; no job passes another</source>
+            <translation>批处理：先来先服务；作业不得插队</translation>
+        </message>
+        <message>
+            <source>batch: EASY backfilling; jobs may pass the first one if they leave it enough cores in time</source>
+            <translation>批处理：EASY 回填；只要能按时给队首作业留足核心，后面的作业就可以先运行</translation>
+        </message>
+        <message>
+            <source>batch: EASY backfilling as in Batsim; the first job reserves particular machines</source>
+            <translation>批处理：与 Batsim 相同的 EASY 回填；队首作业预留指定的机器</translation>
+        </message>
+        <message>
+            <source>batch: conservative backfilling; every job reserves a number of cores</source>
+            <translation>批处理：保守回填；每个作业都预留一定数量的核心</translation>
+        </message>
+        <message>
+            <source>batch: conservative backfilling; every job reserves particular machines</source>
+            <translation>批处理：保守回填；每个作业都预留指定的机器</translation>
+        </message>
+        <message>
+            <source>batch: the shortest estimate first; no job passes it</source>
+            <translation>批处理：申请时长最短的作业优先；其他作业不得插队</translation>
+        </message>
+        <message>
+            <source>batch: priorities from age, size and fair share as in Slurm, with backfilling</source>
+            <translation>批处理：像 Slurm 一样按等待时间、规模和公平共享计算优先级，并回填</translation>
+        </message>
+        <message>
+            <source>of the queue: by arrival, estimate, cores, earliest deadline, or the job's own priority</source>
+            <translation>队列顺序：按提交时间、申请时长、核心数、最早截止时间或作业自身的优先级</translation>
+        </message>
+        <message>
+            <source>the first job stops running jobs of lower priority, which are requeued</source>
+            <translation>队首作业抢占优先级较低的运行中作业，后者重新排队</translation>
+        </message>
+        <message>
+            <source>the most jobs that hold a reservation, as Slurm's bf_max_job_test</source>
+            <translation>最多有多少个作业持有预留，相当于 Slurm 的 bf_max_job_test</translation>
+        </message>
+        <message>
+            <source>weight of the time that a job has waited</source>
+            <translation>作业已等待时间的权重</translation>
+        </message>
+        <message>
+            <source>weight of the part of the cluster that a job needs</source>
+            <translation>作业所需集群比例的权重</translation>
+        </message>
+        <message>
+            <source>weight of how little its user has run, against their share</source>
+            <translation>公平共享的权重：用户相对其份额用得越少，得分越高</translation>
+        </message>
+        <message>
+            <source>narrow jobs gain by their size, instead of wide ones</source>
+            <translation>规模因子偏向小作业，而不是大作业</translation>
+        </message>
+        <message>
+            <source>of waiting, after which the age counts in full</source>
+            <translation>等待多久后，等待时间因子达到最大</translation>
+        </message>
+        <message>
+            <source>after which past use counts half</source>
+            <translation>过去的用量经过多久只算一半</translation>
+        </message>
+        <message>
+            <source>between two computations of all priorities</source>
+            <translation>每隔多久重新计算所有优先级</translation>
+        </message>
+        <message>
+            <source>how later jobs may pass</source>
+            <translation>后面的作业如何回填</translation>
+        </message>
+        <message>
+            <source>as jobs state them, else exact; the run time; that rounded up as users do; or that times a number drawn between 1 and the factor</source>
+            <translation>作业申请的时长（未申请则用实际值）；实际运行时间；像用户那样向上取整；或乘以 1 到 factor 之间的随机数</translation>
+        </message>
+        <message>
+            <source>estimates are so many times as long; 5 for random ones, else 1</source>
+            <translation>申请时长放大的倍数；random 时默认为 5，否则为 1</translation>
+        </message>
+        <message>
+            <source>what becomes of a job that outlasts the estimate it states</source>
+            <translation>作业运行超过申请时长后如何处理</translation>
+        </message>
+        <message>
+            <source>first job of the queue; the lowest nodes with room</source>
+            <translation>队首作业；编号最小且有空余的节点</translation>
+        </message>
+        <message>
+            <source>backfilled, as it ends before the first job of the queue can start; the lowest nodes with room</source>
+            <translation>回填，因为它会在队首作业能够开始之前结束；编号最小且有空余的节点</translation>
+        </message>
+        <message>
+            <source>backfilled on cores that the first job of the queue does not need; the lowest nodes with room</source>
+            <translation>回填到队首作业用不到的核心上；编号最小且有空余的节点</translation>
+        </message>
+        <message>
+            <source>its reservation has come; the earliest hole that delayed no job before it</source>
+            <translation>预留时间已到；不推迟先前任何作业的最早空闲时段</translation>
+        </message>
+        <message>
+            <source>node index, not compared</source>
+            <translation>节点编号，不作比较</translation>
+        </message>
+        <message>
+            <source>conservative backfilling promises every job its start, and cannot preempt</source>
+            <translation>保守回填向每个作业承诺开始时间，因此不能抢占</translation>
+        </message>
+        <message>
+            <source>there is no job in the file that ran to its end</source>
+            <translation>文件中没有运行结束的作业</translation>
+        </message>
+        <message>
+            <source>there is no job in the file</source>
+            <translation>文件中没有作业</translation>
+        </message>
+        <message>
+            <source>%1 is no date, such as %2</source>
+            <translation>%1 不是日期；日期形如 %2</translation>
+        </message>
+        <message>
+            <source>in %1 the day cannot be told from the month; write dates as %2</source>
+            <translation>无法区分 %1 中的日和月；请把日期写成 %2</translation>
+        </message>
+        <message>
+            <source>%1 and the times before it are not all dates or all seconds from the beginning</source>
+            <translation>%1 与之前的时间不统一：应全是日期，或全是从开始算起的秒数</translation>
+        </message>
+        <message>
+            <source>sacct was not asked how long the jobs ran; run %1</source>
+            <translation>sacct 的输出没有作业的运行时间；请运行 %1</translation>
+        </message>
+        <message>
+            <source>the job ends before it starts</source>
+            <translation>作业的结束时间早于开始时间</translation>
+        </message>
+        <message>
+            <source>the trace does not say how long the tasks ran; add %1 to trace.fields</source>
+            <translation>跟踪文件没有任务的运行时间；请在 trace.fields 中加入 %1</translation>
+        </message>
+        <message>
+            <source>no task ran: they were taken from the cache; open the trace of the run that computed them</source>
+            <translation>没有任务运行过：它们都取自缓存；请打开实际计算它们的那次运行的跟踪文件</translation>
+        </message>
+        <message>
+            <source>no profile is called %1</source>
+            <translation>没有名为 %1 的 profile</translation>
+        </message>
+        <message>
+            <source>no template is called %1</source>
+            <translation>没有名为 %1 的模板</translation>
+        </message>
+        <message>
+            <source>the templates make more tasks and dependencies than are accepted</source>
+            <translation>模板生成的任务和依赖关系过多</translation>
+        </message>
+        <message>
+            <source>the file holds no Workflow, WorkflowTemplate or CronWorkflow with a %1</source>
+            <translation>文件中没有带 %1 的 Workflow、WorkflowTemplate 或 CronWorkflow</translation>
+        </message>
+        <message>
+            <source>the workflow has no %1, or refers to a template in another file; append that behind %2</source>
+            <translation>工作流没有 %1，或引用了其他文件中的模板；请把该文件附在 %2 之后</translation>
+        </message>
+        <message>
+            <source>the file lists no node</source>
+            <translation>文件中没有节点</translation>
+        </message>
+        <message>
+            <source>the row has fewer columns than the heading; run sinfo -N -o %1</source>
+            <translation>该行的列数少于表头；请运行 sinfo -N -o %1</translation>
+        </message>
+        <message>
+            <source>invalid YAML</source>
+            <translation>无效的 YAML</translation>
+        </message>
+        <message>
+            <source>number of jobs; 1000 without a span</source>
+            <translation>作业数；未给出 span 时为 1000</translation>
+        </message>
+        <message>
+            <source>time during which jobs arrive, s; with a number of jobs it gives the rate</source>
+            <translation>作业陆续到达的时长，s；与作业数一起给出时决定到达率</translation>
+        </message>
+        <message>
+            <source>share of the capacity that the jobs ask for; 0.8 without a rate</source>
+            <translation>作业所需占容量的比例；未给出到达率时为 0.8</translation>
+        </message>
+        <message>
+            <source>cores that the load refers to</source>
+            <translation>负载按多少个核心计算</translation>
+        </message>
+        <message>
+            <source>jobs an hour, on average</source>
+            <translation>平均每小时的作业数</translation>
+        </message>
+        <message>
+            <source>mean time between two jobs, s</source>
+            <translation>相邻作业的平均间隔，s</translation>
+        </message>
+        <message>
+            <source>share by which the rate rises at the peak of a day and falls twelve hours later</source>
+            <translation>到达率在每日高峰升高、十二小时后降低的比例</translation>
+        </message>
+        <message>
+            <source>time of day at which most jobs arrive</source>
+            <translation>一天中作业到达最多的时刻</translation>
+        </message>
+        <message>
+            <source>rate on Saturday and Sunday over that on other days</source>
+            <translation>周六、周日的到达率与其他日子之比</translation>
+        </message>
+        <message>
+            <source>mean number of jobs that a user submits in one go</source>
+            <translation>用户一次连续提交的平均作业数</translation>
+        </message>
+        <message>
+            <source>mean time between the jobs of a burst, s; a hundredth of the mean gap without it</source>
+            <translation>一次连续提交中作业的平均间隔，s；未给出时为平均间隔的百分之一</translation>
+        </message>
+        <message>
+            <source>mean run time of a job, s; 1 h unless rate and load decide it</source>
+            <translation>作业的平均运行时间，s；不由到达率和负载决定时为 1 h</translation>
+        </message>
+        <message>
+            <source>distribution of run times</source>
+            <translation>运行时间的分布</translation>
+        </message>
+        <message>
+            <source>standard deviation over mean of lognormal, Weibull, Pareto and log-uniform run times</source>
+            <translation>对数正态、韦布尔、帕累托和对数均匀分布的运行时间的标准差与均值之比</translation>
+        </message>
+        <message>
+            <source>shape of Weibull or Pareto run times; replaces the spread</source>
+            <translation>韦布尔或帕累托分布的运行时间的形状参数；设置后不再使用 spread</translation>
+        </message>
+        <message>
+            <source>longer run times and estimates are cut to this, s</source>
+            <translation>更长的运行时间和申请时长截断为此值，s</translation>
+        </message>
+        <message>
+            <source>speed of a core that the run times refer to, flop/s</source>
+            <translation>运行时间按多快的核心计算，flop/s</translation>
+        </message>
+        <message>
+            <source>distribution of the cores of a job; auto is fixed with a width, else powers of two</source>
+            <translation>作业核心数的分布；auto 在给出 width 时为固定值，否则为 2 的幂</translation>
+        </message>
+        <message>
+            <source>mean cores of a job, where widths do not go from the least to the most</source>
+            <translation>作业的平均核心数，用于不按最少到最多取值的分布</translation>
+        </message>
+        <message>
+            <source>standard deviation over mean of lognormal, Weibull and Pareto widths</source>
+            <translation>对数正态、韦布尔和帕累托分布的核心数的标准差与均值之比</translation>
+        </message>
+        <message>
+            <source>fewest cores of a job</source>
+            <translation>作业最少的核心数</translation>
+        </message>
+        <message>
+            <source>most cores of a job; without it a quarter of the capacity, or all of it with a width</source>
+            <translation>作业最多的核心数；未给出时为容量的四分之一，给出 width 时为全部容量</translation>
+        </message>
+        <message>
+            <source>share of jobs that take one core whatever the distribution says</source>
+            <translation>不论分布如何都只占一个核心的作业的比例</translation>
+        </message>
+        <message>
+            <source>number of users</source>
+            <translation>用户数</translation>
+        </message>
+        <message>
+            <source>user k submits in proportion to 1 / k^skew</source>
+            <translation>第 k 个用户的提交量与 1 / k^skew 成正比</translation>
+        </message>
+        <message>
+            <source>queues by the time asked for, as short:1h;long, or by chance, as batch:90%;debug:10%</source>
+            <translation>队列：按申请时长分，如 short:1h;long，或按概率分，如 batch:90%;debug:10%</translation>
+        </message>
+        <message>
+            <source>time that users ask for; too-long is 1 to factor times the run time, scaled always factor times</source>
+            <translation>用户的申请时长；too-long 为运行时间的 1 到 factor 倍，scaled 总是 factor 倍</translation>
+        </message>
+        <message>
+            <source>by how much estimates are too long</source>
+            <translation>申请时长偏长的倍数</translation>
+        </message>
+        <message>
+            <source>time after its submission by which a job should have finished, s; 0 is none</source>
+            <translation>作业应在提交后多久之内完成，s；0 表示没有截止时间</translation>
+        </message>
+        <message>
+            <source>run times of the job that are added to its deadline</source>
+            <translation>截止时间再加上作业运行时间的多少倍</translation>
+        </message>
+        <message>
+            <source>round submissions, run times and estimates up to whole seconds, as logs have them</source>
+            <translation>像作业日志那样，把提交时间、运行时间和申请时长向上取整到秒</translation>
+        </message>
+        <message>
+            <source>Jobs of a batch system, with widths, users, estimates and a daily pattern</source>
+            <translation>批处理系统的作业：有核心数、用户、申请时长和昼夜规律</translation>
+        </message>
+        <message>
+            <source>standard deviation over mean of a lognormal, Weibull, Pareto or log-uniform distribution</source>
+            <translation>对数正态、韦布尔、帕累托或对数均匀分布的标准差与均值之比</translation>
+        </message>
+        <message>
+            <source>scaling, accelerators, items, runtimes by node, fractions of bytes, release times, priorities, parts and places, additions, estimates, deadlines, users, queues</source>
+            <translation>扩展性、加速器、条目、各节点的运行时间、不足一字节的部分、释放时间、优先级、份数与位置、运行中加入的任务、申请时长、截止时间、用户、队列</translation>
+        </message>
+        <message>
+            <source>kinds, cores, scaling, memory, accelerators, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, additions, estimates, deadlines, users, queues</source>
+            <translation>类别、核心数、扩展性、内存、加速器、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运行中加入的任务、申请时长、截止时间、用户、队列</translation>
+        </message>
+        <message>
+            <source>scaling, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, additions, estimates, deadlines, users, queues</source>
+            <translation>扩展性、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运行中加入的任务、申请时长、截止时间、用户、队列</translation>
+        </message>
+        <message>
+            <source>names, kinds, cores, scaling, memory, accelerators, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, additions, estimates, deadlines, users, queues</source>
+            <translation>名称、类别、核心数、扩展性、内存、加速器、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运行中加入的任务、申请时长、截止时间、用户、队列</translation>
+        </message>
+        <message>
+            <source>SWF log of the run, with waits</source>
+            <translation>运行的 SWF 作业日志，含等待时间</translation>
+        </message>
+        <message>
+            <source>Standard Workload Format (SWF)</source>
+            <translation>标准工作负载格式（SWF）</translation>
+        </message>
+        <message>
+            <source>names, data, all dependencies of a task but one, places, priorities, deadlines</source>
+            <translation>名称、数据、每个任务除一个以外的依赖、位置、优先级、截止时间</translation>
+        </message>
+        <message>
+            <source>the simulated run ends with the recorded one</source>
+            <translation>模拟的运行与记录同时结束</translation>
+        </message>
+        <message>
+            <source>the simulated run ends %1 % earlier than the recorded one</source>
+            <translation>模拟的运行比记录早结束 %1%</translation>
+        </message>
+        <message>
+            <source>the simulated run ends %1 % later than the recorded one</source>
+            <translation>模拟的运行比记录晚结束 %1%</translation>
+        </message>
+        <message>
+            <source>the simulated day ends with the recorded one</source>
+            <translation>模拟的这一天与记录同时结束</translation>
+        </message>
+        <message>
+            <source>the simulated day ends %1 % earlier than the recorded one</source>
+            <translation>模拟的这一天比记录早结束 %1%</translation>
+        </message>
+        <message>
+            <source>the simulated day ends %1 % later than the recorded one</source>
+            <translation>模拟的这一天比记录晚结束 %1%</translation>
+        </message>
+        <message>
+            <source>the simulated week ends with the recorded one</source>
+            <translation>模拟的这一周与记录同时结束</translation>
+        </message>
+        <message>
+            <source>the simulated week ends %1 % earlier than the recorded one</source>
+            <translation>模拟的这一周比记录早结束 %1%</translation>
+        </message>
+        <message>
+            <source>the simulated week ends %1 % later than the recorded one</source>
+            <translation>模拟的这一周比记录晚结束 %1%</translation>
+        </message>
+        <message>
+            <source>the simulated month ends with the recorded one</source>
+            <translation>模拟的这个月与记录同时结束</translation>
+        </message>
+        <message>
+            <source>the simulated month ends %1 % earlier than the recorded one</source>
+            <translation>模拟的这个月比记录早结束 %1%</translation>
+        </message>
+        <message>
+            <source>the simulated month ends %1 % later than the recorded one</source>
+            <translation>模拟的这个月比记录晚结束 %1%</translation>
+        </message>
+        <message>
+            <source>the simulated year ends with the recorded one</source>
+            <translation>模拟的这一年与记录同时结束</translation>
+        </message>
+        <message>
+            <source>the simulated year ends %1 % earlier than the recorded one</source>
+            <translation>模拟的这一年比记录早结束 %1%</translation>
+        </message>
+        <message>
+            <source>the simulated year ends %1 % later than the recorded one</source>
+            <translation>模拟的这一年比记录晚结束 %1%</translation>
+        </message>
+        <message>
+            <source>waits are right on average</source>
+            <translation>等待时间的平均值相符</translation>
+        </message>
+        <message>
+            <source>waits are %1 on average where the log has %2</source>
+            <translation>等待时间平均为 %1，而日志中为 %2</translation>
+        </message>
+        <message>
+            <source>waits are %1 % too short</source>
+            <translation>等待时间偏短 %1%</translation>
+        </message>
+        <message>
+            <source>waits are %1 % too long</source>
+            <translation>等待时间偏长 %1%</translation>
+        </message>
+        <message>
+            <source>run times are right on average</source>
+            <translation>运行时间的平均值相符</translation>
+        </message>
+        <message>
+            <source>run times are %1 on average where the log has %2</source>
+            <translation>运行时间平均为 %1，而日志中为 %2</translation>
+        </message>
+        <message>
+            <source>run times are %1 % too short</source>
+            <translation>运行时间偏短 %1%</translation>
+        </message>
+        <message>
+            <source>run times are %1 % too long</source>
+            <translation>运行时间偏长 %1%</translation>
+        </message>
+        <message>
+            <source>the first job that differs is %1, which starts at %2 in the log and %3 earlier in the simulation</source>
+            <translation>第一个不一致的作业是 %1：日志中在 %2 开始，模拟中早 %3</translation>
+        </message>
+        <message>
+            <source>the first job that differs is %1, which starts at %2 in the log and %3 later in the simulation</source>
+            <translation>第一个不一致的作业是 %1：日志中在 %2 开始，模拟中晚 %3</translation>
+        </message>
+        <message>
+            <source>the simulation does not finish</source>
+            <translation>模拟没有完成</translation>
+        </message>
+        <message>
+            <source>the log does not say when it ends</source>
+            <translation>日志没有说明何时结束</translation>
+        </message>
+        <message>
+            <source>the log does not say when its tasks ran, so only the ends are compared</source>
+            <translation>日志没有说明各任务何时运行，所以只比较结束时间</translation>
+        </message>
+        <message>
+            <source>%1 of %2 starts agree within %3</source>
+            <translation>%2 个开始时间中有 %1 个相差不到 %3</translation>
+        </message>
+        <message>
+            <source>no job of the log waited, or it does not say so: it is no test of the scheduler</source>
+            <translation>日志中没有作业等待过，或者没有记下等待：它不能检验调度器</translation>
+        </message>
+        <message>
+            <source>jobs that do not end in the simulation are left out: %1</source>
+            <translation>在模拟中没有结束的作业不计入：%1 个</translation>
+        </message>
+        <message>
+            <source>jobs that the simulation kills at their estimates: %1</source>
+            <translation>在模拟中因达到申请时长而被终止的作业：%1 个</translation>
+        </message>
+        <message>
+            <source>jobs without times in the log are left out: %1</source>
+            <translation>日志中没有时间的作业不计入：%1 个</translation>
+        </message>
+        <message>
+            <source>the difference lies in waiting, not in running</source>
+            <translation>差异出在等待，而不在运行</translation>
+        </message>
+        <message>
+            <source>the difference lies in running, not in waiting</source>
+            <translation>差异出在运行，而不在等待</translation>
+        </message>
+        <message>
+            <source>%1 % of the difference lies in waiting, the rest in running</source>
+            <translation>差异的 %1% 出在等待，其余出在运行</translation>
+        </message>
+        <message>
+            <source>%1 % of the difference in %2 % of the jobs</source>
+            <translation>占作业的 %2%，却占差异的 %1%</translation>
+        </message>
+        <message>
+            <source>jobs of one core</source>
+            <translation>单核作业</translation>
+        </message>
+        <message>
+            <source>jobs of %1 to %2 cores</source>
+            <translation>占用 %1 到 %2 个核心的作业</translation>
+        </message>
+        <message>
+            <source>jobs that ran %1 to %2</source>
+            <translation>运行了 %1 到 %2 的作业</translation>
+        </message>
+        <message>
+            <source>jobs that ran %1 or more</source>
+            <translation>运行了至少 %1 的作业</translation>
+        </message>
+        <message>
+            <source>the queue %1</source>
+            <translation>队列 %1</translation>
+        </message>
+        <message>
+            <source>the user %1</source>
+            <translation>用户 %1</translation>
+        </message>
+        <message>
+            <source>tasks of the kind %1</source>
+            <translation>类别为 %1 的任务</translation>
+        </message>
+        <message>
+            <source>jobs that came from %1 to %2</source>
+            <translation>在 %1 到 %2 之间到达的作业</translation>
+        </message>
+        <message>
+            <source>one core</source>
+            <translation>1 个核心</translation>
+        </message>
+        <message>
+            <source>%1 to %2 cores</source>
+            <translation>%1 到 %2 个核心</translation>
+        </message>
+        <message>
+            <source>%1 to %2</source>
+            <translation>%1 到 %2</translation>
+        </message>
+        <message>
+            <source>%1 or more</source>
+            <translation>至少 %1</translation>
+        </message>
+        <message>
+            <source>no group of jobs has much more than its share of the difference</source>
+            <translation>没有哪一类作业的差异明显超出其所占比例</translation>
+        </message>
+        <message>
+            <source>the log uses more than the cluster's %1 cores for %2, at least %3 at %4</source>
+            <translation>日志中有 %2 的时间用到的核心多于集群的 %1 个，在 %4 时至少为 %3 个</translation>
+        </message>
+        <message>
+            <source>jobs waited although the log never uses more than %1 of the cluster's %2 cores</source>
+            <translation>日志最多只用到集群 %2 个核心中的 %1 个，却有作业在等待</translation>
+        </message>
+        <message>
+            <source>from %1 to %2 jobs waited and none ran, which looks like downtime</source>
+            <translation>从 %1 到 %2 有作业等待却没有作业运行，像是停机</translation>
+        </message>
+        <message>
+            <source>%1 such stretches last %2 in all</source>
+            <translation>这样的时段有 %1 个，共 %2</translation>
+        </message>
+        <message>
+            <source>no other setting comes closer to the first %1 jobs of the log</source>
+            <translation>没有别的设置更接近日志的前 %1 个作业</translation>
+        </message>
+        <message>
+            <source>that is still %1 % of the time that a job waits and runs</source>
+            <translation>这仍相当于作业等待和运行总时间的 %1%</translation>
+        </message>
+        <message>
+            <source>the fit helps</source>
+            <translation>拟合有效</translation>
+        </message>
+        <message>
+            <source>the fit does not help</source>
+            <translation>拟合没有帮助</translation>
+        </message>
+        <message>
+            <source>on the %1 jobs that it has not seen, starts and ends are off by %2 on average, and by %3 without it</source>
+            <translation>在未参与拟合的 %1 个作业上，开始和结束时间平均相差 %2，不拟合时相差 %3</translation>
+        </message>
+        <message>
+            <source>the workload is no log or trace that says when its tasks ran</source>
+            <translation>该工作负载不是记有任务运行时刻的日志或跟踪文件</translation>
+        </message>
+        <message>
+            <source>a fit needs the starts and ends of at least %1 jobs, some to fit on and others to judge by</source>
+            <translation>拟合至少需要 %1 个作业的开始和结束时间，一部分用于拟合，其余用于检验</translation>
+        </message>
+        <message>
+            <source>the log has %1</source>
+            <translation>日志中有 %1 个</translation>
+        </message>
+        <message>
+            <source>%1 task asks for more cores than there are</source>
+            <translation>%1 个任务要求的核心比全部节点的还多</translation>
+        </message>
+        <message>
+            <source>%1 tasks ask for more cores than there are</source>
+            <translation>%1 个任务要求的核心比全部节点的还多</translation>
+        </message>
+        <message>
+            <source>%1 task asks for more cores than any node has</source>
+            <translation>%1 个任务要求的核心比任何节点都多</translation>
+        </message>
+        <message>
+            <source>%1 tasks ask for more cores than any node has</source>
+            <translation>%1 个任务要求的核心比任何节点都多</translation>
+        </message>
+        <message>
+            <source>unknown measure %1</source>
+            <translation>未知的指标 %1</translation>
+        </message>
+        <message>
+            <source>%1 lists them</source>
+            <translation>%1 会列出全部</translation>
+        </message>
+        <message>
+            <source>a goal compares a measure with a limit</source>
+            <translation>目标是把一个指标与一个限值相比较</translation>
+        </message>
+        <message>
+            <source>write it as %1, %2 or %3</source>
+            <translation>写法如 %1、%2 或 %3</translation>
+        </message>
+        <message>
+            <source>%1 needs a unit, such as s, min or h</source>
+            <translation>%1 需要单位，如 s、min 或 h</translation>
+        </message>
+        <message>
+            <source>%1 is no time of day</source>
+            <translation>%1 不是一个时刻</translation>
+        </message>
+        <message>
+            <source>this measure is a count, not a share</source>
+            <translation>这个指标是计数，不是比例</translation>
+        </message>
+        <message>
+            <source>jobs that end in time today are killed at their estimate, %1 in all</source>
+            <translation>目前能按时结束的作业会因超出申请时长而被终止，共 %1 个</translation>
+        </message>
+        <message>
+            <source>the nodes it manages: names, labels, groups or ranges such as n4..n9, with blanks between</source>
+            <translation>它管理的节点：名称、标签、分组或 n4..n9 这样的范围，以空格分隔</translation>
+        </message>
+        <message>
+            <source>fewest nodes it keeps</source>
+            <translation>至少保留的节点数</translation>
+        </message>
+        <message>
+            <source>most nodes it has at once; unset: all it manages</source>
+            <translation>同时拥有的最多节点数；不填则为它管理的全部节点</translation>
+        </message>
+        <message>
+            <source>nodes that are up at the start; unset: the fewest it would keep then</source>
+            <translation>开始时在线的节点数；不填则为此时应保留的最少节点数</translation>
+        </message>
+        <message>
+            <source>time from the order of a node, which is paid from then, until it takes work</source>
+            <translation>从申请节点（此时开始计费）到节点接收任务的时间</translation>
+        </message>
+        <message>
+            <source>time between two looks at the cluster</source>
+            <translation>两次查看集群之间的时间</translation>
+        </message>
+        <message>
+            <source>Kubernetes' horizontal pod autoscaler: keeps the use of the nodes near a target</source>
+            <translation>Kubernetes 水平自动伸缩器：使节点利用率接近目标</translation>
+        </message>
+        <message>
+            <source>use of the cores it aims at, in per cent</source>
+            <translation>目标核心利用率，百分比</translation>
+        </message>
+        <message>
+            <source>it keeps the nodes while use over target is this near to 1</source>
+            <translation>利用率与目标之比和 1 相差不超过此值时，节点数不变</translation>
+        </message>
+        <message>
+            <source>nodes it may add in one upPeriod; 0: no such policy</source>
+            <translation>每个 upPeriod 内可增加的节点数；0 表示没有此策略</translation>
+        </message>
+        <message>
+            <source>per cent it may add in one upPeriod; 0: no such policy</source>
+            <translation>每个 upPeriod 内可增加的百分比；0 表示没有此策略</translation>
+        </message>
+        <message>
+            <source>the period of the policies for growing</source>
+            <translation>扩容策略的周期</translation>
+        </message>
+        <message>
+            <source>the policy for growing that counts: that of the largest or smallest step, or none</source>
+            <translation>采用哪个扩容策略：步长最大的、最小的，或不扩容</translation>
+        </message>
+        <message>
+            <source>it grows to the lowest recommendation of this time</source>
+            <translation>扩容到这段时间内最低的建议值</translation>
+        </message>
+        <message>
+            <source>nodes it may remove in one downPeriod; 0: no such policy</source>
+            <translation>每个 downPeriod 内可移除的节点数；0 表示没有此策略</translation>
+        </message>
+        <message>
+            <source>per cent it may remove in one downPeriod; 0: no such policy</source>
+            <translation>每个 downPeriod 内可移除的百分比；0 表示没有此策略</translation>
+        </message>
+        <message>
+            <source>the period of the policies for shrinking</source>
+            <translation>缩容策略的周期</translation>
+        </message>
+        <message>
+            <source>the policy for shrinking that counts: that of the largest or smallest step, or none</source>
+            <translation>采用哪个缩容策略：步长最大的、最小的，或不缩容</translation>
+        </message>
+        <message>
+            <source>it shrinks to the highest recommendation of this time</source>
+            <translation>缩容到这段时间内最高的建议值</translation>
+        </message>
+        <message>
+            <source>Kubernetes' cluster autoscaler: packs the tasks that fit nowhere onto new nodes</source>
+            <translation>Kubernetes 集群自动伸缩器：把无处可放的任务装入新节点</translation>
+        </message>
+        <message>
+            <source>how it chooses among kinds of nodes</source>
+            <translation>如何在各类节点中选择</translation>
+        </message>
+        <message>
+            <source>most tasks it reckons with on one node</source>
+            <translation>一个节点上最多按多少个任务计算</translation>
+        </message>
+        <message>
+            <source>per cent of cores and memory in use below which a node may go</source>
+            <translation>核心和内存的占用低于此百分比时，节点可以释放</translation>
+        </message>
+        <message>
+            <source>how long a node is not needed before it goes</source>
+            <translation>节点多久不被需要后释放</translation>
+        </message>
+        <message>
+            <source>no node goes for so long after one was ordered</source>
+            <translation>申请节点后，这段时间内不释放节点</translation>
+        </message>
+        <message>
+            <source>most empty nodes it removes in one look</source>
+            <translation>每次最多移除的空节点数</translation>
+        </message>
+        <message>
+            <source>it cuts off tasks that fit on other nodes; false: only empty nodes go</source>
+            <translation>中断可放到其他节点上的任务；false 表示只释放空节点</translation>
+        </message>
+        <message>
+            <source>Spark's dynamic allocation: doubles its request for as long as tasks wait</source>
+            <translation>Spark 动态分配：只要有任务等待，申请量就逐次加倍</translation>
+        </message>
+        <message>
+            <source>share of the tasks that it wants nodes for</source>
+            <translation>为多大比例的任务申请节点</translation>
+        </message>
+        <message>
+            <source>how long tasks wait before the first request</source>
+            <translation>任务等待多久后首次申请</translation>
+        </message>
+        <message>
+            <source>time between further requests</source>
+            <translation>后续申请之间的时间</translation>
+        </message>
+        <message>
+            <source>how long a node is idle before it goes</source>
+            <translation>节点空闲多久后释放</translation>
+        </message>
+        <message>
+            <source>Dask's adaptive cluster: as many nodes as would do the known work in a given time</source>
+            <translation>Dask 自适应集群：节点数足以在给定时间内完成已知的工作</translation>
+        </message>
+        <message>
+            <source>time in which the known work should be done</source>
+            <translation>已知的工作应在多长时间内完成</translation>
+        </message>
+        <message>
+            <source>looks in a row that find a node idle before it goes</source>
+            <translation>连续多少次发现节点空闲后释放它</translation>
+        </message>
+        <message>
+            <source>the busy nodes, and one more for every so many waiting tasks</source>
+            <translation>保留繁忙的节点，每有若干等待的任务再加一个</translation>
+        </message>
+        <message>
+            <source>waiting tasks for each new node; unset: as many as fit on one</source>
+            <translation>每个新节点对应的等待任务数；不填则为一个节点能容纳的数量</translation>
+        </message>
+        <message>
+            <source>idle nodes it keeps beyond that</source>
+            <translation>额外保留的空闲节点数</translation>
+        </message>
+        <message>
+            <source>so many nodes at stated hours of the week, and the minimum at other times</source>
+            <translation>在一周的指定时段保持指定的节点数，其余时间保持下限</translation>
+        </message>
+        <message>
+            <source>days, times and nodes, with semicolons between several; without days: daily</source>
+            <translation>星期、时段和节点数，多项以分号分隔；不写星期则为每天</translation>
+        </message>
+        <message>
+            <source>how long before their hours nodes are ordered</source>
+            <translation>在时段开始前多久申请节点</translation>
         </message>
     </context>
 </TS>
