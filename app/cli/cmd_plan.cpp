@@ -18,6 +18,9 @@
 #include "app/cli/watched.h"
 #include "app/common/version.h"
 #include "core/base/join.h"
+#include "core/base/shell_text.h"
+#include "core/import/logged_cluster.h"
+#include "core/runfile/load_scenario.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/workload_sources.h"
 #include "sim/plan/sentence.h"
@@ -87,6 +90,27 @@ Status checkKeeping(const PlanCommandOptions& options, const ScenarioFile& file)
     return Done{};
 }
 
+// A log of jobs without a scenario would meet four nodes and a scheduler that knows the future. It gets the cluster that it
+// names or fits on, and the policy that most batch systems have.
+void assumeSurroundingsOfLog(PlanPrintout& plan) {
+    Overrides& overrides = plan.overrides;
+    const bool needsPlatform = overrides.platform.empty() && !overrides.sets("platform");
+    const bool needsScheduler = overrides.scheduler.empty() && !overrides.sets("scheduler");
+    if (!needsPlatform && !needsScheduler) return;
+    const Result<ScenarioFile> file = loadScenarioFile(plan.input);
+    if (!file || !isWorkloadAlone(*file, plan.input)) return;
+    const Result<ImportedWorkload> log = importWorkload(plan.input);
+    if (!log || !log->spansNodes) return;
+    for (const std::string& line : log->report.read)
+        if (needsPlatform && !loggedClusterIn(line).empty()) overrides.platform = loggedClusterIn(line);
+    if (needsScheduler) overrides.scheduler = "easy-count";
+    Overrides assumed;
+    if (needsPlatform) assumed.platform = overrides.platform;
+    if (needsScheduler) assumed.scheduler = overrides.scheduler;
+    if (const std::vector<std::string> words = overrideWords(assumed, {}); !words.empty())
+        reportWarning(plan.input + ": the log is taken to have run with " + shellLine(words) + "; --fit looks for the policy");
+}
+
 class PlanCommand {
 public:
     explicit PlanCommand(const PlanCommandOptions& options) : options_(options), book_(options.jobs) {
@@ -96,7 +120,8 @@ public:
 
     int run() {
         if (options_.json && options_.csv) return reportError(failure("give either --json or --csv"));
-        Overrides overrides = options_.overrides;
+        assumeSurroundingsOfLog(report_);
+        Overrides overrides = report_.overrides;
         overrides.variesCores = true;
         const Result<ScenarioPtr> scenario = loadScenario(options_.input, overrides);
         if (!scenario) return reportError(scenario.error());

@@ -59,14 +59,14 @@ TEST(PlanGoals, AreReadAsPeopleTypeThem) {
                                                                    {"end within 1:30:00", "makespan", 5400},
                                                                    {"cost<=50 EUR", "cost", 50},
                                                                    {"cost ≤ €50", "cost", 50},
-                                                                   {"missedDeadlines < 1 %", "missedDeadlines", 0.01},
+                                                                   {"efficiency < 1 %", "efficiency", 0.01},
                                                                    {"utilisation at least 80%", "utilisation", 0.8},
                                                                    {"moved under 2 GB", "bytesMoved", 2e9},
                                                                    {"throughput > 360/h", "throughput", 0.1},
                                                                    {"energy ＜ 2 kWh", "energy", 7.2e6},
                                                                    {"carbon < 1 kg CO2e", "carbon", 1000},
                                                                    {"wasted below 2 core-hours", "wastedSeconds", 7200},
-                                                                   {"killedJobs = 0", "killedJobs", 0}}) {
+                                                                   {"failedAttempts = 0", "failedAttempts", 0}}) {
         const Result<PlanGoal> goal = parsePlanGoal(text, *subject, friday, "EUR");
         ASSERT_TRUE(goal.ok()) << text << ": " << goal.error().text();
         EXPECT_EQ(goal->measure.name, name);
