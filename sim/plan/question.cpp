@@ -250,9 +250,10 @@ Result<PlanQuestion> planQuestionOf(const PlanKeys& keys, const PlanSubjectPtr& 
 }
 
 std::string usualGoal(const PlanSubject& subject) {
-    const double limit = roundedUpTime(subject.p95Wait ? std::max(*subject.p95Wait / 2, std::min(60.0, subject.makespan / 100))
-                                                       : subject.makespan * 1.05);
-    return (subject.p95Wait ? "p95(wait) < " : "end within ") + durationPhrase(limit);
+    if (!subject.p95Wait) return "end within " + durationPhrase(roundedUpTime(subject.makespan * 1.05));
+    // Under an autoscaler more nodes need not shorten the waits.
+    const double wait = *subject.p95Wait * (subject.file->autoscaling.rule ? 1.05 : 0.5);
+    return "p95(wait) < " + durationPhrase(roundedUpTime(std::max(wait, std::min(60.0, subject.makespan / 100))));
 }
 
 std::vector<std::string> splitAtSemicolons(std::string_view text) {

@@ -68,7 +68,8 @@ std::vector<std::string> valuesOver(const ValueRange& range, std::size_t most) {
 ValueRange usualSizes(const PlanSubject& subject, double cores) {
     const double nodes = subject.cluster.nodes, step = subject.cluster.nodeStep, least = leastNodesFor(subject, cores);
     const double most = std::max({2 * nodes, 2 * least, subject.p95Wait ? tenNodesMore(subject) : 8.0});
-    return {std::max(least, std::floor(nodes / step / 2) * step), most, Dimension::number, step};
+    const bool waits = subject.p95Wait.value_or(0) > 0;  // they would dwarf all others on fewer nodes
+    return {std::max(least, waits ? nodes : std::floor(nodes / step / 2) * step), most, Dimension::number, step};
 }
 
 std::vector<std::string> sizesOver(double from, double to, std::size_t most, const PlanSubject& subject) {

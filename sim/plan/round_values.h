@@ -28,7 +28,7 @@ struct ValueRange {
 // Ascending. Every step where there are at most `most`; else both ends and round values between.
 std::vector<std::string> valuesOver(const ValueRange& range, std::size_t most);
 
-// Half to twice today's number of nodes, and no fewer than the widest job needs.
+// Up to twice today's number of nodes from half of it, or from itself where jobs wait; no fewer than the widest job needs.
 ValueRange usualSizes(const PlanSubject& subject, double cores);
 // Of jobs that arrive also today's size and ten nodes more, where the range holds them.
 std::vector<std::string> sizesOver(double from, double to, std::size_t most, const PlanSubject& subject);

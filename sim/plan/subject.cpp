@@ -52,8 +52,10 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     subject.killedJobs = jobCounts(measures.run()).killed;
     subject.priced = !subject.file->billing.prices.empty();
     if (subject.priced) subject.currency = currencyOf(*subject.scenario);
-    if (const Result<MeasureValue> wait = measures.value("p95(wait)"); wait && statesReleases(*subject.scenario->graph))
-        subject.p95Wait = wait->value;
+    // Where most tasks depend on others, their waits say little of the cluster.
+    const TaskGraph& graph = *subject.scenario->graph;
+    const bool ofJobs = statesReleases(graph) && 2 * graph.edgeCount() < graph.taskCount();
+    if (const Result<MeasureValue> wait = measures.value("p95(wait)"); wait && ofJobs) subject.p95Wait = wait->value;
     for (const std::string& name : measures.names())
         if (name.find('.') != std::string::npos)
             if (const Result<MeasureValue> figure = measures.value(name)) subject.partUnits[name] = figure->unit;

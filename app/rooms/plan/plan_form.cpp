@@ -156,7 +156,7 @@ void PlanForm::nameByRuns(QWidget* field, const QString& ofNights, const QString
 void PlanForm::addTimes() {
     const auto readStart = [](const QString& text) { return parseWallTime(plainTyped(text.trimmed().toStdString())); };
     FieldEdit* starts = addTextField("planStarts", tr("Starts"));
-    starts->setPlaceholderText(tr("such as 22:00"));
+    starts->setPlaceholderText(tr("such as %1").arg("22:00"));
     starts->setCheck([readStart](const QString& text) {
         return text.trimmed().isEmpty() || readStart(text) ? QString() : tr("Write a time of day, such as 22:00.");
     });
@@ -190,7 +190,7 @@ void PlanForm::addTimes() {
 
 void PlanForm::addGoals() {
     FieldEdit* goals = addTextField("planGoals", tr("Other goals"));
-    goals->setPlaceholderText("p95(wait) < 10 min");
+    goals->setPlaceholderText(tr("such as %1").arg("wait < 5 min"));
     goals->setToolTip(tr("Any measure with a limit, with semicolons between them: %1").arg("p95(wait) < 10 min; cost <= 50 EUR"));
     goals->setCheck([this](const QString& text) {
         const PlanBasisPtr basis = planner_->basis();

@@ -177,8 +177,11 @@ QString PlanSentences::tenMore(const PlanAnswer& answer) {
 QString PlanSentences::neighbours(const PlanAnswer& answer) {
     const std::vector<PlanOutcome>& columns = answer.outcomes;
     QStringList parts;
+    const bool todayIsSaid = !tenMore(answer).isEmpty();
     for (const std::size_t near : {answer.chosen - 1, answer.chosen + 1})
-        if (near < columns.size() && !columns[near].enough) parts << shortfall(answer, near);
+        if (near < columns.size() && !columns[near].enough &&
+            !(todayIsSaid && columns[near].nodes == answer.basis->cluster.nodes))
+            parts << shortfall(answer, near);
     if (answer.inputs.axis.path != kClusterNodes) return sentences(parts);
     if (answer.chosen == 0 && columns.front().nodes > leastNodesFor(*answer.basis, answer.inputs.cores))
         parts << tr("Fewer nodes were not tried.");

@@ -81,8 +81,7 @@ QString PlanText::deadlineOnClock(const PlanInputs& inputs) {
 QString PlanText::measured(double value, const PlanMeasure& measure, const PlanQuestion& question) {
     if (!std::isfinite(value)) return QStringLiteral("–");
     if (measure.isCost()) return money(value, question.currency);
-    return measure.isTime() && !question.showsOnClock(measure) ? secondsText(value)
-                                                               : toQString(planValueText(value, measure, question));
+    return toQString(planValueText(value, measure, question));
 }
 
 // Work that is planned without a clock is taken to be a night's.

@@ -92,11 +92,10 @@ private:
         PlanRunner runner(answer_.question, *book_, *progress_);
         for (const double factor : {0.1, 0.5, 1.0, 10.0}) {
             const double bandwidth = answer_.inputs.bandwidth * factor;
+            const PlanOutcome& own = answer_.answer();
+            const PlanPoint point = changedPoint(own.point, {{kClusterBandwidth, settingText(bandwidth)}});
             const std::optional<PlanOutcome> outcome =
-                factor == 1 && answer_.inputs.axis.path == kClusterNodes
-                    ? answer_.answer()
-                    : runner.outcome(
-                          {changedPoint(answer_.answer().point, {{kClusterBandwidth, settingText(bandwidth)}}), 0, nights()});
+                factor == 1 && answer_.inputs.axis.path == kClusterNodes ? own : runner.outcome({point, own.firstRun, own.runs});
             if (outcome) answer_.links.push_back({bandwidth, *outcome});
         }
         return stepEnds(runner.status());

@@ -91,7 +91,9 @@ void paintFrontierFigure(QPainter& painter, const QRectF& box, const FrontierFig
     painter.setPen(QPen(colors.accent, 2));
     painter.drawPolyline(line);
     QList<QRectF> labels;
-    // The marked one is labelled first; a label that would cover another is left out.
+    for (const BandColumn& column : columns)
+        if (hasFrontierPoint(column)) labels << QRectF(layout.at(column) - QPointF(2, 2), QSizeF(4, 4));
+    // The marked one is labelled first; a label that would cover a point or another label is left out.
     for (int i = -1; i < std::ssize(columns); ++i) {
         const int index = i < 0 ? marked : i;
         if (index < 0 || i == marked || !hasFrontierPoint(columns[index])) continue;
@@ -101,8 +103,7 @@ void paintFrontierFigure(QPainter& painter, const QRectF& box, const FrontierFig
         painter.setBrush(figure.filled(index) ? colors.accent : colors.panel);
         painter.drawEllipse(centre, radius, radius);
         const double width = QFontMetricsF(painter.font()).horizontalAdvance(columns[index].tick) + 4;
-        const QRectF label(std::min(centre.x() - width / 2, box.right() - width), centre.y() - radius - layout.line, width,
-                           layout.line);
+        const QRectF label(std::min(centre.x() + radius + 2, box.right() - width), centre.y() - layout.line, width, layout.line);
         if (std::ranges::any_of(labels, [&](const QRectF& other) { return other.intersects(label); })) continue;
         labels << label;
         paintIfFits(painter, label, columns[index].tick, index == marked ? colors.accent : colors.text);
