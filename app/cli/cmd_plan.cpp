@@ -115,6 +115,7 @@ class PlanCommand {
 public:
     explicit PlanCommand(const PlanCommandOptions& options) : options_(options), book_(options.jobs) {
         report_.input = options.input;
+        report_.keptGoals = options.goals.empty();
         report_.overrides = options.overrides;
     }
 

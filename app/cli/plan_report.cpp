@@ -57,7 +57,9 @@ void printTableOfCells(const PlanResult& result, const std::set<std::size_t>& sh
     const PlanQuestion& question = result.question;
     const bool random = !result.steady(), ofObjective = question.objective && !question.objective->isCost();
     const PlanMeasure time = question.timeMeasure();
-    const auto hasColumn = [&](const PlanMeasure& measure) { return !measure.isCost() && measure != time; };
+    const auto hasColumn = [&](const PlanMeasure& measure) {
+        return !measure.isCost() && measure != time && (measure.name != "nodes" || question.sizeAxis() == nullptr);
+    };
     std::vector<std::string> heading;
     for (const Axis& axis : question.axes) heading.push_back(axis.path == kClusterNodes ? "nodes" : axis.path);
     heading.push_back((random ? "usual " : "") + titleOfMeasure(time));
@@ -124,7 +126,7 @@ std::vector<std::string> notesOfPlan(const PlanPrintout& plan, const PlanResult&
             notes.emplace_back("Fewer nodes were not tried.");
     }
     const auto kept = subject.file->plan.find("answer");
-    if (result.settled && kept != subject.file->plan.end() && kept->second != planSentence(result))
+    if (plan.keptGoals && result.settled && kept != subject.file->plan.end() && kept->second != planSentence(result))
         notes.push_back("The scenario keeps: " + kept->second.substr(0, 300));
     return notes;
 }

@@ -17,6 +17,7 @@ struct PlanPrintout {
     Overrides overrides{};
     PlanPoint fitted{};      // made before the search
     bool usualGoal = false;  // nobody has named one
+    bool keptGoals = false;  // they are those that the scenario keeps
     std::optional<PlanResult> result{};
     std::optional<PlanLimit> limit{};
     std::optional<PlanCheck> check{};

@@ -13,6 +13,8 @@ namespace loom {
 
 namespace {
 
+constexpr std::size_t kLeastArrivingJobs = 20;  // of fewer the 95th percentile is the longest wait
+
 // A run cuts an imported task that is too wide down to what there is, for the same time. A plan must not, so the files are asked.
 void readDemandsOfTasks(PlanSubject& subject, const TaskGraph& graph) {
     const auto widest = [](const TaskGraph& tasks, bool whole) {
@@ -54,7 +56,8 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     if (subject.priced) subject.currency = currencyOf(*subject.scenario);
     // Where most tasks depend on others, their waits say little of the cluster.
     const TaskGraph& graph = *subject.scenario->graph;
-    const bool ofJobs = statesReleases(graph) && 2 * graph.edgeCount() < graph.taskCount();
+    const bool ofJobs =
+        statesReleases(graph) && graph.taskCount() >= kLeastArrivingJobs && 2 * graph.edgeCount() < graph.taskCount();
     if (const Result<MeasureValue> wait = measures.value("p95(wait)"); wait && ofJobs) subject.p95Wait = wait->value;
     for (const std::string& name : measures.names())
         if (name.find('.') != std::string::npos)

@@ -15,8 +15,10 @@ class PlanCli : public testing::Test {
 protected:
     // Twelve tasks of 1 h side by side.
     PlanCli() {
-        folder_.write("s.json", R"({"clusterloom": 1, "scheduler": "fifo", "begins": "22:00",
-            "workload": "arrivals[tasks=12,work=3600Gflop,sizes=fixed,gaps=fixed,gap=1ms]"})");
+        std::string table = "task,hours\n";
+        for (int task = 0; task < 12; ++task) table += "t" + std::to_string(task) + ",1\n";
+        folder_.write("t.csv", table);
+        folder_.write("s.json", R"({"clusterloom": 1, "scheduler": "fifo", "begins": "22:00", "workload": "t.csv"})");
     }
     [[nodiscard]] CommandResult call(const std::string& words) const { return clusterloom(words, folder_.path()); }
     ScratchFolder folder_;
@@ -61,7 +63,7 @@ TEST_F(PlanCli, AKeptQuestionIsAskedAgain) {
 TEST_F(PlanCli, ALogIsReplayedFirst) {
     LOOM_NEEDS_SHARED("cases/batch/batsim-medium-late.csv");
     const nlohmann::json plan = nlohmann::json::parse(call("plan --json --no-assumptions --platform 'star[nodes=32]' --scheduler "
-                                                           "easy-machines --goal 'p95(wait) < 1 d' --vary nodes=16,32,42 '" +
+                                                           "easy-machines --goal 'p95(wait) < 1 d' --vary nodes=8,32,42 '" +
                                                            (sharedFolder() / "cases/batch/batsim-medium-late.csv").string() + "'")
                                                           .output);
     EXPECT_TRUE(plan.contains("past"));
