@@ -37,6 +37,9 @@ constexpr ViewInfo kViewTable[]{
     panelRow("script", QT_TRANSLATE_NOOP("Views", "Scheduler script in Lua")),
     panelRow("scheduler-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
 
+    pageRow(Room::build, "operation", QT_TRANSLATE_NOOP("Views", "Operation")),
+    panelRow("operation-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
+
     pageRow(Room::build, "text", QT_TRANSLATE_NOOP("Views", "Text")),
     panelRow("text-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
 
@@ -50,6 +53,7 @@ constexpr ViewInfo kViewTable[]{
     figureRow("charts", QT_TRANSLATE_NOOP("Views", "Charts")),
     figureRow("bill", QT_TRANSLATE_NOOP("Views", "Bill")),
     panelRow("inspector", QT_TRANSLATE_NOOP("Views", "Inspector")),
+    panelRow("queue", QT_TRANSLATE_NOOP("Views", "Queue of jobs")),
     panelRow("tables", QT_TRANSLATE_NOOP("Views", "Numbers")),
     panelRow("log", QT_TRANSLATE_NOOP("Views", "Event log")),
     panelRow("what-if", QT_TRANSLATE_NOOP("Views", "What if")),

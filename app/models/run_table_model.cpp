@@ -4,8 +4,10 @@
 #include <cmath>
 #include <numeric>
 
+#include "app/models/job_table.h"
 #include "app/models/record_text.h"
 #include "app/models/table_text.h"
+#include "app/words/job_words.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"
 #include "core/bill/bill_text.h"
@@ -136,6 +138,7 @@ QString RunTableModel::text(std::size_t place, std::size_t column) const {
     const Scenario& scenario = *table_->run->scenario;
     if (def.type == CellType::real) {
         if (name == "utilisation" || name == "share") return tr("%1 %").arg(value * 100, 0, 'f', 1);
+        if (name == "submit" && table_->def == &jobTable()) return clockText(Time::fromSeconds(value), scenario.begins());
         if (name == "cost") return toQString(formatMoney(value, currencyOf(scenario)));
         if (name == "energy") return toQString(formatEnergy(value));
         if (name == "carbon") return toQString(formatCarbon(value));

@@ -69,6 +69,9 @@ void MainWindow::buildColorMenu(QMenu* menu) {
     add("colorByKind", tr("&Kind of task"), Qt::Key_2, ColorBy::kind);
     add("colorByNode", tr("&Node it runs on"), Qt::Key_3, ColorBy::node);
     add("colorByWorkload", tr("&Workload"), Qt::Key_4, ColorBy::workload);
+    add("colorByUser", tr("&User"), Qt::Key_5, ColorBy::user);
+    add("colorByQueue", tr("&Queue"), Qt::Key_6, ColorBy::queue);
+    add("colorByWait", tr("W&ait"), Qt::Key_7, ColorBy::wait);
 }
 
 void MainWindow::buildRunMenu() {

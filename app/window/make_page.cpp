@@ -4,6 +4,7 @@
 
 #include "app/rooms/answers/answers_page.h"
 #include "app/rooms/build/failures_page.h"
+#include "app/rooms/build/operation_page.h"
 #include "app/rooms/build/scheduler_page.h"
 #include "app/rooms/build/text_page.h"
 #include "app/rooms/editor/cluster_page.h"
@@ -25,6 +26,7 @@ Page* makePage(const ViewInfo& page, Studio* studio) {
     if (key == "workflow") return new WorkflowPage(studio);
     if (key == "failures") return new FailuresPage(studio);
     if (key == "scheduler") return new SchedulerPage(studio);
+    if (key == "operation") return new OperationPage(studio);
     if (key == "text") return new TextPage(studio);
     if (key == "watch") return new WatchPage(studio);
     if (key == "lesson") return new LessonPage(studio);

@@ -3,13 +3,11 @@
 #include <numeric>
 
 #include "core/base/units.h"
+#include "core/trace/node_ranges.h"
 #include "core/trace/task_reasons.h"
 
 namespace loom {
 
-namespace {
-
-// "n4–n9, n12"
 std::string nodeRanges(const std::vector<NodeId>& nodes, const Platform& platform) {
     std::vector<std::string> ranges;
     for (std::size_t first = 0, last = 0; first < nodes.size(); first = ++last) {
@@ -19,8 +17,6 @@ std::string nodeRanges(const std::vector<NodeId>& nodes, const Platform& platfor
     }
     return listedNames(ranges);
 }
-
-}  // namespace
 
 Sentence sentenceOf(const Hold& hold, const Scenario& scenario) {
     const std::string other = hold.other.valid() ? std::string(scenario.graph->name(hold.other)) : std::string();

@@ -33,6 +33,7 @@ struct EditableSentence {
     QString pattern{};  // %1 to %9 stand for the blanks, each once
     std::vector<SentenceBlank> blanks{};
     ScenarioChange remove{};  // empty: it cannot be removed
+    QString removal{};        // what that change is called, unless it removes a failure
 };
 
 // A pattern in reading order: words[0], blank order[0], words[1], ... words.last().

@@ -98,8 +98,8 @@ SentenceList::Row SentenceList::makeRow(const EditableSentence& sentence) {
     QPushButton* remove = linkButton(tr("Remove"));
     remove->setObjectName(toQString(sentence.key + "/remove"));
     line->addWidget(remove, 0, Qt::AlignTop);
-    connect(remove, &QPushButton::clicked, this,
-            [this, change = sentence.remove] { emit edited(tr("failure removed"), change); });
+    const QString what = sentence.removal.isEmpty() ? tr("failure removed") : sentence.removal;
+    connect(remove, &QPushButton::clicked, this, [this, what, change = sentence.remove] { emit edited(what, change); });
     row.widget = cardAround(row.widget);
     return row;
 }
@@ -120,7 +120,7 @@ QWidget* SentenceList::makeField(const SentenceBlank& blank) {
     };
     if (!blank.choices.isEmpty()) {
         auto* box = new QComboBox;
-        box->addItems(blank.choices);
+        box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
         connect(box, &QComboBox::textActivated, this, commit);
         return box;
     }
@@ -167,7 +167,12 @@ void SentenceList::fill(const Row& row, const ScenarioFile& file) {
         } else if (auto* text = qobject_cast<FieldEdit*>(row.fields[i])) {
             text->setShown(blank.text);
         } else {
-            static_cast<QComboBox*>(row.fields[i])->setCurrentText(blank.text);
+            auto* box = static_cast<QComboBox*>(row.fields[i]);
+            if (box->count() != blank.choices.size() || box->findText(blank.text) < 0) {
+                box->clear();
+                box->addItems(blank.choices);
+            }
+            box->setCurrentText(blank.text);
         }
     }
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <QAction>
+#include <QLineEdit>
 #include <QMenu>
 #include <QSplitter>
 
@@ -17,6 +18,7 @@
 #include "app/session/studio/studio.h"
 #include "app/style/icons.h"
 #include "app/views/canvas/run_canvas.h"
+#include "app/views/canvas/task_groups.h"
 #include "app/views/charts/bill_panel.h"
 #include "app/views/charts/charts_panel.h"
 #include "app/views/cluster/cluster_view.h"
@@ -28,6 +30,7 @@
 #include "app/views/runs/runs_panel.h"
 #include "app/views/scenario/example_hints.h"
 #include "app/views/scenario/scenario_panel.h"
+#include "app/views/tables/queue_panel.h"
 #include "app/views/tables/tables_panel.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timeline/timeline_view.h"
@@ -86,6 +89,7 @@ WatchPage::WatchPage(Studio* studio, QWidget* parent)
     followStudio();
     setScene(Scene::schedule);
     followPrograms(programs_->available());
+    followJobs();
 }
 
 // The views are destroyed after this part of the page, and may still emit.
@@ -104,11 +108,14 @@ void WatchPage::makeBody() {
     addView("programs", programs_->canvas());
     addView("inspector", inspector);
     addView("cluster", cluster);
+    auto* queue = new QueuePanel(&studio());
+    addView("queue", queue);
+    queueCard_ = cardAround(queue);
     whyCard_ = cardAround(inspector);
     clusterCard_ = cardAround(cluster);
     main_ =
         splitterOf(Qt::Vertical, "main", {graphPlace_, network_, timeline_, comparison_, programs_}, {2400, 8000, 6000, 1, 1});
-    side_ = splitterOf(Qt::Vertical, "side", {whyCard_, clusterCard_}, {5000, 2500});
+    side_ = splitterOf(Qt::Vertical, "side", {whyCard_, clusterCard_, queueCard_}, {5000, 2500, 2300});
     side_->setContentsMargins(2, 6, 6, 6);
     QSplitter* body = splitterOf(Qt::Horizontal, "body", {main_, side_}, {1230, 366});
     body->setStretchFactor(0, 1);
@@ -153,6 +160,14 @@ void WatchPage::makeSentenceActions() {
     moveCrash_ = addSentenceAction("moveCrash", tr("Move it to the cursor"), [this] { moveLastCrash(); });
     heal_ = addSentenceAction("healNetwork", tr("Heal the network"), [this] { healNetwork(studio()); });
     keep_ = addSentenceAction("keepScenario", tr("Keep as a new scenario"), [this] { emit commandRequested("saveAs"); });
+    moreNodes_ = addSentenceAction("moreNodes", tr("More nodes?"), [this] {
+        studio().document().addSlider("nodes");
+        reveal("what-if");
+        if (auto* field = view("what-if")->findChild<QLineEdit*>("nodesValue")) {
+            field->setFocus();
+            field->selectAll();
+        }
+    });
     why_ = addSentenceAction("whyColumn", tr("Why?"), [this] { arrange(); });
     cluster_ = addSentenceAction("clusterColumn", tr("Cluster"), [this] { arrange(); });
     why_->setCheckable(true);
@@ -169,10 +184,12 @@ void WatchPage::followStudio() {
     });
     connect(&source->document(), &Document::modifiedChanged, this, &WatchPage::showSentence);
     connect(&source->view(), &ViewState::runChanged, this, &WatchPage::showSentence);
+    connect(&source->view(), &ViewState::runChanged, this, &WatchPage::followJobs);
+    connect(source, &Studio::reasonsChanged, this, [this] { timeline_->canvas()->setReasons(studio().reasons()); });
     connect(&source->view(), &ViewState::runChanged, this, [this] {
         // In a compact window three rows leave room for the graph, so the first run of a document unfolds it.
         const RunPtr& run = studio().view().run();
-        if (!run || !compact() || !studio().runs().entries().empty() || !foldBar()->opened().isEmpty()) return;
+        if (!run || ofJobs_ || !compact() || !studio().runs().entries().empty() || !foldBar()->opened().isEmpty()) return;
         if (run->scenario->platform->nodeCount() <= 3 && run->scenario->graph->taskCount() > 0) foldBar()->open("graph");
     });
     connect(&source->view(), &ViewState::ghostChanged, this, &WatchPage::showSentence);
@@ -227,6 +244,18 @@ void WatchPage::followPrograms(bool there) {
     if (!besideTasks) setScene(Scene::programs);
 }
 
+// At first sight jobs are coloured by their wait, with the queue and the reasons beside them.
+void WatchPage::followJobs() {
+    const RunPtr& run = studio().view().run();
+    if (!run || isOfJobs(*run->scenario) == ofJobs_) return;
+    ofJobs_ = !ofJobs_;
+    if (ofJobs_ && colorBy() == ColorBy::state && run->scenario->members.size() < 2) setColorBy(ColorBy::wait);
+    if (!ofJobs_ && colorBy() > ColorBy::workload) setColorBy(ColorBy::state);
+    showsGraph_ = !ofJobs_;
+    why_->setChecked(ofJobs_);
+    arrange();
+}
+
 void WatchPage::setScene(Scene scene) {
     const bool hadFocus = main_->isAncestorOf(window()->focusWidget());
     scene_ = scene;
@@ -237,7 +266,7 @@ void WatchPage::setScene(Scene scene) {
 }
 
 void WatchPage::arrange() {
-    graphPlace_->setVisible(scene_ == Scene::schedule && !compact());
+    graphPlace_->setVisible(scene_ == Scene::schedule && !compact() && showsGraph_);
     network_->setVisible(scene_ == Scene::network);
     timeline_->setVisible(scene_ == Scene::schedule || scene_ == Scene::network);
     comparison_->setVisible(scene_ == Scene::comparison);
@@ -247,11 +276,12 @@ void WatchPage::arrange() {
     networkField_->setVisible(!compact());
 
     const bool folded = compact() || scene_ == Scene::comparison;
-    const bool why = !folded || why_->isChecked(), cluster = !folded || cluster_->isChecked();
+    const bool why = !folded || why_->isChecked(), cluster = (!folded && !ofJobs_) || cluster_->isChecked();
     why_->setVisible(folded);
-    cluster_->setVisible(folded);
+    cluster_->setVisible(folded || ofJobs_);
     whyCard_->setVisible(why);
     clusterCard_->setVisible(cluster);
+    queueCard_->setVisible(ofJobs_ && why && !cluster);
     side_->setVisible((why || cluster) && scene_ != Scene::programs);
     programs_->showSide(why, cluster);
     showSentence();
@@ -264,8 +294,14 @@ void WatchPage::reveal(const QString& key) {
         return;
     }
     if (key == "bill") foldBar()->offer(key, true);  // without prices it says how to get them
-    const bool side = key == "inspector" || key == "cluster";
-    if (side && why_->isVisible()) (key == "inspector" ? why_ : cluster_)->setChecked(true);
+    if (key == "queue" && !ofJobs_) {
+        emit message(tr("This scenario has no queue of jobs. A batch policy such as easy-count keeps one."));
+        return;
+    }
+    const bool side = key == "inspector" || key == "cluster" || key == "queue";
+    if (QAction* column = key == "cluster" ? cluster_ : why_; side && column->isVisible()) column->setChecked(true);
+    if (key == "queue") cluster_->setChecked(false);
+    if (key == "graph") showsGraph_ = true;
     if (side) arrange();
     if (key == "timeline" || (key == "graph" && !compact())) setScene(Scene::schedule);
     if (key == "network") setScene(Scene::network);
@@ -294,6 +330,7 @@ void WatchPage::showSentence() {
     undoCrash_->setVisible(crashed);
     moveCrash_->setVisible(crashed && !compact());
     heal_->setVisible(scene_ == Scene::programs && networkIsCut(studio()));
+    moreNodes_->setVisible(ofJobs_ && scene_ != Scene::comparison);
     keep_->setVisible(studio().document().modified() && !compact());
 }
 

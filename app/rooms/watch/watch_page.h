@@ -54,6 +54,7 @@ private:
     void setScene(Scene scene);
     void arrange();
     void followPrograms(bool there);
+    void followJobs();
     // Of the document's failure plan.
     [[nodiscard]] std::optional<std::size_t> lastCrash() const;
     void showSentence();
@@ -67,9 +68,12 @@ private:
     PlayControls* playControls_;
     QComboBox* scenes_;
     QSplitter *main_ = nullptr, *side_ = nullptr;
-    QWidget *graphPlace_ = nullptr, *whyCard_ = nullptr, *clusterCard_ = nullptr;
+    QWidget *graphPlace_ = nullptr, *whyCard_ = nullptr, *clusterCard_ = nullptr, *queueCard_ = nullptr;
     QAction *schedulerField_ = nullptr, *networkField_ = nullptr, *cut_ = nullptr, *heal_ = nullptr;
     QAction *undoCrash_ = nullptr, *moveCrash_ = nullptr, *keep_ = nullptr, *why_ = nullptr, *cluster_ = nullptr;
+    QAction* moreNodes_ = nullptr;
+    bool ofJobs_ = false;  // the run on show
+    bool showsGraph_ = true;  // that of jobs only on request: it has few edges or none
     Scene scene_ = Scene::schedule;
 };
 

@@ -94,7 +94,7 @@ void mergeScenario(ScenarioFile& typed, const ScenarioFile& base, const Scenario
     if (tasksUntouched || typed.workloads.empty() == current.workloads.empty())
         mergeMembers(typed, base, current, &File::workload, &File::additions, &File::workloads);
     mergeMembers(typed.failures, base.failures, current.failures, &Plan::crashes, &Plan::random, &Plan::slowdowns, &Plan::cuts,
-                 &Plan::randomCuts, &Plan::messages, &Plan::partitions, &Plan::stallTimeout);
+                 &Plan::randomCuts, &Plan::messages, &Plan::partitions, &Plan::spot, &Plan::stallTimeout);
 }
 
 }  // namespace

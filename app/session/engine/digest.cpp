@@ -21,6 +21,7 @@ DigestPtr makeDigest(const Run& run, WithFormulas withFormulas) {
     digest->utilisation = utilisationSeries(run, 240);
     digest->ready = readySeries(run);
     if (isBilled(*run.scenario)) digest->bill = billOf(run, &digest->curves);
+    digest->jobs = jobLedgerOf(run);
     digest->tariff = run.scenario->tariff;
     digest->currency = currencyOf(*run.scenario);
     if (withFormulas == WithFormulas::yes) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "app/session/engine/job_ledger.h"
 #include "core/bill/bill.h"
 #include "core/prediction/scenario_laws.h"
 #include "core/trace/metrics.h"
@@ -34,6 +35,7 @@ struct Digest {
     BillCurves curves{};
     std::shared_ptr<const Tariff> tariff{};
     std::string currency{};
+    std::shared_ptr<const JobLedger> jobs{};  // where the scenario isOfJobs()
 };
 using DigestPtr = std::shared_ptr<const Digest>;
 

@@ -52,6 +52,7 @@ public:
                 .arg(percentText(digest_.metrics.utilisation * 100, 0));
         if (run_.world == WorldKind::real)
             return {joinedSentences({tr("The real run of %1 took %2.").arg(tasks, end), busy}), detail};
+        if (digest_.jobs) return {waits(nodes), joinedSentences({jobsDetail(), busy, detail})};
         const QString text =
             digest_.workloads.size() > 1
                 ? tr("%1 workloads share %2 and end at %3.").arg(countText(digest_.workloads.size()), nodes, end)
@@ -69,7 +70,9 @@ public:
         const QString subject = !hasTasks()                    ? tr("The run")
                                 : digest_.workloads.size() > 1 ? tr("The last workload")
                                                                : tr("The job");
+        const bool ofJobs = digest_.jobs && ghost.digest_.jobs;
         const QString ends = !ghost.run_.complete() ? tr("%1 ends at %2; the other run did not end.").arg(subject, now)
+                             : ofJobs               ? waitsAgainst(*ghost.digest_.jobs)
                              : now == before        ? tr("%1 still ends at %2.").arg(subject, now)
                                                     : tr("%1 ends at %2 instead of %3.").arg(subject, now, before);
         const QStringList added = faults(ghost.scenario_.file.failures), removed = ghost.faults(scenario_.file.failures);
@@ -84,6 +87,37 @@ public:
     }
 
 private:
+    [[nodiscard]] QString waits(const QString& nodes) const {
+        const JobLedger& jobs = *digest_.jobs;
+        const QString count = tr("%Ln job(s)", nullptr, static_cast<int>(jobs.jobs.size()));
+        const QString scheduler = toQString(schedulersText(scenario_.file));
+        if (jobs.longest.empty()) return tr("%1 runs %2 on %3, and none waits.").arg(scheduler, count, nodes);
+        return tr("%1 runs %2 on %3: the mean wait is %4, and 95 % start within %5.")
+            .arg(scheduler, count, nodes, briefSeconds(jobs.meanWait), briefSeconds(jobs.p95Wait));
+    }
+
+    [[nodiscard]] QString waitsAgainst(const JobLedger& other) const {
+        const JobLedger& jobs = *digest_.jobs;
+        const QString mean = briefSeconds(jobs.meanWait, other.meanWait), p95 = briefSeconds(jobs.p95Wait, other.p95Wait);
+        if (jobs.meanWait == other.meanWait && jobs.p95Wait == other.p95Wait)
+            return tr("The mean wait is still %1, and 95 % start within %2.").arg(mean, p95);
+        return tr("The mean wait is %1 instead of %2, and 95 % start within %3 instead of %4.")
+            .arg(mean, briefSeconds(other.meanWait, jobs.meanWait), p95, briefSeconds(other.p95Wait, jobs.p95Wait));
+    }
+
+    [[nodiscard]] QString jobsDetail() const {
+        const JobLedger& jobs = *digest_.jobs;
+        QStringList said;
+        if (!jobs.longest.empty())
+            said << tr("%1 waits longest, %2.")
+                        .arg(toQString(scenario_.graph->name(jobs.longest.front())).left(60),
+                             briefSeconds(jobs.jobs[jobs.longest.front().index()].wait()));
+        if (jobs.counts.withDeadline > 0)
+            said << tr("Deadlines missed: %1 of %2.").arg(countText(jobs.counts.missed), countText(jobs.counts.withDeadline));
+        if (jobs.counts.killed > 0) said << tr("Killed at their limit: %1.").arg(countText(jobs.counts.killed));
+        return joinedSentences(said << tr("All are done after %1.").arg(briefSeconds(end_)));
+    }
+
     // Empty where the run is within 5 % of its plan.
     [[nodiscard]] QString missedPlan() const {
         if (!digest_.planned || std::abs(end_ - *digest_.planned) <= 0.05 * end_) return {};

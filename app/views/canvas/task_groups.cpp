@@ -16,6 +16,10 @@ namespace {
 constexpr QRgb kLight[kGroupColors] = {0x026c6d, 0xa68cff, 0xb4b500, 0x002679, 0xae7b64, 0x9301eb, 0x6bafab, 0x58172c};
 constexpr QRgb kDark[kGroupColors] = {0x09996b, 0xaa94ff, 0xcec400, 0x7cffff, 0x99517b, 0x9029ff, 0xd7fdbb, 0xf992b2};
 
+// ColorBrewer's YlOrRd after a neutral blue.
+constexpr QRgb kWaitColors[] = {0x7fa6c9, 0xffeda0, 0xfed976, 0xfeb24c, 0xfd7d36, 0xe31a1c, 0x99002e};
+constexpr double kWaitLimits[] = {0, 60, 600, 3600, 4 * 3600, 86400};  // s
+
 ColorBy chosen = ColorBy::state;
 
 }  // namespace
@@ -33,12 +37,41 @@ QColor groupColor(std::uint8_t group) {
     return group < kGroupColors ? QColor(theme.isDark() ? kDark[group] : kLight[group]) : theme.colors().ghost;
 }
 
+std::uint8_t waitGroup(double seconds) {
+    return static_cast<std::uint8_t>(std::ranges::lower_bound(kWaitLimits, seconds) - std::begin(kWaitLimits));
+}
+
+QColor waitColor(std::uint8_t group) { return QColor(kWaitColors[std::min<std::size_t>(group, std::size(kWaitLimits))]); }
+
 QColor workloadColor(std::size_t workload) { return groupColor(static_cast<std::uint8_t>(std::min<std::size_t>(workload, kOtherGroup))); }
 
 TaskGroups::TaskGroups(const Scenario& scenario, ColorBy by) : graph_(scenario.graph), platform_(scenario.platform), by_(by) {
     if (by_ == ColorBy::kind) groupKinds();
     if (by_ == ColorBy::node) groupNodes();
     if (by_ == ColorBy::workload) groupWorkloads(scenario);
+    if (by_ == ColorBy::user || by_ == ColorBy::queue) groupOwners();
+    if (by_ != ColorBy::wait) return;
+    legend_.push_back({0, QCoreApplication::translate("TaskGroups", "no wait")});
+    for (const char* limit : {"≤ 1 min", "≤ 10 min", "≤ 1 h", "≤ 4 h", "≤ 24 h", "> 24 h"})
+        legend_.push_back({static_cast<std::uint8_t>(legend_.size()), QString::fromUtf8(limit)});
+}
+
+void TaskGroups::groupOwners() {
+    const bool byUser = by_ == ColorBy::user;
+    std::vector<std::size_t> jobs(1 + (byUser ? graph_->userCount() : graph_->queueCount()));
+    for (std::size_t t = 0; jobs.size() > 1 && t < graph_->taskCount(); ++t)
+        ++jobs[byUser ? graph_->user(TaskId(t)) : graph_->queue(TaskId(t))];
+    std::vector<std::uint32_t> order(jobs.size() - 1);
+    std::iota(order.begin(), order.end(), 1u);
+    std::stable_sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) { return jobs[a] > jobs[b]; });
+    group_.assign(jobs.size(), kOtherGroup);
+    for (std::uint8_t i = 0; i < order.size() && i < kGroupColors; ++i) {
+        group_[order[i]] = i;
+        legend_.push_back({i, toQString(byUser ? graph_->userName(order[i]) : graph_->queueName(order[i]))});
+    }
+    if (order.empty() || order.size() > kGroupColors || jobs[0] > 0)
+        legend_.push_back({kOtherGroup, order.empty() ? QCoreApplication::translate("TaskGroups", "not stated")
+                                                      : QCoreApplication::translate("TaskGroups", "others")});
 }
 
 void TaskGroups::groupWorkloads(const Scenario& scenario) {
@@ -101,7 +134,7 @@ void TaskGroups::groupNodes() {
 }
 
 const TaskGroups* GroupsOnShow::of(const Scenario& scenario, ColorBy by) {
-    if (by == ColorBy::state) return nullptr;
+    if (by == ColorBy::state || by == ColorBy::wait) return nullptr;
     if (!groups_ || !groups_->isOf(scenario, by)) groups_ = std::make_unique<TaskGroups>(scenario, by);
     return groups_.get();
 }

@@ -13,7 +13,7 @@
 namespace loom {
 
 // What tasks are coloured by, in every view.
-enum class ColorBy : std::uint8_t { state, kind, node, workload };
+enum class ColorBy : std::uint8_t { state, kind, node, workload, user, queue, wait };
 [[nodiscard]] ColorBy colorBy();
 // GUI thread; the views repaint as for another theme.
 void setColorBy(ColorBy by);
@@ -24,6 +24,10 @@ inline constexpr std::uint8_t kNoGroup = 255;
 // Of the present theme; told apart by every kind of colour vision, and from what failed.
 [[nodiscard]] QColor groupColor(std::uint8_t group);
 
+// How long a job waited, as a group: 0 for not at all, then by rising limits. Its colours run from cool to hot.
+[[nodiscard]] std::uint8_t waitGroup(double seconds);
+[[nodiscard]] QColor waitColor(std::uint8_t group);
+
 // Of a workload, by its place in the scenario.
 [[nodiscard]] QColor workloadColor(std::size_t workload);
 
@@ -31,7 +35,7 @@ inline constexpr std::uint8_t kNoGroup = 255;
 class TaskGroups {
 public:
     // The kinds of task with the most tasks; or the nodes: each, or rack by rack, or in blocks, so that the colours suffice;
-    // or the first workloads.
+    // or the first workloads; or the users or queues with the most jobs. Of waits it has only the legend.
     TaskGroups(const Scenario& scenario, ColorBy by);
 
     [[nodiscard]] bool isOf(const Scenario& scenario, ColorBy by) const {
@@ -40,6 +44,8 @@ public:
     // kNoGroup: its state says more. `node` is where the task is placed, if it is.
     [[nodiscard]] std::uint8_t of(TaskId task, NodeId node) const {
         if (by_ == ColorBy::kind) return group_[graph_->kind(task).index()];
+        if (by_ == ColorBy::user) return group_[graph_->user(task)];
+        if (by_ == ColorBy::queue) return group_[graph_->queue(task)];
         if (by_ == ColorBy::workload) return workloadGroup(task);
         return by_ == ColorBy::node && node.index() < group_.size() ? group_[node.index()] : kNoGroup;
     }
@@ -51,13 +57,14 @@ public:
 
 private:
     void groupKinds();
+    void groupOwners();
     void groupNodes();
     void groupWorkloads(const Scenario& scenario);
     [[nodiscard]] std::uint8_t workloadGroup(TaskId task) const;
     std::shared_ptr<const TaskGraph> graph_;
     std::shared_ptr<const Platform> platform_;
     ColorBy by_;
-    std::vector<std::uint8_t> group_;  // by kind or by node
+    std::vector<std::uint8_t> group_;  // by kind, node, user or queue
     std::vector<std::uint32_t> firstTasks_;  // by group of workloads
     std::vector<Entry> legend_;
 };

@@ -6,6 +6,7 @@
 #include <QScreen>
 
 #include "app/frame/view_table.h"
+#include "app/session/engine/job_ledger.h"
 #include "app/session/engine/open_files.h"
 #include "app/session/studio/studio.h"
 #include "app/views/canvas/task_groups.h"
@@ -72,7 +73,7 @@ std::optional<QString> ghostOf(Studio& studio, FilesBeside& beside) {
 void describeMoment(const ViewState& view, FigureOrder& order) {
     if (view.cursor() < view.end()) order.at = view.cursor();
     if (view.rangeBegin() != Time::zero() || view.rangeEnd() != view.end()) order.range = {view.rangeBegin(), view.rangeEnd()};
-    if (colorBy() != ColorBy::state || view.run()->scenario->members.size() > 1)
+    if (colorBy() != ColorBy::state || view.run()->scenario->members.size() > 1 || isOfJobs(*view.run()->scenario))
         order.colouring = colouringWords().at(static_cast<int>(colorBy()));
 }
 

@@ -90,7 +90,7 @@ Result<FigureLength> parseFigureLength(const QString& text) {
             .toStdString());
 }
 
-QStringList colouringWords() { return {"state", "kind", "node", "workload"}; }
+QStringList colouringWords() { return {"state", "kind", "node", "workload", "user", "queue", "wait"}; }
 
 QString commandOf(const FigureOrder& order) {
     const QDir folder = QFileInfo(order.output).absoluteDir();

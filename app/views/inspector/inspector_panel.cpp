@@ -13,6 +13,7 @@
 #include "app/views/inspector/network_section.h"
 #include "app/views/inspector/task_section.h"
 #include "app/views/inspector/task_story.h"
+#include "app/views/inspector/wait_section.h"
 #include "app/words/marks.h"
 #include "app/words/run_words.h"
 #include "app/words/text.h"
@@ -42,6 +43,7 @@ InspectorPanel::InspectorPanel(Studio* studio, QWidget* parent)
       caption_(mutedLabel()),
       title_(inspectorLabel("inspectorTitle")),
       facts_(inspectorLabel("inspectorFacts")),
+      wait_(new WaitSection(studio, this)),
       task_(new TaskSection(studio, this)),
       crash_(new QPushButton(this)),
       network_(new NetworkSection(studio, this)) {
@@ -55,6 +57,7 @@ InspectorPanel::InspectorPanel(Studio* studio, QWidget* parent)
     layout->setContentsMargins(12, 10, 8, 10);
     layout->addWidget(caption_);
     layout->addWidget(title_);
+    layout->addWidget(wait_);
     layout->addWidget(task_);
     layout->addWidget(facts_);
     layout->addWidget(crash_, 0, Qt::AlignLeft);
@@ -102,9 +105,11 @@ void InspectorPanel::refresh() {
     const ViewState& view = studio_->view();
     const Selection& selected = view.selection();
     if (!selected.node().valid()) crash_->hide();
+    wait_->refresh();
     task_->setVisible(selected.task().valid());
     facts_->setVisible(!selected.task().valid() || task_->showsDetails());
-    caption_->setText(selected.task().valid()       ? tr("Selected task")
+    caption_->setText(!wait_->isHidden()            ? tr("Selected job")
+                      : selected.task().valid()     ? tr("Selected task")
                       : selected.node().valid()     ? tr("Selected node")
                       : selected.link().valid()     ? tr("Selected link")
                       : selected.transfer().valid() ? tr("Selected transfer")
@@ -177,7 +182,9 @@ void InspectorPanel::showTask() {
     const TaskStatus& status = view.replay()->tasks()[task.index()];
     const TaskReasons unknown;
     const TaskStory story(view, studio_->reasons() ? *studio_->reasons() : unknown);
-    title_->setText(QStringLiteral("<b>%1</b>").arg(story.title().toHtmlEscaped()));
+    const bool wideJob = !wait_->isHidden() && graph.terms(task).parts > 1;  // no one node is its place
+    const QString title = wideJob ? labelled(toQString(graph.name(task)), RecordText::state(status.state)) : story.title();
+    title_->setText(QStringLiteral("<b>%1</b>").arg(title.toHtmlEscaped()));
     task_->tell(story);
     Facts facts;
     facts.add(tr("State"), RecordText::state(status.state));
@@ -255,10 +262,16 @@ void InspectorPanel::showRun() {
     }
     for (const auto& [workload, host] : replay.schedulers())
         if (!host.valid()) facts.add(tr("Scheduler down"), RecordText::scheduler(workload, *view.run()->scenario));
-    QString workloads;
+    QString workloads, hint = tr("Click a task to see why it runs where it does.");
     if (const DigestPtr digest = studio_->digest()) {
         workloads = workloadsHtml(digest->workloads);
         const Metrics& m = digest->metrics;
+        if (digest->jobs) {
+            hint.clear();
+            title_->setText(title + QStringLiteral("<p><small>%1</small></p>").arg(tr("Click a job to see why it waited.")));
+            facts.add(tr("Mean wait"), briefSeconds(digest->jobs->meanWait));
+            facts.add(tr("p95 wait"), briefSeconds(digest->jobs->p95Wait));
+        }
         facts.add(tr("Makespan"), briefSeconds(m.makespan));
         if (digest->planned) facts.add(tr("Planned"), briefSeconds(*digest->planned));
         if (digest->responses) {
@@ -277,8 +290,7 @@ void InspectorPanel::showRun() {
             facts.add(tr("Restored"), tr("%1, %2 of core time").arg(countText(m.restores), briefSeconds(m.restoredSeconds)));
         if (m.lostSchedulerMessages > 0) facts.add(tr("Lost messages"), countText(m.lostSchedulerMessages));
     }
-    facts_->setText(facts.html() + workloads +
-                    QStringLiteral("<p>%1</p>").arg(tr("Click a task to see why it runs where it does.")));
+    facts_->setText(facts.html() + workloads + QStringLiteral("<p>%1</p>").arg(hint));
 }
 
 }  // namespace loom

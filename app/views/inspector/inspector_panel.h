@@ -12,6 +12,7 @@ namespace loom {
 class NetworkSection;
 class Studio;
 class TaskSection;
+class WaitSection;
 
 class InspectorPanel : public QWidget {
     Q_OBJECT
@@ -35,6 +36,7 @@ private:
     QLabel* caption_;
     QLabel* title_;
     QLabel* facts_;
+    WaitSection* wait_;
     TaskSection* task_;
     QPushButton* crash_;
     NetworkSection* network_;

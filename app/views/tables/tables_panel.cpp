@@ -10,6 +10,8 @@
 #include <QTableView>
 #include <QVBoxLayout>
 
+#include "app/models/job_table.h"
+#include "app/session/engine/job_ledger.h"
 #include "app/state/view_state.h"
 #include "app/views/answers/plain_table.h"
 #include "app/words/text.h"
@@ -126,7 +128,14 @@ bool TablesPanel::shows(const char* table) const {
 
 void TablesPanel::read() {
     const RunPtr run = state_->run();
-    const RunTableDef* def = findRunTable(choice_->currentData().toString().toStdString());
+    if (run && isOfJobs(*run->scenario) != (choice_->findData("jobs") >= 0)) {
+        const QSignalBlocker quiet(choice_);
+        isOfJobs(*run->scenario) ? choice_->insertItem(0, tr("Jobs"), "jobs") : choice_->removeItem(0);
+        choice_->setCurrentIndex(0);
+        table_->horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
+    }
+    const std::string name = choice_->currentData().toString().toStdString();
+    const RunTableDef* def = name == "jobs" ? &jobTable() : findRunTable(name);
     const bool there = model_->table() && model_->table()->run == run && model_->table()->def == def;
     if (there || !isVisible()) return;
     if (!run || model_->table()) model_->setTable(nullptr);
@@ -154,7 +163,8 @@ void TablesPanel::showWords() {
 void TablesPanel::followSelection() {
     if (choosing_ || !isVisible()) return;
     int row = -1;
-    if (shows("tasks") && state_->selection().task().valid()) row = model_->rowOf(state_->selection().task().index());
+    if ((shows("tasks") || shows("jobs")) && state_->selection().task().valid())
+        row = model_->rowOf(state_->selection().task().index());
     if (shows("nodes") && state_->selection().node().valid()) row = model_->rowOf(state_->selection().node().index());
     if (shows("links") && state_->selection().link().valid()) row = model_->rowOf(state_->selection().link().index());
     if (row < 0) return table_->clearSelection();

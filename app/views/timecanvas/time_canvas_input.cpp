@@ -58,6 +58,7 @@ QString TimeCanvas::tipAt(QPointF position) const {
     if (const std::optional<TimeBar> bar = scene().barAt(position)) return source_->describe(*bar);
     const TimeBand* band = scene().layout.bandAt(position.y());
     if (band == nullptr) return {};
+    if (!band->isGroup && outline.rows[band->index].isCurve) return source_->describeCurve(band->index, timeAt(position.x()));
     if (!band->isGroup)
         return outline.rows[band->index].thing.empty() ? outline.rows[band->index].name : RunCanvas::tipAt(position);
     const Time time = timeAt(position.x());

@@ -7,6 +7,7 @@
 #include "app/views/canvas/time_range.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timecanvas/time_painter.h"
+#include "app/words/job_words.h"
 #include "app/words/text.h"
 
 namespace loom {
@@ -116,7 +117,9 @@ void TimeCanvas::paintAxisTags(QPainter& painter, TimePainter& figure) const {
     const Time tagged = heldRange_ ? draggedTo_ : state()->cursor();
     if (!now.shows(tagged)) return figure.paintAxis({});
     const QColor& ink = heldRange_ ? figure.failureInk() : colors.accent;
-    const QString text = momentOnAxis(tagged, now.scale.end - now.scale.begin);
+    const std::optional<WallTime>& clock = source_->outline().clock;
+    const Time visible = now.scale.end - now.scale.begin;
+    const QString text = clock && visible.seconds() >= 3 ? clockText(tagged, clock) : momentOnAxis(tagged, visible);
     const double x = std::round(now.scale.x(tagged)), wide = std::ceil(QFontMetricsF(now.boldFont).horizontalAdvance(text)) + 14;
     const QRectF tag(std::round(std::min(x - wide / 2, width() - wide - 2)), now.axis.top() + 6, wide, now.axis.height() - 7);
     figure.paintAxis({tag});

@@ -78,12 +78,12 @@ TimeLayout::TimeLayout(const TimeSource& source, const TimeOptions& options, Tim
 }
 
 bool TimeLayout::needsGroups(double room) const {
-    constexpr double kFewRows = 24, kLegibleRow = 12;
+    constexpr double kFewRows = 24;
     if (outline_->groups.empty()) return false;
     double weight = 0;
     for (const TimeRow& row : outline_->rows) weight += weightOf(row);
     const auto rows = static_cast<double>(outline_->rows.size());
-    return (rows > kFewRows && room < rows * kLegibleRow) || room < weight * kLeastPitch;
+    return (rows > kFewRows && room < rows * outline_->legibleRow) || room < weight * kLeastPitch;
 }
 
 double TimeLayout::widestGutter(const TimeOutline& outline, const QFont& base, double width) {
@@ -136,12 +136,15 @@ void TimeLayout::placeBands(const TimeOptions& options) {
         return outline_->rows[band.index].isNote ? 0.0 : weightOf(outline_->rows[band.index]);
     };
     const double line = lineHeight + 6;
+    const auto fixedHeight = [&](const TimeBand& band) {
+        return !band.isGroup && outline_->rows[band.index].isCurve ? std::max(line, std::min(3 * line, plot.height() / 7)) : line;
+    };
     double weight = 0, heaviest = 1, fixed = 0;
     for (const TimeBand& band : bands_) {
         const double each = weightOfBand(band);
         weight += each;
         heaviest = std::max(heaviest, each);
-        if (each == 0) fixed += line;
+        if (each == 0) fixed += fixedHeight(band);
     }
     const double leastRow = anyOpen || !options.mayGroup ? line : isGrouped || options.isFigure ? kLeastPitch : 3;
     const double fitting = std::min(kMostPitch, (plot.height() - fixed) / std::max(1.0, weight));
@@ -152,7 +155,7 @@ void TimeLayout::placeBands(const TimeOptions& options) {
     double y = plot.top() + std::max(0.0, spare / 2) - scroll;
     for (TimeBand& band : bands_) {
         band.top = std::round(y);
-        y += weightOfBand(band) > 0 ? weightOfBand(band) * pitch : line;
+        y += weightOfBand(band) > 0 ? weightOfBand(band) * pitch : fixedHeight(band);
         band.height = std::round(y) - band.top;
     }
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/views/canvas/clock_ticks.h"
 #include "app/views/canvas/paint_helpers.h"
 
 namespace loom {
@@ -19,7 +20,9 @@ TimePainter::TimePainter(QPainter& painter, const TimeScene& scene, std::optiona
 }
 
 std::vector<TimeTick> TimePainter::ticks() const {
-    return timeTicks(layout_.scale.begin, layout_.scale.end, std::clamp(static_cast<int>(layout_.plot.width() / 80), 3, 10));
+    const TimeScale& scale = layout_.scale;
+    const int most = std::clamp(static_cast<int>(layout_.plot.width() / 80), 3, 10);
+    return outline_.clock ? clockTicks(scale.begin, scale.end, most, *outline_.clock) : timeTicks(scale.begin, scale.end, most);
 }
 
 double TimePainter::cursorX() const {
@@ -99,6 +102,12 @@ void TimePainter::paintGutter() {
             continue;
         }
         const TimeRow& row = outline_.rows[band.index];
+        if (row.isCurve && band.height >= 2 * layout_.lineHeight + 4) {
+            const double half = layout_.lineHeight / 2;
+            paintText(box.translated(0, -half), row.name, colors_.text, layout_.smallFont, Qt::AlignRight);
+            paintText(box.translated(0, half), row.detail, colors_.mutedText, layout_.smallFont, Qt::AlignRight);
+            continue;
+        }
         const bool isDown = scene_.source.isDown(band.index, isFigure_ ? layout_.scale.end : cursor_);
         const bool isTall = band.height >= layout_.lineHeight + 4;
         const QFont& font = isDown ? layout_.boldFont : !isTall || row.isNote ? layout_.smallFont : usual;
@@ -191,6 +200,7 @@ void TimePainter::paintPlates() {
             if (layout_.shows(target.begin) && !layout_.bandOf(target.place.row).isGroup)
                 paintCurve(placed.origin, layout_.boxOf(target));
     paintNames();
+    if (outline_.claim) paintClaim(*outline_.claim);
     for (const TimeScene::PlacedCallout& placed : scene_.callouts) paintCallout(placed);
 }
 

@@ -57,6 +57,7 @@ private:
 
     // time_painter_arrows.cpp
     void paintRegions();
+    void paintClaim(const TimeClaim& claim);
     void paintArrows();
     void paintTraffic();
     void paintInputs();

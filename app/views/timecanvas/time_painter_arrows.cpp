@@ -38,6 +38,30 @@ void TimePainter::paintRegions() {
     }
 }
 
+void TimePainter::paintClaim(const TimeClaim& claim) {
+    const Time begin = std::max(claim.begin, layout_.scale.begin), end = std::min(claim.end, layout_.scale.end);
+    if (begin > end) return;
+    const double left = layout_.scale.x(begin), width = std::max(2.0, layout_.scale.x(end) - left);
+    std::vector<QRectF> boxes;
+    for (const std::uint32_t row : claim.rows) {
+        const TimeBand& band = layout_.bandOf(row);
+        const QRectF box = QRectF(left, band.top, width, band.height) & layout_.plot;
+        if (box.isEmpty()) continue;
+        if (boxes.empty() || boxes.back().bottom() < box.top()) boxes.push_back(box);
+        boxes.back() |= box;
+    }
+    if (boxes.empty()) return;
+    painter_.setPen(QPen(colors_.accent, 1.5, Qt::DashLine));
+    painter_.setBrush(withOpacity(colors_.accent, 0.2));
+    for (const QRectF& box : boxes) painter_.drawRect(box);
+    const QFontMetricsF metrics(layout_.boldFont);
+    const QString text = metrics.elidedText(claim.text, Qt::ElideLeft, layout_.plot.width() - 20);
+    QRectF plate(0, 0, std::ceil(metrics.horizontalAdvance(text)) + 14, layout_.lineHeight + 4);
+    plate.moveTo(std::max(layout_.plot.left(), std::min(left, layout_.plot.right() - plate.width())),
+                 std::max(0.0, boxes.front().top() - plate.height()));
+    paintPlate(plate, text, colors_.accent);
+}
+
 void TimePainter::paintHead(const QLineF& line, const QColor& color) {
     constexpr double kLength = 7;
     if (line.length() < kLength) return;

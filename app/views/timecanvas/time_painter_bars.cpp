@@ -85,9 +85,10 @@ void TimePainter::paintDenseLanes(QImage& raster) {
 void TimePainter::paintLoad(const TimeScene::PlacedLoad& load) {
     const QRectF& box = load.box;
     painter_.setPen(Qt::NoPen);
-    painter_.setBrush(Theme::instance().style(TaskState::done).fill);
+    const QColor& ink = load.isCurve ? colors_.warning : Theme::instance().style(TaskState::done).fill;
+    painter_.setBrush(ink);
     painter_.drawPolygon(stepsOf(load, &GroupLoad::busy, box.bottom(), -box.height(), box.left(), cursorX()));
-    painter_.setBrush(QColor(mixRgb(colors_.panel.rgb(), Theme::instance().style(TaskState::done).fill.rgb(), 70)));
+    painter_.setBrush(QColor(mixRgb(colors_.panel.rgb(), ink.rgb(), load.isCurve ? 130 : 70)));
     painter_.drawPolygon(stepsOf(load, &GroupLoad::busy, box.bottom(), -box.height(), cursorX(), box.right()));
     painter_.setBrush(colors_.down.fill);
     painter_.drawPolygon(stepsOf(load, &GroupLoad::down, box.top(), box.height(), box.left(), box.right()));

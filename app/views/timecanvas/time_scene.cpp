@@ -48,12 +48,13 @@ void TimeScene::placeBars() {
     const Time named = layout.scale.time(layout.scale.left + kNamedWidth) - layout.scale.begin;
     std::vector<TimeBar> found;
     for (const TimeBand& band : layout.visibleBands()) {
-        if (band.isGroup) {
+        if (band.isGroup || source.outline().rows[band.index].isCurve) {
             const double padding = std::floor(std::min(5.0, band.height / 8));
             const QRectF box(layout.plot.left(), band.top + padding + 1, layout.plot.width(), band.height - padding - 1);
             if (!layout.plot.contains(box)) continue;
             loads.push_back({box, std::vector<GroupLoad>(static_cast<std::size_t>(std::min(500.0, box.width() / 2)))});
-            source.load(band.index, layout.scale, loads.back().columns);
+            loads.back().isCurve = !band.isGroup;
+            (source.*(band.isGroup ? &TimeSource::load : &TimeSource::curve))(band.index, layout.scale, loads.back().columns);
             continue;
         }
         const bool hasNames = layout.laneBox({band.index}).height() >= layout.lineHeight - 3;

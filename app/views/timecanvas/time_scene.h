@@ -35,6 +35,7 @@ public:
     struct PlacedLoad {
         QRectF box;
         std::vector<GroupLoad> columns;
+        bool isCurve = false;
     };
     struct PlacedMark {
         TimeMark mark;

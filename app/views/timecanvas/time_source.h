@@ -12,6 +12,7 @@
 
 #include "app/state/view_state.h"
 #include "app/views/canvas/time_axis.h"
+#include "core/base/wall_time.h"
 
 namespace loom {
 
@@ -22,6 +23,8 @@ struct TimeRow {
     std::uint32_t lanes = 1;      // bars that have room beside each other
     std::uint32_t thinLanes = 0;  // of a second run, drawn above
     bool isNote = false;          // one line high, in no group
+    bool isCurve = false;         // a note row that shows TimeSource::curve, and is higher
+    QString detail{};             // beneath the name of a curve: what its full height stands for
 };
 
 // Rows that fold into one when there are too many.
@@ -106,6 +109,14 @@ struct TimeRegion {
     QString text{};
 };
 
+// Rows that are kept free for a stretch of time; drawn over their bars.
+struct TimeClaim {
+    std::vector<std::uint32_t> rows{};  // ascending
+    Time begin{}, end{};
+    QString text{};
+    friend bool operator==(const TimeClaim&, const TimeClaim&) = default;
+};
+
 // A line through all rows with a flag on top.
 struct TimeMark {
     Time at{};
@@ -149,6 +160,9 @@ struct TimeOutline {
     QString groupedText{};            // says what the groups are
     std::vector<TimeRegion> regions{};
     std::optional<TimeEnds> ends{};
+    std::optional<TimeClaim> claim{};
+    std::optional<WallTime> clock{};  // what it shows at time 0, if the axis goes by it
+    double legibleRow = 12;           // pixels; many rows that would be lower are folded
     bool hasMarks = false;
     // A sequence diagram: low bars leave room for arrows, and everything after the cursor is pale.
     bool isSequence = false;
@@ -183,6 +197,9 @@ public:
     [[nodiscard]] virtual bool isDown(std::uint32_t row, Time time) const = 0;
     // Fills empty columns that divide the range evenly.
     virtual void load(std::uint32_t /*group*/, const TimeScale& /*range*/, std::span<GroupLoad> /*columns*/) const {}
+    // The same of a row that is a curve, in `busy`.
+    virtual void curve(std::uint32_t /*row*/, const TimeScale& /*range*/, std::span<GroupLoad> /*columns*/) const {}
+    [[nodiscard]] virtual QString describeCurve(std::uint32_t /*row*/, Time /*time*/) const { return {}; }
 
     // Adds the arrows under way in the range. False asks for `traffic` instead: there are more than `most`.
     virtual bool arrows(const TimeScale& range, std::size_t most, std::vector<TimeArrow>& out) const = 0;

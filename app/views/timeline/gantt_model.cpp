@@ -73,6 +73,9 @@ GanttModel::GanttModel(RunPtr run)
       kinds_(*run_->scenario, ColorBy::kind),
       nodes_(*run_->scenario, ColorBy::node),
       workloads_(*run_->scenario, ColorBy::workload),
+      users_(*run_->scenario, ColorBy::user),
+      queues_(*run_->scenario, ColorBy::queue),
+      waits_(*run_->scenario, ColorBy::wait),
       timeline_(*run_->scenario->graph, *run_->scenario->platform, *run_->trace, TransferBars::no) {
     const Platform& platform = *run_->scenario->platform;
     for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
@@ -178,8 +181,14 @@ const Bar* GanttModel::barAt(std::size_t row, Time time) const {
 
 std::uint8_t GanttModel::groupOf(const Bar& bar, ColorBy by) const {
     if (by == ColorBy::state || !bar.task.valid()) return kNoGroup;
-    if (by == ColorBy::workload) return workloads_.of(bar.task, bar.node);
-    return by == ColorBy::kind ? kinds_.of(bar.task, bar.node) : groupOf(bar.node);
+    if (by == ColorBy::wait) return waitGroup((bar.begin - Time::fromSeconds(run_->scenario->graph->release(bar.task))).seconds());
+    return groups(by).of(bar.task, bar.node);
+}
+
+const TaskGroups& GanttModel::groups(ColorBy by) const {
+    if (by == ColorBy::user || by == ColorBy::queue) return by == ColorBy::user ? users_ : queues_;
+    if (by == ColorBy::wait) return waits_;
+    return by == ColorBy::kind ? kinds_ : by == ColorBy::node ? nodes_ : workloads_;
 }
 
 std::span<const Bar> GanttModel::partsOf(const Bar& bar) const {

@@ -118,10 +118,10 @@ public:
     // The bar of a row at a time; nullptr if the slot is free.
     [[nodiscard]] const Bar* barAt(std::size_t row, Time time) const;
     [[nodiscard]] static SlotUse useOf(const Bar& bar);
-    // The colour group of what runs there, by kind of task, workload or node.
+    // The colour group of what runs there, by anything but its state.
     [[nodiscard]] std::uint8_t groupOf(const Bar& bar, ColorBy by) const;
     [[nodiscard]] std::uint8_t groupOf(NodeId node) const { return nodes_.of(TaskId::none(), node); }
-    [[nodiscard]] const TaskGroups& groups(ColorBy by) const { return by == ColorBy::kind ? kinds_ : by == ColorBy::node ? nodes_ : workloads_; }
+    [[nodiscard]] const TaskGroups& groups(ColorBy by) const;
     // Calls visit(bar) for every attempt and hold of a task, the latest first.
     template <class Visit>
     void forBarsOf(TaskId task, Visit visit) const {
@@ -144,7 +144,7 @@ private:
     void summarise(GanttRow& row);
 
     RunPtr run_;
-    TaskGroups kinds_, nodes_, workloads_;
+    TaskGroups kinds_, nodes_, workloads_, users_, queues_, waits_;
     Timeline timeline_;
     Time readEnd_;
     std::size_t sorted_ = 0;  // bars that have found their row

@@ -113,6 +113,7 @@ void ScheduleSource::addTransfers(std::uint32_t row, const TimeScale& range, std
 }
 
 void ScheduleSource::bars(std::uint32_t row, const TimeScale& range, Time shortest, std::vector<TimeBar>& out) const {
+    if (isJobRow(row)) return jobs_->bars(row, out);
     if (outline_.rows[row].isNote) return addNotes(row, range, out);
     for (const TimeTrack track : {TimeTrack::thin, TimeTrack::main}) {
         if (!nodeOf(row, track).valid()) continue;
@@ -178,6 +179,7 @@ bool ScheduleSource::arrows(const TimeScale& range, std::size_t most, std::vecto
 
 Selection ScheduleSource::thingOf(const TimeBar& shown) const {
     const TimeRow& row = outline_.rows[shown.place.row];
+    if (isJobRow(shown.place.row)) return jobs_->selected();
     if (row.isNote) return thingOfNote(shown);
     if (shown.look == kTransferLook) return row.thing;
     const TaskId task = indexOf(shown.place.track).model().bars()[shown.id].task;

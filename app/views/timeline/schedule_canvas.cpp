@@ -20,6 +20,8 @@ ScheduleCanvas::ScheduleCanvas(ViewState* state, std::unique_ptr<ScheduleSource>
     connect(state, &ViewState::runChanged, this, &ScheduleCanvas::followRuns);
     connect(state, &ViewState::ghostChanged, this, &ScheduleCanvas::followRuns);
     connect(state, &ViewState::runGrew, this, [this] { reading_.start(); });
+    connect(state, &ViewState::selectionChanged, this, &ScheduleCanvas::followJob);
+    connect(state, &ViewState::cursorChanged, this, &ScheduleCanvas::followJob);
     followRuns();
 }
 
@@ -29,6 +31,16 @@ void ScheduleCanvas::followRuns() {
     setEmptyText(tr("What each node does, and when, appears here once a run has begun."));
     schedule_->setRuns(state()->run(), state()->ghost());
     reading_.restart();
+    followJob();
+}
+
+void ScheduleCanvas::setReasons(TaskReasonsPtr reasons) {
+    reasons_ = std::move(reasons);
+    followJob();
+}
+
+void ScheduleCanvas::followJob() {
+    if (schedule_->showJob(state()->selection().task(), reasons_.get(), state()->cursor())) refresh();
 }
 
 const GanttModel* ScheduleCanvas::model() const { return schedule_->model(); }

@@ -5,6 +5,7 @@
 
 #include "app/state/catch_up.h"
 #include "app/views/timecanvas/time_canvas.h"
+#include "core/trace/task_reasons.h"
 
 namespace loom {
 
@@ -20,6 +21,8 @@ public:
     ~ScheduleCanvas() override;
 
     [[nodiscard]] const GanttModel* model() const;  // null without a run
+    // Of the selected task; null while they are not known.
+    void setReasons(TaskReasonsPtr reasons);
     using TimeCanvas::position;
     // Of a node that computes.
     [[nodiscard]] QPointF position(NodeId node, std::uint32_t lane, Time time) const;
@@ -32,8 +35,10 @@ public:
 private:
     ScheduleCanvas(ViewState* state, std::unique_ptr<ScheduleSource> source, QWidget* parent);
     void followRuns();
+    void followJob();
 
     std::unique_ptr<ScheduleSource> schedule_;
+    TaskReasonsPtr reasons_;
     CatchUp reading_;
 };
 

@@ -92,6 +92,7 @@ void ScheduleSource::cover(TimeLane place, const TimeScale& range, std::span<Lan
     const ColorBy by = isThin ? ColorBy::state : colorBy();
     const std::uint8_t ofNode = by == ColorBy::node ? model()->groupOf(lane.node) : kNoGroup;
     const auto look = [&](SlotUse use, const RowSpan& span) {
+        if (by > ColorBy::workload) return lookOf(use, model()->groupOf(model()->bars()[lane.barOf(span)], by));
         return isThin ? kThinLook
                       : lookOf(use, by == ColorBy::kind       ? span.kind
                                     : by == ColorBy::workload ? span.workload
@@ -104,7 +105,7 @@ void ScheduleSource::cover(TimeLane place, const TimeScale& range, std::span<Lan
         const auto firstCell = static_cast<std::size_t>(grid.x(from));
         forSummedCells(lane.shares, grid, [&](std::size_t cell, SlotUse use, double share) {
             if (isThin && (cell < firstCell || use == SlotUse::held)) return;
-            if (by == ColorBy::kind || by == ColorBy::workload)
+            if (by != ColorBy::state && by != ColorBy::node)
                 spans = skipSpans(spans, grid.time(static_cast<double>(cell) + 0.5));
             writer.addShare(cell, share, look(use, spans.front()), use == SlotUse::lost);
         });

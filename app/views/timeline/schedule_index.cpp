@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/session/engine/job_ledger.h"
+
 namespace loom {
 
 namespace {
@@ -26,11 +28,17 @@ double LaneCurve::until(Time time) const {
     return step.before + static_cast<double>(step.lanes) * (time - step.at).seconds();
 }
 
+std::int64_t LaneCurve::at(Time time) const {
+    const auto after = std::ranges::upper_bound(steps_, time, {}, &Step::at);
+    return after == steps_.begin() ? 0 : std::prev(after)->lanes;
+}
+
 ScheduleIndex::ScheduleIndex(RunPtr run, std::vector<std::uint32_t> groups)
     : model_(std::move(run)),
       lost_(model_),
       groups_(std::move(groups)),
       curves_(2 * (std::size_t{std::ranges::max(groups_)} + 1)),
+      waits_(isOfJobs(scenario()) ? scenario().graph->taskCount() : 0),
       checkpoints_(1) {}
 
 bool ScheduleIndex::update(std::size_t records) {
@@ -41,6 +49,7 @@ bool ScheduleIndex::update(std::size_t records) {
     const Trace& trace = *model_.run()->trace;
     for (std::size_t i = firstRecord; i < model_.read(); ++i) {
         lost_.fold(trace[i]);
+        countWaiting(trace[i]);
         count(trace[i], counts_);
         if ((i + 1) % kCheckpointRecords == 0) checkpoints_.push_back(counts_);
     }
@@ -93,6 +102,17 @@ void ScheduleIndex::extendCurves(Time from) {
     for (const Change& change : between) curves_[change.curve].change(change.at, change.lanes);
     for (std::size_t curve = 0; curve < curves_.size(); ++curve) curves_[curve].change(to, atEnd[curve]);
     std::erase_if(open_, [&](std::uint32_t index) { return model_.bars()[index].end < to; });
+}
+
+void ScheduleIndex::countWaiting(const Record& record) {
+    // A job that starts at once has not waited.
+    if (std::exchange(waitingSince_, record.time) < record.time) mostWaiting_ = std::max(mostWaiting_, nowWaiting_);
+    const bool joins = record.kind == RecordKind::taskReady;
+    if (!joins && record.kind != RecordKind::computeBegin) return;
+    if (record.subject >= waits_.size() || waits_[record.subject] == joins) return;
+    waits_[record.subject] = joins;
+    nowWaiting_ += joins ? 1 : -1;
+    waiting_.change(record.time, joins ? 1 : -1);
 }
 
 void ScheduleIndex::count(const Record& record, Counts& counts) const {

@@ -16,6 +16,7 @@ public:
     void change(Time at, std::int64_t lanes);
     // Lane-seconds from zero to `time`.
     [[nodiscard]] double until(Time time) const;
+    [[nodiscard]] std::int64_t at(Time time) const;
 
 private:
     struct Step {
@@ -59,8 +60,12 @@ public:
     [[nodiscard]] bool hasTransferBars() const { return hasTransferBars_; }
     // Attempts that began beside another of their task, in order of time.
     [[nodiscard]] const std::vector<std::uint32_t>& copies() const { return copies_; }
+    // Tasks that are ready and have not begun, over time; counted only in a run of jobs.
+    [[nodiscard]] const LaneCurve& waiting() const { return waiting_; }
+    [[nodiscard]] std::int64_t mostWaiting() const { return mostWaiting_; }
 
 private:
+    void countWaiting(const Record& record);
     void count(const Record& record, Counts& counts) const;
     void extendCurves(Time from);
     [[nodiscard]] double curveUntil(std::size_t curve, Time time) const {
@@ -73,6 +78,10 @@ private:
     std::vector<LaneCurve> curves_;    // busy and down of each group in turn
     std::vector<std::uint32_t> open_;  // bars that may still grow
     std::vector<std::uint32_t> copies_;
+    LaneCurve waiting_;
+    std::vector<bool> waits_;  // by task
+    std::int64_t nowWaiting_ = 0, mostWaiting_ = 0;
+    Time waitingSince_;
     Counts counts_;
     std::vector<Counts> checkpoints_;
     unsigned uses_ = 0;

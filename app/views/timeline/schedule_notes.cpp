@@ -1,7 +1,9 @@
 // Rows beneath those of the nodes: when work was added, and where schedulers lived.
 #include <algorithm>
+#include <utility>
 
 #include "app/models/record_text.h"
+#include "app/session/engine/job_ledger.h"
 #include "app/views/timeline/schedule_source.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"
@@ -16,7 +18,23 @@ void ScheduleSource::addNoteRows() {
         if (!hostOf(scenario.file, workload).on.empty()) notes_.emplace_back(workload);
     for (const std::optional<std::uint32_t>& note : notes_)
         outline_.rows.push_back({.name = note ? tr("scheduler") : tr("added"), .isNote = true});
+    outline_.clock = scenario.begins();
+    if (isOfJobs(scenario)) jobs_ = std::make_unique<JobRows>(*main_, kJobLooks, outline_);
 }
+
+bool ScheduleSource::showJob(TaskId job, const TaskReasons* reasons, Time now) {
+    if (!jobs_) return false;
+    const bool isOther = job != jobs_->selected();
+    if (isOther) jobs_->select(job);
+    const std::optional<TimeClaim> claim = reasons != nullptr ? jobs_->claim(*reasons, now, nodes_.main) : std::nullopt;
+    return std::exchange(outline_.claim, claim) != claim || isOther;
+}
+
+void ScheduleSource::curve(std::uint32_t, const TimeScale& range, std::span<GroupLoad> columns) const {
+    jobs_->queue(range, columns);
+}
+
+QString ScheduleSource::describeCurve(std::uint32_t, Time time) const { return jobs_->describeQueue(time); }
 
 const SchedulerHistory& ScheduleSource::historyOf(std::uint32_t row) const {
     static const SchedulerHistory none;

@@ -40,6 +40,7 @@ void ScheduleSource::setRuns(const RunPtr& run, const RunPtr& ghost) {
     const RunPtr second = run && ghost != run ? ghost : nullptr;
     outline_ = {};
     notes_.clear();
+    jobs_.reset();
     sameBars_ = 0;
     nodes_ = run ? NodeRows(*run->scenario->platform, second ? second->scenario->platform.get() : nullptr, outline_) : NodeRows();
     const auto follow = [](std::unique_ptr<ScheduleIndex>& index, const RunPtr& shown, const NodeRows::Side& side) {
@@ -71,6 +72,10 @@ bool ScheduleSource::update(std::size_t records) {
     const bool isBehind = main_->update(records) || (thin_ && (thin_->update(records) || findDivergence(records)));
     outline_.hasMarks = plansFaults(*model()->run()) || !main_->lost().outages().empty();
     outline_.ends = ends();
+    if (jobs_) {
+        jobs_->select(jobs_->selected());
+        std::ranges::find(outline_.rows, true, &TimeRow::isCurve)->detail = jobs_->queueScale();
+    }
     const std::size_t read = model()->read() + (thin_ ? thin_->model().read() : 0);
     const std::size_t all = model()->run()->trace->size() + (thin_ ? thin_->model().run()->trace->size() : 0);
     outline_.status = isBehind ? tr("Reading the run … %1 %").arg(100 * read / all) : QString();
@@ -151,7 +156,7 @@ std::vector<BarLook> ScheduleSource::barLooks() const {
     const auto fill = [&](TaskState state) { return theme.style(state).fill; };
     const auto pale = [&](const QColor& color, unsigned share) { return QColor(mixRgb(colors.panel.rgb(), color.rgb(), share)); };
     const QColor running = fill(TaskState::running), future = pale(fill(TaskState::waiting), 120);
-    std::vector<BarLook> looks(kAdditionGroupLooks + kOtherGroup + 1);
+    std::vector<BarLook> looks(kJobLooks);
     const auto of = [&](SlotUse use) -> BarLook& { return looks[static_cast<std::size_t>(use)]; };
     of(SlotUse::compute) = {fill(TaskState::done), {}, BarShape::box, running, future};
     of(SlotUse::repeated) = {fill(TaskState::retry), {}, BarShape::box, {}, pale(fill(TaskState::retry), 70)};
@@ -171,9 +176,11 @@ std::vector<BarLook> ScheduleSource::barLooks() const {
     looks[kLostMessageLook] = {colors.warning, {}, BarShape::cross};
     looks[kAdditionLook] = {colors.text, {}, BarShape::triangle};
     for (std::uint8_t group = 0; group <= kOtherGroup; ++group) {
-        looks[std::size_t{kGroupLooks} + group] = {groupColor(group), {}, BarShape::box, {}, pale(groupColor(group), 80)};
+        const QColor color = colorBy() == ColorBy::wait ? waitColor(group) : groupColor(group);
+        looks[std::size_t{kGroupLooks} + group] = {color, {}, BarShape::box, {}, pale(color, jobs_ ? 150 : 80)};
         looks[std::size_t{kAdditionGroupLooks} + group] = {groupColor(group), {}, BarShape::triangle};
     }
+    for (const BarLook& look : JobRows::looks()) looks.push_back(look);
     return looks;
 }
 

@@ -6,12 +6,13 @@
 #include <QCoreApplication>
 
 #include "app/views/timecanvas/time_source.h"
+#include "app/views/timeline/job_rows.h"
 #include "app/views/timeline/node_rows.h"
 #include "app/views/timeline/schedule_index.h"
 
 namespace loom {
 
-// GUI thread. Beneath the nodes stand note rows, for added work and for schedulers that live on a node.
+// GUI thread. Beneath the nodes stand note rows, for added work, schedulers that live on a node, and jobs.
 class ScheduleSource : public TimeSource {
     Q_DECLARE_TR_FUNCTIONS(ScheduleSource)
 
@@ -20,6 +21,9 @@ public:
     void setRuns(const RunPtr& run, const RunPtr& ghost);
     // Reads at most `records` of each; true while some are left.
     bool update(std::size_t records);
+    // In a run of jobs, the one whose life is shown, and the reservation that held it; `reasons` may be null. True if that changes
+    // the picture.
+    bool showJob(TaskId job, const TaskReasons* reasons, Time now);
 
     [[nodiscard]] const GanttModel* model() const { return main_ ? &main_->model() : nullptr; }
     [[nodiscard]] std::uint32_t rowOf(NodeId node) const { return nodes_.main.rowOfNode[node.index()]; }
@@ -35,6 +39,8 @@ public:
     [[nodiscard]] std::vector<TimeBar> barsOf(const Selection& thing) const override;
     [[nodiscard]] bool isDown(std::uint32_t row, Time time) const override;
     void load(std::uint32_t group, const TimeScale& range, std::span<GroupLoad> columns) const override;
+    void curve(std::uint32_t row, const TimeScale& range, std::span<GroupLoad> columns) const override;
+    [[nodiscard]] QString describeCurve(std::uint32_t row, Time time) const override;
     bool arrows(const TimeScale& range, std::size_t most, std::vector<TimeArrow>& out) const override;
     [[nodiscard]] std::vector<TimeMark> marks(const TimeScale& range) const override;
     [[nodiscard]] std::vector<TimeCallout> callouts(const TimeScale& range) const override;
@@ -56,6 +62,7 @@ private:
     static constexpr std::uint8_t kLostMessageLook = kSchedulerDownLook + 1;  // into the lost messages
     static constexpr std::uint8_t kAdditionLook = kLostMessageLook + 1;       // into the additions
     static constexpr std::uint8_t kGroupLooks = kAdditionLook + 1, kAdditionGroupLooks = kGroupLooks + kOtherGroup + 1;
+    static constexpr std::uint8_t kJobLooks = kAdditionGroupLooks + kOtherGroup + 1;  // of JobRows
 
     [[nodiscard]] const ScheduleIndex& indexOf(TimeTrack track) const { return track == TimeTrack::thin ? *thin_ : *main_; }
     [[nodiscard]] const NodeRows::Side& sideOf(TimeTrack track) const {
@@ -82,6 +89,7 @@ private:
 
     // schedule_notes.cpp
     void addNoteRows();
+    [[nodiscard]] bool isJobRow(std::uint32_t row) const { return jobs_ && jobs_->has(row); }
     void addNotes(std::uint32_t row, const TimeScale& range, std::vector<TimeBar>& out) const;
     [[nodiscard]] std::optional<std::uint32_t> workloadOfNote(std::uint32_t row) const {
         return notes_[row - nodes_.main.nodeOfRow.size()];
@@ -101,6 +109,7 @@ private:
     TimeOutline outline_;
     NodeRows nodes_;
     std::vector<std::optional<std::uint32_t>> notes_;  // by note row: the workload of a scheduler; nothing for additions
+    std::unique_ptr<JobRows> jobs_;                    // null unless the run is of jobs
     QString mainName_, thinName_;
     bool differsByFaults_ = false;
     std::size_t sameBars_ = 0;  // with which both runs begin

@@ -5,6 +5,7 @@
 #include "app/models/record_text.h"
 #include "app/style/theme.h"
 #include "app/views/timeline/schedule_source.h"
+#include "app/words/job_words.h"
 #include "app/words/marks.h"
 #include "app/words/run_words.h"
 #include "app/words/text.h"
@@ -82,6 +83,7 @@ QString ScheduleSource::useText(SlotUse use) {
 }
 
 QStringList ScheduleSource::namesOf(const TimeBar& shown) const {
+    if (isJobRow(shown.place.row)) return jobs_->namesOf(shown);
     if (outline_.rows[shown.place.row].isNote) return {nameOfNote(shown)};
     if (shown.look == kDownLook || shown.look == kOffLook || shown.look == kStartingLook) return {};
     const Bar& bar = model()->bars()[shown.id];
@@ -114,6 +116,7 @@ QString ScheduleSource::inOtherRun(TaskId task, TimeTrack from) const {
 
 QString ScheduleSource::describe(const TimeBar& shown) const {
     const TimeRow& row = outline_.rows[shown.place.row];
+    if (isJobRow(shown.place.row)) return jobs_->describe(shown);
     if (row.isNote) return describeNote(shown);
     if (shown.look == kTransferLook)
         return labelled(row.name, tr("receives data")) + QLatin1Char('\n') + intervalText(shown.begin, shown.end);
@@ -122,6 +125,10 @@ QString ScheduleSource::describe(const TimeBar& shown) const {
     const QString name = nameOfBar(bar, index.scenario());
     QStringList lines{shown.place.track == TimeTrack::thin ? labelled(thinName_, name) : name};
     lines << fateOfBar(bar, index) << intervalText(bar.begin, bar.end);
+    if (jobs_ && bar.task.valid()) {
+        const Time submit = Time::fromSeconds(index.scenario().graph->release(bar.task));
+        lines << tr("submitted at %1, waited %2").arg(clockText(submit, outline_.clock), momentText(bar.begin - submit));
+    }
     if (bar.isCopy || bar.attempt > 0)
         lines << (bar.isCopy ? tr("attempt %L1, begun while another one ran") : tr("attempt %L1")).arg(bar.attempt + 1);
     if (const SavePoint* saved = index.model().restoreOf(bar)) lines << tr("goes on from %1").arg(savedShare(*saved));

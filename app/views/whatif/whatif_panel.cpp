@@ -32,6 +32,18 @@ constexpr int kLongestSliderName = 100;  // characters
 QString offerText(const ScenarioNumber& number) {
     return number.name.left(kLongestSliderName) + (number.value ? " · " + fieldText(*number.value, number.range) : QString());
 }
+
+QString waitsText(const JobLedger& now, const RunEntry* ghost) {
+    if (ghost == nullptr || !ghost->digest->jobs)
+        return WhatIfPanel::tr("Mean wait %1, 95th percentile %2").arg(briefSeconds(now.meanWait), briefSeconds(now.p95Wait));
+    const auto change = [](double after, double before) {
+        const QString both = briefSeconds(before, after) + " → " + briefSeconds(after, before);
+        return before > 0 ? WhatIfPanel::tr("%1 (%2)").arg(both, changeText(after, before)) : both;
+    };
+    const JobLedger& before = *ghost->digest->jobs;
+    return WhatIfPanel::tr("Against run %1: mean wait %2, 95th percentile %3")
+        .arg(ghost->label, change(now.meanWait, before.meanWait), change(now.p95Wait, before.p95Wait));
+}
 }  // namespace
 
 WhatIfPanel::WhatIfPanel(Studio* studio, QWidget* parent)
@@ -241,7 +253,9 @@ void WhatIfPanel::showDelta() {
     if (!now->run->complete()) return delta_->setText(tr("The run stops before all tasks are done."));
     const double makespan = now->digest->metrics.makespan;
     const RunEntry* ghost = studio_->runs().byRun(studio_->view().ghost());
-    if (ghost == nullptr || !ghost->run || !ghost->run->complete()) return delta_->setText(tr("Makespan %1").arg(briefSeconds(makespan)));
+    const bool compared = ghost != nullptr && ghost->run && ghost->run->complete();
+    if (now->digest->jobs) return delta_->setText(waitsText(*now->digest->jobs, compared ? ghost : nullptr));
+    if (!compared) return delta_->setText(tr("Makespan %1").arg(briefSeconds(makespan)));
     const double before = ghost->digest->metrics.makespan;
     delta_->setText(tr("Makespan %1, %2 against run %3 (%4)").arg(briefSeconds(makespan, before), changeText(makespan, before), ghost->label, briefSeconds(before, makespan)));
 }

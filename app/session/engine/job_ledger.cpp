@@ -1,0 +1,79 @@
+#include "app/session/engine/job_ledger.h"
+
+#include <algorithm>
+
+#include "core/scenario/scheduler_choice.h"
+#include "core/schedule/families.h"
+#include "core/trace/held_parts.h"
+#include "core/trace/record_fits.h"
+
+namespace loom {
+
+namespace {
+
+void enterJobRecords(const Run& run, std::vector<JobEntry>& jobs) {
+    AttemptBegins begins(jobs.size());
+    const RecordBounds bounds(*run.scenario->graph, *run.scenario->platform);
+    for (std::size_t i = 0, count = run.trace->size(); i < count; ++i) {
+        const Record& record = (*run.trace)[i];
+        if (record.subject >= jobs.size() || !bounds.fit(record)) continue;
+        JobEntry& job = jobs[record.subject];
+        if (record.kind == RecordKind::computeBegin) {
+            begins.begin(record);
+            job.start = record.time;
+            job.end = Time::never();
+        } else if (record.kind == RecordKind::computeEnd) {
+            job.start = begins.of(record);
+            job.end = record.time;
+        } else if (record.kind == RecordKind::limitReached) {
+            job.killed = true;
+        } else if (record.kind == RecordKind::taskRetry && static_cast<Reason>(record.a) == Reason::preempted) {
+            ++job.preemptions;
+        }
+    }
+}
+
+void sumUpJobWaits(JobLedger& ledger) {
+    std::vector<std::pair<double, std::uint32_t>> waits;  // negative, so that the longest come first, and of equal ones the first job
+    for (std::uint32_t t = 0; t < ledger.jobs.size(); ++t) {
+        if (ledger.jobs[t].end.isNever()) continue;
+        waits.emplace_back(-ledger.jobs[t].wait(), t);
+        ledger.meanWait += ledger.jobs[t].wait();
+    }
+    if (waits.empty()) return;
+    ledger.meanWait /= static_cast<double>(waits.size());
+    std::ranges::sort(waits);
+    ledger.p95Wait = ledger.jobs[waits[waits.size() / 20].second].wait();
+    for (std::size_t i = 0; i < std::min(waits.size(), JobLedger::kMostLongest) && waits[i].first < 0; ++i)
+        ledger.longest.emplace_back(waits[i].second);
+}
+
+}  // namespace
+
+bool isOfJobs(const Scenario& scenario) {
+    const TaskGraph& graph = *scenario.graph;
+    if (graph.taskCount() == 0) return false;
+    if (graph.userCount() > 0 || graph.queueCount() > 0 || graph.estimate(TaskId(0)) > 0) return true;
+    const std::string& scheduler = schedulerOf(scenario, TaskId(0)).name;
+    return std::ranges::any_of(schedulerFamilies(), [&](const SchedulerFamily& family) {
+        return std::string_view(family.title) == "batch queues" && std::ranges::count(family.members, scheduler) > 0;
+    });
+}
+
+std::uint64_t jobCores(const TaskGraph& graph, TaskId job) {
+    return std::uint64_t{graph.cores(job)} * std::max<std::uint64_t>(1, graph.terms(job).parts);
+}
+
+std::shared_ptr<const JobLedger> jobLedgerOf(const Run& run) {
+    if (run.detail == RecordDetail::none || !isOfJobs(*run.scenario)) return nullptr;
+    const TaskGraph& graph = *run.scenario->graph;
+    auto ledger = std::make_shared<JobLedger>();
+    ledger->jobs.resize(graph.taskCount());
+    for (std::size_t t = 0; t < graph.taskCount(); ++t) ledger->jobs[t].submit = Time::fromSeconds(graph.release(TaskId(t)));
+    enterJobRecords(run, ledger->jobs);
+    sumUpJobWaits(*ledger);
+    ledger->counts = jobCounts(run);
+    return ledger;
+}
+
+}  // namespace loom

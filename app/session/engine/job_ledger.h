@@ -1,0 +1,41 @@
+// What became of each job of a run, and how long jobs waited.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "core/trace/job_times.h"
+
+namespace loom {
+
+// Its tasks are jobs of a batch system: a batch policy schedules them, or they have users, queues or estimates.
+bool isOfJobs(const Scenario& scenario);
+
+// Of all its parts.
+std::uint64_t jobCores(const TaskGraph& graph, TaskId job);
+
+struct JobEntry {
+    Time submit = Time::zero();
+    Time start = Time::never(), end = Time::never();  // of its last attempt; no end unless that committed
+    std::uint32_t preemptions = 0;
+    bool killed = false;  // at its time limit
+
+    // s; of a job that has started.
+    [[nodiscard]] double wait() const { return start > submit ? (start - submit).seconds() : 0; }
+};
+
+struct JobLedger {
+    static constexpr std::size_t kMostLongest = 200;
+
+    std::vector<JobEntry> jobs;   // by task
+    std::vector<TaskId> longest;  // those that waited longest, the longest first
+    double meanWait = 0;          // s, of the jobs that have ended
+    double p95Wait = 0;           // s, nearest rank
+    JobCounts counts;
+};
+
+// Null unless isOfJobs() and the records of attempts were kept. Linear in the records; any thread.
+std::shared_ptr<const JobLedger> jobLedgerOf(const Run& run);
+
+}  // namespace loom

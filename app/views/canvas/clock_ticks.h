@@ -1,0 +1,14 @@
+// Ticks of an axis by the clock on the wall.
+#pragma once
+
+#include <vector>
+
+#include "app/views/canvas/time_axis.h"
+#include "core/base/wall_time.h"
+
+namespace loom {
+
+// As timeTicks, at full minutes, hours, days, Mondays or months. `zero` is what the clock shows at time 0.
+std::vector<TimeTick> clockTicks(Time begin, Time end, int most, WallTime zero);
+
+}  // namespace loom

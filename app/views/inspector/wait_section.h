@@ -1,0 +1,38 @@
+// The inspector's part about a job: why it waited, why it passed others, and how it fared.
+#pragma once
+
+#include <vector>
+
+#include <QWidget>
+
+#include "core/base/id.h"
+
+class QLabel;
+class QPushButton;
+
+namespace loom {
+
+class Studio;
+struct JobEntry;
+
+class WaitSection : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit WaitSection(Studio* studio, QWidget* parent = nullptr);
+
+    // Hides itself unless a job is selected.
+    void refresh();
+
+private:
+    [[nodiscard]] const JobEntry* selectedJob() const;
+    void showOthers(std::vector<TaskId> others);
+    void zoomToJob();
+
+    Studio* studio_;
+    QLabel *why_, *facts_;
+    std::vector<QPushButton*> otherButtons_;
+    std::vector<TaskId> others_;  // that the reasons name
+};
+
+}  // namespace loom

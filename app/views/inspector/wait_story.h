@@ -1,0 +1,48 @@
+// The words about the wait of one job at the cursor's time. All texts are plain.
+#pragma once
+
+#include <vector>
+
+#include <QCoreApplication>
+#include <QString>
+
+#include "app/session/engine/job_ledger.h"
+#include "app/state/view_state.h"
+#include "app/views/inspector/facts.h"
+#include "core/trace/task_reasons.h"
+
+namespace loom {
+
+// Of the selected job; lives no longer than a call. `reasons` may be empty while they are computed.
+class WaitStory {
+    Q_DECLARE_TR_FUNCTIONS(WaitStory)
+
+public:
+    struct Reason {
+        QString when{}, text{};
+        TaskId other{};  // the job it names
+    };
+
+    WaitStory(const ViewState& view, const JobEntry& entry, const TaskReasons& reasons);
+
+    [[nodiscard]] QString question() const;
+    // When it was submitted and started.
+    [[nodiscard]] QString course() const;
+    // The one in force at the cursor; else those that lasted longest, and why it passed others.
+    [[nodiscard]] std::vector<Reason> reasons() const;
+    [[nodiscard]] Facts facts() const;
+
+private:
+    [[nodiscard]] QString clock(Time time) const;
+    [[nodiscard]] Reason reasonOf(std::size_t hold) const;
+    [[nodiscard]] QString deadlineText() const;
+
+    const Scenario& scenario_;
+    const JobEntry& entry_;
+    const TaskReasons& reasons_;
+    TaskId job_;
+    Time cursor_;
+    bool waitsNow_;
+};
+
+}  // namespace loom

@@ -1,0 +1,108 @@
+#include "app/views/timeline/job_rows.h"
+
+#include <algorithm>
+
+#include "app/style/theme.h"
+#include "app/views/canvas/pixels.h"
+#include "app/words/job_words.h"
+#include "app/words/marks.h"
+#include "app/words/text.h"
+
+namespace loom {
+
+JobRows::JobRows(const ScheduleIndex& index, std::uint8_t firstLook, TimeOutline& outline)
+    : index_(&index), firstRow_(static_cast<std::uint32_t>(outline.rows.size())), firstLook_(firstLook) {
+    constexpr double kLegibleJobRow = 3;  // px: the shapes of jobs say more than the names of nodes
+    outline.rows.push_back({.name = tr("waiting"), .isNote = true, .isCurve = true});
+    outline.rows.push_back({.name = tr("selected"), .isNote = true});
+    outline.legibleRow = kLegibleJobRow;
+}
+
+std::vector<BarLook> JobRows::looks() {
+    const ThemeColors& colors = Theme::instance().colors();
+    const auto pale = [&](const QColor& color) { return QColor(mixRgb(colors.panel.rgb(), color.rgb(), 90)); };
+    return {{pale(colors.warning), colors.warning},
+            {Theme::instance().style(TaskState::done).fill},
+            {colors.panel, colors.mutedText},
+            {colors.text, {}, BarShape::triangle},
+            {colors.down.fill, {}, BarShape::triangle}};
+}
+
+void JobRows::select(TaskId job) {
+    const TaskGraph& graph = *index_->scenario().graph;
+    job_ = job.valid() && job.index() < graph.taskCount() ? job : TaskId::none();
+    pieces_.clear();
+    if (!job_.valid()) return;
+    const QString name = toQString(graph.name(job));
+    const Time submit = Time::fromSeconds(graph.release(job));
+    std::vector<const Bar*> attempts;
+    index_->model().forBarsOf(job, [&](const Bar& bar) {
+        if (isAttempt(bar) && !bar.isPart) attempts.push_back(&bar);
+    });
+    std::ranges::reverse(attempts);
+    const auto add = [&](Look look, Time begin, Time end, const QString& what) {
+        const QString length = momentText(end - begin);
+        if (end > begin) pieces_.push_back({look, begin, end, {labelled(name, what.arg(length)), what.arg(length), length}});
+    };
+    Time since = submit;
+    for (const Bar* bar : attempts) {
+        add(Look::waits, since, bar->begin, tr("waits %1"));
+        add(Look::runs, bar->begin, bar->end, tr("runs %1"));
+        since = std::max(since, bar->end);
+    }
+    const bool done = !attempts.empty() && attempts.back()->kind != BarKind::lost;
+    if (!done) add(Look::waits, since, index_->model().readEnd(), tr("waits %1"));
+    if (done) add(Look::estimate, since, attempts.back()->begin + Time::fromSeconds(graph.estimate(job)), tr("%1 of its estimate left"));
+    if (graph.deadline(job) == 0) return;
+    const Time due = submit + Time::fromSeconds(graph.deadline(job));
+    pieces_.push_back({done && since <= due ? Look::deadline : Look::missed, due, due, {tr("deadline")}});
+}
+
+void JobRows::bars(std::uint32_t row, std::vector<TimeBar>& out) const {
+    for (std::size_t i = 0; row == firstRow_ + 1 && i < pieces_.size(); ++i)
+        out.push_back({{row}, pieces_[i].begin, pieces_[i].end, static_cast<std::uint8_t>(firstLook_ + static_cast<int>(pieces_[i].look)), i});
+}
+
+QString JobRows::describe(const TimeBar& bar) const {
+    const std::optional<WallTime> begins = index_->scenario().begins();
+    const QString begin = clockText(bar.begin, begins);
+    return namesOf(bar).front() + u'\n' + (bar.end > bar.begin ? tr("%1 to %2").arg(begin, clockText(bar.end, begins)) : begin);
+}
+
+void JobRows::queue(const TimeScale& range, std::span<GroupLoad> columns) const {
+    const TimeScale grid{range.begin, range.end, 0, static_cast<double>(columns.size())};
+    const auto most = static_cast<double>(std::max<std::int64_t>(1, index_->mostWaiting()));
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+        const Time begin = grid.time(static_cast<double>(i));
+        const Time end = std::max(grid.time(static_cast<double>(i + 1)), begin + Time::fromNanoseconds(1));
+        const double mean = (index_->waiting().until(end) - index_->waiting().until(begin)) / (end - begin).seconds();
+        columns[i].busy = static_cast<float>(std::clamp(mean / most, 0.0, 1.0));
+    }
+}
+
+QString JobRows::queueScale() const { return tr("up to %1").arg(countText(static_cast<qulonglong>(index_->mostWaiting()))); }
+
+QString JobRows::describeQueue(Time time) const {
+    return tr("%Ln job(s) waiting at %1", nullptr, static_cast<int>(index_->waiting().at(time)))
+        .arg(clockText(time, index_->scenario().begins()));
+}
+
+std::optional<TimeClaim> JobRows::claim(const TaskReasons& reasons, Time now, const NodeRows::Side& rows) const {
+    if (!job_.valid()) return std::nullopt;
+    std::optional<std::size_t> shown = holdAt(reasons, now);
+    const bool inForce = shown.has_value();
+    for (std::size_t i = 0; !inForce && i < reasons.holds.size(); ++i)
+        if (namesReservation(reasons.holds[i]) && (!shown || reasons.heldFor(i) > reasons.heldFor(*shown))) shown = i;
+    if (!shown || !namesReservation(reasons.holds[*shown])) return std::nullopt;
+    const Hold& hold = reasons.holds[*shown];
+    TimeClaim claim{{}, hold.at, hold.until, reservationText(hold, job_, index_->scenario())};
+    for (const NodeId node : hold.nodes)
+        if (node.index() < rows.rowOfNode.size() && rows.rowOfNode[node.index()] != NodeRows::kNoRow)
+            claim.rows.push_back(rows.rowOfNode[node.index()]);
+    // A number of cores may be found on any node.
+    for (std::uint32_t row = 0; hold.nodes.empty() && row < rows.nodeOfRow.size(); ++row) claim.rows.push_back(row);
+    std::ranges::sort(claim.rows);
+    return claim;
+}
+
+}  // namespace loom

@@ -1,0 +1,57 @@
+// Two rows beneath the nodes of a run of jobs: how many wait, and the life of the selected one.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <vector>
+
+#include <QCoreApplication>
+
+#include "app/views/timecanvas/time_source.h"
+#include "app/views/timeline/node_rows.h"
+#include "app/views/timeline/schedule_index.h"
+#include "core/trace/task_reasons.h"
+
+namespace loom {
+
+// Refers to the index. A bar's id is its place among those of the selected job.
+class JobRows {
+    Q_DECLARE_TR_FUNCTIONS(JobRows)
+
+public:
+    // Appends its rows to the outline. The looks of its bars are numbered from `firstLook`.
+    JobRows(const ScheduleIndex& index, std::uint8_t firstLook, TimeOutline& outline);
+
+    [[nodiscard]] bool has(std::uint32_t row) const { return row >= firstRow_; }
+    [[nodiscard]] static std::vector<BarLook> looks();
+
+    // To be called again when more of the run has been read.
+    void select(TaskId job);
+    [[nodiscard]] TaskId selected() const { return job_; }
+    void bars(std::uint32_t row, std::vector<TimeBar>& out) const;
+    [[nodiscard]] QStringList namesOf(const TimeBar& bar) const { return pieces_[bar.id].names; }
+    [[nodiscard]] QString describe(const TimeBar& bar) const;
+
+    void queue(const TimeScale& range, std::span<GroupLoad> columns) const;
+    [[nodiscard]] QString queueScale() const;
+    [[nodiscard]] QString describeQueue(Time time) const;
+
+    // The reservation that holds the selected job at `now`, else the one that held it longest.
+    [[nodiscard]] std::optional<TimeClaim> claim(const TaskReasons& reasons, Time now, const NodeRows::Side& rows) const;
+
+private:
+    enum class Look : std::uint8_t { waits, runs, estimate, deadline, missed };
+    struct Piece {
+        Look look = Look::waits;
+        Time begin{}, end{};
+        QStringList names{};  // the longest first
+    };
+
+    const ScheduleIndex* index_;
+    std::uint32_t firstRow_;
+    std::uint8_t firstLook_;
+    TaskId job_;
+    std::vector<Piece> pieces_;
+};
+
+}  // namespace loom

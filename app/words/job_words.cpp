@@ -1,0 +1,74 @@
+#include "app/words/job_words.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <QCoreApplication>
+#include <QLocale>
+
+#include "app/words/place_text.h"
+#include "app/words/run_words.h"
+#include "app/words/text.h"
+#include "core/trace/node_ranges.h"
+
+namespace loom {
+
+namespace {
+struct JobWords {
+    Q_DECLARE_TR_FUNCTIONS(JobWords)
+};
+}  // namespace
+
+QDate dateOf(WallTime time) { return QDate(1970, 1, 1).addDays(static_cast<qint64>(std::floor(time.seconds / kSecondsInDay))); }
+
+QString dayText(WallTime time) {
+    //: A format of QDate: the day of the month, then the month.
+    return QLocale().toString(dateOf(time), time.dated ? JobWords::tr("d MMM") : QStringLiteral("ddd"));
+}
+
+QString clockText(Time time, const std::optional<WallTime>& begins) {
+    constexpr double kLongestInSeconds = 600;
+    if (time.isNever() || (!begins && time.seconds() < kLongestInSeconds)) return momentText(time);
+    const qint64 seconds = std::llround(time.seconds()), days = seconds / 86'400;
+    if (!begins) {
+        const QString hours = QString::asprintf("%lld:%02lld:%02lld", seconds / 3600 % 24, seconds / 60 % 60, seconds % 60);
+        return days == 0 ? hours : JobWords::tr("%1 d %2").arg(days).arg(hours);
+    }
+    const WallTime then = begins->plus(static_cast<double>(seconds));
+    const QString text = dayText(then) + u' ' + toQString(formatTimeOfDay(then.secondsOfDay()));
+    return then.dated || days < 7 ? text : JobWords::tr("%1 in week %2").arg(text).arg(days / 7 + 1);
+}
+
+QString holdText(const Hold& hold, const Scenario& scenario) {
+    Sentence sentence = sentenceOf(hold, scenario);
+    // Its times are written as everywhere in the window.
+    const std::string until = momentText(hold.until, scenario), estimate = formatQuantity(hold.estimate.seconds(), Dimension::time);
+    const auto rewrite = [](auto&& parts, const std::string& from, const QString& to) {
+        if (const auto part = std::ranges::find(parts, from); part != parts.end()) *part = to.toStdString();
+    };
+    rewrite(sentence.parts, until, clockText(hold.until, scenario.begins()));
+    rewrite(sentence.parts, estimate, briefSeconds(hold.estimate.seconds()));
+    return inWords(std::move(sentence));
+}
+
+std::optional<std::size_t> holdAt(const TaskReasons& reasons, Time now) {
+    const auto after = static_cast<std::size_t>(std::ranges::upper_bound(reasons.holds, now, {}, &Hold::at) - reasons.holds.begin());
+    if (after == 0 || now - reasons.holds[after - 1].at >= reasons.heldFor(after - 1)) return std::nullopt;
+    return after - 1;
+}
+
+bool namesReservation(const Hold& hold) {
+    using Kind = Hold::Kind;
+    if (hold.until.isNever()) return false;
+    return hold.kind == Kind::first || hold.kind == Kind::reserved || (hold.kind == Kind::wouldDelay && hold.other.valid());
+}
+
+QString reservationText(const Hold& hold, TaskId job, const Scenario& scenario) {
+    const bool own = hold.kind != Hold::Kind::wouldDelay;
+    const QString what = hold.nodes.empty() ? JobWords::tr("%Ln core(s)", nullptr, static_cast<int>(hold.cores))
+                                            : toQString(nodeRanges(hold.nodes, *scenario.platform));
+    return JobWords::tr("%1 held back for %2 until %3")
+        .arg(what, toQString(scenario.graph->name(own ? job : hold.other)), clockText(hold.until, scenario.begins()));
+}
+
+}  // namespace loom
