@@ -12,7 +12,7 @@ namespace loom {
 void BatchScheduler::open(const View& view) {
     const TaskGraph& graph = view.estimate.graph();
     const double halfLife = options_.order == JobOrder::multifactor ? options_.weights.halfLife : 0;
-    books_.emplace(Books{JobEstimates(view.estimate, options_, view.seed),
+    books_.emplace(Books{ExpectedRuntimes(view.estimate, options_, view.seed),
                          JobAccounts(graph, view.rules != nullptr ? *view.rules : BatchRules(), halfLife), GangIndex(graph),
                          View::kUnlimited, 0});
     for (const NodeId node : view.estimate.workers()) {
@@ -152,7 +152,7 @@ JobSeat BatchScheduler::findGangSeat(TaskId task, std::span<const NodeView> node
 }
 
 JobSeat BatchScheduler::findSeat(TaskId task, const PartsAllowed& allowed) const {
-    if (widthOf(task) > std::min(free_, allowance_)) return {};
+    if (allowance_ == 0 || widthOf(task) > free_) return {};
     if (isInGang(task)) {
         std::vector<NodeView> nodes = left_.all();
         for (const NodeId node : view().estimate.workers())
