@@ -37,7 +37,7 @@ inline constexpr auto kDesktopOptions = std::to_array<DesktopOption>({
     {"caption", "TEXT", "under the figure; empty for none (the page's sentence)", nullptr},
     {"show-command", nullptr, "print the command under the figure; its metadata always holds it", nullptr},
     {"range", "T..T", "stretch of time the figure shows (the whole run)", nullptr},
-    {"color-by", "WHAT", "what the colours of the figure's tasks mean", "state kind node workload"},
+    {"color-by", "WHAT", "what the colours of the figure's tasks mean", "state kind node workload user queue wait"},
     {"ghost", "FILE", "saved run drawn thin above the figure's run, or none (the run without its crashes)", nullptr},
     {"compare", "WHO", "a pane of the figure compare: a scheduler, or RUN.loom=NAME; once for each pane", nullptr},
     {"set", "NAME=VALUE", "a choice made in the figure's view, as the export dialog words it", nullptr},

@@ -1,10 +1,13 @@
 #include "app/edits/references.h"
 
 #include <algorithm>
+#include <cstdlib>
+#include <sstream>
 
 #include <QCoreApplication>
 
 #include "core/platform/computing_nodes.h"
+#include "core/scenario/billing_renaming.h"
 #include "core/scenario/inline_form.h"
 #include "core/scenario/workload_sources.h"
 
@@ -16,7 +19,6 @@ void renameInFailures(FailurePlan& plan, const Renaming& nodes) {
     keepIf(plan.crashes, [&](NodeCrash& crash) { return followRenaming(crash.node, nodes); });
     keepIf(plan.slowdowns, [&](Slowdown& slowdown) { return followRenaming(slowdown.node, nodes); });
     keepIf(plan.random, [&](RandomFailures& random) { return followRenaming(random.nodes, nodes); });
-    keepIf(plan.spot, [&](SpotReclaims& spot) { return followRenaming(spot.nodes, nodes); });
     keepIf(plan.partitions, [&](Partition& partition) {
         for (NameList& group : partition.groups) followRenaming(group, nodes);
         if (partition.oneWay && !partition.groups.empty() && partition.groups.front().empty()) return false;
@@ -24,11 +26,56 @@ void renameInFailures(FailurePlan& plan, const Renaming& nodes) {
     });
 }
 
+// "n4..n9". A deleted end gives way to the next name by number, or else to the other end.
+bool followRange(std::string& range, std::size_t dots, const Renaming& names) {
+    const auto isDeleted = [&](const std::string& name) { return names.contains(name) && names.at(name).empty(); };
+    const auto stemOf = [](const std::string& name) { return name.substr(0, name.find_last_not_of("0123456789") + 1); };
+    NameList ends{range.substr(0, dots), range.substr(dots + 2)};
+    const std::string stem = stemOf(ends[0]);
+    std::uint64_t low = std::strtoull(ends[0].c_str() + stem.size(), nullptr, 10);
+    std::uint64_t high = std::strtoull(ends[1].c_str() + stemOf(ends[1]).size(), nullptr, 10);
+    const bool numbered = ends[0] == stem + std::to_string(low) && ends[1] == stem + std::to_string(high);
+    while (numbered && low < high && isDeleted(ends[0])) ends[0] = stem + std::to_string(++low);
+    while (numbered && low < high && isDeleted(ends[1])) ends[1] = stem + std::to_string(--high);
+    followRenaming(ends, names);
+    if (!ends.empty()) range = ends.front() == ends.back() ? ends.front() : ends.front() + ".." + ends.back();
+    return !ends.empty();
+}
+
+// Of words as selectNodes() takes them. False if none is left.
+bool followSelection(std::string& words, const Renaming& names) {
+    if (names.contains(words)) return followRenaming(words, names);  // a name may hold blanks
+    std::istringstream in(words);
+    std::string kept;
+    for (std::string word; in >> word;) {
+        const std::size_t dots = word.find("..");
+        if (dots == std::string::npos ? followRenaming(word, names) : followRange(word, dots, names))
+            kept += (kept.empty() ? "" : " ") + word;
+    }
+    words = kept;
+    return !words.empty();
+}
+
+void renameInOperation(ScenarioFile& file, const Renaming& names) {
+    keepIf(file.failures.spot, [&](SpotReclaims& spot) { return followSelection(spot.nodes, names); });
+    renameInBilling(file.billing, [&](std::string& name) { return followRenaming(name, names); });
+    auto& [rule, pools] = file.autoscaling;
+    bool manages = pools.empty();
+    keepIf(pools, [&](NodePool& pool) { return followSelection(pool.nodes, names); });
+    manages = manages || !pools.empty();
+    if (const std::string* written = rule ? rule->find("nodes") : nullptr) {
+        std::string words = *written;
+        manages = followSelection(words, names) && manages;
+        rule->set("nodes", words);
+    }
+    if (!manages) file.autoscaling = {};
+}
+
 }  // namespace
 
 Status renameNodeReferences(ScenarioFile& file, const Renaming& nodes) {
     renameInFailures(file.failures, nodes);
-    keepIf(file.autoscaling.pools, [&](NodePool& pool) { return followRenaming(pool.nodes, nodes); });
+    renameInOperation(file, nodes);
     forEachInlineTask(file, [&](InlineTask& task) {
         keepIf(task.runtimes, [&](auto& runtime) { return followRenaming(runtime.first, nodes); });
         followRenaming(task.terms.on, nodes);
@@ -66,6 +113,7 @@ void renameLinkReferences(ScenarioFile& file, const Renaming& links) {
 }
 
 void renameGroupReferences(ScenarioFile& file, const Renaming& groups) {
+    renameInOperation(file, groups);
     forEachInlineTask(file, [&](InlineTask& task) { followRenaming(task.terms.on, groups); });
 }
 

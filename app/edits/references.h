@@ -9,7 +9,8 @@
 
 namespace loom {
 
-// Failures, runtimes, pins, save points, programs and hosts of schedulers. Refuses to delete the last node of a program.
+// Failures, runtimes, pins, save points, programs, hosts of schedulers, autoscaler and prices.
+// Refuses to delete the last node of a program.
 Status renameNodeReferences(ScenarioFile& file, const Renaming& nodes);
 // Cuts and profiles.
 void renameLinkReferences(ScenarioFile& file, const Renaming& links);

@@ -42,7 +42,8 @@ QString clockText(Time time, const std::optional<WallTime>& begins) {
 QString holdText(const Hold& hold, const Scenario& scenario) {
     Sentence sentence = sentenceOf(hold, scenario);
     // Its times are written as everywhere in the window.
-    const std::string until = momentText(hold.until, scenario), estimate = formatQuantity(hold.estimate.seconds(), Dimension::time);
+    const std::string until = momentText(hold.until, scenario),
+                      estimate = formatQuantity(hold.estimate.seconds(), Dimension::time);
     const auto rewrite = [](auto&& parts, const std::string& from, const QString& to) {
         if (const auto part = std::ranges::find(parts, from); part != parts.end()) *part = to.toStdString();
     };
@@ -52,7 +53,8 @@ QString holdText(const Hold& hold, const Scenario& scenario) {
 }
 
 std::optional<std::size_t> holdAt(const TaskReasons& reasons, Time now) {
-    const auto after = static_cast<std::size_t>(std::ranges::upper_bound(reasons.holds, now, {}, &Hold::at) - reasons.holds.begin());
+    const auto after =
+        static_cast<std::size_t>(std::ranges::upper_bound(reasons.holds, now, {}, &Hold::at) - reasons.holds.begin());
     if (after == 0 || now - reasons.holds[after - 1].at >= reasons.heldFor(after - 1)) return std::nullopt;
     return after - 1;
 }

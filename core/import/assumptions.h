@@ -22,6 +22,7 @@ struct Assumptions {
     std::optional<RuntimeRule> runtime;
     std::optional<double> size;          // B
     std::optional<std::uint32_t> cores;  // 1 to kMostAssumedCores
+    std::optional<double> deadline;      // s after its release, above 0, of every task that states none
     double sizeFactor = 1;               // every stated size times this: 1000 for files whose sizes are in kB
 
     [[nodiscard]] bool empty() const { return *this == Assumptions{}; }
@@ -30,9 +31,10 @@ struct Assumptions {
 
 inline constexpr std::uint32_t kMostAssumedCores = 1'000'000;
 
-// The keys: runtime, size, cores, sizeFactor.
+// The keys: runtime, size, cores, sizeFactor, deadline.
 const std::vector<std::string>& assumptionKeys();
-// Takes "runtime=10 s", "runtime=mean", "size=1 MB", "cores=4" or "sizeFactor=1000". The error says what is wrong with it.
+// Takes "runtime=10 s", "runtime=mean", "size=1 MB", "cores=4", "sizeFactor=1000" or "deadline=4 h".
+// The error says what is wrong with it.
 Status readAssumption(std::string_view text, Assumptions& assumptions);
 // The word of a rule: "mean", "median"; empty for seconds.
 std::string wordOf(const Assumptions::RuntimeRule& rule);

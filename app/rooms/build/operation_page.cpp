@@ -86,11 +86,11 @@ QWidget* OperationPage::makeJobsAndBill() {
     column->addSpacing(10);
     column->addWidget(headingLabel(tr("Queues and users")));
     addList(column, batchSentences);
-    column->addLayout(operationButtons(
-        {makeAdder("addQueue", tr("Add a queue"),
-                   [this](ScenarioFile& changed) { addQueueRule(changed, scenarioForNames(studio()).get()); }),
-         makeAdder("addUser", tr("Add a user"),
-                   [this](ScenarioFile& changed) { addUserRule(changed, scenarioForNames(studio()).get()); })}));
+    column->addLayout(
+        operationButtons({makeAdder("addQueue", tr("Add a queue"),
+                                    [this](ScenarioFile& changed) { addQueueRule(changed, scenarioForNames(studio()).get()); }),
+                          makeAdder("addUser", tr("Add a user"),
+                                    [this](ScenarioFile& changed) { addUserRule(changed, scenarioForNames(studio()).get()); })}));
     column->addWidget(mutedLabel(
         tr("Only the schedulers of the family “batch queues” follow them, and only multifactor the shares. The user * stands for "
            "each one who is not listed.")));
@@ -109,10 +109,10 @@ QWidget* OperationPage::makeScaling() {
     column->addWidget(headingLabel(tr("Growing and shrinking")));
     addList(column, scalingSentences);
     addPool_ = makeAdder("addPool", tr("Add a pool"), [](ScenarioFile& changed) { changed.autoscaling.pools.push_back({"*"}); });
-    column->addLayout(operationButtons(
-        {makeAdder("addSpot", tr("Add spot nodes"),
-                   [](ScenarioFile& changed) { changed.failures.spot.push_back({.every = kUsualReclaims}); }),
-         addPool_}));
+    column->addLayout(
+        operationButtons({makeAdder("addSpot", tr("Add spot nodes"),
+                                    [](ScenarioFile& changed) { changed.failures.spot.push_back({.every = kUsualReclaims}); }),
+                          addPool_}));
     column->addSpacing(10);
     column->addWidget(ruleNote_);
     addList(column, scalingRuleSentences);
@@ -128,7 +128,8 @@ void OperationPage::showDocument() {
     addPool_->setVisible(rule.has_value());
     ruleNote_->setText(tr("The cluster lists the most nodes there can be. An autoscaler says which of them are up, and when."));
     for (const RegistryEntry& entry : autoscalerRegistry())
-        if (rule && entry.name == rule->name) ruleNote_->setText(labelled(toQString(entry.name), registryText(entry.description)));
+        if (rule && entry.name == rule->name)
+            ruleNote_->setText(labelled(toQString(entry.name), registryText(entry.description)));
 }
 
 void OperationPage::showResult() {

@@ -50,7 +50,7 @@ public:
     }
 
     static EditableSentence queue(const ScenarioFile& file, std::size_t i) {
-        const auto list = [](ScenarioFile& changed) -> auto& { return changed.batch.queues; };
+        const auto list = [](ScenarioFile & changed) -> auto& { return changed.batch.queues; };
         const std::string key = "queues." + std::to_string(i);
         return {key,
                 tr("Queue %1 has priority %2 and admits jobs of up to %3 and %4 cores. It runs %5 jobs on %6 cores at once."),
@@ -65,7 +65,7 @@ public:
     }
 
     static EditableSentence user(const ScenarioFile& file, std::size_t i) {
-        const auto list = [](ScenarioFile& changed) -> auto& { return changed.batch.users; };
+        const auto list = [](ScenarioFile & changed) -> auto& { return changed.batch.users; };
         const std::string key = "users." + std::to_string(i);
         return {key,
                 tr("User %1 has a share of %2 and runs %3 jobs on %4 cores at once."),
@@ -78,7 +78,7 @@ public:
     }
 
     static EditableSentence pool(const ScenarioFile& file, std::size_t i) {
-        const auto list = [](ScenarioFile& changed) -> auto& { return changed.autoscaling.pools; };
+        const auto list = [](ScenarioFile & changed) -> auto& { return changed.autoscaling.pools; };
         const std::string key = "autoscaler.pools." + std::to_string(i);
         return {key,
                 tr("The pool of %1 has from %2 to %3 nodes up and priority %4. Start-up: %5."),
@@ -92,7 +92,7 @@ public:
     }
 
     static EditableSentence spot(const ScenarioFile& file, std::size_t i) {
-        const auto list = [](ScenarioFile& changed) -> auto& { return changed.failures.spot; };
+        const auto list = [](ScenarioFile & changed) -> auto& { return changed.failures.spot; };
         const SpotReclaims& spot = file.failures.spot[i];
         const std::string key = "failures.spot." + std::to_string(i);
         return {key,
@@ -128,7 +128,8 @@ public:
         if (param.type == ParamType::integer || param.type == ParamType::number || param.type == ParamType::quantity)
             return {"autoscaler." + param.name, param.defaultValue.empty() ? tr("not set") : QString()};
         const std::string* written = rule.find(param.name);
-        SentenceBlank blank{.title = toQString(param.name), .text = toQString(written != nullptr ? *written : param.defaultValue)};
+        SentenceBlank blank{.title = toQString(param.name),
+                            .text = toQString(written != nullptr ? *written : param.defaultValue)};
         blank.set = [name = param.name](ScenarioFile& changed, const QString& typed) {
             if (changed.autoscaling.rule) changed.autoscaling.rule->set(name, typed.trimmed().toStdString());
         };
@@ -224,7 +225,8 @@ std::vector<EditableSentence> batchSentences(const ScenarioFile& file) {
 std::vector<EditableSentence> scalingSentences(const ScenarioFile& file) {
     std::vector<EditableSentence> sentences{OperationWords::rule(file)};
     if (const RegistryEntry* entry = autoscalerEntryOf(file))
-        for (EditableSentence& limit : OperationWords::limits(*file.autoscaling.rule, *entry)) sentences.push_back(std::move(limit));
+        for (EditableSentence& limit : OperationWords::limits(*file.autoscaling.rule, *entry))
+            sentences.push_back(std::move(limit));
     addRuleSentences(sentences, file, file.autoscaling.pools.size(), OperationWords::pool);
     addRuleSentences(sentences, file, file.failures.spot.size(), OperationWords::spot);
     return sentences;

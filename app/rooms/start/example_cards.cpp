@@ -44,6 +44,7 @@ std::vector<ExampleCard> ExampleWords::known() {
         {"17-growing-graph", tr("A graph that grows"), tr("Tasks arrive that the scheduler did not know of."), graph},
         {"18-shared-cluster", tr("One cluster for all"), tr("Workloads share the cores, and an urgent one passes them."),
          schedule},
+        {"19-backfilling", tr("Why does my job wait?"), tr("Small jobs fill the holes that a reservation leaves."), schedule},
     };
 }
 

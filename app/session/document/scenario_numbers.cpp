@@ -40,6 +40,7 @@ class NumberNames {
         if (name == "width") return tr("width");
         if (name == "stages") return tr("stages");
         if (name == "load") return tr("load");
+        if (name == "startup") return tr("start-up time");
         if (name == "pieces") return tr("pieces");
         return name == "work" ? tr("work") : toQString(name);
     }
@@ -260,11 +261,45 @@ class NumberNames {
         });
         at.each("spot", plan.spot.size(), [&](const NumberWalk& place, std::size_t i) {
             const NumberWalk named = place.in({}, tr("Spot nodes %1").arg(toQString(plan.spot[i].nodes)));
-            if (plan.spot[i].every > 0) named.number("every", tr("taken back every"), {Dimension::time, 1}, plan.spot[i].every);
+            named.number("every", tr("taken back every"), {Dimension::time, 1}, plan.spot[i].every);
             named.number("notice", tr("notice"), kProviderTime, plan.spot[i].notice);
-            if (!plan.spot[i].back.isNever()) named.number("back", tr("back after"), kAnyTime, plan.spot[i].back);
+            named.number("back", tr("back after"), kAnyTime, plan.spot[i].back);
         });
         at.number("stallTimeout", tr("Timeout of a stalled transfer"), {Dimension::time, 1e-3, 1e9}, plan.stallTimeout);
+    }
+
+    static void running(const NumberWalk& at, auto& most) {
+        at.number("jobs", tr("most jobs at once"), kCountRange, most.jobs);
+        at.number("cores", tr("most cores"), kCountRange, most.cores);
+    }
+
+    static void batch(const NumberWalk& at, auto& rules) {
+        at.each("queues", rules.queues.size(), [&](const NumberWalk& place, std::size_t i) {
+            auto& queue = rules.queues[i];
+            const NumberWalk named = place.in({}, tr("Queue %1").arg(toQString(queue.name)));
+            named.number("priority", tr("priority"), kPriority, queue.priority);
+            named.number("longest", tr("longest estimate"), kPositiveTime, queue.longest);
+            named.number("widest", tr("most cores of a job"), kCountRange, queue.widest);
+            running(named, queue.most);
+        });
+        at.each("users", rules.users.size(), [&](const NumberWalk& place, std::size_t i) {
+            const NumberWalk named = place.in({}, tr("User %1").arg(toQString(rules.users[i].name)));
+            named.number("share", tr("share"), {Dimension::number, 1e-9, 1e15}, rules.users[i].share);
+            running(named, rules.users[i].most);
+        });
+    }
+
+    static void autoscaler(const NumberWalk& at, auto& scaling) {
+        if (scaling.rule) parameters(at, *scaling.rule, autoscalerRegistry());
+        at.each("pools", scaling.pools.size(), [&](const NumberWalk& place, std::size_t i) {
+            constexpr NumberRange kPoolSize{Dimension::number, 0, kMostScaledNodes, true};
+            auto& pool = scaling.pools[i];
+            const NumberWalk named = place.in({}, tr("pool %1").arg(toQString(pool.nodes)));
+            named.number("min", tr("fewest nodes"), kPoolSize, pool.least);
+            named.number("max", tr("most nodes"), kPoolSize, pool.most);
+            named.number("startup", tr("start-up time"), kProviderTime, pool.startup);
+            named.number("priority", tr("priority"), {Dimension::number, -1e9, 1e9}, pool.priority);
+        });
     }
 
     static void program(const NumberWalk& at, auto& one) {
@@ -293,7 +328,8 @@ public:
         at.each("programs", file.programs.size(), [&](const NumberWalk& place, std::size_t i) {
             program(place.in({}, tr("Program %1").arg(toQString(file.programs[i].name))), file.programs[i]);
         });
-        if (auto& rule = file.autoscaling.rule) parameters(at.in("autoscaler", tr("Autoscaler")), *rule, autoscalerRegistry());
+        batch(at, file.batch);
+        autoscaler(at.in("autoscaler", tr("Autoscaler")), file.autoscaling);
         failures(at.in("failures"), file.failures);
         const NumberWalk retry = at.in("retry", tr("Retries"));
         retry.number("attempts", tr("attempts"), kCountRange, file.retry.maxAttempts);

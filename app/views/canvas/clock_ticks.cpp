@@ -14,8 +14,8 @@ namespace loom {
 
 namespace {
 
-constexpr std::array<double, 19> kClockSteps{1,    2,    5,     10,    15,    30,    60,     120,    300,   600,
-                                             900,  1800, 3600,  7200,  10800, 21600, 43200,  86400,  172800};  // s
+constexpr std::array<double, 19> kClockSteps{1,   2,    5,    10,   15,    30,    60,    120,   300,   600,
+                                             900, 1800, 3600, 7200, 10800, 21600, 43200, 86400, 172800};  // s
 
 std::vector<TimeTick> monthTicks(Time begin, Time end, double least, WallTime zero) {
     const double wanted = least / (30 * kSecondsInDay);

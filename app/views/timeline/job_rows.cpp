@@ -52,7 +52,9 @@ void JobRows::select(TaskId job) {
     }
     const bool done = !attempts.empty() && attempts.back()->kind != BarKind::lost;
     if (!done) add(Look::waits, since, index_->model().readEnd(), tr("waits %1"));
-    if (done) add(Look::estimate, since, attempts.back()->begin + Time::fromSeconds(graph.estimate(job)), tr("%1 of its estimate left"));
+    if (done)
+        add(Look::estimate, since, attempts.back()->begin + Time::fromSeconds(graph.estimate(job)),
+            tr("%1 of its estimate left"));
     if (graph.deadline(job) == 0) return;
     const Time due = submit + Time::fromSeconds(graph.deadline(job));
     pieces_.push_back({done && since <= due ? Look::deadline : Look::missed, due, due, {tr("deadline")}});
@@ -60,7 +62,11 @@ void JobRows::select(TaskId job) {
 
 void JobRows::bars(std::uint32_t row, std::vector<TimeBar>& out) const {
     for (std::size_t i = 0; row == firstRow_ + 1 && i < pieces_.size(); ++i)
-        out.push_back({{row}, pieces_[i].begin, pieces_[i].end, static_cast<std::uint8_t>(firstLook_ + static_cast<int>(pieces_[i].look)), i});
+        out.push_back({{row},
+                       pieces_[i].begin,
+                       pieces_[i].end,
+                       static_cast<std::uint8_t>(firstLook_ + static_cast<int>(pieces_[i].look)),
+                       i});
 }
 
 QString JobRows::describe(const TimeBar& bar) const {
