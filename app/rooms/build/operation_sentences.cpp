@@ -57,9 +57,9 @@ public:
                 {text(tr("Name of the queue"), file.batch.queues[i].name, list, i, &QueueRule::name),
                  {key + ".priority"},
                  {key + ".longest", tr("any time")},
-                 {key + ".widest", tr("all")},
-                 {key + ".jobs", tr("all")},
-                 {key + ".cores", tr("all")}},
+                 {key + ".widest", tr("any number of")},
+                 {key + ".jobs", tr("any number of")},
+                 {key + ".cores", tr("any number of")}},
                 removal(list, i),
                 tr("queue removed")};
     }
@@ -71,8 +71,8 @@ public:
                 tr("User %1 has a share of %2 and runs %3 jobs on %4 cores at once."),
                 {text(tr("Name of the user"), file.batch.users[i].name, list, i, &UserRule::name),
                  {key + ".share"},
-                 {key + ".jobs", tr("all")},
-                 {key + ".cores", tr("all")}},
+                 {key + ".jobs", tr("any number of")},
+                 {key + ".cores", tr("any number of")}},
                 removal(list, i),
                 tr("user removed")};
     }
@@ -81,10 +81,10 @@ public:
         const auto list = [](ScenarioFile & changed) -> auto& { return changed.autoscaling.pools; };
         const std::string key = "autoscaler.pools." + std::to_string(i);
         return {key,
-                tr("The pool of %1 has from %2 to %3 nodes up and priority %4. Start-up: %5."),
+                tr("The pool of the nodes %1 keeps from %2 to %3 up and has priority %4. Start-up: %5."),
                 {text(tr("Nodes of the pool"), file.autoscaling.pools[i].nodes, list, i, &NodePool::nodes, NameKind::node),
                  {key + ".min"},
-                 {key + ".max", tr("all")},
+                 {key + ".max", tr("all of them")},
                  {key + ".priority"},
                  {key + ".startup", tr("as above")}},
                 removal(list, i),
@@ -120,7 +120,7 @@ public:
         nodes.names = NameKind::node;
         return {{"autoscaler.min",
                  tr("Of the nodes %1 it keeps from %2 to %3 up."),
-                 {nodes, {"autoscaler.min"}, {"autoscaler.max", tr("all")}}},
+                 {nodes, {"autoscaler.min"}, {"autoscaler.max", tr("all of them")}}},
                 {"autoscaler.startup", tr("A node takes %1 to start."), {SentenceBlank{"autoscaler.startup"}}}};
     }
 

@@ -6,6 +6,7 @@
 #include "app/session/engine/digest.h"
 #include "app/session/studio/studio.h"
 #include "app/style/theme.h"
+#include "app/views/study/figure_text.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"
 #include "core/bill/bill_text.h"

@@ -13,7 +13,7 @@ namespace loom {
 JobRows::JobRows(const ScheduleIndex& index, std::uint8_t firstLook, TimeOutline& outline)
     : index_(&index), firstRow_(static_cast<std::uint32_t>(outline.rows.size())), firstLook_(firstLook) {
     constexpr double kLegibleJobRow = 3;  // px: the shapes of jobs say more than the names of nodes
-    outline.rows.push_back({.name = tr("waiting"), .isNote = true, .isCurve = true});
+    outline.rows.push_back({.name = tr("in queue"), .isNote = true, .isCurve = true});
     outline.rows.push_back({.name = tr("selected"), .isNote = true});
     outline.legibleRow = kLegibleJobRow;
 }
