@@ -144,7 +144,9 @@ Headline BuildPage::jobSentence() const {
         return {tr("Your programs handle %1 events on this cluster.").arg(countText(now->run->totals.events))};
     Headline said{makespanSentence(metrics.makespan)};
     if (const auto& jobs = now->digest->jobs)
-        said.detail = tr("The mean wait is %1, and 95 % start within %2.").arg(briefSeconds(jobs->meanWait), briefSeconds(jobs->p95Wait));
+        said = {
+            tr("The mean wait is %1, and 95 % start within %2.").arg(briefSeconds(jobs->meanWait), briefSeconds(jobs->p95Wait)),
+            tr("All are done after %1.").arg(briefSeconds(metrics.makespan))};
     if (showsVariant(studio()))
         said.detail = tr("This is one run of a plan or a tournament. Editing or saving it makes it your scenario.");
     else if (!file().failures.random.empty() || !file().failures.randomCuts.empty())

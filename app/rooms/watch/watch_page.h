@@ -72,7 +72,7 @@ private:
     QAction *schedulerField_ = nullptr, *networkField_ = nullptr, *cut_ = nullptr, *heal_ = nullptr;
     QAction *undoCrash_ = nullptr, *moveCrash_ = nullptr, *keep_ = nullptr, *why_ = nullptr, *cluster_ = nullptr;
     QAction* moreNodes_ = nullptr;
-    bool ofJobs_ = false;  // the run on show
+    bool ofJobs_ = false;     // the run on show
     bool showsGraph_ = true;  // that of jobs only on request: it has few edges or none
     Scene scene_ = Scene::schedule;
 };

@@ -173,7 +173,7 @@ void TaskSection::showWay(const TaskStory& story) {
         const bool here = index + 1 == story.passed(), ahead = index >= story.passed();
         const bool loss = moment.kind == Kind::failed || moment.kind == Kind::resultLost || moment.kind == Kind::takenBack;
         const QColor color = here ? colors.accent : loss ? colors.down.outline : ahead ? colors.mutedText : colors.text;
-        const QStringList cells{briefSeconds(moment.at.seconds()),
+        const QStringList cells{story.timeText(moment.at),
                                 QString::fromUtf8(loss    ? "✕"
                                                   : ahead ? "○"
                                                           : "●"),

@@ -4,6 +4,8 @@
 #include <cmath>
 
 #include "app/models/record_text.h"
+#include "app/session/engine/job_ledger.h"
+#include "app/words/job_words.h"
 #include "app/words/marks.h"
 #include "app/words/place_text.h"
 #include "app/words/run_words.h"
@@ -40,6 +42,10 @@ TaskStory::TaskStory(const ViewState& view, const TaskReasons& reasons)
 }
 
 QString TaskStory::nodeName(NodeId node) const { return RecordText::node(node, *scenario_.platform); }
+
+QString TaskStory::timeText(Time time) const {
+    return isOfJobs(scenario_) ? clockText(time, scenario_.begins()) : briefSeconds(time.seconds());
+}
 
 QString TaskStory::title() const {
     const QString task = toQString(scenario_.graph->name(task_));
@@ -89,7 +95,7 @@ TaskStory::Paragraph TaskStory::whyThere() const {
     if (decision_ == nullptr)
         return {question, view_.run()->world == WorldKind::real ? tr("Only a simulated run can be asked.")
                                                                 : tr("No decision is recorded for this placement.")};
-    const QString at = briefSeconds(decision_->at.seconds()), rule = registryText(decision_->decision.rule);
+    const QString at = timeText(decision_->at), rule = registryText(decision_->decision.rule);
     if (decision_->recovery) return {question, tr("At %1 the plan was repaired by this rule: %2.").arg(at, rule)};
     const QString scheduler = toQString(schedulerOf(scenario_, task_).name);
     if (rule.isEmpty()) return {question, tr("At %1 %2 chose it and named no rule.").arg(at, scheduler)};

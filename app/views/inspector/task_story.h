@@ -30,6 +30,8 @@ public:
     [[nodiscard]] bool secondAttempt() const { return move_ != nullptr && move_->beside; }
     // How many moments of the way the cursor has passed.
     [[nodiscard]] std::size_t passed() const { return passed_; }
+    // Of a job, by the clock.
+    [[nodiscard]] QString timeText(Time time) const;
     [[nodiscard]] QString momentPhrase(std::size_t index) const;
 
 private:

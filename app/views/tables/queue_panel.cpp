@@ -30,6 +30,9 @@ QueuePanel::QueuePanel(Studio* studio, QWidget* parent)
     model_->setHorizontalHeaderLabels({tr("Job"), tr("Wait"), tr("Cores"), tr("User")});
     table_->setAccessibleName(tr("Jobs that wait"));
     table_->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
+    table_->horizontalHeader()->setStretchLastSection(false);
+    table_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft);
+    table_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     table_->setFrameShape(QFrame::NoFrame);
     setFocusProxy(table_);
     auto* column = new QVBoxLayout(this);

@@ -42,7 +42,8 @@ void JobRows::select(TaskId job) {
     std::ranges::reverse(attempts);
     const auto add = [&](Look look, Time begin, Time end, const QString& what) {
         const QString length = momentText(end - begin);
-        if (end > begin) pieces_.push_back({look, begin, end, {labelled(name, what.arg(length)), what.arg(length), length}});
+        const QString brief = look == Look::estimate ? tr("estimate") : length;
+        if (end > begin) pieces_.push_back({look, begin, end, {labelled(name, what.arg(length)), what.arg(length), brief}});
     };
     Time since = submit;
     for (const Bar* bar : attempts) {

@@ -105,8 +105,7 @@ void ScheduleSource::cover(TimeLane place, const TimeScale& range, std::span<Lan
         const auto firstCell = static_cast<std::size_t>(grid.x(from));
         forSummedCells(lane.shares, grid, [&](std::size_t cell, SlotUse use, double share) {
             if (isThin && (cell < firstCell || use == SlotUse::held)) return;
-            if (by != ColorBy::state && by != ColorBy::node)
-                spans = skipSpans(spans, grid.time(static_cast<double>(cell) + 0.5));
+            if (by != ColorBy::state && by != ColorBy::node) spans = skipSpans(spans, grid.time(static_cast<double>(cell) + 0.5));
             writer.addShare(cell, share, look(use, spans.front()), use == SlotUse::lost);
         });
         spans = std::span(lane.spans).subspan(lane.summarised);

@@ -55,6 +55,7 @@ bool ScheduleIndex::update(std::size_t records) {
     }
     for (const Bar& bar : std::span(model_.bars()).subspan(firstBar)) {
         open_.push_back(model_.indexOf(bar));
+        if (bar.task.valid() && !bar.isPart) lastWaitGroup_ = std::max(lastWaitGroup_, model_.groupOf(bar, ColorBy::wait));
         if (bar.isCopy && !bar.isPart) copies_.push_back(open_.back());
     }
     extendCurves(from);

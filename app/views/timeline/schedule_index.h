@@ -63,6 +63,8 @@ public:
     // Tasks that are ready and have not begun, over time; counted only in a run of jobs.
     [[nodiscard]] const LaneCurve& waiting() const { return waiting_; }
     [[nodiscard]] std::int64_t mostWaiting() const { return mostWaiting_; }
+    // The highest waitGroup() of a bar.
+    [[nodiscard]] std::uint8_t lastWaitGroup() const { return lastWaitGroup_; }
 
 private:
     void countWaiting(const Record& record);
@@ -84,6 +86,7 @@ private:
     Time waitingSince_;
     Counts counts_;
     std::vector<Counts> checkpoints_;
+    std::uint8_t lastWaitGroup_ = 0;
     unsigned uses_ = 0;
     bool hasTransferBars_ = false;
 };

@@ -19,7 +19,9 @@ void ScheduleSource::addNoteRows() {
     for (const std::optional<std::uint32_t>& note : notes_)
         outline_.rows.push_back({.name = note ? tr("scheduler") : tr("added"), .isNote = true});
     outline_.clock = scenario.begins();
-    if (isOfJobs(scenario)) jobs_ = std::make_unique<JobRows>(*main_, kJobLooks, outline_);
+    // What was recorded has no queue in its records.
+    if (model()->run()->world == WorldKind::simulated && isOfJobs(scenario))
+        jobs_ = std::make_unique<JobRows>(*main_, kJobLooks, outline_);
 }
 
 bool ScheduleSource::showJob(TaskId job, const TaskReasons* reasons, Time now) {

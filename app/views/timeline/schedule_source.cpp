@@ -199,7 +199,8 @@ std::vector<TimeLegendEntry> ScheduleSource::legend(LegendScope scope) const {
     if (thin_) entries.push_back({thinName_, looks[kThinLook], 7});
     if (colorBy() != ColorBy::state) {
         for (const TaskGroups::Entry& entry : model()->groups(colorBy()).legend())
-            entries.push_back({entry.name, looks[lookOf(SlotUse::compute, entry.group)]});
+            if (colorBy() != ColorBy::wait || entry.group <= main_->lastWaitGroup())
+                entries.push_back({entry.name, looks[lookOf(SlotUse::compute, entry.group)]});
     } else if (main_->has(SlotUse::compute)) {
         entries.push_back({thin_             ? mainName_
                            : scope.hasCursor ? stateName(TaskState::done)

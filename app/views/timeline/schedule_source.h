@@ -21,8 +21,8 @@ public:
     void setRuns(const RunPtr& run, const RunPtr& ghost);
     // Reads at most `records` of each; true while some are left.
     bool update(std::size_t records);
-    // In a run of jobs, the one whose life is shown, and the reservation that held it; `reasons` may be null. True if that changes
-    // the picture.
+    // In a run of jobs, the one whose life is shown, and the reservation that held it; `reasons` may be null. True if that
+    // changes the picture.
     bool showJob(TaskId job, const TaskReasons* reasons, Time now);
 
     [[nodiscard]] const GanttModel* model() const { return main_ ? &main_->model() : nullptr; }

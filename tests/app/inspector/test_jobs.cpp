@@ -71,7 +71,7 @@ private slots:
     void aClickOnAJobSaysWhyItWaitedAndLeadsToTheOtherJob() {
         QVERIFY(openMorning());
         QCOMPARE(colorBy(), ColorBy::wait);
-        QVERIFY(window_->page().sentence().text.contains("8 jobs"));
+        QVERIFY(window_->page().sentence().text.contains("runs 8 job"));
         QVERIFY(window_->page().sentence().detail.contains("Deadlines missed: 1 of 1."));
         window_->click(window_->onBar(3, 160 * 60));
         QCOMPARE(view().selection().task(), job("galaxy"));
@@ -103,7 +103,7 @@ private slots:
         LOOM_TRY_CONTAINS(window_->gantt()->tipAt(window_->gantt()->position(8, Time::fromSeconds(3000))), "3 job");
         LOOM_TRY_CONTAINS(window_->gantt()->tipAt(window_->gantt()->position(9, Time::fromSeconds(4000))), "waits 2.58 h");
         click("zoomToJob");
-        QVERIFY(view().rangeBegin() > Time::zero());
+        QCOMPARE(view().rangeEnd(), Time::fromSeconds((190 + 170 / 8.0) * 60));
     }
 
     void theTableOfJobsSortsByWait() {
@@ -121,7 +121,7 @@ private slots:
         const QString log = test::referenceFolder() + "/../cases/batch/batsim-medium-late.csv";
         if (!QFile::exists(log)) QSKIP("the reference files are not there");
         QVERIFY(open(log));
-        QVERIFY(window_->page().sentence().text.contains("801 jobs on 32 nodes"));
+        QVERIFY(window_->page().sentence().text.contains(QRegularExpression("801 job.* on 32 node")));
         QVERIFY(!window_->gantt()->scene().layout.isGrouped);
         auto* queue = child<QTableView>("queueTable");
         QTRY_VERIFY(queue->model()->rowCount() > 0);
