@@ -101,7 +101,7 @@ private:
         const QString mean = briefSeconds(jobs.meanWait, other.meanWait), p95 = briefSeconds(jobs.p95Wait, other.p95Wait);
         if (jobs.meanWait == other.meanWait && jobs.p95Wait == other.p95Wait)
             return tr("The mean wait is still %1, and 95 % start within %2.").arg(mean, p95);
-        return tr("The mean wait is %1 instead of %2, and 95 % start within %3 instead of %4.")
+        return tr("Mean wait %1 instead of %2; 95th percentile %3 instead of %4.")
             .arg(mean, briefSeconds(other.meanWait, jobs.meanWait), p95, briefSeconds(other.p95Wait, jobs.p95Wait));
     }
 

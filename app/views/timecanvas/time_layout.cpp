@@ -83,6 +83,8 @@ bool TimeLayout::needsGroups(double room) const {
     double weight = 0;
     for (const TimeRow& row : outline_->rows) weight += weightOf(row);
     const auto rows = static_cast<double>(outline_->rows.size());
+    if (std::ranges::any_of(outline_->rows, &TimeRow::isCurve))
+        room -= 2 * lineHeight + 12;  // it and the note beneath stay in sight
     return (rows > kFewRows && room < rows * outline_->legibleRow) || room < weight * kLeastPitch;
 }
 

@@ -10,12 +10,12 @@
 
 namespace loom {
 
-JobRows::JobRows(const ScheduleIndex& index, std::uint8_t firstLook, TimeOutline& outline)
-    : index_(&index), firstRow_(static_cast<std::uint32_t>(outline.rows.size())), firstLook_(firstLook) {
+JobRows::JobRows(const ScheduleIndex& index, const ScheduleIndex* thin, std::uint8_t firstLook, TimeOutline& outline)
+    : index_(&index), thin_(thin), firstRow_(static_cast<std::uint32_t>(outline.rows.size())), firstLook_(firstLook) {
     constexpr double kLegibleJobRow = 3;  // px: the shapes of jobs say more than the names of nodes
     outline.rows.push_back({.name = tr("in queue"), .isNote = true, .isCurve = true});
     outline.rows.push_back({.name = tr("selected"), .isNote = true});
-    outline.legibleRow = kLegibleJobRow;
+    outline.legibleRow = thin == nullptr ? kLegibleJobRow : 3 * kLegibleJobRow;
 }
 
 std::vector<BarLook> JobRows::looks() {
@@ -76,18 +76,26 @@ QString JobRows::describe(const TimeBar& bar) const {
     return namesOf(bar).front() + u'\n' + (bar.end > bar.begin ? tr("%1 to %2").arg(begin, clockText(bar.end, begins)) : begin);
 }
 
+std::int64_t JobRows::mostWaiting() const {
+    return std::max<std::int64_t>(index_->mostWaiting(), thin_ != nullptr ? thin_->mostWaiting() : 0);
+}
+
 void JobRows::queue(const TimeScale& range, std::span<GroupLoad> columns) const {
     const TimeScale grid{range.begin, range.end, 0, static_cast<double>(columns.size())};
-    const auto most = static_cast<double>(std::max<std::int64_t>(1, index_->mostWaiting()));
+    const auto most = static_cast<double>(std::max<std::int64_t>(1, mostWaiting()));
     for (std::size_t i = 0; i < columns.size(); ++i) {
         const Time begin = grid.time(static_cast<double>(i));
         const Time end = std::max(grid.time(static_cast<double>(i + 1)), begin + Time::fromNanoseconds(1));
-        const double mean = (index_->waiting().until(end) - index_->waiting().until(begin)) / (end - begin).seconds();
-        columns[i].busy = static_cast<float>(std::clamp(mean / most, 0.0, 1.0));
+        const auto share = [&](const LaneCurve& waiting) {
+            return static_cast<float>(
+                std::clamp((waiting.until(end) - waiting.until(begin)) / (end - begin).seconds() / most, 0.0, 1.0));
+        };
+        columns[i].busy = share(index_->waiting());
+        if (thin_ != nullptr) columns[i].thinBusy = share(thin_->waiting());
     }
 }
 
-QString JobRows::queueScale() const { return tr("up to %1").arg(countText(static_cast<qulonglong>(index_->mostWaiting()))); }
+QString JobRows::queueScale() const { return tr("up to %1").arg(countText(static_cast<qulonglong>(mostWaiting()))); }
 
 QString JobRows::describeQueue(Time time) const {
     return tr("%Ln job(s) waiting at %1", nullptr, static_cast<int>(index_->waiting().at(time)))

@@ -14,13 +14,14 @@
 
 namespace loom {
 
-// Refers to the index. A bar's id is its place among those of the selected job.
+// Refers to the indexes; the queue of `thin`, which may be null, is drawn as a line. A bar's id is its place among those of the
+// selected job.
 class JobRows {
     Q_DECLARE_TR_FUNCTIONS(JobRows)
 
 public:
     // Appends its rows to the outline. The looks of its bars are numbered from `firstLook`.
-    JobRows(const ScheduleIndex& index, std::uint8_t firstLook, TimeOutline& outline);
+    JobRows(const ScheduleIndex& index, const ScheduleIndex* thin, std::uint8_t firstLook, TimeOutline& outline);
 
     [[nodiscard]] bool has(std::uint32_t row) const { return row >= firstRow_; }
     [[nodiscard]] static std::vector<BarLook> looks();
@@ -47,7 +48,9 @@ private:
         QStringList names{};  // the longest first
     };
 
-    const ScheduleIndex* index_;
+    [[nodiscard]] std::int64_t mostWaiting() const;
+
+    const ScheduleIndex *index_, *thin_;
     std::uint32_t firstRow_;
     std::uint8_t firstLook_;
     TaskId job_;

@@ -21,7 +21,7 @@ void ScheduleSource::addNoteRows() {
     outline_.clock = scenario.begins();
     // What was recorded has no queue in its records.
     if (model()->run()->world == WorldKind::simulated && isOfJobs(scenario))
-        jobs_ = std::make_unique<JobRows>(*main_, kJobLooks, outline_);
+        jobs_ = std::make_unique<JobRows>(*main_, thin_.get(), kJobLooks, outline_);
 }
 
 bool ScheduleSource::showJob(TaskId job, const TaskReasons* reasons, Time now) {

@@ -106,6 +106,20 @@ private slots:
         QCOMPARE(view().rangeEnd(), Time::fromSeconds((190 + 170 / 8.0) * 60));
     }
 
+    void aPreemptedJobAndAKilledOneSayWhatHappened() {
+        QVERIFY(window_->open(R"("scheduler": "easy-count[preempt=true,order=priority]", "workload": {"tasks": [
+            {"id": "<b>low", "work": 10, "parts": 3, "estimate": 20, "user": "ann"},
+            {"id": "high", "work": 9, "release": 2, "priority": 5, "estimate": 4, "queue": "rush"}]})"));
+        view().select(job("high"));
+        LOOM_TRY_CONTAINS(window_->label("whyWaited"), "&lt;b&gt;low has a lower priority and is stopped for it.");
+        LOOM_TRY_CONTAINS(window_->label("jobFacts"), "4 s, then killed at its limit");
+        click("otherJob0");
+        LOOM_TRY_CONTAINS(window_->label("whyWaited"), "stopped and requeued for high");
+        LOOM_TRY_CONTAINS(window_->label("jobFacts"), "Preempted");
+        window_->runCommand("colorByUser");
+        QCOMPARE(window_->gantt()->legendAt({800, 400}, false).at(0).text, "ann");
+    }
+
     void theTableOfJobsSortsByWait() {
         QVERIFY(openMorning());
         window_->showView("tables");
