@@ -1,18 +1,11 @@
 #include "core/schedule/expected_runtimes.h"
 
 #include <algorithm>
-#include <cmath>
 
 #include "core/base/rng.h"
-#include "core/base/wall_time.h"
+#include "core/workloads/job_draws.h"
 
 namespace loom {
-
-Time roundedEstimate(Time runtime) {
-    for (const double minutes : {1, 2, 5, 10, 15, 20, 30, 60, 120, 180, 240, 360, 480, 720, 1080})
-        if (const Time round = Time::fromSeconds(60 * minutes); runtime <= round) return round;
-    return Time::fromSeconds(std::ceil(secondsOf(runtime) / kSecondsInDay) * kSecondsInDay);
-}
 
 ExpectedRuntimes::ExpectedRuntimes(const Estimator& estimate, const BatchOptions& options, std::uint64_t seed)
     : estimate_(&estimate), kind_(options.estimates), factor_(options.factor), seed_(seed), slowestFirst_(estimate.workers()) {
@@ -43,7 +36,8 @@ Time ExpectedRuntimes::of(TaskId task) const {
                               ? RandomStream(seed_, Purpose::estimate, kStreamsOfJobs + task.value).uniform(1, factor_)
                               : factor_;
     if (factor != 1) time = Time::fromSeconds(std::min(kLongestEstimate, time.seconds() * factor));
-    return std::max(kind_ == Estimates::rounded ? roundedEstimate(time) : time, Time::fromNanoseconds(1));
+    return std::max(kind_ == Estimates::rounded ? Time::fromSeconds(roundedAsUsersDo(time.seconds())) : time,
+                    Time::fromNanoseconds(1));
 }
 
 }  // namespace loom

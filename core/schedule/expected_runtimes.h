@@ -8,9 +8,6 @@
 
 namespace loom {
 
-// The next time that users would ask for (Tsafrir, Etsion, Feitelson, JSSPP 2005: twenty round values make 90 % of estimates).
-Time roundedEstimate(Time runtime);
-
 // Refers to the estimator.
 class ExpectedRuntimes {
 public:

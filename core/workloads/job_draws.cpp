@@ -16,15 +16,14 @@ namespace {
 
 constexpr double kNoLongest = std::numeric_limits<double>::infinity();
 
-// The next time that people would type; whole days beyond the table.
+}  // namespace
+
 double roundedAsUsersDo(double seconds) {
     static constexpr std::array<double, 17> kMinutes{1,   5,   10,  15,  20,  30,   60,   120, 180,
                                                      240, 360, 480, 600, 720, 1080, 1440, 2160};
     const auto next = std::ranges::lower_bound(kMinutes, seconds, {}, [](double minutes) { return minutes * 60; });
     return next != kMinutes.end() ? *next * 60 : std::ceil(seconds / kSecondsInDay) * kSecondsInDay;
 }
-
-}  // namespace
 
 std::vector<std::string> JobWidths::words() {
     std::vector<std::string> all = UnitDistribution::words();

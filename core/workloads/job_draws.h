@@ -13,6 +13,9 @@
 
 namespace loom {
 
+// The next time that people would ask for, s: a few round values make most estimates (Tsafrir, Etsion, Feitelson, JSSPP 2005).
+double roundedAsUsersDo(double seconds);
+
 // Cores of a job.
 class JobWidths {
 public:

@@ -1614,10 +1614,6 @@
             <translation>作业计算量的分布</translation>
         </message>
         <message>
-            <source>standard deviation over mean of a lognormal distribution</source>
-            <translation>对数正态分布的标准差与均值之比</translation>
-        </message>
-        <message>
             <source>cores that a job takes</source>
             <translation>每个作业占用的核数</translation>
         </message>
@@ -3294,10 +3290,6 @@
             <translation>决策、链路、第 256 条之后的槽位</translation>
         </message>
         <message>
-            <source>CSV, one table a file (tasks, attempts, transfers, nodes, links, metrics, decisions, parts, workloads, additions, incumbents, records)</source>
-            <translation>CSV，每个文件一张表（tasks、attempts、transfers、nodes、links、metrics、decisions、parts、workloads、additions、incumbents、records）</translation>
-        </message>
-        <message>
             <source>the other tables, the scenario</source>
             <translation>其他表格、场景</translation>
         </message>
@@ -3328,22 +3320,6 @@
         <message>
             <source>SimGrid platform XML</source>
             <translation>SimGrid 平台 XML</translation>
-        </message>
-        <message>
-            <source>scaling, accelerators, items, runtimes by node, fractions of bytes, release times, priorities, parts and places, additions</source>
-            <translation>扩展性、加速器、条目、各节点的运行时间、不足一字节的部分、释放时间、优先级、份数与位置、运行中加入的任务</translation>
-        </message>
-        <message>
-            <source>kinds, cores, scaling, memory, accelerators, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, additions</source>
-            <translation>类别、核心数、扩展性、内存、加速器、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运行中加入的任务</translation>
-        </message>
-        <message>
-            <source>scaling, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, additions</source>
-            <translation>扩展性、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运行中加入的任务</translation>
-        </message>
-        <message>
-            <source>names, kinds, cores, scaling, memory, accelerators, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, additions</source>
-            <translation>名称、类别、核心数、扩展性、内存、加速器、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运行中加入的任务</translation>
         </message>
         <message>
             <source>memory, accelerators, storage, groups, labels, profiles</source>
@@ -3396,10 +3372,6 @@
         <message>
             <source>there is no task in the file</source>
             <translation>文件中没有任务</translation>
-        </message>
-        <message>
-            <source>a log of jobs (from sacct or Nextflow) is not read; convert it to SWF, or keep a row a task with name, duration and cores</source>
-            <translation>无法读取作业日志（来自 sacct 或 Nextflow）；请转换为 SWF，或整理成每个任务一行，只保留名称、耗时和核数</translation>
         </message>
         <message>
             <source>a lesson takes at most %1 tasks</source>

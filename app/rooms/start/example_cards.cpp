@@ -44,7 +44,10 @@ std::vector<ExampleCard> ExampleWords::known() {
         {"17-growing-graph", tr("A graph that grows"), tr("Tasks arrive that the scheduler did not know of."), graph},
         {"18-shared-cluster", tr("One cluster for all"), tr("Workloads share the cores, and an urgent one passes them."),
          schedule},
+        {"19-backfilling", tr("Why does my job wait?"), tr("Small jobs fill the holes that a reservation leaves."), schedule},
+        {"20-autoscaling", tr("A cluster that grows"), tr("Nodes come when jobs do, a little too late."), schedule},
         {"21-the-bill", tr("The bill"), tr("A night on own and rented nodes. Where does the money go?"), schedule},
+        {"22-night-report", tr("The night report"), tr("How many nodes finish it by six in the morning?"), schedule},
     };
 }
 

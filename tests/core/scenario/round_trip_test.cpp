@@ -7,6 +7,8 @@
 #include <vector>
 
 #include "core/scenario/scenario.h"
+#include "tests/core/scenario/any_billing.h"
+#include "tests/core/scenario/any_scaling.h"
 
 namespace loom {
 namespace {
@@ -168,6 +170,7 @@ Assumptions anyAssumptions() {
     if (*rc::gen::arbitrary<bool>()) assume.size = anyQuantity();
     if (*rc::gen::arbitrary<bool>()) assume.cores = *inRange(1, 1000);
     if (*rc::gen::arbitrary<bool>()) assume.sizeFactor = anyQuantity(1e-9);
+    if (*rc::gen::arbitrary<bool>()) assume.deadline = anyQuantity(1e-9);
     return assume;
 }
 
@@ -225,6 +228,7 @@ FailurePlan anyFailures() {
         return Slowdown{anyText(), anyTime(), maybeNever(), 1 + static_cast<double>(*inRange(0, 1000)) / 7};
     });
     plan.cuts = several<LinkCut>([&] { return LinkCut{anyText(), anyTime(), maybeNever()}; });
+    plan.spot = anySpotReclaims();
     plan.randomCuts = several<RandomCuts>([] { return RandomCuts{anyText(), anyQuantity(1e-9), anyQuantity()}; });
     const auto chance = [] { return static_cast<double>(*inRange(0, 8)) / 7; };
     plan.messages = several<MessageFault>([&] {
@@ -263,6 +267,9 @@ ScenarioFile anyScenario() {
         file.batch.queues.push_back({std::to_string(i) + anyText(), static_cast<double>(*inRange(-9, 10)), anyQuantity(), *inRange(0u, 100u), most});
         file.batch.users.push_back({std::to_string(i) + anyText(), static_cast<double>(*inRange(1, 10)), most});
     }
+    file.autoscaling = anyAutoscaling();
+    file.billing = anyBilling();
+    file.anonymise = *rc::gen::arbitrary<bool>();
     if (*rc::gen::arbitrary<bool>()) file.begins = WallTime{static_cast<double>(*inRange(0, 2'000'000'000)), true};
     if (*rc::gen::arbitrary<bool>()) file.until = anyTime() + Time::fromNanoseconds(1);
     file.retry = {*inRange(1u, 1'000'001u), anyQuantity(), 1 + static_cast<double>(*inRange(0, 1000)) / 7};

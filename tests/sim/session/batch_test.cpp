@@ -25,12 +25,10 @@ TEST(Batch, EstimatesDecideWhoMayPass) {
     EXPECT_EQ(startsOf(jobsOn(kHole, 4, "fcfs")), (Starts{0, 100, 110, 110}));
     EXPECT_EQ(startsOf(jobsOn(kHole, 4, "easy-count")), (Starts{0, 100, 2, 110}));
     EXPECT_EQ(startsOf(jobsOn(kHole, 4, "easy-count[estimates=exact]")), (Starts{0, 100, 2, 30}));
-    // j1 is expected until 120 s and j4, at 30 s, to take 60 s.
+    // j1 is expected until 300 s and j4, at 30 s, to take 60 s.
     EXPECT_EQ(startsOf(jobsOn(kHole, 4, "easy-count[estimates=rounded]")), (Starts{0, 100, 2, 30}));
     // Now j1 is expected until 1,000 s, and j4 until 2,030 s.
     EXPECT_EQ(startsOf(jobsOn(kHole, 4, "easy-count[factor=10]")), (Starts{0, 100, 2, 110}));
-    EXPECT_EQ(roundedEstimate(Time::fromSeconds(3601)).seconds(), 7200);
-    EXPECT_EQ(roundedEstimate(Time::fromSeconds(90'000)).seconds(), 172'800);
 }
 
 TEST(Batch, RandomEstimatesLieBetweenTheRunTimeAndFiveTimesThat) {
