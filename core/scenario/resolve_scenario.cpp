@@ -209,6 +209,7 @@ bool sameGraph(const ScenarioFile& file, const ScenarioFile& like, bool platform
     if (file.workload != like.workload || file.additions != like.additions || file.baseFolder != like.baseFolder) return false;
     if (!std::ranges::equal(file.workloads, like.workloads, sameTasks)) return false;
     if ((file.seed != like.seed || file.begins != like.begins) && hasWorkloadSource<Spec>(file)) return false;
+    if (file.anonymise != like.anonymise || (file.anonymise && file.batch != like.batch)) return false;
     return platformShared || !graphFollowsPlatform(file);
 }
 

@@ -218,7 +218,7 @@ void InspectorPanel::showNode() {
     const NodeInfo& info = platform.node(node);
     const NodeStatus& status = view.replay()->nodes()[node.index()];
     title_->setText(
-        QStringLiteral("<b>%1</b> · %2").arg(toQString(info.name).toHtmlEscaped(), status.up ? tr("up") : tr("down")));
+        QStringLiteral("<b>%1</b> · %2").arg(toQString(info.name).toHtmlEscaped(), status.up ? tr("up") : RecordText::down(status.down)));
     Facts facts;
     facts.add(tr("Speed"), quantityText(info.speed * status.speedFactor, Dimension::speed) + tr(" a core"));
     if (platform.sharesCores())

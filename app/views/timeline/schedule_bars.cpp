@@ -156,7 +156,7 @@ bool ScheduleSource::isDown(std::uint32_t row, Time time) const {
     if (!node.valid()) return false;
     const std::vector<std::uint32_t>& downs = model()->downs(node);
     const auto after = std::ranges::upper_bound(downs, time, {}, [&](std::uint32_t bar) { return model()->bars()[bar].begin; });
-    if (after == downs.begin()) return false;
+    if (after == downs.begin() || isByAutoscaler(model()->bars()[*std::prev(after)].down)) return false;
     const Time end = model()->bars()[*std::prev(after)].end;
     return time < end || end == model()->readEnd();
 }
