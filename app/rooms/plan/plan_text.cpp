@@ -19,7 +19,6 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload_sources.h"
 #include "core/schedule/scheduler.h"
-#include "sim/plan/sentence.h"
 
 namespace loom {
 

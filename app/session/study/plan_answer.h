@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "app/session/study/plan_question.h"
-#include "sim/plan/assumptions.h"
+#include "sim/plan/sentence.h"
 
 namespace loom {
 
