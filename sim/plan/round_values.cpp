@@ -46,7 +46,7 @@ double settingNumber(const std::string& text) {
 }
 
 std::string durationPhrase(double seconds) {
-    if (seconds < 60 || seconds >= 7200) return formatQuantity(seconds, Dimension::time);
+    if ((seconds < 120 && seconds != 60) || seconds >= 7200) return formatQuantity(seconds, Dimension::time);
     return seconds == 3600 ? "1 h" : formatNumber(seconds / 60, 4) + " min";
 }
 
