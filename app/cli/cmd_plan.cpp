@@ -77,7 +77,7 @@ Error errorOfQuestion(const Error& error, const PlanCommandOptions& options) {
 
 Status checkKeeping(const PlanCommandOptions& options, const ScenarioFile& file) {
     if (!options.keepAs.empty()) {
-        if (const Status output = checkOutput(options.keepAs, true); !output) return output;
+        if (Status output = checkOutput(options.keepAs, true); !output) return output;
         return checkReplacesNone(options.keepAs, filesRead(options.input, file));
     }
     if (!options.keep) return Done{};

@@ -74,7 +74,7 @@ Result<double> parseCostLimit(std::string_view text, const std::string& currency
 
 Result<double> parseScaled(std::string_view text, std::initializer_list<std::pair<const char*, double>> units) {
     const std::size_t end = text.find_last_of("0123456789") + 1;
-    const Result<double> number = parseQuantity(text.substr(0, end), Dimension::number);
+    Result<double> number = parseQuantity(text.substr(0, end), Dimension::number);
     if (!number || *number == 0) return number;
     for (const auto& [unit, size] : units)
         if (sameWord(trim(text.substr(end)), unit)) return *number * size;
@@ -83,7 +83,7 @@ Result<double> parseScaled(std::string_view text, std::initializer_list<std::pai
 }
 
 Result<double> parseMeasureLimit(std::string_view text, MeasureUnit unit) {
-    const Result<double> bare = parseQuantity(text, Dimension::number);
+    Result<double> bare = parseQuantity(text, Dimension::number);
     const bool unitless = bare && *bare > 0 && isDigitOrPoint(text.back());
     switch (unit) {
         case MeasureUnit::seconds:

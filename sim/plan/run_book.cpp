@@ -36,7 +36,7 @@ std::string cutDownIn(const Scenario& scenario, const PlanSubject& subject) {
             std::ranges::find_if(of.warnings, [&](const std::string& each) { return each.find(words) != std::string::npos; });
         return found == of.warnings.end() ? std::string() : found->substr(0, found->find(';'));
     };
-    const std::string cores = warning(scenario, " for more cores than ");
+    std::string cores = warning(scenario, " for more cores than ");
     if (!cores.empty() || !warning(*subject.scenario, " for more GPUs than ").empty()) return cores;
     return warning(scenario, " for more GPUs than ");
 }
@@ -157,7 +157,7 @@ Status RunBook::fill(const PlanSubject& subject, std::span<const RunRequest> req
                 if (!page.runs.contains(run) && listed.emplace(&page, run).second)
                     missing.push_back({&request.point, &page, run});
         }
-        if (const Status status = simulateAll(subject, missing, progress); !status || progress.cancelled()) return status;
+        if (Status status = simulateAll(subject, missing, progress); !status || progress.cancelled()) return status;
     }
     return Done{};
 }

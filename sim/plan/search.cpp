@@ -46,7 +46,7 @@ public:
     Status run() {
         const double largest = question().growsSizes ? settingNumber(question().axes.front().values.back()) : 0;
         while (!result_.settled && runEveryCellOnce()) {
-            if (const Status measured = checkMeasuresExist(); !measured) return measured;
+            if (Status measured = checkMeasuresExist(); !measured) return measured;
             if (!race()) break;
             if (addSizes(largest)) continue;
             if (!confirm()) break;
