@@ -45,6 +45,7 @@ std::vector<ExampleCard> ExampleWords::known() {
         {"18-shared-cluster", tr("One cluster for all"), tr("Workloads share the cores, and an urgent one passes them."),
          schedule},
         {"19-backfilling", tr("Why does my job wait?"), tr("Small jobs fill the holes that a reservation leaves."), schedule},
+        {"21-the-bill", tr("The bill"), tr("A night on own and rented nodes. Where does the money go?"), schedule},
     };
 }
 
