@@ -112,6 +112,26 @@
     </message>
 </context>
 <context>
+    <name>JobRows</name>
+    <message numerus="yes">
+        <source>%Ln job(s) waiting at %1</source>
+        <translation>
+            <numerusform>%Ln job waiting at %1</numerusform>
+            <numerusform>%Ln jobs waiting at %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>JobWords</name>
+    <message numerus="yes">
+        <source>%Ln core(s)</source>
+        <translation>
+            <numerusform>%Ln core</numerusform>
+            <numerusform>%Ln cores</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>MomentSentence</name>
     <message numerus="yes">
         <source>%1 down.</source>
@@ -162,13 +182,6 @@
         <translation>
             <numerusform>%n core</numerusform>
             <numerusform>%n cores</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) finish within %1 in %2 of nights, %3 a night.</source>
-        <translation>
-            <numerusform>%n node finishes within %1 in %2 of nights, %3 a night.</numerusform>
-            <numerusform>%n nodes finish within %1 in %2 of nights, %3 a night.</numerusform>
         </translation>
     </message>
 </context>
@@ -241,6 +254,13 @@
         <translation>
             <numerusform>%Ln task</numerusform>
             <numerusform>%Ln tasks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln job(s)</source>
+        <translation>
+            <numerusform>%Ln job</numerusform>
+            <numerusform>%Ln jobs</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -347,6 +367,16 @@
         <translation>
             <numerusform>%n seed</numerusform>
             <numerusform>%n seeds</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>WaitStory</name>
+    <message numerus="yes">
+        <source>%Ln time(s)</source>
+        <translation>
+            <numerusform>%Ln time</numerusform>
+            <numerusform>%Ln times</numerusform>
         </translation>
     </message>
 </context>
@@ -564,6 +594,16 @@
         <translation>
             <numerusform>%n task of %1 is on different nodes.</numerusform>
             <numerusform>%n tasks of %1 are on different nodes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::QueuePanel</name>
+    <message numerus="yes">
+        <source>%Ln job(s) waiting at %1</source>
+        <translation>
+            <numerusform>%Ln job waiting at %1</numerusform>
+            <numerusform>%Ln jobs waiting at %1</numerusform>
         </translation>
     </message>
 </context>

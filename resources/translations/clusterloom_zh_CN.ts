@@ -442,6 +442,38 @@
         <source>Workloads share the cores, and an urgent one passes them.</source>
         <translation>多个工作负载共用核心，紧急的优先运行。</translation>
     </message>
+    <message>
+        <source>Why does my job wait?</source>
+        <translation>我的作业为什么在等？</translation>
+    </message>
+    <message>
+        <source>Small jobs fill the holes that a reservation leaves.</source>
+        <translation>小作业填进预留留下的空当。</translation>
+    </message>
+    <message>
+        <source>A cluster that grows</source>
+        <translation>会伸缩的集群</translation>
+    </message>
+    <message>
+        <source>Nodes come when jobs do, a little too late.</source>
+        <translation>作业来了节点才来，总是晚一步。</translation>
+    </message>
+    <message>
+        <source>The bill</source>
+        <translation>账单</translation>
+    </message>
+    <message>
+        <source>A night on own and rented nodes. Where does the money go?</source>
+        <translation>在自有节点和租用节点上算一夜，钱花到哪里去了？</translation>
+    </message>
+    <message>
+        <source>The night report</source>
+        <translation>夜间报表</translation>
+    </message>
+    <message>
+        <source>How many nodes finish it by six in the morning?</source>
+        <translation>要多少个节点才能在早上六点前完成？</translation>
+    </message>
     <message numerus="yes">
         <source>%Ln task(s)</source>
         <translation>
@@ -726,6 +758,10 @@
 <context>
     <name>FaultMarks</name>
     <message>
+        <source>%1 is taken back at %2</source>
+        <translation>%1 在 %2 被回收</translation>
+    </message>
+    <message>
         <source>%1 crashes at %2</source>
         <translation>%1 在 %2 时崩溃</translation>
     </message>
@@ -825,12 +861,24 @@
         <translation>SimGrid 平台</translation>
     </message>
     <message>
+        <source>Nodes from Slurm&apos;s scontrol or sinfo</source>
+        <translation>Slurm 的 scontrol 或 sinfo 输出的节点</translation>
+    </message>
+    <message>
         <source>Clusterloom platforms</source>
         <translation>Clusterloom 平台</translation>
     </message>
     <message>
         <source>Logs in the Standard Workload Format</source>
         <translation>标准工作负载格式（SWF）的作业日志</translation>
+    </message>
+    <message>
+        <source>Slurm sacct, Nextflow traces and tables of jobs</source>
+        <translation>Slurm sacct、Nextflow 跟踪文件和作业表</translation>
+    </message>
+    <message>
+        <source>Batsim workloads</source>
+        <translation>Batsim 工作负载</translation>
     </message>
     <message>
         <source>Alibaba batch tasks</source>
@@ -871,6 +919,10 @@
     <message>
         <source>Pegasus workflows</source>
         <translation>Pegasus 工作流</translation>
+    </message>
+    <message>
+        <source>Argo workflows</source>
+        <translation>Argo 工作流</translation>
     </message>
     <message>
         <source>Task graphs in DOT</source>
@@ -962,6 +1014,77 @@
         <translation>
             <numerusform>记录了 %n 台机器</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>JobRows</name>
+    <message>
+        <source>in queue</source>
+        <translation>排队中</translation>
+    </message>
+    <message>
+        <source>selected</source>
+        <translation>选中</translation>
+    </message>
+    <message>
+        <source>estimate</source>
+        <translation>申请时长</translation>
+    </message>
+    <message>
+        <source>waits %1</source>
+        <translation>等待 %1</translation>
+    </message>
+    <message>
+        <source>runs %1</source>
+        <translation>运行 %1</translation>
+    </message>
+    <message>
+        <source>%1 of its estimate left</source>
+        <translation>申请时长还剩 %1</translation>
+    </message>
+    <message>
+        <source>deadline</source>
+        <translation>截止时间</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>最多 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln job(s) waiting at %1</source>
+        <translation>
+            <numerusform>%1 有 %Ln 个作业在等待</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>JobWords</name>
+    <message>
+        <source>d MMM</source>
+        <extracomment>A format of QDate: the day of the month, then the month.</extracomment>
+        <translation>M月d日</translation>
+    </message>
+    <message>
+        <source>%1 d %2</source>
+        <translation>%1 天 %2</translation>
+    </message>
+    <message>
+        <source>%1 in week %2</source>
+        <translation>第 %2 周%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln core(s)</source>
+        <translation>
+            <numerusform>%Ln 个核心</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 held back for %2 until %3</source>
+        <translation>%1 为 %2 预留至 %3</translation>
     </message>
 </context>
 <context>
@@ -1139,6 +1262,10 @@
         <translation>负载</translation>
     </message>
     <message>
+        <source>start-up time</source>
+        <translation>启动时间</translation>
+    </message>
+    <message>
         <source>pieces</source>
         <translation>分块数</translation>
     </message>
@@ -1255,6 +1382,10 @@
     <message>
         <source>cores where none are stated</source>
         <translation>未写明时的核数</translation>
+    </message>
+    <message>
+        <source>deadline where none is stated</source>
+        <translation>未给出时的截止时间</translation>
     </message>
     <message>
         <source>runtime where none is stated</source>
@@ -1381,8 +1512,60 @@
         <translation>消息数上限</translation>
     </message>
     <message>
+        <source>Spot nodes %1</source>
+        <translation>竞价节点 %1</translation>
+    </message>
+    <message>
+        <source>taken back every</source>
+        <translation>平均回收间隔</translation>
+    </message>
+    <message>
+        <source>notice</source>
+        <translation>提前通知</translation>
+    </message>
+    <message>
+        <source>back after</source>
+        <translation>恢复时间</translation>
+    </message>
+    <message>
         <source>Timeout of a stalled transfer</source>
         <translation>传输停滞的超时时间</translation>
+    </message>
+    <message>
+        <source>most jobs at once</source>
+        <translation>同时运行的作业数上限</translation>
+    </message>
+    <message>
+        <source>Queue %1</source>
+        <translation>队列 %1</translation>
+    </message>
+    <message>
+        <source>longest estimate</source>
+        <translation>申请时长上限</translation>
+    </message>
+    <message>
+        <source>most cores of a job</source>
+        <translation>单个作业的核数上限</translation>
+    </message>
+    <message>
+        <source>User %1</source>
+        <translation>用户 %1</translation>
+    </message>
+    <message>
+        <source>share</source>
+        <translation>份额</translation>
+    </message>
+    <message>
+        <source>pool %1</source>
+        <translation>节点池 %1</translation>
+    </message>
+    <message>
+        <source>fewest nodes</source>
+        <translation>最少节点数</translation>
+    </message>
+    <message>
+        <source>most nodes</source>
+        <translation>最多节点数</translation>
     </message>
     <message>
         <source>time of input %1</source>
@@ -1399,6 +1582,10 @@
     <message>
         <source>Program %1</source>
         <translation>程序 %1</translation>
+    </message>
+    <message>
+        <source>Autoscaler</source>
+        <translation>自动伸缩器</translation>
     </message>
     <message>
         <source>Retries</source>
@@ -1450,6 +1637,145 @@
     </message>
 </context>
 <context>
+    <name>OperationWords</name>
+    <message>
+        <source>as the log says</source>
+        <translation>以日志为准</translation>
+    </message>
+    <message>
+        <source>Beginning</source>
+        <translation>开始时刻</translation>
+    </message>
+    <message>
+        <source>Write a time such as 2026-03-02 22:00 or Fri 22:00.</source>
+        <translation>请写一个时刻，例如 2026-03-02 22:00 或 Fri 22:00。</translation>
+    </message>
+    <message>
+        <source>The scenario begins %1</source>
+        <translation>场景的开始时刻：%1</translation>
+    </message>
+    <message>
+        <source>Queue %1 has priority %2 and admits jobs of up to %3 and %4 cores. It runs %5 jobs on %6 cores at once.</source>
+        <translation>队列 %1 的优先级为 %2，接收最长 %3、最多 %4 个核心的作业。同时最多运行 %5 个作业，占用 %6 个核心。</translation>
+    </message>
+    <message>
+        <source>Name of the queue</source>
+        <translation>队列名称</translation>
+    </message>
+    <message>
+        <source>any time</source>
+        <translation>不限</translation>
+    </message>
+    <message>
+        <source>any number of</source>
+        <translation>任意多</translation>
+    </message>
+    <message>
+        <source>queue removed</source>
+        <translation>移除队列</translation>
+    </message>
+    <message>
+        <source>User %1 has a share of %2 and runs %3 jobs on %4 cores at once.</source>
+        <translation>用户 %1 的份额为 %2，同时最多运行 %3 个作业，占用 %4 个核心。</translation>
+    </message>
+    <message>
+        <source>Name of the user</source>
+        <translation>用户名</translation>
+    </message>
+    <message>
+        <source>user removed</source>
+        <translation>移除用户</translation>
+    </message>
+    <message>
+        <source>The pool of the nodes %1 keeps from %2 to %3 up and has priority %4. Start-up: %5.</source>
+        <translation>节点池 %1 开机的节点最少 %2，最多 %3，优先级为 %4。启动时间：%5。</translation>
+    </message>
+    <message>
+        <source>Nodes of the pool</source>
+        <translation>节点池的节点</translation>
+    </message>
+    <message>
+        <source>all of them</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>as above</source>
+        <translation>同上</translation>
+    </message>
+    <message>
+        <source>pool removed</source>
+        <translation>移除节点池</translation>
+    </message>
+    <message>
+        <source>Spot nodes %1 are each taken back every %2 on average, with %3 notice, and return after %4.</source>
+        <translation>竞价节点 %1 平均每隔 %2 被收回一次，提前 %3 通知，%4 后恢复。</translation>
+    </message>
+    <message>
+        <source>Spot nodes</source>
+        <translation>竞价节点</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>从不</translation>
+    </message>
+    <message>
+        <source>spot nodes removed</source>
+        <translation>移除竞价节点</translation>
+    </message>
+    <message>
+        <source>Autoscaler</source>
+        <translation>自动伸缩器</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>The autoscaler is %1</source>
+        <translation>自动伸缩规则：%1</translation>
+    </message>
+    <message>
+        <source>Of the nodes %1 it keeps from %2 to %3 up.</source>
+        <translation>在节点 %1 中，开机的最少 %2，最多 %3。</translation>
+    </message>
+    <message>
+        <source>A node takes %1 to start.</source>
+        <translation>节点启动需要 %1。</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>未设置</translation>
+    </message>
+    <message>
+        <source>Write some text without commas or brackets.</source>
+        <translation>请写一段不含逗号和方括号的文字。</translation>
+    </message>
+    <message>
+        <source>Prices: %1</source>
+        <translation>价格：%1</translation>
+    </message>
+    <message>
+        <source>Prices</source>
+        <translation>价格</translation>
+    </message>
+    <message>
+        <source>Power and carbon: %1</source>
+        <translation>功耗与碳排放：%1</translation>
+    </message>
+    <message>
+        <source>Power</source>
+        <translation>功率</translation>
+    </message>
+    <message>
+        <source>as written in the scenario</source>
+        <translation>如场景中所写</translation>
+    </message>
+    <message>
+        <source>Write a name.</source>
+        <translation>请写一个名称。</translation>
+    </message>
+</context>
+<context>
     <name>PlanFigures</name>
     <message>
         <source>Usually done</source>
@@ -1464,52 +1790,100 @@
         <translation>按时完成</translation>
     </message>
     <message>
-        <source>A night</source>
-        <translation>每晚费用</translation>
-    </message>
-    <message>
         <source>When the job is done</source>
         <translation>作业何时完成</translation>
-    </message>
-    <message>
-        <source>every night alike</source>
-        <translation>每晚都一样</translation>
-    </message>
-    <message>
-        <source>band: 9 of 10 nights; dark band: every second night; dots: the median</source>
-        <translation>浅色带：九成夜晚；深色带：一半夜晚；圆点：中位数</translation>
-    </message>
-    <message>
-        <source>band: 9 of 10 nights; dots: the median</source>
-        <translation>色带：九成夜晚；圆点：中位数</translation>
-    </message>
-    <message>
-        <source>What a night costs</source>
-        <translation>每晚的费用</translation>
     </message>
     <message>
         <source>at %1 for a node and hour</source>
         <translation>每个节点每小时 %1</translation>
     </message>
     <message>
-        <source>must be done within %1</source>
-        <translation>须在 %1 内完成</translation>
-    </message>
-    <message>
-        <source>%1; ×: most nights do not finish</source>
-        <translation>%1；×：多数夜晚跑不完</translation>
-    </message>
-    <message>
         <source>When the job is usually done</source>
         <translation>作业通常何时完成</translation>
     </message>
     <message>
-        <source>bold on blue: within %1 in at least %2 of nights</source>
-        <translation>蓝底粗体：至少 %2 的夜晚在 %1 内完成</translation>
+        <source>too small</source>
+        <translation>太小</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>是</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>否</translation>
+    </message>
+    <message>
+        <source>Job done</source>
+        <translation>作业完成</translation>
+    </message>
+    <message>
+        <source>Goals met</source>
+        <translation>达标</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>费用</translation>
+    </message>
+    <message>
+        <source>A %1</source>
+        <translation>每%1</translation>
+    </message>
+    <message>
+        <source>nothing is random</source>
+        <translation>没有随机因素</translation>
+    </message>
+    <message>
+        <source>band: 9 of 10 %1; dark band: every second; dots: the median</source>
+        <translation>色带：九成的%1；深色带：其中一半；圆点：中位数</translation>
+    </message>
+    <message>
+        <source>band: 9 of 10 %1; dots: the median</source>
+        <translation>色带：九成的%1；圆点：中位数</translation>
+    </message>
+    <message>
+        <source>What it costs</source>
+        <translation>费用</translation>
+    </message>
+    <message>
+        <source>What a %1 costs</source>
+        <translation>每%1的费用</translation>
+    </message>
+    <message>
+        <source>in %1, by the scenario&apos;s prices</source>
+        <translation>单位 %1，按场景中的价格</translation>
+    </message>
+    <message>
+        <source>%1; ×: does not finish</source>
+        <translation>%1；×：无法完成</translation>
+    </message>
+    <message>
+        <source>Cost against time</source>
+        <translation>费用与时间</translation>
+    </message>
+    <message>
+        <source>line: nothing else is both cheaper and faster; filled: enough</source>
+        <translation>连线：没有既更便宜又更快的方案；实心：达标</translation>
     </message>
     <message>
         <source>no size tried</source>
         <translation>试过的都不够</translation>
+    </message>
+    <message>
+        <source>Assumption</source>
+        <translation>假设</translation>
+    </message>
+    <message>
+        <source>If it is worse</source>
+        <translation>如果更差</translation>
+    </message>
+    <message>
+        <source>If it is better</source>
+        <translation>如果更好</translation>
+    </message>
+    <message>
+        <source>bold on blue: enough</source>
+        <translation>蓝底粗体：达标</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -1526,6 +1900,225 @@
     <message>
         <source>%1 with</source>
         <translation>%1，链路带宽</translation>
+    </message>
+</context>
+<context>
+    <name>PlanSentences</name>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>by %1</source>
+        <translation>在 %1 前</translation>
+    </message>
+    <message>
+        <source>within %1</source>
+        <translation>在 %1 内</translation>
+    </message>
+    <message>
+        <source>below %1</source>
+        <translation>低于 %1</translation>
+    </message>
+    <message>
+        <source>at most %1</source>
+        <translation>不超过 %1</translation>
+    </message>
+    <message>
+        <source>exactly %1</source>
+        <translation>正好是 %1</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>不低于 %1</translation>
+    </message>
+    <message>
+        <source>above %1</source>
+        <translation>高于 %1</translation>
+    </message>
+    <message>
+        <source>must be done %1</source>
+        <translation>必须%1完成</translation>
+    </message>
+    <message>
+        <source>must be %1</source>
+        <translation>必须%1</translation>
+    </message>
+    <message>
+        <source>the job is done %1</source>
+        <translation>作业%1完成</translation>
+    </message>
+    <message>
+        <source>%1 is %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>the job takes %1</source>
+        <translation>作业用时 %1</translation>
+    </message>
+    <message>
+        <source>the job is done at %1</source>
+        <translation>作业在 %1 完成</translation>
+    </message>
+    <message>
+        <source>%1, for %2.</source>
+        <translation>%1，费用 %2。</translation>
+    </message>
+    <message>
+        <source>%1 in %2 of %3, %4 a %5.</source>
+        <translation>%1（占全部%3的 %2），每%5 %4。</translation>
+    </message>
+    <message>
+        <source>With %1 the widest job does not fit.</source>
+        <translation>使用 %1 时，最宽的作业放不下。</translation>
+    </message>
+    <message>
+        <source>With %1 the job cannot run.</source>
+        <translation>%1：作业无法运行。</translation>
+    </message>
+    <message>
+        <source>With %1 the job does not finish.</source>
+        <translation>使用 %1 时，作业无法完成。</translation>
+    </message>
+    <message>
+        <source>With %1 %2</source>
+        <translation>使用 %1 时，%2</translation>
+    </message>
+    <message>
+        <source>That is enough.</source>
+        <translation>这已足够。</translation>
+    </message>
+    <message>
+        <source>That is not enough.</source>
+        <translation>这还不够。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 %3 do not finish: %4</source>
+        <translation>仿真的%3中有 %1 / %2 未能完成：%4</translation>
+    </message>
+    <message>
+        <source>Usually %1.</source>
+        <translation>通常%1。</translation>
+    </message>
+    <message>
+        <source>finishes %1</source>
+        <translation>可%1完成</translation>
+    </message>
+    <message>
+        <source>finish %1</source>
+        <translation>可%1完成</translation>
+    </message>
+    <message>
+        <source>keeps %1 %2</source>
+        <translation>可使 %1 %2</translation>
+    </message>
+    <message>
+        <source>keep %1 %2</source>
+        <translation>可使 %1 %2</translation>
+    </message>
+    <message>
+        <source>With %1 %2.</source>
+        <translation>使用 %1 时，%2。</translation>
+    </message>
+    <message>
+        <source>in %1 of %2</source>
+        <translation>%1 的%2</translation>
+    </message>
+    <message>
+        <source>one %1 in %2</source>
+        <translation>每 %2 %1有一次</translation>
+    </message>
+    <message>
+        <source>With %1 it is late %2.</source>
+        <translation>使用 %1 时，%2会超时。</translation>
+    </message>
+    <message>
+        <source>With %1 a goal is missed %2.</source>
+        <translation>使用 %1 时，%2达不到目标。</translation>
+    </message>
+    <message>
+        <source>The goals exclude each other: each is met by some column, but none meets all.</source>
+        <translation>目标相互冲突：每个目标都有方案能达到，但没有方案能全部达到。</translation>
+    </message>
+    <message>
+        <source>The number of nodes is the limit: %1 would be enough.</source>
+        <translation>瓶颈是节点数：%1 个就够了。</translation>
+    </message>
+    <message>
+        <source>The links are the limit: ten times their bandwidth would be enough.</source>
+        <translation>瓶颈是链路：十倍带宽就够了。</translation>
+    </message>
+    <message>
+        <source>Failures are the limit: without them it would be enough.</source>
+        <translation>瓶颈是故障：没有故障就够了。</translation>
+    </message>
+    <message>
+        <source>The speed of the nodes is the limit: twice that would be enough.</source>
+        <translation>瓶颈是节点速度：两倍速度就够了。</translation>
+    </message>
+    <message>
+        <source>No number of nodes can run the job: a task needs %1 of memory.</source>
+        <translation>无论多少节点都无法运行该作业：有任务需要 %1 内存。</translation>
+    </message>
+    <message>
+        <source>The job cannot run with anything that was tried.</source>
+        <translation>在尝试过的所有设置下，该作业都无法运行。</translation>
+    </message>
+    <message>
+        <source>No number of nodes finishes %1.</source>
+        <translation>无论多少节点都无法%1完成。</translation>
+    </message>
+    <message>
+        <source>The longest chain of tasks that wait for each other takes %1. Only shorter tasks or faster cores help.</source>
+        <translation>最长的一条任务依赖链就要 %1。只能缩短任务或换更快的核心。</translation>
+    </message>
+    <message>
+        <source>No size up to %1 is enough.</source>
+        <translation>试到 %1 仍然不够。</translation>
+    </message>
+    <message>
+        <source>Nothing that was tried is enough.</source>
+        <translation>试过的方案都不够。</translation>
+    </message>
+    <message>
+        <source>With today&apos;s %1 %2; with %3 more %4.</source>
+        <translation>现有 %1：%2；再加 %3 个：%4。</translation>
+    </message>
+    <message>
+        <source>Fewer nodes were not tried.</source>
+        <translation>没有试过更少的节点。</translation>
+    </message>
+    <message>
+        <source>%1 are enough too and cost less: %2.</source>
+        <translation>%1也够用，而且更便宜：%2。</translation>
+    </message>
+    <message>
+        <source>Beyond %1, no size tried gains over 5 %.</source>
+        <translation>超过 %1 后，试过的规模最多再快 5%。</translation>
+    </message>
+    <message>
+        <source>So far: %1</source>
+        <translation>目前来看：%1</translation>
+    </message>
+    <message>
+        <source>One run a column</source>
+        <translation>每列运行一次</translation>
+    </message>
+    <message>
+        <source>Nothing is random, so another run would be the same.</source>
+        <translation>没有随机因素，再运行一次结果也相同。</translation>
+    </message>
+    <message>
+        <source>With %1 the share lies between %2 and %3 (95 % interval).</source>
+        <translation>使用 %1 时，达标比例在 %2 到 %3 之间（95% 置信区间）。</translation>
+    </message>
+    <message>
+        <source>%1 %2 simulated</source>
+        <translation>已仿真的%2：%1</translation>
+    </message>
+    <message>
+        <source>It is of %1 that had no part in the choice.</source>
+        <translation>它来自未参与选择的 %1 次运行。</translation>
     </message>
 </context>
 <context>
@@ -1569,8 +2162,108 @@
         <translation>永不</translation>
     </message>
     <message>
+        <source>runs</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>nights</source>
+        <translation>夜晚</translation>
+    </message>
+    <message>
+        <source>days</source>
+        <translation>天数</translation>
+    </message>
+    <message>
+        <source>weeks</source>
+        <translation>周数</translation>
+    </message>
+    <message>
+        <source>months</source>
+        <translation>月份</translation>
+    </message>
+    <message>
+        <source>years</source>
+        <translation>年份</translation>
+    </message>
+    <message>
+        <source>run</source>
+        <translation>次</translation>
+    </message>
+    <message>
+        <source>night</source>
+        <translation>晚</translation>
+    </message>
+    <message>
+        <source>day</source>
+        <translation>天</translation>
+    </message>
+    <message>
+        <source>week</source>
+        <translation>周</translation>
+    </message>
+    <message>
+        <source>month</source>
+        <translation>个月</translation>
+    </message>
+    <message>
+        <source>year</source>
+        <translation>年</translation>
+    </message>
+    <message>
+        <source>Failure rate</source>
+        <translation>故障率</translation>
+    </message>
+    <message>
+        <source>Time to repair</source>
+        <translation>修复时间</translation>
+    </message>
+    <message>
+        <source>Speed of nodes</source>
+        <translation>节点速度</translation>
+    </message>
+    <message>
+        <source>Bandwidth</source>
+        <translation>带宽</translation>
+    </message>
+    <message>
+        <source>Load</source>
+        <translation>负载</translation>
+    </message>
+    <message>
+        <source>Loss of spot nodes</source>
+        <translation>竞价节点回收率</translation>
+    </message>
+    <message>
+        <source>Start-up time</source>
+        <translation>启动时间</translation>
+    </message>
+    <message>
+        <source>Price</source>
+        <translation>价格</translation>
+    </message>
+    <message>
+        <source>twice</source>
+        <translation>加倍</translation>
+    </message>
+    <message>
+        <source>half</source>
+        <translation>减半</translation>
+    </message>
+    <message>
+        <source>The past, replayed</source>
+        <translation>历史回放</translation>
+    </message>
+    <message>
         <source>%1, today on %2, %3 in all</source>
         <translation>%1，现有 %2，共 %3</translation>
+    </message>
+    <message>
+        <source>Goals</source>
+        <translation>目标</translation>
+    </message>
+    <message>
+        <source>%1, in at least %2 of %3</source>
+        <translation>%1，至少占全部%3的 %2</translation>
     </message>
     <message numerus="yes">
         <source>%n task(s)</source>
@@ -1587,104 +2280,6 @@
         <translation>
             <numerusform>%n 个核心</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>With %1 the job cannot run.</source>
-        <translation>%1：作业无法运行。</translation>
-    </message>
-    <message>
-        <source>With %1 no night finishes.</source>
-        <translation>%1：没有一晚能跑完。</translation>
-    </message>
-    <message>
-        <source>With %1 the job is done within %2 in %3 of nights, for %4 a night.</source>
-        <translation>%1：%3 的夜晚能在 %2 内完成，每晚 %4。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 nights do not finish: %3</source>
-        <translation>%2 晚中有 %1 晚跑不完：%3</translation>
-    </message>
-    <message>
-        <source>It takes %1.</source>
-        <translation>用时 %1。</translation>
-    </message>
-    <message>
-        <source>It usually takes %1; 19 of 20 nights take at most %2.</source>
-        <translation>通常用时 %1；每 20 晚有 19 晚不超过 %2。</translation>
-    </message>
-    <message>
-        <source>No number of nodes can run the job: a task needs %1 of memory.</source>
-        <translation>无论多少节点都无法运行该作业：有任务需要 %1 内存。</translation>
-    </message>
-    <message>
-        <source>The job cannot run with anything that was tried.</source>
-        <translation>在尝试过的所有设置下，该作业都无法运行。</translation>
-    </message>
-    <message>
-        <source>No number of nodes finishes within %1.</source>
-        <translation>节点再多也无法在 %1 内完成。</translation>
-    </message>
-    <message>
-        <source>The longest chain of tasks that wait for each other takes %1. Only shorter tasks or faster cores help.</source>
-        <translation>最长的一条任务依赖链就要 %1。只能缩短任务或换更快的核心。</translation>
-    </message>
-    <message>
-        <source>No size up to %1 is enough.</source>
-        <translation>试到 %1 仍然不够。</translation>
-    </message>
-    <message>
-        <source>Nothing that was tried is enough.</source>
-        <translation>试过的方案都不够。</translation>
-    </message>
-    <message>
-        <source>Even with %1, %2 of %3 nights are late.</source>
-        <translation>即使是 %1，%3 晚中也有 %2 晚超时。</translation>
-    </message>
-    <message>
-        <source>With links of %1, %2 of nights are in time.</source>
-        <translation>改用 %1 的链路，%2 的夜晚能按时完成。</translation>
-    </message>
-    <message>
-        <source>With %1 it takes %2.</source>
-        <translation>若为 %1，用时 %2。</translation>
-    </message>
-    <message>
-        <source>With %1, %2 of %3 nights are late.</source>
-        <translation>若为 %1，%3 晚中有 %2 晚超时。</translation>
-    </message>
-    <message>
-        <source>Fewer nodes were not tried.</source>
-        <translation>没有试过更少的节点。</translation>
-    </message>
-    <message>
-        <source>%1 are done sooner and cost less: %2 a night.</source>
-        <translation>%1 完成得更早，费用也更低：每晚 %2。</translation>
-    </message>
-    <message>
-        <source>Beyond %1, no size tried gains over 5 %.</source>
-        <translation>超过 %1 后，试过的规模最多再快 5%。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) finish within %1 in %2 of nights, %3 a night.</source>
-        <translation>
-            <numerusform>用 %n 个节点，%2 的夜晚能在 %1 内完成，每晚 %3。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>So far: %1</source>
-        <translation>目前来看：%1</translation>
-    </message>
-    <message>
-        <source>%1 nights simulated</source>
-        <translation>已仿真 %1 晚</translation>
-    </message>
-    <message>
-        <source>%1 for each column, all alike: nothing fails at random.</source>
-        <translation>每列 %1 晚，结果都一样：没有随机故障。</translation>
-    </message>
-    <message>
-        <source>%1 for each column. With %2 the share in time lies between %3 and %4 (95 % interval).</source>
-        <translation>每列 %1 晚。%2：按时完成的比例在 %3 到 %4 之间（95% 置信区间）。</translation>
     </message>
     <message>
         <source>%1 plans once, before any node fails; an online scheduler such as fifo may need fewer nodes.</source>
@@ -1727,12 +2322,16 @@
         <translation>作业</translation>
     </message>
     <message>
-        <source>It must be done within %1 in at least %2 of nights.</source>
-        <translation>至少 %2 的夜晚须在 %1 内完成。</translation>
-    </message>
-    <message>
         <source>A node costs %1 an hour and is paid until the job is done.</source>
         <translation>每个节点每小时 %1，计费到作业完成为止。</translation>
+    </message>
+    <message>
+        <source>The prices are examples.</source>
+        <translation>价格仅为示例。</translation>
+    </message>
+    <message>
+        <source>The prices are the scenario&apos;s.</source>
+        <translation>价格取自场景。</translation>
     </message>
     <message>
         <source>Random failures of every node</source>
@@ -2012,6 +2611,22 @@
         <translation>状态不可达</translation>
     </message>
     <message>
+        <source>time limit reached</source>
+        <translation>达到时限</translation>
+    </message>
+    <message>
+        <source>node ordered</source>
+        <translation>已申请节点</translation>
+    </message>
+    <message>
+        <source>node cordon</source>
+        <translation>节点封锁</translation>
+    </message>
+    <message>
+        <source>autoscaler</source>
+        <translation>自动伸缩器</translation>
+    </message>
+    <message>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
@@ -2104,6 +2719,18 @@
         <translation>节点不在数据附近</translation>
     </message>
     <message>
+        <source>its cores were taken for another job</source>
+        <translation>其核心被另一个作业抢占</translation>
+    </message>
+    <message>
+        <source>the autoscaler does not need it</source>
+        <translation>自动伸缩器不需要它</translation>
+    </message>
+    <message>
+        <source>its provider took it back</source>
+        <translation>被云服务商回收</translation>
+    </message>
+    <message>
         <source>finished</source>
         <translation>已完成</translation>
     </message>
@@ -2167,6 +2794,38 @@
         <source>%1 of %2</source>
         <comment>the scheduler of a workload</comment>
         <translation>%2 的 %1</translation>
+    </message>
+    <message>
+        <source>nodes: %1 → %2</source>
+        <translation>节点数：%1 → %2</translation>
+    </message>
+    <message>
+        <source>not ordered</source>
+        <translation>未申请</translation>
+    </message>
+    <message>
+        <source>starting up</source>
+        <translation>启动中</translation>
+    </message>
+    <message>
+        <source>taken back</source>
+        <translation>已被回收</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>takes work again</source>
+        <translation>重新接收任务</translation>
+    </message>
+    <message>
+        <source>takes no new work, and goes when it has none and its results are fetched</source>
+        <translation>不再接收新任务，待任务完成且结果被取走后释放</translation>
+    </message>
+    <message>
+        <source>takes no new work; its provider takes it back in %1</source>
+        <translation>不再接收新任务；%1 后被供应商回收</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -2347,6 +3006,44 @@
     <message>
         <source>Only in the other run: %1</source>
         <translation>只在另一次运行中：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln job(s)</source>
+        <translation>
+            <numerusform>%Ln 个作业</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 runs %2 on %3, and none waits.</source>
+        <translation>%1 在 %3上运行 %2，没有作业需要等待。</translation>
+    </message>
+    <message>
+        <source>%1 runs %2 on %3: the mean wait is %4, and 95 % start within %5.</source>
+        <translation>%1 在 %3上运行 %2：平均等待 %4，95% 的作业在 %5 内开始。</translation>
+    </message>
+    <message>
+        <source>The mean wait is still %1, and 95 % start within %2.</source>
+        <translation>平均等待仍是 %1，95% 的作业在 %2 内开始。</translation>
+    </message>
+    <message>
+        <source>Mean wait %1 instead of %2; 95th percentile %3 instead of %4.</source>
+        <translation>平均等待 %1（原为 %2）；第 95 百分位 %3（原为 %4）。</translation>
+    </message>
+    <message>
+        <source>%1 waits longest, %2.</source>
+        <translation>%1 等得最久，%2。</translation>
+    </message>
+    <message>
+        <source>Deadlines missed: %1 of %2.</source>
+        <translation>%2 个截止时间中错过 %1 个。</translation>
+    </message>
+    <message>
+        <source>Killed at their limit: %1.</source>
+        <translation>%1 个作业因超时被终止。</translation>
+    </message>
+    <message>
+        <source>All are done after %1.</source>
+        <translation>%1 后全部完成。</translation>
     </message>
     <message>
         <source>The scheduler planned %1.</source>
@@ -2889,6 +3586,10 @@
         <translation>没有运行</translation>
     </message>
     <message>
+        <source>submitted at %1, waited %2</source>
+        <translation>%1 提交，等待了 %2</translation>
+    </message>
+    <message>
         <source>attempt %L1, begun while another one ran</source>
         <translation>第 %L1 次尝试，开始时另一次尝试还在执行</translation>
     </message>
@@ -3302,6 +4003,18 @@
 </context>
 <context>
     <name>TaskGroups</name>
+    <message>
+        <source>no wait</source>
+        <translation>未等待</translation>
+    </message>
+    <message>
+        <source>not stated</source>
+        <translation>未指定</translation>
+    </message>
+    <message>
+        <source>others</source>
+        <translation>其他</translation>
+    </message>
     <message numerus="yes">
         <source>%n other workload(s)</source>
         <translation>
@@ -3541,6 +4254,11 @@
     <message>
         <source>%1 to %2 (%3)</source>
         <translation>%1 至 %2（%3）</translation>
+    </message>
+    <message>
+        <source>MMM yyyy</source>
+        <extracomment>A format of QDate: the month, then the year.</extracomment>
+        <translation>yyyy年M月</translation>
     </message>
 </context>
 <context>
@@ -3880,6 +4598,10 @@
         <translation>Lua 调度器脚本</translation>
     </message>
     <message>
+        <source>Operation</source>
+        <translation>运营</translation>
+    </message>
+    <message>
         <source>Text</source>
         <translation>文本</translation>
     </message>
@@ -3912,8 +4634,16 @@
         <translation>图表</translation>
     </message>
     <message>
+        <source>Bill</source>
+        <translation>账单</translation>
+    </message>
+    <message>
         <source>Inspector</source>
         <translation>检查器</translation>
+    </message>
+    <message>
+        <source>Queue of jobs</source>
+        <translation>作业队列</translation>
     </message>
     <message>
         <source>Numbers</source>
@@ -4020,12 +4750,20 @@
         <translation>热力图</translation>
     </message>
     <message>
+        <source>Cost against time</source>
+        <translation>费用与时间</translation>
+    </message>
+    <message>
         <source>One page for the boss</source>
         <translation>一页汇报</translation>
     </message>
     <message>
         <source>Table</source>
         <translation>表格</translation>
+    </message>
+    <message>
+        <source>What matters most</source>
+        <translation>最关键的假设</translation>
     </message>
     <message>
         <source>Other failure rates</source>
@@ -4038,6 +4776,115 @@
     <message>
         <source>Command line</source>
         <translation>命令行</translation>
+    </message>
+</context>
+<context>
+    <name>WaitStory</name>
+    <message>
+        <source>Why does it wait?</source>
+        <translation>它为什么在等？</translation>
+    </message>
+    <message>
+        <source>Why did it wait?</source>
+        <translation>它为什么等待？</translation>
+    </message>
+    <message>
+        <source>It did not wait.</source>
+        <translation>它没有等待。</translation>
+    </message>
+    <message>
+        <source>Submitted at %1, it never starts.</source>
+        <translation>%1 提交，始终没有开始。</translation>
+    </message>
+    <message>
+        <source>It started when it was submitted, at %1.</source>
+        <translation>%1 提交，随即开始。</translation>
+    </message>
+    <message>
+        <source>Submitted at %1, it has waited %2 and will start at %3.</source>
+        <translation>%1 提交，已等待 %2，将于 %3 开始。</translation>
+    </message>
+    <message>
+        <source>Submitted at %1, it started %2 later, at %3.</source>
+        <translation>%1 提交，%2 后于 %3 开始。</translation>
+    </message>
+    <message>
+        <source>At %1:</source>
+        <translation>%1：</translation>
+    </message>
+    <message>
+        <source>For %1 from %2:</source>
+        <translation>从 %2 起，持续 %1：</translation>
+    </message>
+    <message>
+        <source>From %1:</source>
+        <translation>从 %1 起：</translation>
+    </message>
+    <message>
+        <source>%1, not met</source>
+        <translation>%1，未赶上</translation>
+    </message>
+    <message>
+        <source>%1, missed by %2</source>
+        <translation>%1，晚了 %2</translation>
+    </message>
+    <message>
+        <source>%1, met with %2 to spare</source>
+        <translation>%1，提前 %2</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>队列</translation>
+    </message>
+    <message>
+        <source>Cores</source>
+        <translation>核心</translation>
+    </message>
+    <message>
+        <source>Estimate</source>
+        <translation>申请时长</translation>
+    </message>
+    <message>
+        <source>Run time</source>
+        <translation>运行时间</translation>
+    </message>
+    <message>
+        <source>%1, then killed at its limit</source>
+        <translation>%1，随后因超时被终止</translation>
+    </message>
+    <message>
+        <source>Deadline</source>
+        <translation>截止时间</translation>
+    </message>
+    <message>
+        <source>Preempted</source>
+        <translation>被抢占</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln time(s)</source>
+        <translation>
+            <numerusform>%Ln 次</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, as simulated</source>
+        <translation>%1，与模拟一致</translation>
+    </message>
+    <message>
+        <source>%1; simulated %2 later</source>
+        <translation>%1；模拟中晚 %2</translation>
+    </message>
+    <message>
+        <source>%1; simulated %2 earlier</source>
+        <translation>%1；模拟中早 %2</translation>
+    </message>
+    <message>
+        <source>Recorded start</source>
+        <translation>记录的开始时间</translation>
     </message>
 </context>
 <context>
@@ -4432,6 +5279,22 @@ Click for the other formulas.</source>
         <translation>缺少的核心数(&amp;C)：</translation>
     </message>
     <message>
+        <source>Missing deadlines</source>
+        <translation>缺失的截止时间</translation>
+    </message>
+    <message>
+        <source>no deadline</source>
+        <translation>无截止时间</translation>
+    </message>
+    <message>
+        <source>A time after each job&apos;s submission, such as 4 h</source>
+        <translation>从每个作业提交时算起的时间，例如 4 h</translation>
+    </message>
+    <message>
+        <source>Missing &amp;deadlines:</source>
+        <translation>缺失的截止时间(&amp;D)：</translation>
+    </message>
+    <message>
         <source>Factor of stated sizes</source>
         <translation>文件所写数据量的倍数</translation>
     </message>
@@ -4446,6 +5309,89 @@ Click for the other formulas.</source>
     <message>
         <source>Stated sizes &amp;times:</source>
         <translation>所写数据量乘以(&amp;T)：</translation>
+    </message>
+</context>
+<context>
+    <name>loom::BillPanel</name>
+    <message>
+        <source>Starts of nodes</source>
+        <translation>节点启动</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>流量</translation>
+    </message>
+    <message>
+        <source>Stored data</source>
+        <translation>存储</translation>
+    </message>
+    <message>
+        <source>Requests to the storage</source>
+        <translation>存储请求</translation>
+    </message>
+    <message>
+        <source>Electricity</source>
+        <translation>电费</translation>
+    </message>
+    <message>
+        <source>Nodes on demand</source>
+        <translation>按需节点</translation>
+    </message>
+    <message>
+        <source>Spot nodes</source>
+        <translation>竞价节点</translation>
+    </message>
+    <message>
+        <source>Reserved nodes</source>
+        <translation>预留节点</translation>
+    </message>
+    <message>
+        <source>prices</source>
+        <translation>价格</translation>
+    </message>
+    <message>
+        <source>example prices</source>
+        <translation>示例价格</translation>
+    </message>
+    <message>
+        <source>power figures</source>
+        <translation>功率数据</translation>
+    </message>
+    <message>
+        <source>example power figures</source>
+        <translation>示例功率数据</translation>
+    </message>
+    <message>
+        <source>Money, energy and carbon over time</source>
+        <translation>费用、能耗和碳排放随时间的变化</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>费用</translation>
+    </message>
+    <message>
+        <source>Of the total: idle nodes and cores</source>
+        <translation>总额中空闲的节点和核心</translation>
+    </message>
+    <message>
+        <source>Node time paid</source>
+        <translation>计费的节点时间</translation>
+    </message>
+    <message>
+        <source>Energy</source>
+        <translation>能耗</translation>
+    </message>
+    <message>
+        <source>Carbon</source>
+        <translation>碳排放</translation>
+    </message>
+    <message>
+        <source>This scenario has no prices. Add &quot;prices&quot;: &quot;example:cloud&quot; or &quot;power&quot;: &quot;example:server&quot; in Build &gt; Text.</source>
+        <translation>本场景没有价格。可在“搭建 &gt; 文本”里加上 "prices": "example:cloud" 或 "power": "example:server"。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -4513,6 +5459,14 @@ Click for the other formulas.</source>
     <message>
         <source>Your programs handle %1 events on this cluster.</source>
         <translation>你的程序在这个集群上处理了 %1 个事件。</translation>
+    </message>
+    <message>
+        <source>The mean wait is %1, and 95 % start within %2.</source>
+        <translation>平均等待 %1，95% 的作业在 %2 内开始。</translation>
+    </message>
+    <message>
+        <source>All are done after %1.</source>
+        <translation>%1 后全部完成。</translation>
     </message>
     <message>
         <source>This is one run of a plan or a tournament. Editing or saving it makes it your scenario.</source>
@@ -4626,6 +5580,22 @@ Click for the other formulas.</source>
     <message>
         <source>Tasks per second</source>
         <translation>每秒完成的任务数</translation>
+    </message>
+    <message>
+        <source>Nodes up</source>
+        <translation>在线节点数</translation>
+    </message>
+    <message>
+        <source>Money spent</source>
+        <translation>累计费用</translation>
+    </message>
+    <message>
+        <source>Power</source>
+        <translation>功率</translation>
+    </message>
+    <message>
+        <source>CO2e so far</source>
+        <translation>累计 CO2e</translation>
     </message>
     <message>
         <source>dashed: the run compared with</source>
@@ -4998,6 +5968,14 @@ Click for the other formulas.</source>
         <translation>共 %L2 个，%L1 个忙碌</translation>
     </message>
     <message>
+        <source>%L1 starting up</source>
+        <translation>%L1 个启动中</translation>
+    </message>
+    <message>
+        <source>%L1 not ordered</source>
+        <translation>%L1 个未申请</translation>
+    </message>
+    <message>
         <source>%L1 down</source>
         <translation>%L1 个宕机</translation>
     </message>
@@ -5112,6 +6090,10 @@ Click for the other formulas.</source>
 <context>
     <name>loom::ComparedRunsModel</name>
     <message>
+        <source>%1 (example)</source>
+        <translation>%1（示例）</translation>
+    </message>
+    <message>
         <source>Run</source>
         <translation>运行</translation>
     </message>
@@ -5130,6 +6112,18 @@ Click for the other formulas.</source>
     <message>
         <source>Data moved</source>
         <translation>传输量</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>费用</translation>
+    </message>
+    <message>
+        <source>Energy</source>
+        <translation>能耗</translation>
+    </message>
+    <message>
+        <source>Carbon</source>
+        <translation>碳排放</translation>
     </message>
     <message>
         <source>does not end</source>
@@ -5661,6 +6655,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
 <context>
     <name>loom::ExportDialog</name>
     <message>
+        <source>&amp;Replace the names of users</source>
+        <translation>替换用户名(&amp;R)</translation>
+    </message>
+    <message>
         <source>Choo&amp;se…</source>
         <translation>选择(&amp;S)…</translation>
     </message>
@@ -5727,6 +6725,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>File</source>
         <translation>文件</translation>
+    </message>
+    <message>
+        <source>Users become user1, user2 and so on, also inside the names of tasks</source>
+        <translation>用户改称 user1、user2 等，任务名称中的用户名也一并替换</translation>
     </message>
     <message>
         <source>Pixels of the picture for each of the screen&apos;s</source>
@@ -5822,6 +6824,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>Node crashes</source>
         <translation>节点崩溃次数</translation>
+    </message>
+    <message>
+        <source>Nodes crashed or taken back</source>
+        <translation>崩溃或被回收的节点</translation>
     </message>
     <message>
         <source>Changes of a node&apos;s speed</source>
@@ -6374,6 +7380,10 @@ every %2</source>
         <translation>始于 %1，用时 %2，在 %3 上</translation>
     </message>
     <message>
+        <source>Selected job</source>
+        <translation>选中的作业</translation>
+    </message>
+    <message>
         <source>Selected task</source>
         <translation>选中的任务</translation>
     </message>
@@ -6476,10 +7486,6 @@ every %2</source>
         <translation>在线</translation>
     </message>
     <message>
-        <source>down</source>
-        <translation>宕机</translation>
-    </message>
-    <message>
         <source>Speed</source>
         <translation>速度</translation>
     </message>
@@ -6538,6 +7544,18 @@ every %2</source>
     <message>
         <source>Scheduler down</source>
         <translation>调度器宕机</translation>
+    </message>
+    <message>
+        <source>Click a job to see why it waited.</source>
+        <translation>点击作业，查看它为什么等待。</translation>
+    </message>
+    <message>
+        <source>Mean wait</source>
+        <translation>平均等待时间</translation>
+    </message>
+    <message>
+        <source>p95 wait</source>
+        <translation>等待时间 p95</translation>
     </message>
     <message>
         <source>Makespan</source>
@@ -7444,6 +8462,18 @@ every %2</source>
         <translation>工作负载(&amp;W)</translation>
     </message>
     <message>
+        <source>&amp;User</source>
+        <translation>用户(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Queue</source>
+        <translation>队列(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>W&amp;ait</source>
+        <translation>等待时间(&amp;A)</translation>
+    </message>
+    <message>
         <source>&amp;Run</source>
         <translation>运行(&amp;R)</translation>
     </message>
@@ -7732,12 +8762,12 @@ every %2</source>
         <translation>%L1 个核心，%2</translation>
     </message>
     <message>
-        <source>down</source>
-        <translation>宕机</translation>
-    </message>
-    <message>
         <source>%L1 running, %L2 waiting, %L3 done</source>
         <translation>%L1 个运行中，%L2 个等待，%L3 个已完成</translation>
+    </message>
+    <message>
+        <source>takes no new work</source>
+        <translation>不再接收新任务</translation>
     </message>
     <message>
         <source>received %1, sent %2</source>
@@ -7783,8 +8813,8 @@ every %2</source>
         <translation>作业日志…</translation>
     </message>
     <message>
-        <source>Spark, Dask, SWF, Alibaba, Chrome trace</source>
-        <translation>Spark、Dask、SWF、Alibaba、Chrome 跟踪文件</translation>
+        <source>Slurm, SWF, CSV, Nextflow, Spark, Dask</source>
+        <translation>Slurm、SWF、CSV、Nextflow、Spark、Dask</translation>
     </message>
     <message>
         <source>Cluster…</source>
@@ -7844,6 +8874,69 @@ every %2</source>
     <message>
         <source>Co&amp;py</source>
         <translation>复制(&amp;P)</translation>
+    </message>
+</context>
+<context>
+    <name>loom::OperationPage</name>
+    <message>
+        <source>Clock</source>
+        <translation>时钟</translation>
+    </message>
+    <message>
+        <source>Such as 2026-03-02 22:00 or Fri 22:00. Timeline, timetables and carbon go by it.</source>
+        <translation>例如 2026-03-02 22:00 或 Fri 22:00。时间线、时刻表和碳排放都以它为准。</translation>
+    </message>
+    <message>
+        <source>Queues and users</source>
+        <translation>队列与用户</translation>
+    </message>
+    <message>
+        <source>Add a queue</source>
+        <translation>添加队列</translation>
+    </message>
+    <message>
+        <source>Add a user</source>
+        <translation>添加用户</translation>
+    </message>
+    <message>
+        <source>Only the schedulers of the family “batch queues” follow them, and only multifactor the shares. The user * stands for each one who is not listed.</source>
+        <translation>只有“批处理队列”一类的调度器遵守这些规则，份额只对 multifactor 有效。用户 * 代表每个未列出的用户。</translation>
+    </message>
+    <message>
+        <source>The bill</source>
+        <translation>账单</translation>
+    </message>
+    <message>
+        <source>Prices from a file</source>
+        <translation>从文件读取价格</translation>
+    </message>
+    <message>
+        <source>Power from a file</source>
+        <translation>从文件读取功耗</translation>
+    </message>
+    <message>
+        <source>Growing and shrinking</source>
+        <translation>扩容与缩容</translation>
+    </message>
+    <message>
+        <source>Add a pool</source>
+        <translation>添加节点池</translation>
+    </message>
+    <message>
+        <source>Add spot nodes</source>
+        <translation>添加竞价节点</translation>
+    </message>
+    <message>
+        <source>The cluster lists the most nodes there can be. An autoscaler says which of them are up, and when.</source>
+        <translation>集群列出的是节点数的上限。自动伸缩决定哪些节点在何时开机。</translation>
+    </message>
+    <message>
+        <source>The fold Bill in Watch says what this run costs.</source>
+        <translation>“观看”里的“账单”列出这次运行的费用。</translation>
+    </message>
+    <message>
+        <source>What ships is an example. Your own figures go into a small JSON file.</source>
+        <translation>自带的只是示例。你自己的数据写在一个小 JSON 文件里。</translation>
     </message>
 </context>
 <context>
@@ -8001,6 +9094,66 @@ every %2</source>
         <translation>最多仿真几晚</translation>
     </message>
     <message>
+        <source>Runs, at most</source>
+        <translation>最多运行次数</translation>
+    </message>
+    <message>
+        <source>Starts</source>
+        <translation>开始时间</translation>
+    </message>
+    <message>
+        <source>such as %1</source>
+        <translation>如 %1</translation>
+    </message>
+    <message>
+        <source>Write a time of day, such as 22:00.</source>
+        <translation>请写一个时刻，如 22:00。</translation>
+    </message>
+    <message>
+        <source>any time</source>
+        <translation>不限</translation>
+    </message>
+    <message>
+        <source>Done by</source>
+        <translation>截止时间</translation>
+    </message>
+    <message>
+        <source>Other goals</source>
+        <translation>其他目标</translation>
+    </message>
+    <message>
+        <source>Any measure with a limit, with semicolons between them: %1</source>
+        <translation>任意指标及其限值，用分号隔开：%1</translation>
+    </message>
+    <message>
+        <source>Runs that meet them</source>
+        <translation>达标比例</translation>
+    </message>
+    <message>
+        <source>Choose the</source>
+        <translation>选择</translation>
+    </message>
+    <message>
+        <source>smallest</source>
+        <translation>最小的</translation>
+    </message>
+    <message>
+        <source>cheapest</source>
+        <translation>最便宜的</translation>
+    </message>
+    <message>
+        <source>fastest</source>
+        <translation>最快</translation>
+    </message>
+    <message>
+        <source>shortest waits</source>
+        <translation>等待最短的</translation>
+    </message>
+    <message>
+        <source>least %1</source>
+        <translation>%1 最小的</translation>
+    </message>
+    <message>
         <source>Cores of a node</source>
         <translation>每个节点的核数</translation>
     </message>
@@ -8058,6 +9211,10 @@ every %2</source>
     <message>
         <source>Plan</source>
         <translation>规划</translation>
+    </message>
+    <message>
+        <source>What would change the answer most?</source>
+        <translation>哪些假设最影响答案？</translation>
     </message>
     <message>
         <source>What if nodes fail more or less often?</source>
@@ -8124,16 +9281,56 @@ every %2</source>
         <translation>双击某一行，按它重新规划</translation>
     </message>
     <message>
-        <source>This command prints the same figures</source>
-        <translation>这条命令给出同样的数字</translation>
+        <source>This command asks the same question</source>
+        <translation>此命令提出同一个问题</translation>
+    </message>
+    <message>
+        <source>Fit to the log</source>
+        <translation>按日志拟合</translation>
+    </message>
+    <message>
+        <source>Fits speed, overheads and policy to the first half of the log, and judges them on the rest</source>
+        <translation>用日志的前一半拟合速度、开销和策略，再用其余部分检验</translation>
+    </message>
+    <message>
+        <source>Fit</source>
+        <translation>拟合</translation>
+    </message>
+    <message>
+        <source>Fitting…</source>
+        <translation>正在拟合…</translation>
+    </message>
+    <message>
+        <source>Nothing simulated yet</source>
+        <translation>尚未仿真</translation>
+    </message>
+    <message>
+        <source>Watch this run</source>
+        <translation>观看这次运行</translation>
+    </message>
+    <message>
+        <source>Watch a bad %1</source>
+        <translation>观看糟糕的一%1</translation>
+    </message>
+    <message>
+        <source>Watch a usual %1</source>
+        <translation>观看平常的一%1</translation>
+    </message>
+    <message>
+        <source>Simulating…</source>
+        <translation>正在仿真…</translation>
+    </message>
+    <message>
+        <source>%1, a bad %2</source>
+        <translation>%1，糟糕的一%2</translation>
+    </message>
+    <message>
+        <source>%1, a usual %2</source>
+        <translation>%1，平常的一%2</translation>
     </message>
     <message>
         <source>Copy</source>
         <translation>复制</translation>
-    </message>
-    <message>
-        <source>No night simulated yet</source>
-        <translation>尚未仿真</translation>
     </message>
     <message>
         <source>Go on</source>
@@ -8160,12 +9357,12 @@ every %2</source>
         <translation>这个场景无法运行。</translation>
     </message>
     <message>
-        <source>Stopped.</source>
-        <translation>已停止。</translation>
+        <source>This question has no answer.</source>
+        <translation>这个问题没有答案。</translation>
     </message>
     <message>
-        <source>Simulating the first nights…</source>
-        <translation>正在仿真最初几晚…</translation>
+        <source>Stopped.</source>
+        <translation>已停止。</translation>
     </message>
     <message>
         <source>The chart shows the previous answer.</source>
@@ -8182,14 +9379,6 @@ every %2</source>
     <message>
         <source>Try fewer nodes</source>
         <translation>试试更少节点</translation>
-    </message>
-    <message>
-        <source>%1, a bad night</source>
-        <translation>%1，糟糕的一晚</translation>
-    </message>
-    <message>
-        <source>%1, a usual night</source>
-        <translation>%1，平常的一晚</translation>
     </message>
 </context>
 <context>
@@ -8208,6 +9397,10 @@ every %2</source>
     <message>
         <source>keep the answer</source>
         <translation>保留答案</translation>
+    </message>
+    <message>
+        <source>fit to the log</source>
+        <translation>按日志拟合</translation>
     </message>
 </context>
 <context>
@@ -8406,6 +9599,47 @@ every %2</source>
     <message>
         <source>formula, simulation, real run</source>
         <translation>公式、仿真、实际运行</translation>
+    </message>
+</context>
+<context>
+    <name>loom::QueuePanel</name>
+    <message>
+        <source>Job</source>
+        <translation>作业</translation>
+    </message>
+    <message>
+        <source>Wait</source>
+        <translation>等待</translation>
+    </message>
+    <message>
+        <source>Cores</source>
+        <translation>核心</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Jobs that wait</source>
+        <translation>等待中的作业</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln job(s) waiting at %1</source>
+        <translation>
+            <numerusform>%1 有 %Ln 个作业在等待</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1; the first %2</source>
+        <translation>%1；前 %2 个</translation>
+    </message>
+    <message>
+        <source>No job waits.</source>
+        <translation>没有作业等待。</translation>
+    </message>
+    <message>
+        <source>None waits now. The longest waits:</source>
+        <translation>此刻没有作业等待。等得最久的：</translation>
     </message>
 </context>
 <context>
@@ -9712,6 +10946,10 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
         <source>%1 belongs to the kernel of real runs, and would be lost.</source>
         <translation>%1 属于实际运行的计算程序，写入会使它丢失。</translation>
     </message>
+    <message>
+        <source>%1 holds the prices or the power of this scenario or of one of its runs, and would be lost.</source>
+        <translation>%1 是本场景或它的某次运行的价格或功率文件，会被覆盖。</translation>
+    </message>
 </context>
 <context>
     <name>loom::TablesPanel</name>
@@ -9748,8 +10986,16 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
         <translation>加入的任务</translation>
     </message>
     <message>
+        <source>Who pays</source>
+        <translation>费用分摊</translation>
+    </message>
+    <message>
         <source>Table of the run</source>
         <translation>运行的表格</translation>
+    </message>
+    <message>
+        <source>Jobs</source>
+        <translation>作业</translation>
     </message>
     <message>
         <source>Reading the run …</source>
@@ -10389,6 +11635,25 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
     </message>
 </context>
 <context>
+    <name>loom::WaitSection</name>
+    <message>
+        <source>Zoom to it</source>
+        <translation>放大到它</translation>
+    </message>
+    <message>
+        <source>Shows the time from its submission to its end</source>
+        <translation>显示从它提交到结束的时段</translation>
+    </message>
+    <message>
+        <source>Asking the scheduler …</source>
+        <translation>正在询问调度器…</translation>
+    </message>
+    <message>
+        <source>Select %1</source>
+        <translation>选中 %1</translation>
+    </message>
+</context>
+<context>
     <name>loom::WatchPage</name>
     <message>
         <source>Schedule</source>
@@ -10439,6 +11704,10 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
         <translation>另存为新场景</translation>
     </message>
     <message>
+        <source>More nodes?</source>
+        <translation>加节点会怎样？</translation>
+    </message>
+    <message>
         <source>Why?</source>
         <translation>为什么？</translation>
     </message>
@@ -10455,6 +11724,10 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
         <translation>此场景没有程序：集群中只有任务。</translation>
     </message>
     <message>
+        <source>This scenario has no queue of jobs. A batch policy such as easy-count keeps one.</source>
+        <translation>这个场景没有作业队列。easy-count 等批处理策略才有。</translation>
+    </message>
+    <message>
         <source>heartbeats and answers are hidden</source>
         <translation>心跳和应答已隐藏</translation>
     </message>
@@ -10469,6 +11742,18 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
 </context>
 <context>
     <name>loom::WhatIfPanel</name>
+    <message>
+        <source>Mean wait %1, 95th percentile %2</source>
+        <translation>平均等待 %1，第 95 百分位 %2</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Against run %1: mean wait %2, 95th percentile %3</source>
+        <translation>与运行 %1 相比：平均等待 %2，第 95 百分位 %3</translation>
+    </message>
     <message>
         <source>Workflow…</source>
         <translation>工作流…</translation>

@@ -228,7 +228,7 @@ FailurePlan anyFailures() {
         return Slowdown{anyText(), anyTime(), maybeNever(), 1 + static_cast<double>(*inRange(0, 1000)) / 7};
     });
     plan.cuts = several<LinkCut>([&] { return LinkCut{anyText(), anyTime(), maybeNever()}; });
-    plan.spot = anySpotReclaims();
+    plan.spot = test::anySpotReclaims();
     plan.randomCuts = several<RandomCuts>([] { return RandomCuts{anyText(), anyQuantity(1e-9), anyQuantity()}; });
     const auto chance = [] { return static_cast<double>(*inRange(0, 8)) / 7; };
     plan.messages = several<MessageFault>([&] {
@@ -267,8 +267,8 @@ ScenarioFile anyScenario() {
         file.batch.queues.push_back({std::to_string(i) + anyText(), static_cast<double>(*inRange(-9, 10)), anyQuantity(), *inRange(0u, 100u), most});
         file.batch.users.push_back({std::to_string(i) + anyText(), static_cast<double>(*inRange(1, 10)), most});
     }
-    file.autoscaling = anyAutoscaling();
-    file.billing = anyBilling();
+    file.autoscaling = test::anyAutoscaling();
+    file.billing = test::anyBilling();
     file.anonymise = *rc::gen::arbitrary<bool>();
     if (*rc::gen::arbitrary<bool>()) file.begins = WallTime{static_cast<double>(*inRange(0, 2'000'000'000)), true};
     if (*rc::gen::arbitrary<bool>()) file.until = anyTime() + Time::fromNanoseconds(1);
