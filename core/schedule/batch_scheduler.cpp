@@ -210,10 +210,14 @@ void BatchScheduler::explain(const TaskSeat& seat, const char* rule) const {
     const TaskId task = seat.task;
     const double priority = options_.order == JobOrder::multifactor ? -job(task).key : job(task).tier;
     Decision decision{task, seat.nodes.front().node, step_, priority, rule, "node index, not compared", {}};
-    const Time there = inputsThere(view(), task, decision.chosen);
-    for (const NodeParts& each : seat.nodes)
-        decision.candidates.push_back({each.node, there, there, there + view().estimate.computeTime(task, each.node),
-                                       static_cast<double>(each.node.index())});
+    const std::vector<NodeId>& workers = view().estimate.workers();
+    for (const NodeId node : workers) decision.candidates.push_back({.node = node, .dataReady = inputsThere(view(), task, node), .score = secondsOf(Time::never())});
+    for (const NodeParts& each : seat.nodes) {
+        Candidate& taken = decision.candidates[static_cast<std::size_t>(std::ranges::lower_bound(workers, each.node) - workers.begin())];
+        taken.start = taken.dataReady;
+        taken.finish = taken.start + view().estimate.computeTime(task, each.node);
+        taken.score = static_cast<double>(each.node.index());
+    }
     log_->record(std::move(decision));
 }
 

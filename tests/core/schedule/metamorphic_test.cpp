@@ -57,7 +57,9 @@ std::string constantsOf(const std::string& form) {
     static const std::map<std::string, std::string> why = {{"hadoop", "heartbeats come every so many seconds"},
                                                            {"spark", "waits so many seconds for a local place"},
                                                            {"dask", "guesses and intervals are in seconds"},
-                                                           {"ray", "views are so many milliseconds old"}};
+                                                           {"ray", "views are so many milliseconds old"},
+                                                           {"multifactor", "ages and periods are in seconds"}};
+    if (form.ends_with("[estimates=rounded]")) return "estimates are rounded to minutes";
     const auto at = why.find(form.substr(0, form.find('[')));
     return at != why.end() ? at->second : "";
 }

@@ -117,7 +117,11 @@ private:
         for (std::size_t i = 0; i < queue.size();) {
             const TaskId task = queue[i];
             std::vector<NodeParts>& held = held_[task.index()];
-            if (!spreadParts(graph_.terms(task).parts, host, nodes_.size(), [&](NodeId node) { return roomFor(task, node); }, held)) {
+            const std::span<const NodeParts> named = scheduler_->partsOf(task);
+            held.assign(named.begin(), named.end());
+            const bool fits = named.empty() ? spreadParts(graph_.terms(task).parts, host, nodes_.size(), [&](NodeId node) { return roomFor(task, node); }, held)
+                                            : std::ranges::all_of(named, [&](const NodeParts& each) { return roomFor(task, each.node) >= each.parts; });
+            if (!fits) {
                 waitsForOthers_ = waitsForOthers_ || graph_.terms(task).parts > 1;
                 ++i;
                 continue;

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/schedule/part_room.h"
+#include "core/schedule/families.h"
 
 namespace loom::test {
 
@@ -203,7 +204,10 @@ std::vector<std::string> formsOf(bool areStatic) {
         const bool searches =
             std::any_of(entry.params.begin(), entry.params.end(), [](const ParamDef& p) { return p.name == "budget"; });
         forms.push_back(entry.name + (searches ? "[budget=200]" : ""));
+        // The batch policies share these parameters and their code; one of them stands for all.
+        const bool repeats = familyOf(entry.name) == familyOf("easy-count") && entry.name != "easy-count";
         for (const ParamDef& param : entry.params) {
+            if (repeats && (param.name == "order" || param.name == "estimates" || param.name == "overrun" || param.name == "preempt")) continue;
             const std::vector<std::string> values =
                 param.type == ParamType::boolean ? std::vector<std::string>{"true", "false"} : param.choices;
             for (const std::string& value : values)
