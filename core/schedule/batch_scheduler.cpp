@@ -14,7 +14,7 @@ void BatchScheduler::open(const View& view) {
     const double halfLife = options_.order == JobOrder::multifactor ? options_.weights.halfLife : 0;
     books_.emplace(Books{ExpectedRuntimes(view.estimate, options_, view.seed),
                          JobAccounts(graph, view.rules != nullptr ? *view.rules : BatchRules(), halfLife), GangIndex(graph),
-                         View::kUnlimited, 0});
+                         QueueNodes(view.estimate), View::kUnlimited, 0});
     for (const NodeId node : view.estimate.workers()) {
         books_->fewestLanes = std::min(books_->fewestLanes, view.estimate.platform().lanes(node));
         books_->cores += view.estimate.platform().lanes(node);
@@ -22,6 +22,14 @@ void BatchScheduler::open(const View& view) {
     jobs_.resize(graph.taskCount());
     waiting_.resize(graph.taskCount());
     endOf_.resize(graph.taskCount());
+    pools_.resize(partitions().poolCount());
+}
+
+void BatchScheduler::setWaiting(TaskId task, bool waiting) {
+    if (waits(task) == waiting) return;
+    waiting_[task.index()] = waiting;
+    std::uint32_t& count = pools_[partitions().poolOf(task)].waiting;
+    count = waiting ? count + 1 : count - 1;
 }
 
 void BatchScheduler::react(const View& view, std::vector<Placement>& placements, DecisionLog* log) {
@@ -38,7 +46,7 @@ void BatchScheduler::react(const View& view, std::vector<Placement>& placements,
     ready_.sync(
         view, [&](TaskId task) { enter(task, view.now); },
         [&](TaskId task) {
-            waiting_[task.index()] = false;
+            setWaiting(task, false);
             queue_.erase(job(task));
             dropped(task);
         });
@@ -91,10 +99,11 @@ void BatchScheduler::enter(TaskId task, Time now) {
         entered.width = static_cast<std::uint32_t>(std::min<std::uint64_t>(part * terms.parts, View::kUnlimited));
         entered.estimate = books_->estimates.of(task);
         books_->accounts.admit(entered);
+        if (!isInGang(task)) books_->partitions.admit(task);
         if (options_.order == JobOrder::priority) entered.tier += graph.priority(task);
     }
     entered.key = keyOf(entered, now);
-    waiting_[task.index()] = true;
+    setWaiting(task, true);
     queue_.insert(entered);
 }
 
@@ -127,8 +136,12 @@ double BatchScheduler::keyOf(const QueuedJob& job, Time now) const {
 
 void BatchScheduler::countFree() {
     std::uint32_t free = 0;
-    for (NodeId node = left_.open().first(); node.valid(); node = left_.open().next(NodeId(node.value + 1)))
-        free += view().nodes[node.index()].freeCores;
+    for (Pool& pool : pools_) pool.free = 0;
+    for (NodeId node = left_.open().first(); node.valid(); node = left_.open().next(NodeId(node.value + 1))) {
+        const std::uint32_t cores = view().nodes[node.index()].freeCores;
+        free += cores;
+        pools_[partitions().poolOf(node)].free += cores;
+    }
     surprised_ = surprised_ || free != free_;
     if (surprised_) runnable_ = TaskId::none();
     free_ = free;
@@ -152,7 +165,7 @@ JobSeat BatchScheduler::findGangSeat(TaskId task, std::span<const NodeView> node
 }
 
 JobSeat BatchScheduler::findSeat(TaskId task, const PartsAllowed& allowed) const {
-    if (allowance_ == 0 || widthOf(task) > free_) return {};
+    if (allowance_ == 0 || widthOf(task) > freeCoresFor(task)) return {};
     if (isInGang(task)) {
         std::vector<NodeView> nodes = left_.all();
         for (const NodeId node : view().estimate.workers())
@@ -164,6 +177,7 @@ JobSeat BatchScheduler::findSeat(TaskId task, const PartsAllowed& allowed) const
     TaskSeat seat{task, {}};
     std::uint32_t missing = view().estimate.graph().terms(task).parts;
     const auto take = [&](NodeId node) {
+        if (!partitions().allows(task, node)) return;
         std::uint32_t parts = allowed ? std::min(missing, allowed(task, node)) : missing;
         if (parts > 0) parts = std::min(parts, left_.room(task, node));
         if (parts > 0) seat.nodes.push_back({node, parts});
@@ -181,8 +195,13 @@ JobSeat BatchScheduler::findSeat(TaskId task, const PartsAllowed& allowed) const
 
 bool BatchScheduler::couldRun(TaskId task) {
     if (task == runnable_) return true;
+    std::uint64_t room = 0;
+    const auto completes = [&](NodeId node) {
+        if (view().nodes[node.index()].up && partitions().allows(task, node)) room += partsOnIdle(view().estimate, task, node);
+        return room >= view().estimate.graph().terms(task).parts;
+    };
     const bool could = isInGang(task) ? !findGangSeat(task, asIdle(view().estimate.platform(), view().nodes)).empty()
-                                      : couldHoldAll(view(), task);
+                                      : std::ranges::any_of(view().estimate.workers(), completes);
     if (could) runnable_ = task;
     return could;
 }
@@ -194,11 +213,15 @@ void BatchScheduler::start(JobSeat seat, const char* rule) {
         if (log_ != nullptr && log_->wants(task)) explain(each, rule);
         ++step_;
         std::uint32_t cores = 0;
-        for (const NodeParts& where : each.nodes) cores += left_.take(task, where);
+        for (const NodeParts& where : each.nodes) {
+            const std::uint32_t taken = left_.take(task, where);
+            cores += taken;
+            pools_[partitions().poolOf(where.node)].free -= taken;
+        }
         free_ -= cores;
         if (allowance_ != View::kUnlimited) allowance_ -= std::min(allowance_, cores);
         placements_->push_back({task, each.nodes.front().node});
-        waiting_[task.index()] = false;
+        setWaiting(task, false);
         ready_.taken(task);
         books_->accounts.start(job(task), cores, now);
         const Time end = endOf_[task.index()] = now + job(task).estimate;

@@ -12,6 +12,7 @@
 #include "core/schedule/gang_index.h"
 #include "core/schedule/job_accounts.h"
 #include "core/schedule/nodes_left.h"
+#include "core/schedule/queue_nodes.h"
 #include "core/schedule/ready_book.h"
 
 namespace loom {
@@ -57,7 +58,12 @@ protected:
     [[nodiscard]] const BatchOptions& options() const { return options_; }
     [[nodiscard]] const View& view() const { return left_.view(); }
     [[nodiscard]] const NodesLeft& left() const { return left_; }
-    [[nodiscard]] std::uint32_t freeCores() const { return free_; }
+    [[nodiscard]] const QueueNodes& partitions() const { return books_->partitions; }
+    // Of a pool of partitions; of pool 0, all.
+    [[nodiscard]] std::uint32_t freeCores(std::uint32_t pool) const { return pool == 0 ? free_ : pools_[pool].free; }
+    [[nodiscard]] std::uint32_t freeCoresFor(TaskId task) const { return freeCores(partitions().poolOf(task)); }
+    // Of pool 0: the jobs that may run anywhere.
+    [[nodiscard]] std::uint32_t waitingIn(std::uint32_t pool) const { return pools_[pool].waiting; }
     [[nodiscard]] const JobQueue& queue() const { return queue_; }
     [[nodiscard]] const Running& running() const { return running_; }
     [[nodiscard]] const QueuedJob& job(TaskId task) const { return jobs_[task.index()]; }
@@ -71,7 +77,7 @@ protected:
 
     // The lowest nodes with room now; empty where there is none.
     [[nodiscard]] JobSeat findSeat(TaskId task, const PartsAllowed& allowed = {}) const;
-    // The nodes that are up could run the job if they were idle.
+    // The nodes of its partition that are up could run the job if they were idle.
     [[nodiscard]] bool couldRun(TaskId task);
     void start(JobSeat seat, const char* rule);
     // Tells whoever follows the task.
@@ -82,9 +88,14 @@ private:
         ExpectedRuntimes estimates;
         JobAccounts accounts;
         GangIndex gangs;
+        QueueNodes partitions;
         std::uint32_t fewestLanes = 0, cores = 0;  // of a worker, and of all
     };
+    struct Pool {
+        std::uint32_t free = 0, waiting = 0;  // cores, jobs
+    };
     void open(const View& view);
+    void setWaiting(TaskId task, bool waiting);
     void end(TaskId task, Time now);
     void extendOverdue(Time now);
     void enter(TaskId task, Time now);
@@ -98,6 +109,7 @@ private:
     std::vector<QueuedJob> jobs_;  // by task
     std::vector<bool> waiting_;    // by task
     std::vector<Time> endOf_;      // by task: its key in running_
+    std::vector<Pool> pools_;
     ReadyBook ready_;
     JobQueue queue_;
     Running running_;

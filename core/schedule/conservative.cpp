@@ -25,7 +25,8 @@ private:
         TaskSeat seat = {};
     };
 
-    [[nodiscard]] bool byMachines() const { return options().backfill == Backfill::conservativeMachines; }
+    // A count of all cores says nothing of a partition.
+    [[nodiscard]] bool byMachines() const { return options().backfill == Backfill::conservativeMachines || partitions().any(); }
 
     void serve() override {
         if (queue().empty()) {
@@ -102,6 +103,7 @@ private:
         std::uint32_t missing = estimate.graph().terms(waiting.task).parts;
         std::vector<NodeParts> nodes;
         for (const NodeId node : estimate.workers()) {
+            if (!partitions().allows(waiting.task, node)) continue;
             const CapacityProfile& profile = nodes_[node.index()];
             const std::uint64_t free = profile.freeDuring(start, waiting.estimate);
             if (free < profile.capacity()) next = std::min(next, profile.changeAfter(start));
@@ -212,7 +214,7 @@ private:
         if (found == reservations_.end())
             return {.kind = Hold::Kind::unplanned, .cores = static_cast<std::uint32_t>(options().depth)};
         const Reservation& reservation = found->second;
-        Hold hold{.kind = Hold::Kind::noRoom, .cores = widthOf(waiting.task), .free = freeCores()};
+        Hold hold{.kind = Hold::Kind::noRoom, .cores = widthOf(waiting.task), .free = freeCoresFor(waiting.task)};
         if (reservation.start <= view().now) return hold;
         hold.kind = Hold::Kind::reserved;
         hold.until = reservation.start;

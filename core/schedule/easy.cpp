@@ -13,7 +13,7 @@ namespace {
 // Jobs that found no room in this instant: one that asks for no less finds none either.
 class Misfits {
 public:
-    explicit Misfits(const TaskGraph& graph) : graph_(graph) {}
+    Misfits(const TaskGraph& graph, const QueueNodes& partitions) : graph_(graph), partitions_(partitions) {}
 
     void add(TaskId task) {
         constexpr std::size_t kMostMisfits = 32;
@@ -22,12 +22,14 @@ public:
     [[nodiscard]] bool covers(TaskId task) const {
         return std::ranges::any_of(tasks_, [&](TaskId misfit) {
             return graph_.cores(task) >= graph_.cores(misfit) && graph_.termsNumber(task) == graph_.termsNumber(misfit) &&
-                   graph_.memory(task) >= graph_.memory(misfit) && graph_.accelerator(task) == graph_.accelerator(misfit);
+                   graph_.memory(task) >= graph_.memory(misfit) && graph_.accelerator(task) == graph_.accelerator(misfit) &&
+                   partitions_.of(task) == partitions_.of(misfit);
         });
     }
 
 private:
     const TaskGraph& graph_;
+    const QueueNodes& partitions_;
     std::vector<TaskId> tasks_;
 };
 
@@ -38,8 +40,22 @@ public:
     [[nodiscard]] std::span<const TaskId> preempted() const override { return victims_; }
 
 private:
+    // Each pool of partitions has a first job of its own, except while a job waits that may run anywhere.
     void serve() override {
         victims_.clear();
+        if (waitingIn(0) > 0) return servePool(0);
+        heads_.assign(partitions().poolCount(), TaskId::none());
+        for (std::uint32_t pool = 1; pool < heads_.size(); ++pool) {
+            if (waitingIn(pool) == 0) continue;
+            servePool(pool);
+            heads_[pool] = head_;
+        }
+    }
+
+    [[nodiscard]] bool isServed(TaskId task) const { return (pool_ == 0 || partitions().poolOf(task) == pool_) && waits(task); }
+
+    void servePool(std::uint32_t pool) {
+        pool_ = pool;
         head_ = TaskId::none();
         foreseen_ = false;
         queue().scan([&](const QueuedJob& next) { return startInTurn(next); });
@@ -49,7 +65,7 @@ private:
 
     // False at the first job that has no room. Those that wait for a limit or a repair hold nobody up.
     bool startInTurn(const QueuedJob& next) {
-        if (!waits(next.task) || isAtLimit(next)) return true;
+        if (!isServed(next.task) || isAtLimit(next)) return true;
         if (JobSeat seat = findSeat(next.task); !seat.empty())
             start(std::move(seat), "first job of the queue; the lowest nodes with room");
         else if (couldRun(next.task))
@@ -57,7 +73,7 @@ private:
         return !head_.valid();
     }
 
-    void lookAhead() { outlook_.begin(left(), head_, widthOf(head_), isInGang(head_)); }
+    void lookAhead() { outlook_.begin(left(), partitions(), head_, widthOf(head_), isInGang(head_)); }
 
     // Finds the shadow time, from which the head has room by the estimates. never() where it waits for more than these jobs.
     void foresee() {
@@ -78,15 +94,15 @@ private:
 
     void backfill() {
         const TaskGraph& graph = view().estimate.graph();
-        Misfits anywhere(graph), beside(graph);
+        Misfits anywhere(graph, partitions()), beside(graph, partitions());
         const auto hasChance = [&](std::uint32_t width, Time estimate) {
-            return width <= freeCores() && (!foreseen_ || endsInTime(estimate) || width <= outlook_.extraCores());
+            return width <= freeCores(pool_) && (!foreseen_ || endsInTime(estimate) || width <= outlook_.extraCores());
         };
         queue().scan(hasChance, [&](const QueuedJob& next) {
-            if (!waits(next.task) || !job(head_).before(next) || anywhere.covers(next.task) || isAtLimit(next)) return true;
+            if (!isServed(next.task) || !job(head_).before(next) || anywhere.covers(next.task) || isAtLimit(next)) return true;
             foresee();
             if (hasChance(next.width, next.estimate)) tryPassing(next, endsInTime(next.estimate) ? anywhere : beside);
-            return freeCores() > 0;
+            return freeCores(pool_) > 0;
         });
     }
 
@@ -166,10 +182,14 @@ private:
     }
 
     Hold holdOf(const QueuedJob& waiting) override {
+        if (pool_ != 0) {
+            head_ = heads_[partitions().poolOf(waiting.task)];
+            foreseen_ = false;
+        }
         Hold hold{.kind = Hold::Kind::noRoom,
                   .other = head_,
                   .cores = widthOf(waiting.task),
-                  .free = freeCores(),
+                  .free = freeCoresFor(waiting.task),
                   .estimate = waiting.estimate};
         if (!head_.valid()) return hold;
         const bool first = waiting.task == head_;
@@ -189,7 +209,9 @@ private:
         bool leaving = false;  // the news of its end is still to come
     };
 
-    TaskId head_;  // the first job without room
+    std::uint32_t pool_ = 0;     // that is served
+    TaskId head_;                // its first job without room
+    std::vector<TaskId> heads_;  // by pool
     Outlook outlook_;
     bool foreseen_ = false;  // the outlook is that of the shadow time
     Time shadow_ = {};

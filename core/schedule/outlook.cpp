@@ -7,9 +7,10 @@
 
 namespace loom {
 
-void Outlook::begin(const NodesLeft& now, TaskId task, std::uint32_t width, bool gang) {
+void Outlook::begin(const NodesLeft& now, const QueueNodes& partitions, TaskId task, std::uint32_t width, bool gang) {
     const TaskGraph& graph = now.view().estimate.graph();
     now_ = &now;
+    partitions_ = &partitions;
     task_ = task;
     gang_ = gang;
     memory_ = gang ? 0 : graph.memory(task);
@@ -28,8 +29,10 @@ Outlook::Stock& Outlook::stockOf(NodeId node) {
     if (stock.looked == looks_) return stock;
     const Estimator& estimate = now_->view().estimate;
     const NodeView& seen = (*now_)[node];
-    if (std::exchange(stock.judged, task_) != task_)
-        stock.part = gang_ ? 1 : estimate.canRun(task_, node) ? coresOfPart(estimate, task_, node) : 0;
+    if (std::exchange(stock.judged, task_) != task_) {
+        const bool may = partitions_->allows(task_, node) && estimate.canRun(task_, node);
+        stock.part = gang_ ? 1 : may ? coresOfPart(estimate, task_, node) : 0;
+    }
     stock.looked = looks_;
     stock.cores = now_->open().contains(node) ? seen.freeCores : 0;
     stock.memory = seen.freeMemory;

@@ -13,8 +13,8 @@ namespace loom {
 // out.
 class Outlook {
 public:
-    // Refers to `now` until the next begin().
-    void begin(const NodesLeft& now, TaskId task, std::uint32_t width, bool gang);
+    // Refers to `now` and `partitions` until the next begin().
+    void begin(const NodesLeft& now, const QueueNodes& partitions, TaskId task, std::uint32_t width, bool gang);
 
     void release(const TaskSeat& seat) { add(seat, 1); }
     void take(const TaskSeat& seat) { add(seat, -1); }
@@ -42,6 +42,7 @@ private:
     void add(const TaskSeat& seat, int sign);
 
     const NodesLeft* now_ = nullptr;
+    const QueueNodes* partitions_ = nullptr;
     TaskId task_;
     bool gang_ = false;
     double memory_ = 0;  // of a part
