@@ -38,6 +38,7 @@ public:
                 log_.finish(resources >= 1 ? std::optional(LoggedCluster::holding(resources, resources, true)) : std::nullopt);
             !finished)
             return finished;
+        draft_.keepZero();
         draft_.tellRead("left out: what the resources of a job send each other, and I/O; a resource is one core");
         if (delays_) draft_.tellRead("a delay is a runtime on cores of 1 Gflop/s; faster ones shorten it, unlike in Batsim");
         draft_.tellDropped(communicating_, "job communicates or does I/O, which takes no time here",

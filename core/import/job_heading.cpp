@@ -37,8 +37,8 @@ constexpr std::string_view kJobWords[JobHeading::kFields]{
     " walltime ",
     " memory mem ram reqmem memreq requestedmemory usedmemory maxrss 内存 speicher arbeitsspeicher mémoire memoria ",
     " procs processors nprocs nproc numprocs numprocessors numberofprocessors allocatedprocessors numberofallocatedprocessors"
-    " cores ncores numcores numberofcores cpucores corecount cpus ncpus numcpus alloccpus cpu vcpus slots"
-    " requestednumberofresources requestednumberofprocessors requestedprocessors reqprocs reqcpus res ntasks threads width"
+    " width cores ncores numcores numberofcores cpucores corecount cpus ncpus numcpus alloccpus cpu vcpus slots"
+    " requestednumberofresources requestednumberofprocessors requestedprocessors reqprocs reqcpus res ntasks threads"
     " 核数 核心数 cpu核数 处理器数 kerne prozessoren cpukerne ",
     " nodes nnodes numnodes nodecount numberofnodes allocnodes nodesalloc reqnodes nodect 节点数 knoten nœuds nodos ",
     " gpus gpu ngpus numgpus numgpu gpunum gpucount gpu数 ",

@@ -32,7 +32,7 @@ void JobLog::shape(const LoggedJob& job, DraftTask& task) {
     if (std::fmod(cores, parts) != 0) uneven_.add(task.name);
     task.parts = static_cast<std::uint32_t>(parts);
     task.cores = std::max(1.0, std::floor(cores / parts));
-    task.memory /= parts;
+    task.memory = std::floor(task.memory / parts);  // whole bytes add up exactly, so that the parts fit where the job did
 }
 
 std::uint32_t JobLog::add(const LoggedJob& job) {

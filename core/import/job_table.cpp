@@ -27,6 +27,7 @@ public:
             if (table_.line() != lineOfUnits_) addRow();
         if (Status finished = log_.finish(); !finished) return finished;
         table_.setClock();
+        draft_.keepZero();
         report();
         return Done{};
     }

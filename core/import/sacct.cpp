@@ -221,7 +221,7 @@ private:
     }
 
     void report() {
-        draft_.tellRead("left out: dependencies, reservations, limits of accounts, and which nodes belong to a job's partition");
+        draft_.tellRead("left out: dependencies, reservations and limits of accounts");
         if (steps_.count() > 0)
             draft_.tellRead(
                 steps_.line("line is a step of a job and counts nothing", "lines are steps of jobs and count nothing"));

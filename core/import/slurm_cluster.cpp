@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <functional>
+#include <set>
 
 #include "core/base/typed_text.h"
 #include "core/import/case_tally.h"
@@ -20,6 +22,7 @@ namespace {
 constexpr double kMostSlurmCores = 1e6, kMostSlurmGpus = 1e4;  // of a node
 constexpr double kSlurmGpuSpeed = 1e13;                        // flop/s, as star[] has it
 constexpr std::size_t kMostSlurmLabels = 64, kLongestSlurmLabel = 100, kMostSlurmMentions = 20 * kMostNodes;
+constexpr std::size_t kMostSlurmSizes = 1000;  // of nodes that are compared with one that is down
 
 // What a record of scontrol or a row of sinfo says of some nodes.
 struct SlurmNodes {
@@ -142,11 +145,11 @@ public:
 
     Result<Platform> finish() {
         if (nodes_.empty()) return failure("the file lists no node");
-        CaseTally coreless, down;
+        CaseTally coreless, leftOut, kept;
+        leaveOutWhatIsDown(leftOut, kept);
         for (NodeInfo& node : nodes_) {
             if (node.cores == 0) coreless.add(node.name);
             node.cores = std::max(node.cores, 1u);
-            if (std::ranges::find(node.labels, "down") != node.labels.end()) down.add(node.name);
         }
         const std::string description =
             std::to_string(nodes_.size()) + (nodes_.size() == 1 ? " node of Slurm" : " nodes of Slurm");
@@ -159,7 +162,9 @@ public:
         };
         tell(coreless, "node states no cores and has one", "nodes state no cores and have one each",
              "; 'scontrol show node' states them");
-        tell(down, "node is down or drained; it takes part all the same, with the label 'down'",
+        tell(leftOut, "node is down or drained and is left out", "nodes are down or drained and are left out",
+             "; a list of nodes without their states keeps all");
+        tell(kept, "node is down or drained; it takes part all the same, with the label 'down'",
              "nodes are down or drained; they take part all the same, with the label 'down'");
         tell(least_, "row stands for unlike nodes, which all count as the smallest; sinfo -N tells them apart",
              "rows stand for unlike nodes, which all count as the smallest; sinfo -N tells them apart");
@@ -170,6 +175,26 @@ public:
     }
 
 private:
+    // A node stays if none that is up could stand in for it: the log has jobs that need it, or all is drained for maintenance.
+    void leaveOutWhatIsDown(CaseTally& leftOut, CaseTally& kept) {
+        using Size = std::array<double, 3>;
+        const auto sizeOf = [](const NodeInfo& node) {
+            return Size{static_cast<double>(node.cores), node.memory,
+                        node.accelerators.empty() ? 0.0 : node.accelerators[0].count};
+        };
+        const auto isDown = [](const NodeInfo& node) { return std::ranges::count(node.labels, "down") > 0; };
+        std::set<Size> up;
+        for (const NodeInfo& node : nodes_)
+            if (!isDown(node) && up.size() < kMostSlurmSizes) up.insert(sizeOf(node));
+        std::erase_if(nodes_, [&](const NodeInfo& node) {
+            if (!isDown(node)) return false;
+            const bool spare = std::ranges::any_of(
+                up, [&](const Size& other) { return std::ranges::equal(other, sizeOf(node), std::greater_equal<>()); });
+            (spare ? leftOut : kept).add(node.name);
+            return spare;
+        });
+    }
+
     // The reason is free text, and the only column with blanks.
     static void joinReason(const SinfoHeading& heading, std::vector<std::string_view>& cells) {
         const auto reason = std::ranges::find(heading.titles, "REASON") - heading.titles.begin();

@@ -11,8 +11,8 @@ namespace loom {
 
 // "Slurm scontrol show node" or "Slurm sinfo"; empty if the content is neither.
 std::string slurmClusterKind(std::string_view content);
-// A star of the nodes with their cores, memory and GPUs. Partitions, features and "down" become labels, the first partition
-// also the group. Warnings say what was assumed.
+// A star of the nodes with their cores, memory and GPUs. Partitions and features become labels, the first partition also the
+// group. Nodes that are down are left out, unless none that is up is as large. Warnings say what was assumed.
 Result<Platform> readSlurmCluster(std::string_view content);
 
 }  // namespace loom

@@ -86,9 +86,18 @@ void WorkloadDraft::addTasks() {
     builder_.reserve(taskCount(), 0);
     memory_.resize(memory_.empty() ? 0 : taskCount(), 0);
     releases_.resize(releases_.empty() ? 0 : taskCount(), RecordedRun::kUnknown);
-    // Time 0 is the first submission.
-    double first = std::numeric_limits<double>::infinity();
-    for (const double release : releases_) first = release < first ? release : first;
+    // Time 0 is the first submission; see keepZero().
+    double first = std::numeric_limits<double>::infinity(), last = -first;
+    for (const double release : releases_) {
+        first = std::fmin(first, release);
+        last = std::fmax(last, release);
+    }
+    keepsZero_ = keepsZero_ && !clock_ && std::isfinite(first);
+    if (keepsZero_ && (first < 0 || first > last - first)) {
+        keepsZero_ = false;
+        tellRead("times count from the first submission, at " + formatQuantity(first, Dimension::time));
+    }
+    if (keepsZero_) first = 0;
     CaseTally undated;
     if (clock_ && std::isfinite(first)) result_.begins = clock_->plus(first);
     for (std::uint32_t t = 0; t < taskCount(); ++t) {

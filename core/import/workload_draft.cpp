@@ -194,6 +194,7 @@ void WorkloadDraft::closeRecord() {
     }
     for (const double time : run.finish) last = time > last ? time : last;
     if (!spanDeclared_ && std::isfinite(first)) {
+        if (keepsZero_) first = std::min(first, 0.0);
         run.origin = first;
         for (std::vector<double>* column : {&run.submit, &run.start, &run.finish})
             for (double& time : *column) time -= first;

@@ -88,6 +88,8 @@ public:
 
     // What a clock beside the cluster shows at second 0 of releases and records.
     void setClock(WallTime zero) { clock_ = zero; }
+    // Without a clock, 0 is the beginning that the author chose, unless the file is an extract from long after it.
+    void keepZero() { keepsZero_ = true; }
     void setCluster(const LoggedCluster& cluster);
 
     // A file without any is worth a warning: some programs write workflows whose dependencies are lost.
@@ -137,7 +139,7 @@ private:
     GraphBuilder builder_;
     ImportedWorkload result_;
     RecordedRun recorded_;
-    bool spanDeclared_ = false, dependent_ = false;
+    bool spanDeclared_ = false, dependent_ = false, keepsZero_ = false;
     std::optional<Error> error_;
     std::uint64_t edges_ = 0, sharedPairs_ = 0;
     long double edgeBytes_ = 0;  // whole bytes stay exact beside fractions of others

@@ -145,10 +145,9 @@ std::string slurmNodesOf(const std::string& text) {
 TEST(SlurmCluster, NodesOfScontrolAndSinfo) {
     EXPECT_EQ(slurmNodesOf(corpusText("slurmCluster/scontrol.txt")), "c01:30 batch long intel ib, g01:64+5 gpu down");
     EXPECT_EQ(slurmNodesOf(corpusText("slurmCluster/sinfo-long.txt")), "n1:32 batch intel ib long, n2:48 batch down");
-    EXPECT_EQ(
-        slurmNodesOf(corpusText("slurmCluster/sinfo.txt")),
-        "n01:1 batch long, n02:1 batch long, n03:1 batch, n04:1 batch, n20:1 batch, n05:1 batch down, r1x8:1 long, r1x9:1 long, "
-        "r2x8:1 long, r2x9:1 long");
+    EXPECT_EQ(slurmNodesOf(corpusText("slurmCluster/sinfo.txt")),
+              "n01:1 batch long, n02:1 batch long, n03:1 batch, n04:1 batch, n20:1 batch, r1x8:1 long, r1x9:1 long, "
+              "r2x8:1 long, r2x9:1 long");
     EXPECT_EQ(slurmNodesOf("NODELIST|CPUS(A/I/O/T)|GRES\ng[1,3]|0/16/0/16|gpu:2(S:0)\n"), "g1:8+2, g3:8+2");
     EXPECT_EQ(slurmNodesOf("HOSTNAMES  S:C:T\na  2:4:2\n"), "a:16");
     EXPECT_EQ(slurmNodesOf("PARTITION NODES CPUS\np 2 8+\n"), "n0:8 p, n1:8 p");
@@ -156,6 +155,13 @@ TEST(SlurmCluster, NodesOfScontrolAndSinfo) {
     EXPECT_EQ(platform->node(NodeId(0)).memory, 128000.0 * (1 << 20));
     EXPECT_TRUE(says(platform->warnings(), "1 node is down or drained"));
     EXPECT_TRUE(slurmClusterKind("JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)\n").empty());
+}
+
+TEST(SlurmCluster, NodesThatAreDownStayOnlyWhereNoneCouldStandIn) {
+    const std::string text = "NODELIST CPUS MEMORY STATE\na 8 100 idle\nb 8 100 drained\nc 4 100 down*\nbig 8 900 down\n";
+    EXPECT_EQ(slurmNodesOf(text), "a:8, big:8 down");
+    EXPECT_TRUE(says(readSlurmCluster(text)->warnings(), "2 nodes are down or drained and are left out"));
+    EXPECT_EQ(slurmNodesOf("NODELIST STATE\nn[1-2] drain\n"), "n1:1 down, n2:1 down");
 }
 
 TEST(SlurmCluster, ListsOfHostsAreBounded) {

@@ -36,6 +36,20 @@ TEST(JobTable, EverySpellingGivesTheSameJobs) {
         EXPECT_EQ(jobsOf(jobTable(text)), "job1@0+90x4 job2@30.5+1500x1") << text;
 }
 
+TEST(JobTable, PlainTimesKeepTheirZeroUnlessTheyAreAnExtract) {
+    const auto kept = jobTable("submit,start,runtime\n5,6,10\n20,20,10\n");
+    ASSERT_EQ(jobsOf(kept), "job1@5+10x1 job2@20+10x1");
+    EXPECT_EQ(kept->recorded->start[0], 6);
+    EXPECT_EQ(kept->recorded->makespan, 30);
+    const auto extract = jobTable("submit,runtime\n500,10\n520,10\n");
+    EXPECT_EQ(jobsOf(extract), "job1@0+10x1 job2@20+10x1");
+    EXPECT_TRUE(says(extract->report.read, "times count from the first submission, at 500 s"));
+}
+
+TEST(JobTable, TheWidthOfAnExportedJobCountsBeforeTheCoresOfItsParts) {
+    EXPECT_EQ(jobsOf(jobTable("submit,runtime,cores,width\n0,10,4,12\n")), "job1@0+10x12");
+}
+
 TEST(JobTable, FactsOfJobsAndTheirRecord) {
     const auto workload = jobTable(corpusText("jobLog/dates.csv"));
     ASSERT_EQ(jobsOf(workload), "job7@0+90x2*8 job8@1800+3600x3");
