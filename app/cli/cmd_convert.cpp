@@ -12,9 +12,11 @@
 #include "core/base/file.h"
 #include "core/export/exporter.h"
 #include "core/export/without_names.h"
+#include "core/import/importer.h"
 #include "core/runfile/run_file.h"
 #include "core/runfile/run_tables.h"
 #include "core/scenario/input_kind.h"
+#include "core/scenario/pseudonyms.h"
 #include "sim/explain/background.h"
 
 namespace loom::cli {
@@ -22,6 +24,21 @@ namespace loom::cli {
 namespace {
 
 namespace fs = std::filesystem;
+
+// As its file has it: a scenario would cut the tasks to the cores of the default platform.
+Result<ExportSource> sourceOfWorkloadAlone(const std::string& input, bool anonymise) {
+    const Result<ImportedWorkload> workload = importWorkload(input);
+    if (!workload) return workload.error();
+    ExportSource source;
+    source.name = titleOf(input);
+    source.graph = workload->graph;
+    source.recordedMakespan = workload->recordedMakespan().value_or(0);
+    source.recorded = workload->recorded;
+    source.begins = workload->begins;
+    const Pseudonyms names(*source.graph, {});
+    for (const std::string& warning : workload->warnings) reportWarning(input + ": " + (anonymise ? names.in(warning) : warning));
+    return anonymise ? withoutUserNames(std::move(source)) : source;
+}
 
 // `read` becomes the files that must outlive the command.
 Result<ExportSource> sourceOf(const std::string& input, const Overrides& overrides, std::vector<NamedFile>& read) {
@@ -50,12 +67,14 @@ Result<ExportSource> sourceOf(const std::string& input, const Overrides& overrid
         read = filesRead(input, file);
         return source;
     }
+    if (!overrides.changesScenario())
+        if (const Result<ScenarioFile> file = scenarioOfWord(input); file && isWorkloadAlone(*file, input))
+            return sourceOfWorkloadAlone(input, overrides.sets("anonymise"));
     const Result<ScenarioPtr> scenario = loadScenario(input, overrides);
     if (!scenario) return scenario.error();
     read = filesRead(input, (*scenario)->file);
     const std::string name = std::exchange(source, exportSource(**scenario)).name;
     if (source.name.empty()) source.name = name;
-    if (!overrides.changesScenario() && isWorkloadAlone((*scenario)->file, input)) source.platform = nullptr;
     return source;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <numeric>
 #include <string_view>
 
@@ -54,6 +55,12 @@ public:
     explicit SwfWriter(const ExportSource& source)
         : source_(source), graph_(*source.graph), order_(graph_.taskCount()), numbers_(order_.size()) {
         if (source.run != nullptr) spans_ = committedSpans(*source.run);
+        for (std::size_t n = 0; source.platform != nullptr && n < source.platform->nodeCount(); ++n) {
+            for (const AcceleratorInfo& device : source.platform->node(NodeId(n)).accelerators) {
+                double& slowest = slowestDevices_.try_emplace(device.kind, device.speed).first->second;
+                slowest = std::min(slowest, device.speed);
+            }
+        }
         // A job names an earlier one, so none is submitted before those that it waits for.
         submits_.resize(order_.size());
         std::size_t next = 0;
@@ -96,6 +103,12 @@ private:
         return out;
     }
 
+    // flop/s: the slowest device of the kind that the task asks for, on which a logged job takes its recorded time.
+    [[nodiscard]] double speedOf(TaskId task) const {
+        const auto device = slowestDevices_.find(graph_.accelerator(task));
+        return device == slowestDevices_.end() ? 1e9 : device->second;
+    }
+
     [[nodiscard]] SwfOutcome outcomeOfJob(TaskId task) const {
         const std::size_t t = task.index();
         if (source_.run != nullptr) {
@@ -105,7 +118,7 @@ private:
         }
         const std::span<const double> byNode = graph_.runtimes(task);
         const double seconds = byNode.empty()
-                                   ? graph_.work(task) / 1e9
+                                   ? graph_.work(task) / speedOf(task)
                                    : std::accumulate(byNode.begin(), byNode.end(), 0.0) / static_cast<double>(byNode.size());
         SwfOutcome outcome{.run = Time::fromSeconds(seconds * graph_.scaling(task))};
         if (const RecordedRun* log = source_.recorded.get(); log != nullptr && log->timed(t) && t < log->submit.size())
@@ -117,7 +130,9 @@ private:
         const auto counted = [](std::uint64_t number) { return number > 0 ? std::to_string(number) : kSwfUnknown; };
         const SwfOutcome outcome = outcomeOfJob(task);
         const std::string cores = counted(std::uint64_t{graph_.cores(task)} * graph_.terms(task).parts);
-        const double kilobytes = std::ceil(std::min(graph_.memory(task) / graph_.cores(task) / 1024, 1e18));  // of one processor
+        // Of one processor; rounded down, so that a job that filled its node still fits there.
+        const double exact = std::min(graph_.memory(task) / graph_.cores(task) / 1024, 1e18);
+        const double kilobytes = exact < 1 ? std::ceil(exact) : std::floor(exact);
         std::size_t before = 0;
         for (const TaskId other : graph_.predecessors(task)) before = std::max(before, numbers_[other.index()]);
         const std::vector<std::string> fields{
@@ -148,6 +163,7 @@ private:
     std::vector<std::size_t> numbers_;  // by task
     std::vector<Time> submits_;
     std::vector<CommittedSpan> spans_;
+    std::map<std::string_view, double> slowestDevices_;  // by kind
     std::vector<std::string> users_ =
         swfNumbersOf(graph_.userCount(), [this](std::uint32_t user) { return graph_.userName(user); });
     std::vector<std::string> queues_ =
