@@ -28,6 +28,7 @@ struct RunOptions {
     std::string record = "full";  // or tasks, none
     std::vector<std::string> measures{};  // printed instead of the summary
     bool steps = false;                   // list every step of the autoscaler
+    std::vector<std::string> numbers{};   // for `laws`: the arguments of the one law that `input` names
 };
 struct SweepOptions {
     std::string input;

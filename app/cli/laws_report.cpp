@@ -8,7 +8,10 @@
 
 #include "app/cli/commands.h"
 #include "app/cli/output.h"
+#include "core/base/units.h"
+#include "core/laws/catalog.h"
 #include "core/prediction/scenario_laws.h"
+#include "course/play/lesson_laws.h"
 
 namespace loom::cli {
 
@@ -30,6 +33,37 @@ std::vector<std::pair<std::string, std::string>> lawsByViolation(const std::vect
             else known->second += "; " + law.title;
         }
     return out;
+}
+
+// `laws erlang-b 25 30`. The numbers may be times with units.
+int lawOfNumbers(const std::string& id, const std::vector<std::string>& words, bool json) {
+    std::vector<double> numbers;
+    for (const std::string& word : words) {
+        const Result<double> number = parseQuantity(word, Dimension::number), time = parseQuantity(word, Dimension::time);
+        if (!number && !time) return reportError(number.error());
+        numbers.push_back(number ? *number : *time);
+    }
+    const Result<LessonMeasure> result = computeLaw(id, numbers);
+    if (!result) return reportError(result.error());
+    const LawInfo& law = *findLaw(id);
+    const std::string gives = std::ranges::find_if(lessonLaws(), [&](const LessonLaw& each) { return id == each.id; })->gives;
+    const bool share = result->unit == "%";
+    if (json) {
+        nlohmann::ordered_json all;
+        all[id] = {{"title", law.title},
+                   {"gives", gives},
+                   {"value", result->value},
+                   {"unit", share || result->unit.empty() ? "-" : result->unit},
+                   {"assumptions", law.assumptions},
+                   {"source", law.source}};
+        printJson(all);
+        return kDone;
+    }
+    const std::string value = formatNumber(result->value * (share ? 100 : 1), 7) + (result->unit.empty() ? "" : " " + result->unit);
+    Table table({"law", "gives", "value", "assumptions"});
+    table.add({std::string(law.title), gives, value, std::string(law.assumptions)});
+    table.print();
+    return kDone;
 }
 
 }  // namespace
@@ -64,6 +98,7 @@ void printFormulas(const Scenario& scenario, double makespan) {
 }
 
 int laws(const RunOptions& options) {
+    if (!options.numbers.empty()) return lawOfNumbers(options.input, options.numbers, options.json);
     const Result<ScenarioPtr> scenario = loadScenario(options.input, options.overrides);
     if (!scenario) return reportError(scenario.error());
     if (options.json) {

@@ -83,8 +83,7 @@ void addRunCommands(CLI::App& app, int& status) {
     addKeptFiles(*runCommand, runOptions.kept);
     runCommand->add_option("--record", runOptions.record, "full, tasks (without data and transfers) or none (totals alone)")
         ->transform(CLI::IsMember({"full", "tasks", "none"}, CLI::ignore_case));
-    runCommand->add_option("--measure", runOptions.measures, "print only this value, in base units; repeatable; see 'clusterloom measures'")
-        ->take_all()->allow_extra_args(false);
+    runCommand->add_option("--measure", runOptions.measures, "print only this value, in base units; repeatable; see 'clusterloom measures'")->take_all()->allow_extra_args(false);
     runCommand->footer(
         "Examples:\n  clusterloom run WORKFLOW.json --platform 'star[nodes=16,bandwidth=10Gbps]' --scheduler min-min --json\n"
         "  clusterloom run SCENARIO --set platform.nodes=5 --set retry.attempts=2 --measure p95Wait\n"
@@ -102,6 +101,7 @@ void addRunCommands(CLI::App& app, int& status) {
 
     CLI::App* lawsCommand = app.add_subcommand("laws", "Evaluate the closed forms on a scenario");
     addInput(*lawsCommand, lawsOptions.input);
+    lawsCommand->add_option("NUMBERS", lawsOptions.numbers, "of the one law that INPUT names: erlang-b 25 30, erlang-b-traffic 10 1%, mmc 7.2 1 8");
     addOverrides(*lawsCommand, lawsOptions.overrides);
     lawsCommand->add_flag("--json", lawsOptions.json, "one JSON object");
     addExample(*lawsCommand, "SCENARIO --platform 'star[nodes=8]'");

@@ -53,6 +53,18 @@ double erlangC(double offeredLoad, int servers) {
     return blocking / (1 - rho * (1 - blocking));
 }
 
+// The servers carry a (1 - B), which is less than their number: that bounds the bisection.
+double erlangBTraffic(int servers, double loss) {
+    if (!(loss > 0)) return loss == 0 ? 0 : std::numeric_limits<double>::quiet_NaN();
+    if (loss >= 1) return kInfinity;
+    double low = 0, high = servers / (1 - loss);
+    while (true) {
+        const double middle = (low + high) / 2;
+        if (!(low < middle && middle < high)) return low;
+        (erlangB(middle, servers) <= loss ? low : high) = middle;
+    }
+}
+
 int staffing(double arrivalRate, double serviceRate, double time, double risk) {
     constexpr int kMost = 1'000'000;
     const double load = arrivalRate / serviceRate;

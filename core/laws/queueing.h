@@ -21,6 +21,8 @@ double mmcQueueTail(double arrivalRate, double serviceRate, int servers, double 
 
 double erlangB(double offeredLoad, int servers);  // blocking of M/M/c/c: B(k) = aB(k-1) / (k + aB(k-1)); Erlang 1917
 double erlangC(double offeredLoad, int servers);  // P(wait) = B / (1 - rho (1 - B))
+// The offered load in erlangs at which Erlang B is `loss`.
+double erlangBTraffic(int servers, double loss);
 
 // The smallest number of servers with P(Wq > time) <= risk; 0 when more than a million would be needed.
 int staffing(double arrivalRate, double serviceRate, double time, double risk);

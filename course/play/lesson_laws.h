@@ -12,6 +12,7 @@ namespace loom {
 struct LessonLaw {
     const char* id = "";         // of the catalogue of laws
     const char* arguments = "";  // their names, with commas between them
+    const char* gives = "";      // what the value is
     std::string_view kinds{};    // a letter for each: x at least 0, p from 0 to 1, n a whole number from 1 to 10,000
     const char* unit = "";       // as of LessonMeasure
     double (*compute)(const double* arguments) = nullptr;

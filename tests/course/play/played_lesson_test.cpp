@@ -123,7 +123,8 @@ TEST(PlayedLesson, EveryLawIsInTheCatalogueAndInTheManual) {
     const std::string manual = readFile(LOOM_SOURCE_DIR "/course/lessons.md");
     for (const LessonLaw& law : lessonLaws()) {
         EXPECT_NE(findLaw(law.id), nullptr) << law.id;
-        EXPECT_NE(manual.find(std::string("`") + law.id + "` | " + law.arguments), std::string::npos) << law.id;
+        EXPECT_NE(manual.find(std::string("`") + law.id + "` | " + law.arguments + " | " + law.gives), std::string::npos)
+            << law.id;
     }
 }
 
