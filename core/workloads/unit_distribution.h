@@ -19,7 +19,8 @@ public:
     // (above 1) in its place.
     UnitDistribution(const std::string& word, double spread, double shape = 0);
 
-    [[nodiscard]] double draw(RandomStream stream) const { return at(stream.uniform()); }
+    // A fixed value takes nothing from the stream, so that it does not count as random (core/base/draw_count.h).
+    [[nodiscard]] double draw(RandomStream stream) const { return family_ == Family::fixed ? 1 : at(stream.uniform()); }
 
     // Calls visit(value, probability) for a grid over the distribution, which is finest in both tails.
     template <class Visit>
