@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <string>
 
@@ -43,6 +44,70 @@ TEST(JobLogsCli, JobsWithGpusKeepTheirTimeOnSlurmsNodes) {
     EXPECT_EQ(answerBesideCorpus("run " + log + " --scheduler fcfs --platform slurmCluster/scontrol.txt")["makespan"], 200);
     EXPECT_THAT(besideCorpus("run slurmCluster/sinfo.txt").errors,
                 ::testing::HasSubstr("a platform; it is given with --platform"));
+}
+
+class SlurmPartitions : public ::testing::Test {
+protected:
+    SlurmPartitions() {
+        folder_.write("nodes.txt",
+                      "NODELIST PARTITION CPUS MEMORY GRES\ng1 gpu 15 1000 gpu:3\nc1 cpu 4 1000 (null)\nc1 long 4 1000 (null)\n");
+    }
+    [[nodiscard]] std::string say(const std::string& words) const {
+        const CommandResult result = clusterloom(words, folder_.path());
+        EXPECT_EQ(result.status, 0) << words << ": " << result.errors;
+        return result.output;
+    }
+    // The table records the starts that the policy must give.
+    void expectStarts(const std::string& policy, const std::string& rows) {
+        folder_.write("jobs.csv", "submit,start,runtime,procs,queue\n" + rows);
+        const std::string jobs = std::to_string(std::ranges::count(rows, '\n'));
+        EXPECT_THAT(
+            say("plan jobs.csv --platform nodes.txt --goal 'end within 1 d' --vary cluster.nodes=2 --scheduler " + policy),
+            ::testing::HasSubstr(jobs + " of " + jobs + " starts agree"))
+            << policy;
+    }
+    ScratchFolder folder_;
+};
+
+TEST_F(SlurmPartitions, JobsStayInTheirsAndHoldUpOnlyThoseThatShareNodes) {
+    const std::string first = "0,0,100,3,cpu\n1,100,100,4,long\n2,2,100,10,gpu\n3,102,100,15,gpu\n";
+    for (const char* policy : {"easy-count", "easy-machines", "conservative-count", "conservative-machines"})
+        expectStarts(policy, first + "4,200,500,1,cpu\n5,202,500,1,gpu\n6,6,10,1,cpu\n");
+    expectStarts("fcfs", first + "4,200,10,1,cpu\n");
+    EXPECT_THAT(say("explain jobs.csv --platform nodes.txt --scheduler fcfs --task job5"), ::testing::HasSubstr("job2"));
+    expectStarts("fcfs", "0,0,100,8,cpu\n1,1,100,4,cpu\n");  // the first is too wide for its partition
+}
+
+TEST_F(SlurmPartitions, AJobThatFillsTheMemoryOfItsNodeFitsAlsoAsSwf) {
+    folder_.write("jobs.txt", "JobID|Elapsed|AllocTRES\n1|00:01:40|cpu=15,gres/gpu=3,mem=1000M,node=1\n");
+    EXPECT_EQ(say("run jobs.txt --platform nodes.txt --scheduler fcfs --save a.loom --measure makespan"), "100.0\n");
+    EXPECT_THAT(say("convert a.loom a.swf"), ::testing::HasSubstr("SWF"));
+    EXPECT_EQ(say("run a.swf --platform nodes.txt --scheduler fcfs --measure makespan"), "100.0\n");
+}
+
+TEST_F(SlurmPartitions, AConvertedLogKeepsTheWidthsAndRunTimesOfItsJobs) {
+    folder_.write("jobs.txt", "JobID|Elapsed|AllocTRES\n1|00:01:40|cpu=15,gres/gpu=3,node=1\n");
+    folder_.write("s.json", R"({"clusterloom": 1, "workload": "jobs.txt", "platform": "nodes.txt"})");
+    for (const std::string input : {"jobs.txt", "s.json"})
+        EXPECT_THAT(say("convert " + input + " - --to swf"), ::testing::HasSubstr("\n1 0 -1 100 15 ")) << input;
+}
+
+TEST(QueuesCli, ErlangBGivesTheLossAndTheTrafficOfThePublishedTables) {
+    const auto law = [](const std::string& id, const std::string& numbers) {
+        return answerBesideCorpus("laws " + id + " " + numbers)[id]["value"].get<double>();
+    };
+    EXPECT_NEAR(law("erlang-b", "25 30"), 0.052603172, 1e-9);
+    EXPECT_NEAR(law("erlang-b-traffic", "1 0.01"), 1.0 / 99, 1e-12);
+    EXPECT_NEAR(law("erlang-b-traffic", "100 1%"), 84.064159, 1e-6);
+    EXPECT_THAT(besideCorpus("laws erlang-b 25 30").output, ::testing::HasSubstr("5.260317 %"));
+    for (const char* wrong : {"erlang-b 25", "erlang-b 25 2.5", "erlang-b x 3", "erlang 1 2"})
+        EXPECT_EQ(besideCorpus(std::string("laws ") + wrong).status, 2) << wrong;
+}
+
+TEST(QueuesCli, FixedArrivalsAreNotRandom) {
+    EXPECT_THAT(
+        besideCorpus("plan 'arrivals[tasks=20,sizes=fixed,gaps=fixed]' --scheduler fifo --goal 'end within 1 h' --check").output,
+        ::testing::HasSubstr("Nothing is random"));
 }
 
 }  // namespace
