@@ -36,7 +36,8 @@ Result<ExportSource> sourceOfWorkloadAlone(const std::string& input, bool anonym
     source.recorded = workload->recorded;
     source.begins = workload->begins;
     const Pseudonyms names(*source.graph, {});
-    for (const std::string& warning : workload->warnings) reportWarning(input + ": " + (anonymise ? names.in(warning) : warning));
+    const std::string about = input + ": ";
+    for (const std::string& warning : workload->warnings) reportWarning(about + (anonymise ? names.in(warning) : warning));
     return anonymise ? withoutUserNames(std::move(source)) : source;
 }
 
