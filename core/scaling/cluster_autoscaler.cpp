@@ -2,27 +2,35 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 #include <utility>
 
 namespace loom {
 
 namespace {
 
-// The larger of the shares of cores and memory that are asked for; of a node with devices their share alone.
+// The larger of the shares of cores and memory that are asked for; of a node with devices their share alone. After
+// simulator/utilization/info.go.
 double requestedShare(const PodRoom& free, const PodRoom& room) {
     if (room.devices > 0) return 1 - free.devices / room.devices;
     return std::max(1 - free.cores / room.cores, std::isinf(room.memory) ? 0 : 1 - free.memory / room.memory);
 }
 
-// If all pods of the node fit on the other bins, puts them there.
-bool movePodsAway(const FleetNode& node, std::size_t place, std::vector<PodBin>& bins) {
-    std::vector<PodBin> tried = bins;
-    tried[place].slots = 0;
-    std::vector<PendingPods> pods;
-    for (const RunningPod& pod : node.pods) pods.push_back({pod.group, 1});
-    packOnto(tried, pods);
-    if (pods.empty()) bins = std::move(tried);
-    return pods.empty();
+// If all pods of the node fit on bins other than its own, puts them there. After findPlaceFor of simulator/cluster.go.
+bool movePodsAway(const FleetNode& node, const PodBin& own, std::span<PodBin* const> destinations) {
+    std::vector<std::pair<PodBin*, PodBin>> changed;  // with what each was before
+    for (const RunningPod& pod : node.pods) {
+        const auto takesPod = [&](PodBin* bin) {
+            const PodBin before = *bin;
+            if (bin == &own || bin->slots == 0 || bin->take(*pod.group, 1) == 0) return false;
+            changed.emplace_back(bin, before);
+            return true;
+        };
+        if (std::ranges::any_of(destinations, takesPod)) continue;
+        for (; !changed.empty(); changed.pop_back()) *changed.back().first = changed.back().second;
+        return false;
+    }
+    return true;
 }
 
 }  // namespace
@@ -59,43 +67,70 @@ ScaleOrder ClusterAutoscaler::scaleUp(const FleetView& view, const std::vector<P
     return order;
 }
 
-// `bins` hold the waiting pods that fit: a node that would get one is needed. Empty nodes are judged first, so that they do not
-// pass for a place that the pods of others could go to.
-void ClusterAutoscaler::findUnneeded(const FleetView& view, std::vector<PodBin>& bins) {
-    std::map<NodeId, Time> unneeded;
-    for (const bool empty : {true, false}) {
-        for (std::size_t i = 0; i < view.nodes.size(); ++i) {
-            const FleetNode& node = view.nodes[i];
-            if (node.starting || node.pinned || node.isIdle() != empty || bins[i].free.cores != node.free.cores) continue;
-            if (view.kinds[node.kind].removable == 0) continue;
-            if (100 * requestedShare(node.free, view.kinds[node.kind].room) >= settings_.threshold) continue;
-            if (!empty && !(settings_.evicts && movePodsAway(node, i, bins))) continue;
-            bins[i].slots = 0;
-            const auto known = unneededSince_.find(node.id);
-            unneeded.emplace_hint(unneeded.end(), node.id, known == unneededSince_.end() ? view.now : known->second);
-        }
+// After core/scaledown/eligibility/eligibility.go. `bins` hold the waiting pods that fit: a node that would get one is needed.
+std::vector<ClusterAutoscaler::Candidate> ClusterAutoscaler::candidatesOf(const FleetView& view,
+                                                                          const std::vector<PodBin>& bins) const {
+    std::vector<Candidate> candidates;
+    auto known = unneeded_.begin();
+    for (std::size_t i = 0; i < view.nodes.size(); ++i) {
+        const FleetNode& node = view.nodes[i];
+        if (node.starting || node.pinned || bins[i].free.cores != node.free.cores) continue;
+        if (view.kinds[node.kind].removable == 0 || !(settings_.evicts || node.isIdle())) continue;
+        if (100 * requestedShare(node.free, view.kinds[node.kind].room) >= settings_.threshold) continue;
+        while (known != unneeded_.end() && known->id < node.id) ++known;
+        candidates.push_back(
+            {node.id, i, !node.isIdle(), known != unneeded_.end() && known->id == node.id ? known->since : view.now});
     }
-    unneededSince_ = std::move(unneeded);
+    return candidates;
 }
 
-// Several empty nodes at once, or one that has pods.
+// After categorizeNodes of core/scaledown/planner/planner.go, in the order of processors/scaledowncandidates: empty nodes, so
+// that they do not pass for a place that the pods of others could go to; then those that were unneeded before, so that their time
+// counts on. Nodes that are yet to start are no such place either (podDestinations of core/static_autoscaler.go).
+void ClusterAutoscaler::findUnneeded(const FleetView& view, std::vector<PodBin>& bins) {
+    unneeded_ = candidatesOf(view, bins);
+    std::vector<Candidate*> withPods;
+    for (Candidate& candidate : unneeded_) {
+        if (candidate.hasPods)
+            withPods.push_back(&candidate);
+        else
+            bins[candidate.place].slots = 0;
+    }
+    if (withPods.empty()) return;
+    std::ranges::stable_sort(withPods, {}, &Candidate::since);
+    std::vector<PodBin*> destinations;
+    for (std::size_t i = 0; i < bins.size(); ++i)
+        if (bins[i].slots > 0 && bins[i].free.cores > 0 && (i >= view.nodes.size() || !view.nodes[i].starting))
+            destinations.push_back(&bins[i]);
+    for (Candidate* candidate : withPods) {
+        const FleetNode& node = view.nodes[candidate->place];
+        PodBin& bin = bins[candidate->place];
+        if (bin.free.cores == node.free.cores && movePodsAway(node, bin, destinations))
+            bin.slots = 0;
+        else
+            candidate->since = Time::never();
+    }
+    std::erase_if(unneeded_, [](const Candidate& each) { return each.since.isNever(); });
+}
+
+// Empty nodes, and if they leave room one that has pods. After RemovableAt of core/scaledown/unneeded/nodes.go and CropNodes of
+// core/scaledown/budgets/budgets.go, with the default of --max-drain-parallelism.
 ScaleOrder ClusterAutoscaler::scaleDown(const FleetView& view) const {
     ScaleOrder order;
     order.reason = {ScaleCause::unneeded, settings_.threshold, settings_.unneeded.seconds() * 1000};
     if (view.size() <= view.least) return order;
+    const std::uint32_t budget = std::min(settings_.emptyAtOnce, view.size() - view.least);
     NodeId withPods;
-    for (auto node = view.nodes.rbegin(); node != view.nodes.rend(); ++node) {
-        const auto since = unneededSince_.find(node->id);
-        if (since == unneededSince_.end()) continue;
-        const Time due = std::max(since->second + settings_.unneeded, quietFrom_);
+    for (auto node = unneeded_.rbegin(); node != unneeded_.rend(); ++node) {
+        const Time due = std::max(node->since + settings_.unneeded, quietFrom_);
         if (due > view.now)
             order.lookAgain = std::min(order.lookAgain, due);
-        else if (!node->isIdle())
+        else if (node->hasPods)
             withPods = withPods.valid() ? withPods : node->id;
-        else if (order.remove.size() < std::min(settings_.emptyAtOnce, view.size() - view.least))
+        else if (order.remove.size() < budget)
             order.remove.push_back(node->id);
     }
-    order.evict = order.remove.empty() && withPods.valid();
+    order.evict = order.remove.size() < budget && withPods.valid();
     if (order.evict) order.remove.push_back(withPods);
     return order;
 }

@@ -1,9 +1,9 @@
 // Kubernetes' cluster autoscaler: adds nodes of one kind for the pods that fit nowhere, and removes nodes that have not been
-// needed for a while. After cluster-autoscaler/core and FAQ.md of kubernetes/autoscaler.
+// needed for a while. After the folder cluster-autoscaler of kubernetes/autoscaler, whose files the source names.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
-#include <map>
 #include <vector>
 
 #include "core/scaling/autoscaler.h"
@@ -25,16 +25,25 @@ public:
     ScaleOrder decide(const FleetView& view) override;
 
 private:
+    // A node that is used so little that it may go.
+    struct Candidate {
+        NodeId id;
+        std::size_t place = 0;  // in the nodes of the last view
+        bool hasPods = false;
+        Time since;  // it has been unneeded
+    };
+
     // Those of view.nodes, then those of view.fixed.
     [[nodiscard]] std::vector<PodBin> binsOf(const FleetView& view) const;
     ScaleOrder scaleUp(const FleetView& view, const std::vector<PendingPods>& pending);
+    [[nodiscard]] std::vector<Candidate> candidatesOf(const FleetView& view, const std::vector<PodBin>& bins) const;
     void findUnneeded(const FleetView& view, std::vector<PodBin>& bins);
     [[nodiscard]] ScaleOrder scaleDown(const FleetView& view) const;
 
     Settings settings_;
     RandomStream draws_;
-    std::map<NodeId, Time> unneededSince_;
-    Time quietFrom_;  // no node goes before
+    std::vector<Candidate> unneeded_;  // by id
+    Time quietFrom_;                   // no node goes before
 };
 
 }  // namespace loom
