@@ -1,21 +1,27 @@
 #include "core/scaling/fleet_view.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
-#include <tuple>
+#include <utility>
 
 namespace loom {
 
+// Most orders end among the nodes that start or are idle, so the many busy ones are sorted only when their turn comes.
 std::vector<NodeId> leastMissed(const FleetView& view, std::uint32_t count) {
-    std::vector<const FleetNode*> nodes;
-    for (const FleetNode& node : view.nodes) nodes.push_back(&node);
-    std::ranges::sort(nodes, {}, [](const FleetNode* node) {
-        return std::tuple(!node->starting, node->pinned, !node->isIdle(), -node->free.cores, ~node->id.value);
-    });
+    std::array<std::vector<const FleetNode*>, 5> tiers;
+    for (auto node = view.nodes.rbegin(); node != view.nodes.rend(); ++node)
+        if (view.kinds[node->kind].removable > 0)
+            tiers[node->starting ? 0 : (node->pinned ? 3 : 1) + (node->isIdle() ? 0 : 1)].push_back(&*node);
+    const auto hasMoreRoom = [](const FleetNode* a, const FleetNode* b) { return a->free.cores > b->free.cores; };
     std::vector<std::uint32_t> gone(view.kinds.size());
     std::vector<NodeId> out;
-    for (const FleetNode* node : nodes)
-        if (out.size() < count && gone[node->kind]++ < view.kinds[node->kind].removable) out.push_back(node->id);
+    for (std::vector<const FleetNode*>& tier : tiers) {
+        if (out.size() == count) break;
+        if (!std::ranges::is_sorted(tier, hasMoreRoom)) std::ranges::stable_sort(tier, hasMoreRoom);
+        for (const FleetNode* node : tier)
+            if (out.size() < count && gone[node->kind]++ < view.kinds[node->kind].removable) out.push_back(node->id);
+    }
     return out;
 }
 

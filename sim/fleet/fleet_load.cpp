@@ -174,13 +174,13 @@ void FleetLoad::end(const Record& record) {
 }
 
 // Periods end at their multiples, and include them.
-void FleetLoad::countUse(Node& node, Time now) const {
+void FleetLoad::countUse(Node& node, Time now) {
     if (now == node.countedTo) return;
-    const std::int64_t period = period_.nanoseconds();
-    const Time periodBegan = Time::fromNanoseconds((now.nanoseconds() - 1) / period * period);
-    if (node.countedTo <= periodBegan) node.laneNanoseconds = 0;
+    if (const std::int64_t period = period_.nanoseconds(); (now - periodBegan_).nanoseconds() > period)
+        periodBegan_ = Time::fromNanoseconds((now.nanoseconds() - 1) / period * period);
+    if (node.countedTo <= periodBegan_) node.laneNanoseconds = 0;
     node.laneNanoseconds +=
-        static_cast<double>((now - std::max(node.countedTo, periodBegan)).nanoseconds()) * (node.busyLanes + node.works);
+        static_cast<double>((now - std::max(node.countedTo, periodBegan_)).nanoseconds()) * (node.busyLanes + node.works);
     node.countedTo = now;
 }
 

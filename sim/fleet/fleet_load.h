@@ -70,7 +70,7 @@ private:
     void end(const Record& record);
     void readNode(const Record& record);
     Node& touch(NodeId id, Time now);
-    void countUse(Node& node, Time now) const;
+    void countUse(Node& node, Time now);
     [[nodiscard]] bool isTied(TaskId task) const;
 
     const TaskGraph* graph_;
@@ -79,6 +79,7 @@ private:
     const Bookings* bookings_;
     Estimator estimate_;
     Time period_;
+    Time periodBegan_;  // of the latest time that use was counted to
     NeededResults results_;
     PartCollector parts_;
     std::vector<Task> tasks_;

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/scaling/cluster_autoscaler.h"
 #include "core/scaling/expanders.h"
 #include "core/scaling/hpa.h"
 #include "core/scaling/spark_allocation.h"
@@ -59,6 +60,55 @@ TEST(BinPacking, LargePodsGoFirstAndLimitsHold) {
     EXPECT_EQ(estimateNodes(pods, {0, {4, 1}, 110}, 10).nodes, 3U);
     EXPECT_EQ(estimateNodes(pods, {0, {4, 1}, 1}, 10).nodes, 6U);
     EXPECT_EQ(estimateNodes(pods, {0, {4, 1}, 110}, 2).pods, 4U);
+}
+
+// Nodes of four cores, each with so many pods of one core.
+struct SmallPods {
+    explicit SmallPods(const std::vector<std::size_t>& counts) {
+        view.kinds = {{.room = {4, 1}, .removable = 99}};
+        for (const std::size_t count : counts)
+            view.nodes.push_back({.id = NodeId(view.nodes.size()),
+                                  .idleSince = count == 0 ? Time::zero() : Time::never(),
+                                  .free = {4 - static_cast<double>(count), 1},
+                                  .pods = {pods.data(), count}});
+    }
+    PodGroup group{{1}, false, {4}};
+    std::vector<RunningPod> pods{4, RunningPod{&group, {}, 0, 1}};
+    FleetView view;
+};
+
+TEST(ScaleDown, EmptyNodesAndOneWithPodsShareABudget) {
+    const SmallPods cluster({2, 1, 1, 0, 0});
+    const auto removed = [&](std::uint32_t budget) {
+        return ClusterAutoscaler({Expander::leastWaste, 110, 50, {}, {}, budget}, 1).decide(cluster.view).remove;
+    };
+    EXPECT_THAT(removed(10), testing::ElementsAre(NodeId(4U), NodeId(3U), NodeId(2U)));
+    EXPECT_THAT(removed(2), testing::ElementsAre(NodeId(4U), NodeId(3U)));
+}
+
+TEST(ScaleDown, ANodeThatStartsIsNoPlaceForRunningPods) {
+    SmallPods cluster({1, 0});
+    cluster.view.nodes[1].starting = true;
+    cluster.view.nodes[1].idleSince = Time::never();
+    EXPECT_TRUE(ClusterAutoscaler({Expander::leastWaste, 110, 50, {}, {}, 10}, 1).decide(cluster.view).remove.empty());
+}
+
+TEST(ScaleDown, ANodeThatWasUnneededKeepsItsTurn) {
+    ClusterAutoscaler rule({Expander::leastWaste, 110, 50, ruleTime(600), {}, 10}, 1);
+    EXPECT_EQ(rule.decide(SmallPods({2, 1}).view).lookAgain, ruleTime(600));
+    SmallPods later({1, 1});
+    later.view.now = ruleTime(600);
+    EXPECT_THAT(rule.decide(later.view).remove, testing::ElementsAre(NodeId(1U)));
+}
+
+TEST(LeastMissed, StartingThenIdleThenByWorkThenPinned) {
+    SmallPods cluster({0, 0, 3, 1, 0, 0});
+    cluster.view.nodes[0].starting = true;
+    cluster.view.nodes[5].pinned = true;
+    EXPECT_THAT(leastMissed(cluster.view, 9),
+                testing::ElementsAre(NodeId(0U), NodeId(4U), NodeId(1U), NodeId(3U), NodeId(2U), NodeId(5U)));
+    cluster.view.kinds[0].removable = 2;
+    EXPECT_EQ(leastMissed(cluster.view, 9).size(), 2U);
 }
 
 TEST(Expanders, EachHasItsFavourite) {
