@@ -7,9 +7,8 @@
 #include "app/cli/output.h"
 #include "core/runfile/load_scenario.h"
 #include "core/scenario/models_in_use.h"
-#include "core/scenario/scheduler_choice.h"
 #include "sim/flow/network.h"
-#include "sim/script/lua_scheduler.h"
+#include "sim/session/can_begin.h"
 
 namespace loom::cli {
 
@@ -42,8 +41,7 @@ Result<nlohmann::ordered_json> checkScenario(const std::string& path, const Over
     if (const Status set = applySettings(overrides, *file); !set) return failure(set.error().text());
     const Result<ScenarioPtr> scenario = resolveScenario(*file);
     if (!scenario) return scenario.error();
-    for (const Spec& spec : schedulersInUse(*file))
-        if (const auto scheduler = openScheduler(spec, file->baseFolder); !scheduler) return scheduler.error();
+    if (const Status possible = checkRunCanBegin(**scenario); !possible) return possible.error();
     return nlohmann::ordered_json{{"tasks", (*scenario)->graph->taskCount()}, {"nodes", (*scenario)->platform->nodeCount()},
                                   {"warnings", (*scenario)->warnings}, {"models", modelsInUse(**scenario)}};
 }

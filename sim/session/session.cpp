@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/seam/clocks.h"
+#include "sim/session/can_begin.h"
 #include "sim/session/logged_run.h"
 #include "sim/session/measured_run.h"
 #include "sim/session/scheduled_graphs.h"
@@ -86,6 +87,11 @@ Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunCont
 }
 
 }  // namespace
+
+Status checkRunCanBegin(const Scenario& scenario) {
+    const Result<ScheduledGraphs> graphs = ScheduledGraphs::open(scenario, nullptr, nullptr, nullptr);
+    return graphs ? checkAutoscaler(scenario, *graphs) : graphs.error();
+}
 
 Result<RunPtr> simulateLogged(const ScenarioPtr& scenario, RunControl& control, const RunStarted& started, RecordDetail detail, RunLog* log) {
     return simulateWith(nullptr, scenario, control, started, detail, log);
