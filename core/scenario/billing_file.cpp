@@ -27,7 +27,7 @@ std::string sheetText(const Json& sheet) { return sheet.dump(-1, ' ', false, Jso
 template <class Sheet>
 void readSheetSource(ObjectReader& scenario, const char* key, SheetSource& out, SheetReader<Sheet> read) {
     const Json* value = scenario.find(key);
-    if (value == nullptr) return;
+    if (value == nullptr || *value == "none") return;
     if (value->is_object()) {
         if (const Result<Sheet> sheet = read(*value, key); !sheet) return scenario.fail(sheet.error());
         out.json = sheetText(*value);
