@@ -20,7 +20,7 @@ namespace {
 
 using PlanJson = nlohmann::ordered_json;
 
-constexpr std::size_t kMostPrintedCells = 40;
+constexpr std::size_t kMostPrintedCells = 40, kMostPrintedCauses = 3;
 
 void printPlanLine(const std::string& text) {
     if (!text.empty()) std::printf("%s\n", oneLine(text).c_str());
@@ -92,6 +92,16 @@ void printTableOfCells(const PlanResult& result, const std::set<std::size_t>& sh
     table.print();
 }
 
+// Each cause once, with the first cell that has it.
+void printWhyCellsCannotRun(const PlanResult& result, const std::set<std::size_t>& shown) {
+    std::set<std::string> causes;
+    for (const std::size_t index : shown) {
+        const PlanOutcome& cell = result.outcomes[index];
+        if (cell.runs == 0 || cell.unfinished < cell.runs || cell.tooSmall || causes.size() == kMostPrintedCauses) continue;
+        if (causes.insert(cell.failure).second) printPlanLine("With " + settingsText(result.varied(index)) + ": " + cell.failure);
+    }
+}
+
 void printFrontierOfPlan(const PlanResult& result) {
     const std::vector<std::size_t> frontier = result.frontier();
     if (frontier.empty() || result.outcomes.size() < 2) return;
@@ -116,10 +126,13 @@ std::vector<std::string> notesOfPlan(const PlanPrintout& plan, const PlanResult&
     if (const auto cores = std::ranges::find(question.settings, kClusterCores, &Setting::path); cores != question.settings.end())
         notes.push_back("A node has " + cores->value + " cores" +
                         (settingNumber(cores->value) == subject.leastCores ? ", which the widest task needs." : "."));
-    if (question.byPrices && usesExamples(*subject.scenario)) notes.emplace_back("The prices are examples.");
+    const auto namesExample = [](const Setting& each) { return each.path == "prices" && each.value.starts_with("example:"); };
+    if (question.byPrices && (usesExamples(*subject.scenario) || std::ranges::any_of(answer.point, namesExample)))
+        notes.emplace_back("The prices are examples.");
     if (result.settled && answer.enough && answer.interval.low < question.share)
-        notes.push_back("The interval reaches below the " + formatNumber(question.share * 100) + " % asked for; " +
-                        (answer.runs < kMostRunsOfCell ? "more --runs would narrow it." : "a larger cell is safer."));
+        notes.emplace_back(answer.runs == question.mostRuns && answer.runs < kMostRunsOfCell && question.share < 1
+                               ? "More --runs would narrow the interval; a larger cell is safer."
+                               : "A larger cell is safer.");
     if (const Axis* size = question.sizeAxis(); size != nullptr && answer.enough && !result.rival && !question.growsSizes) {
         const auto axis = static_cast<std::size_t>(size - question.axes.data());
         if (result.along(result.chosen, axis, 0) == result.chosen && answer.nodes > leastNodesFor(subject, subject.cluster.cores))
@@ -198,6 +211,7 @@ void printPlanCells(const PlanPrintout& plan, bool all) {
     if (shown.size() < result.outcomes.size())
         std::printf("These are the %zu of %zu cells next to the answer; --all or --csv prints all.\n", shown.size(),
                     result.outcomes.size());
+    printWhyCellsCannotRun(result, shown);
     printFrontierOfPlan(result);
     const PlanOutcome& answer = result.answer();
     if (answer.nodes == 0) return;

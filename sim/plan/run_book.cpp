@@ -11,6 +11,7 @@
 #include "core/base/draw_count.h"
 #include "core/graph/graph_builder.h"
 #include "core/platform/computing_nodes.h"
+#include "core/scenario/billing_tariff.h"
 #include "sim/plan/round_values.h"
 #include "sim/session/session.h"
 #include "sim/sweep/batch.h"
@@ -39,6 +40,15 @@ std::string cutDownIn(const Scenario& scenario, const PlanSubject& subject) {
     std::string cores = warning(scenario, " for more cores than ");
     if (!cores.empty() || !warning(*subject.scenario, " for more GPUs than ").empty()) return cores;
     return warning(scenario, " for more GPUs than ");
+}
+
+// Costs in two currencies, or with and without prices, cannot be compared. Empty where the cell's can.
+std::string otherCurrencyIn(const Scenario& scenario, const PlanSubject& subject) {
+    const std::string currency = currencyOf(scenario);
+    if (currency == subject.currency) return {};
+    if (subject.currency.empty()) return "the scenario has no prices to vary; give it some with --prices";
+    return (currency.empty() ? "there are no prices" : "the prices are in " + currency) + ", and the plan counts in " +
+           subject.currency;
 }
 
 // Jobs that outlast their estimate on today's nodes: a policy that kills them does so whatever the cell.
@@ -99,6 +109,7 @@ void readMeasuresInto(TriedRun& tried, const RunMeasures& measures, const std::v
 TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const std::vector<std::string>& names,
                 RunControl& control) {
     if (std::string cause = cutDownIn(*scenario, subject); !cause.empty()) return {.tooSmall = true, .failure = std::move(cause)};
+    if (std::string cause = otherCurrencyIn(*scenario, subject); !cause.empty()) return {.failure = std::move(cause)};
     const bool scales = scenario->file.autoscaling.rule.has_value();
     const bool mayKill = statesEstimates(*scenario->graph);
     RecordDetail detail = scales || mayKill ? RecordDetail::tasks : RecordDetail::none;

@@ -241,9 +241,13 @@ private:
         const double share = (static_cast<double>(cell.met) + 0.5) / (static_cast<double>(cell.runs) + 1);
         std::size_t runs = 100;
         for (; runs < question().mostRuns; runs += 100) {
-            const ShareInterval expected =
-                wilson95(static_cast<std::size_t>(std::lround(share * static_cast<double>(runs))), runs);
-            if (expected.high - expected.low <= 2 * kShareSureWithin && expected.low >= question().share) break;
+            const double usual = share * static_cast<double>(runs);
+            const ShareInterval expected = wilson95(static_cast<std::size_t>(std::lround(usual)), runs);
+            // Runs that come out a standard deviation worse must still show that the cell is enough.
+            const double unlucky = std::max(0.0, usual - std::sqrt(usual * (1 - share)));
+            if (expected.high - expected.low <= 2 * kShareSureWithin &&
+                wilson95(static_cast<std::size_t>(unlucky), runs).low >= question().share)
+                break;
         }
         return std::min(runs, question().mostRuns);
     }

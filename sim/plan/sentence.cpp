@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
+#include <cstdlib>
 #include <vector>
 
 #include "core/base/join.h"
@@ -20,6 +21,13 @@ std::string intervalPhrase(const ShareInterval& interval) {
     const double scale = interval.high - interval.low < 0.02 ? 1000 : 100;
     return "95 % interval " + formatNumber(std::floor(interval.low * scale + 1e-9) * 100 / scale) + " to " +
            formatNumber(std::ceil(interval.high * scale - 1e-9) * 100 / scale);
+}
+
+// Runs that reach the share asked for do not prove that the cell does.
+std::string doubtPhrase(const PlanQuestion& question, const PlanOutcome& cell) {
+    return cell.interval.low < question.share
+               ? ", so perhaps less than the " + formatNumber(question.share * 100) + " % asked for"
+               : "";
 }
 
 std::string listPhrase(const std::vector<std::string>& parts) {
@@ -82,12 +90,13 @@ std::string enoughSentence(const PlanResult& result) {
             goals.back() += " (" + planValueText(cell.goals[i].median(), goal.measure, question) + ")";
     }
     std::string text = cellPhrase(result, result.chosen) + " " + listPhrase(goals);
+    if (text.starts_with("nodes ")) text.front() = 'N';
     const std::string cost = planValueText(cell.cost, {kPlanCost}, question);
     if (cell.fixed)
         text += ", for " + cost;
     else
         text += " in " + percentPhrase(cell.share()) + " of " + runNoun(question, true) + " (" + intervalPhrase(cell.interval) +
-                "), " + cost + " a " + runNoun(question, false);
+                doubtPhrase(question, cell) + "), " + cost + " a " + runNoun(question, false);
     if (const std::optional<PlanMeasure>& least = question.objective; least && !least->isCost() && least->name != "nodes")
         text += ", with the least " + least->name + " (" + planValueText(cell.objective, *least, question) + ")";
     return text + rivalPhrase(result) + ".";
@@ -131,7 +140,10 @@ std::string planValueText(double value, const PlanMeasure& measure, const PlanQu
 
 std::string goalPhrase(const PlanGoal& goal, const PlanQuestion& question, bool singular) {
     constexpr const char* kRelations[]{" below ", " at most ", " at ", " at least ", " above "};
-    const std::string limit = goal.clock.empty() ? planValueText(goal.limit, goal.measure, question) : goal.clock;
+    std::string limit = goal.clock.empty() ? planValueText(goal.limit, goal.measure, question) : goal.clock;
+    // A budget is said as it was given: rounded, it would be another goal.
+    if (goal.measure.isCost() && std::strtod(limit.c_str(), nullptr) != goal.limit)
+        limit = formatNumber(goal.limit, 12) + limit.substr(limit.find(' '));
     if (goal.measure.isEnd() && goal.relation <= GoalRelation::atMost)
         return (singular ? "finishes" : "finish") + std::string(goal.clock.empty() ? " within " : " by ") + limit;
     return (singular ? "keeps " : "keep ") + goal.measure.name + kRelations[static_cast<std::size_t>(goal.relation)] + limit;
@@ -144,7 +156,7 @@ std::string cellPhrase(const PlanResult& result, std::size_t cell) {
     if (const Axis* size = result.question.sizeAxis())
         std::erase_if(varied, [&](const Setting& each) { return each.path == size->path; });
     if (result.question.sizeAxis() == nullptr && result.question.subject->file->autoscaling.rule)
-        return "Nodes with " + settingsText(varied);
+        return "nodes with " + settingsText(varied);
     return std::to_string(outcome.nodes) + (outcome.nodes == 1 ? " node" : " nodes") +
            (varied.empty() ? "" : " with " + settingsText(varied));
 }
@@ -161,7 +173,10 @@ std::string planSentence(const PlanResult& result) {
     const std::string none =
         onlySize ? "No size up to " + std::to_string(std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes) + " nodes"
                  : "Nothing that was tried";
-    return lead + none + " can " + listPhrase(goals) +
+    const bool doubtful = std::ranges::any_of(result.outcomes, [&](const PlanOutcome& each) {
+        return !each.fixed && each.met > 0 && each.interval.high >= question.share;
+    });
+    return lead + none + (doubtful ? " was seen to " : " can ") + listPhrase(goals) +
            (cell.fixed ? "" : " in " + formatNumber(question.share * 100) + " % of " + runNoun(question, true)) + "; at best, " +
            cellPhrase(result, result.chosen) + " " + shortOfGoalsPhrase(question, cell, cell.nodes == 1) + ".";
 }

@@ -65,6 +65,24 @@ TEST_F(BillCli, SweepsGiveTheMeanOfTheirRunsWithAnInterval) {
                 testing::HasSubstr("9.00 EUR"));
 }
 
+TEST_F(BillCli, NoneRemovesPricesWhereverItIsWritten) {
+    EXPECT_FALSE(jsonOf("run s.json --set prices=none --set power=none")["metrics"].contains("cost"));
+    EXPECT_EQ(call("sweep s.json --vary prices=p.json,none").status, 0);
+}
+
+TEST_F(BillCli, APlanCountsInOneCurrencyAndRepeatsTheBudget) {
+    const std::string said =
+        call("plan s.json --prices p.json --goal 'cost <= 20.4 EUR' --vary prices=p.json,example:cloud").output;
+    EXPECT_THAT(said, testing::StartsWith("2 nodes with prices=p.json keep cost at most 20.4 EUR, for 6.00 EUR"));
+    EXPECT_THAT(said, testing::HasSubstr("With prices=example:cloud: the prices are in USD, and the plan counts in EUR"));
+}
+
+TEST_F(BillCli, ValidateRefusesWhatAnAutoscalerCannotRunWith) {
+    EXPECT_EQ(call("validate s.json --set autoscaler=hpa --set scheduler=fifo").status, 0);
+    EXPECT_EQ(call("validate s.json --set autoscaler=hpa --set scheduler=heft").status, 2);
+    EXPECT_EQ(call("validate s.json --set 'autoscaler=cluster-autoscaler[expander=price]' --set scheduler=fifo").status, 2);
+}
+
 TEST_F(BillCli, DeadlinesAndAutoscalersHaveTheirMeasures) {
     folder_.write("j.json", R"({"clusterloom": 1, "scheduler": "fcfs", "platform": "star[nodes=1]", "workload": {"tasks": [
         {"id": "a", "work": 9e9, "estimate": 5}, {"id": "b", "work": 1e9, "deadline": 2}, {"id": "c", "work": 1e9, "deadline": 99}]}})");

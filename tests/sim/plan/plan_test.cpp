@@ -133,6 +133,18 @@ TEST(PlanSearch, FindsTheTrueCellAndItsIntervalHoldsTheTrueShare) {
     EXPECT_GE(covered, 7);
 }
 
+// Shares of 99.9, 93.6 and 61 %. A few runs show neither that the first reaches 95 %, nor that the second does not.
+TEST(PlanSearch, TheSentenceClaimsNoMoreThanTheRunsShow) {
+    const auto sentence = [](const std::string& mttf, const std::string& runs) {
+        return planSentence(
+            Planned(hoursOfWork(1), {{"deadline", "1h"}, {"mttr", "1min"}, {"vary", "mttf=" + mttf}, {"nights", runs}}).result);
+    };
+    EXPECT_THAT(sentence("1000h", "20"), HasSubstr(", so perhaps less than the 95 % asked for)"));
+    EXPECT_THAT(sentence("1000h", "200"), testing::Not(HasSubstr("perhaps")));
+    EXPECT_THAT(sentence("15h", "64"), StartsWith("Nothing that was tried was seen to finish"));
+    EXPECT_THAT(sentence("2h", "200"), StartsWith("Nothing that was tried can finish"));
+}
+
 TEST(PlanSearch, ThreadsChangeNothingAndFreshSeedsAgree) {
     const PlanKeys keys{{"deadline", "4.5h"},   {"mttf", "3d"}, {"mttr", "30min"},
                         {"vary", "nodes=2..6"}, {"price", "1"}, {"nights", "200"}};
