@@ -144,11 +144,12 @@ private:
             if (axes.front().path == kPlanScheduler) question_.objective = PlanMeasure{kPlanEnd, MeasureUnit::seconds};
             return Done{};
         }
-        if (const auto varied = std::ranges::find(axes, word, &Axis::path); varied != axes.end()) {
+        const Result<PlanMeasure> measure = planMeasureOf(word, subject_);
+        const auto isNamed = [&](const Axis& axis) { return axis.path == word || (!measure && axis.path == "cluster." + word); };
+        if (const auto varied = std::ranges::find_if(axes, isNamed); varied != axes.end()) {
             std::rotate(axes.begin(), varied, varied + 1);
             return Done{};
         }
-        const Result<PlanMeasure> measure = planMeasureOf(word, subject_);
         if (!measure) return failureAt("minimise", measure.error().cause);
         question_.objective = *measure;
         return Done{};

@@ -106,6 +106,11 @@ TEST(PlanSearch, SizesGrowAndAreBisected) {
               6u);
 }
 
+TEST(PlanSearch, AShortPathCanBeMinimised) {
+    Planned plan(hoursOfWork(12), {{"deadline", "2h"}, {"vary", "nodes=3,6; speed=1,2"}, {"minimise", "speed"}});
+    EXPECT_EQ(plan.result.answer().nodes, 6u);
+}
+
 TEST(PlanSearch, TheLimitIsNamed) {
     EXPECT_EQ(Planned(hoursOfWork(12), {{"deadline", "30min"}}).limit().kind, LimitKind::chain);
     EXPECT_EQ(Planned(hoursOfWork(12), {{"deadline", "1h"}, {"vary", "nodes=2..4"}}).limit().kind, LimitKind::nodes);
