@@ -106,6 +106,11 @@ TEST(PlanSearch, SizesGrowAndAreBisected) {
               6u);
 }
 
+TEST(PlanSearch, AShortPathCanBeMinimised) {
+    Planned plan(hoursOfWork(12), {{"deadline", "2h"}, {"vary", "nodes=3,6; speed=1,2"}, {"minimise", "speed"}});
+    EXPECT_EQ(plan.result.answer().nodes, 6u);
+}
+
 TEST(PlanSearch, TheLimitIsNamed) {
     EXPECT_EQ(Planned(hoursOfWork(12), {{"deadline", "30min"}}).limit().kind, LimitKind::chain);
     EXPECT_EQ(Planned(hoursOfWork(12), {{"deadline", "1h"}, {"vary", "nodes=2..4"}}).limit().kind, LimitKind::nodes);
@@ -131,6 +136,18 @@ TEST(PlanSearch, FindsTheTrueCellAndItsIntervalHoldsTheTrueShare) {
         covered += answer.interval.low <= std::exp(-0.02) && std::exp(-0.02) <= answer.interval.high ? 1 : 0;
     }
     EXPECT_GE(covered, 7);
+}
+
+// Shares of 99.9, 93.6 and 61 %. A few runs show neither that the first reaches 95 %, nor that the second does not.
+TEST(PlanSearch, TheSentenceClaimsNoMoreThanTheRunsShow) {
+    const auto sentence = [](const std::string& mttf, const std::string& runs) {
+        return planSentence(
+            Planned(hoursOfWork(1), {{"deadline", "1h"}, {"mttr", "1min"}, {"vary", "mttf=" + mttf}, {"nights", runs}}).result);
+    };
+    EXPECT_THAT(sentence("1000h", "20"), HasSubstr(", so perhaps less than the 95 % asked for)"));
+    EXPECT_THAT(sentence("1000h", "200"), testing::Not(HasSubstr("perhaps")));
+    EXPECT_THAT(sentence("15h", "64"), StartsWith("Nothing that was tried was seen to finish"));
+    EXPECT_THAT(sentence("2h", "200"), StartsWith("Nothing that was tried can finish"));
 }
 
 TEST(PlanSearch, ThreadsChangeNothingAndFreshSeedsAgree) {
