@@ -33,6 +33,9 @@ Result<SweepPlan> planFor(const CompareOptions& options, const std::string& inpu
     if (!schedulers) return schedulers.error();
     const Result<ScenarioPtr> scenario = loadScenario(input, overrides, *schedulers);
     if (!scenario) return scenario.error();
+    // Most of the usual ones plan before the run, and cannot follow an autoscaler.
+    if (options.schedulers == kComparedSchedulers && options.inputs.size() == 1 && (*scenario)->file.autoscaling.rule)
+        schedulers = schedulerList("--schedulers", "fifo,fcfs,easy-count,conservative-count,sjf");
     SweepPlan plan{*scenario, {}, std::move(*schedulers), {}, options.repeat, options.measures};
     if (options.networks.empty()) return plan;
     Result<std::vector<Spec>> list = networkList("--networks", options.networks);

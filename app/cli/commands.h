@@ -10,6 +10,8 @@
 
 namespace loom::cli {
 
+inline constexpr const char* kComparedSchedulers = "fifo,round-robin,min-min,heft,peft";  // without --schedulers
+
 // What is kept of one run besides what is printed; empty = nothing.
 struct KeptFiles {
     std::string traceFile;    // Chrome trace

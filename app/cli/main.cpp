@@ -132,7 +132,7 @@ void addGridOptions(CLI::App& command, Options& options) {
 void addSweepCommands(CLI::App& app, int& status) {
     static CompareOptions compareOptions;
     static SweepOptions sweepOptions;
-    compareOptions.schedulers = "fifo,round-robin,min-min,heft,peft";
+    compareOptions.schedulers = kComparedSchedulers;
     CLI::App* compareCommand = app.add_subcommand("compare", "Put schedulers side by side, with all measures");
     compareCommand->add_option("INPUT", compareOptions.inputs, "scenarios, workload files or generators such as cholesky[tiles=7]")->required()->transform(inputFile());
     addGridOptions(*compareCommand, compareOptions);

@@ -33,7 +33,8 @@ std::string nearestWord(std::string_view word, const std::vector<std::string>& c
     std::size_t bestDistance = 0;
     if (word.size() > kLongestWord) return best;
     for (const std::string& candidate : candidates) {
-        const std::size_t distance = editDistance(word, candidate);
+        const bool firstPart = !word.empty() && candidate.starts_with(word) && candidate[word.size()] == '-';
+        const std::size_t distance = firstPart ? 1 : editDistance(word, candidate);  // "easy" is one slip from "easy-count"
         if (distance * 2 > std::max(word.size(), candidate.size())) continue;
         if (best.empty() || distance < bestDistance) {
             best = candidate;

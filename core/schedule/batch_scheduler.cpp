@@ -234,9 +234,12 @@ void BatchScheduler::explain(const TaskSeat& seat, const char* rule) const {
     const double priority = options_.order == JobOrder::multifactor ? -job(task).key : job(task).tier;
     Decision decision{task, seat.nodes.front().node, step_, priority, rule, "node index, not compared", {}};
     const std::vector<NodeId>& workers = view().estimate.workers();
-    for (const NodeId node : workers) decision.candidates.push_back({.node = node, .dataReady = inputsThere(view(), task, node), .score = secondsOf(Time::never())});
+    for (const NodeId node : workers)
+        decision.candidates.push_back(
+            {.node = node, .dataReady = inputsThere(view(), task, node), .score = secondsOf(Time::never())});
     for (const NodeParts& each : seat.nodes) {
-        Candidate& taken = decision.candidates[static_cast<std::size_t>(std::ranges::lower_bound(workers, each.node) - workers.begin())];
+        Candidate& taken =
+            decision.candidates[static_cast<std::size_t>(std::ranges::lower_bound(workers, each.node) - workers.begin())];
         taken.start = taken.dataReady;
         taken.finish = taken.start + view().estimate.computeTime(task, each.node);
         taken.score = static_cast<double>(each.node.index());

@@ -75,10 +75,9 @@ private:
         const Result<double> deadline = number("deadline", Dimension::time, 0);
         if (!deadline) return deadline.error();
         if (*deadline > 0) {
-            question_.goals.push_back({{kPlanEnd, MeasureUnit::seconds},
-                                       GoalRelation::atMost,
-                                       *deadline,
-                                       question_.begins ? clockOfDeadline(*question_.begins, *deadline) : ""});
+            const PlanMeasure end{kPlanEnd, MeasureUnit::seconds};
+            const std::string clock = question_.begins ? clockOfDeadline(*question_.begins, *deadline) : "";
+            question_.goals.push_back({end, GoalRelation::atMost, *deadline, clock});
         }
         std::vector<std::string> texts = splitAtSemicolons(text("goals"));
         if (texts.empty() && *deadline == 0) texts.push_back(usualGoal(subject_));

@@ -104,6 +104,12 @@ TEST(QueuesCli, ErlangBGivesTheLossAndTheTrafficOfThePublishedTables) {
         EXPECT_EQ(besideCorpus(std::string("laws ") + wrong).status, 2) << wrong;
 }
 
+TEST(QueuesCli, UnderAnAutoscalerOnlineSchedulersAreCompared) {
+    const auto said = besideCorpus("compare 'jobs[tasks=20,capacity=4,width=1]' --set autoscaler=queue");
+    EXPECT_EQ(said.status, 0) << said.output;
+    EXPECT_THAT(said.output, ::testing::HasSubstr("easy-count"));
+}
+
 TEST(QueuesCli, FixedArrivalsAreNotRandom) {
     EXPECT_THAT(
         besideCorpus("plan 'arrivals[tasks=20,sizes=fixed,gaps=fixed]' --scheduler fifo --goal 'end within 1 h' --check").output,

@@ -23,6 +23,10 @@ TEST(NearestWord, NothingWhenTooFar) {
     EXPECT_EQ(nearestWord(std::string(100000, 'h'), kWords), "");
 }
 
+TEST(NearestWord, TheFirstPartOfANameIsNearIt) {
+    EXPECT_EQ(nearestWord("easy", {"dask", "easy-count", "easy-machines"}), "easy-count");
+}
+
 TEST(UnknownWord, SaysTheNearestOrAll) {
     EXPECT_EQ(unknownWord("scheduler", "heff", kWords), "unknown scheduler 'heff'; did you mean 'heft'?");
     EXPECT_EQ(unknownWord("key", "zebra", {"a", "b"}), "unknown key 'zebra'; known: a, b");
