@@ -5,6 +5,7 @@
 
 #include <QCoreApplication>
 #include <QLocale>
+#include <QRegularExpression>
 
 #include "app/words/place_text.h"
 #include "app/words/run_words.h"
@@ -37,6 +38,23 @@ QString clockText(Time time, const std::optional<WallTime>& begins) {
     const WallTime then = begins->plus(static_cast<double>(seconds));
     const QString text = dayText(then) + u' ' + toQString(formatTimeOfDay(then.secondsOfDay()));
     return then.dated || days < 7 ? text : JobWords::tr("%1 in week %2").arg(text).arg(days / 7 + 1);
+}
+
+std::optional<Time> momentOfClockText(const QString& text, WallTime begins, Time near, Time end) {
+    static const QRegularExpression timeOfDay(R"(\d+:\d\d(:\d\d)?)");
+    const auto dayOf = [](QString moment) { return moment.remove(timeOfDay).simplified().toCaseFolded(); };
+    const Result<double> ofDay = parseTimeOfDay(timeOfDay.match(text).captured().toStdString());
+    if (!ofDay) return std::nullopt;
+    const QString day = dayOf(text);
+    const double first = std::fmod(*ofDay - begins.secondsOfDay() + kSecondsInDay, kSecondsInDay);
+    const auto distance = [near](Time moment) { return std::abs(moment.seconds() - near.seconds()); };
+    std::optional<Time> nearest;
+    for (int days = 0; first + days * kSecondsInDay <= std::ceil(end.seconds()); ++days) {
+        const Time moment = Time::fromSeconds(first + days * kSecondsInDay);
+        if (nearest && distance(moment) >= distance(*nearest)) break;
+        if (day.isEmpty() || day == dayOf(clockText(moment, begins))) nearest = moment;
+    }
+    return nearest;
 }
 
 QString holdText(const Hold& hold, const Scenario& scenario) {

@@ -17,6 +17,8 @@ QDate dateOf(WallTime time);
 QString dayText(WallTime time);
 // "2 Mar 03:10" where it is known when the run begins; else "45 s", "3:10:05" or "12 d 3:10:05" since then.
 QString clockText(Time time, const std::optional<WallTime>& begins);
+// Reads what clockText writes, or a time of day alone: of the moments up to `end` that it names, the one nearest to `near`.
+std::optional<Time> momentOfClockText(const QString& text, WallTime begins, Time near, Time end);
 // Without the time at which it was said.
 QString holdText(const Hold& hold, const Scenario& scenario);
 // The number of the hold that keeps the job waiting at `now`.

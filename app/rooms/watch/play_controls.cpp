@@ -10,6 +10,7 @@
 #include "app/session/studio/studio.h"
 #include "app/style/icons.h"
 #include "app/views/canvas/time_axis.h"
+#include "app/words/job_words.h"
 #include "app/words/text.h"
 
 namespace loom {
@@ -33,8 +34,6 @@ PlayControls::PlayControls(Studio* studio, QWidget* parent)
 
     time_->setObjectName("timeField");
     time_->setAccessibleName(tr("Time"));
-    time_->setToolTip(tr("Type a time, for instance 12.5 s or 300 ms (G)"));
-    time_->setFixedWidth(fontMetrics().horizontalAdvance("00 h 00 min") + 12);
     end_->setWordWrap(false);
     speed_->setObjectName("speedSlider");
     speed_->setAccessibleName(tr("Playback speed"));
@@ -55,7 +54,7 @@ PlayControls::PlayControls(Studio* studio, QWidget* parent)
     connect(playback, &Playback::speedChanged, this, &PlayControls::showSpeed);
     connect(playback, &Playback::playingChanged, this, &PlayControls::showPlaying);
     connect(&studio->view(), &ViewState::cursorChanged, this, &PlayControls::showTime);
-    connect(&studio->view(), &ViewState::rangeChanged, this, &PlayControls::showTime);
+    connect(&studio->view(), &ViewState::runChanged, this, &PlayControls::showTime);
     connect(&studio->view(), &ViewState::runGrew, this, &PlayControls::showTime);
     connect(&studio->view(), &ViewState::rangeChanged, this, &PlayControls::showTime);  // a longer run beside it moves the end
     showTime();
@@ -90,10 +89,18 @@ void PlayControls::showEssentials() {
 void PlayControls::takeTime() {
     if (!time_->isModified()) return;
     time_->setModified(false);
-    const Result<double> seconds = parseQuantity(time_->text().trimmed().toStdString(), Dimension::time);
-    if (seconds) {
+    ViewState& view = studio_->view();
+    const QString typed = time_->text().trimmed();
+    const std::optional<WallTime> begins = typed.contains(u':') && view.run() ? view.run()->scenario->begins() : std::nullopt;
+    const Result<double> seconds = parseQuantity(typed.toStdString(), Dimension::time);
+    const std::optional<Time> moment = begins    ? momentOfClockText(typed, *begins, view.cursor(), view.end())
+                                       : seconds ? std::optional(Time::fromSeconds(*seconds))
+                                                 : std::nullopt;
+    if (moment) {
         studio_->playback().setPlaying(false);
-        studio_->view().setCursor(Time::fromSeconds(*seconds));
+        view.setCursor(*moment);
+    } else if (begins) {
+        emit message(tr("The run lasts from %1 to %2.").arg(clockText(Time::zero(), begins), clockText(view.end(), begins)));
     } else {
         emit message(toQString(seconds.error().text()));
     }
@@ -102,8 +109,16 @@ void PlayControls::takeTime() {
 
 void PlayControls::showTime() {
     const ViewState& view = studio_->view();
-    if (!time_->hasFocus()) time_->setText(momentOnAxis(view.cursor(), view.rangeEnd() - view.rangeBegin()));
-    end_->setText(tr("of %1").arg(momentText(view.end())));
+    const Time visible = view.rangeEnd() - view.rangeBegin();
+    // As the axis does: a clock shows no parts of a second.
+    const std::optional<WallTime> begins = view.run() && visible.seconds() >= 3 ? view.run()->scenario->begins() : std::nullopt;
+    const QString last = clockText(view.end(), begins);
+    const QString widest = !begins ? "00 h 00 min" : last + (last.count(u':') == 1 ? ":000" : "0");
+    time_->setFixedWidth(fontMetrics().horizontalAdvance(widest) + 12);
+    time_->setToolTip(begins ? tr("Type a time of day such as 6:00, or a time since the beginning such as 90 min (G)")
+                             : tr("Type a time, for instance 12.5 s or 300 ms (G)"));
+    if (!time_->hasFocus()) time_->setText(begins ? clockText(view.cursor(), begins) : momentOnAxis(view.cursor(), visible));
+    end_->setText(begins ? tr("%1 in all").arg(briefSeconds(view.end().seconds())) : tr("of %1").arg(momentText(view.end())));
 }
 
 void PlayControls::showSpeed() {

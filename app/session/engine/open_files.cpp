@@ -8,12 +8,14 @@
 #include "app/session/document/file_place.h"
 #include "core/archive/run_file_open.h"
 #include "core/import/importer.h"
+#include "core/import/recorded_run.h"
 #include "core/runfile/load_scenario.h"
 #include "core/runfile/run_file.h"
 #include "core/scenario/fold_cores.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/unfinished.h"
 #include "core/tournament/tournament_file.h"
+#include "sim/calibrate/past_replay.h"
 
 namespace loom {
 
@@ -47,6 +49,32 @@ Result<ScenarioFile> loadForEditing(const std::string& path) {
     return unfinished;
 }
 
+// The scenario under the usual batch policy that gives most of the log's starts. Another policy than its own must give a tenth of
+// them more, since a few agree by chance. A long log is not simulated several times before it opens: the Plan room fits it.
+ScenarioPtr underPolicyOfLog(const ScenarioPtr& own) {
+    constexpr std::size_t kMostJobsReplayed = 10'000;
+    const std::size_t jobs = own->recorded ? own->recorded->timedTasks() : 0;
+    if (jobs == 0 || own->graph->taskCount() > kMostJobsReplayed) return own;
+    const auto startsGiven = [](const ScenarioPtr& scenario) {
+        Progress progress;
+        const Result<PastReplay> past = replayPast(scenario, progress);
+        return past ? past->all.startsAgree : 0;
+    };
+    ScenarioPtr best = own;
+    std::size_t toBeat = startsGiven(own) + jobs / 10;
+    for (const char* policy : {"easy-machines", "fcfs"}) {
+        if (toBeat >= jobs) break;
+        ScenarioFile file = own->file;
+        file.scheduler = Spec{policy, {}};
+        const Result<ScenarioPtr> other = resolveScenario(std::move(file), *own);
+        if (const std::size_t given = other ? startsGiven(*other) : 0; given > toBeat) {
+            toBeat = given;
+            best = *other;
+        }
+    }
+    return best;
+}
+
 // A workload that cannot be resolved is refused. A scenario opens, for it can be corrected in the window.
 Status openScenario(const std::string& path, const QString& platform, OpenedFiles& opened) {
     opened.mark = contentMark(opened.path);  // before: what changes meanwhile is seen as changed
@@ -65,6 +93,10 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
         if (platform.isEmpty()) read->platform = *cluster;
         read->scheduler = Spec{"easy-count", {}};
         scenario = resolveScenario(*read);
+        if (scenario) {
+            scenario = underPolicyOfLog(*scenario);
+            read->scheduler = (*scenario)->file.scheduler;
+        }
     } else if (scenario && opened.workload && platform.isEmpty() && std::ranges::any_of((*scenario)->warnings, tellsOfNarrowNodes)) {
         // The assumed nodes fit the widest task; else the first edit would write tasks of one core into the scenario.
         const Result<ImportedWorkload> tasks = importWorkload(path);

@@ -93,8 +93,7 @@ void BillPanel::paintVector(QPainter& painter, const QRect& target) {
     painter.setPen(colors.mutedText);
     if (sums_.isEmpty() && studio().digest())
         painter.drawText(target, Qt::AlignCenter | Qt::TextWordWrap,
-                         tr("This scenario has no prices. Add \"prices\": \"example:cloud\" or \"power\": \"example:server\" in "
-                            "Build > Text."));
+                         tr("This scenario has no prices. Choose prices or power in Build > Operation."));
     const QRect column =
         QRect(target.topLeft(), QPoint(plotArea(target).left(), target.bottom())).adjusted(kBillMargin, 6, 0, -4);
     // Where the figures come from stays in sight, whatever else has no room.

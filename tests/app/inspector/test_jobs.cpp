@@ -4,11 +4,13 @@
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QTableView>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include "app/edits/references.h"
 #include "app/rooms/watch/watch_page.h"
 #include "app/session/document/scenario_numbers.h"
+#include "app/session/engine/open_files.h"
 #include "app/views/canvas/clock_ticks.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/timecanvas/time_scene.h"
@@ -120,6 +122,38 @@ private slots:
         QCOMPARE(window_->gantt()->legendAt({800, 400}, false).at(0).text, "ann");
     }
 
+    void theFieldOfTheTimeGoesByTheClock() {
+        QVERIFY(openMorning());
+        view().setCursor(Time::fromSeconds(50 * 60));
+        QCOMPARE(child<QLineEdit>("timeField")->text(), "2 Mar 08:50");
+        for (const auto& [typed, minutes] : {std::pair("9:30", 90), {"2 mar 8:10", 10}, {"3 Mar 09:00", 10}, {"2 h", 120}}) {
+            enter("timeField", typed);
+            QCOMPARE(view().cursor(), Time::fromSeconds(minutes * 60));
+        }
+        const auto hours = [](double count) { return Time::fromSeconds(count * 3600); };
+        const WallTime night = WallTime().plus(22 * 3600);
+        QCOMPARE(momentOfClockText("6:00", night, hours(50), hours(400)), hours(56));
+        QCOMPARE(momentOfClockText(clockText(hours(200), night), night, hours(0), hours(400)), hours(200));
+        QCOMPARE(momentOfClockText("21:00", night, hours(0), hours(8)), std::nullopt);
+    }
+
+    void aLogOpensUnderThePolicyThatGivesItsStarts() {
+        const QTemporaryDir folder;
+        for (const auto& [wait, policy] : {std::pair("0", "easy-count"), {"198", "fcfs"}}) {
+            QFile log(folder.filePath(QString(policy) + ".swf"));
+            QVERIFY(log.open(QIODevice::WriteOnly));
+            const QString job = "%1 %2 %3 %4 %5 -1 -1 %5 %4 -1 1 1 1 1 1 1 -1 -1\n";
+            log.write(("; MaxProcs: 4\n" + job.arg("1", "0", "0", "100", "3") + job.arg("2", "1", "99", "100", "4") +
+                       job.arg("3", "2", wait, "10", "1"))
+                          .toUtf8());
+            log.close();
+            const Result<OpenedFiles> opened = openFiles({log.fileName()});
+            QVERIFY(opened);
+            QCOMPARE(opened->file->scheduler.name, policy);
+            QCOMPARE(opened->scenario->file.scheduler.name, policy);
+        }
+    }
+
     void theTableOfJobsSortsByWait() {
         QVERIFY(openMorning());
         window_->showView("tables");
@@ -136,6 +170,8 @@ private slots:
         if (!QFile::exists(log)) QSKIP("the reference files are not there");
         QVERIFY(open(log));
         QVERIFY(window_->page().sentence().text.contains(QRegularExpression("801 job.* on 32 node")));
+        QCOMPARE(file().scheduler.name, "easy-machines");
+        QVERIFY(!studio().document().modified());
         QVERIFY(!window_->gantt()->scene().layout.isGrouped);
         auto* queue = child<QTableView>("queueTable");
         QTRY_VERIFY(queue->model()->rowCount() > 0);
