@@ -183,6 +183,10 @@ QString RecordText::outcome(Outcome outcome) {
     return {};
 }
 
+QString RecordText::state(TaskState state, const TaskGraph& graph) {
+    return state == TaskState::waiting && graph.edgeCount() == 0 ? tr("Not yet submitted") : RecordText::state(state);
+}
+
 QString RecordText::state(TaskState state) {
     switch (state) {
         case TaskState::waiting:

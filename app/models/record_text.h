@@ -20,6 +20,8 @@ public:
     static QString reason(Reason reason);
     static QString outcome(Outcome outcome);
     static QString state(TaskState state);
+    // A task of a graph without edges waits for nothing but its release time.
+    static QString state(TaskState state, const TaskGraph& graph);
     static QString down(DownCause cause);  // "down", "not ordered", "starting up", "taken back"
     // The task, data object or node the record is about.
     static QString subject(const Record& record, const Scenario& scenario);

@@ -1066,7 +1066,7 @@
     <message>
         <source>d MMM</source>
         <extracomment>A format of QDate: the day of the month, then the month.</extracomment>
-        <translation>M月d日</translation>
+        <translation>M&apos;月&apos;d&apos;日&apos;</translation>
     </message>
     <message>
         <source>%1 d %2</source>
@@ -1084,7 +1084,7 @@
     </message>
     <message>
         <source>%1 held back for %2 until %3</source>
-        <translation>%1 为 %2 预留至 %3</translation>
+        <translation>为 %2 预留 %1，直到 %3</translation>
     </message>
 </context>
 <context>
@@ -1847,7 +1847,7 @@
     </message>
     <message>
         <source>What a %1 costs</source>
-        <translation>每%1的费用</translation>
+        <translation>费用（每%1）</translation>
     </message>
     <message>
         <source>in %1, by the scenario&apos;s prices</source>
@@ -1938,7 +1938,7 @@
     </message>
     <message>
         <source>must be done %1</source>
-        <translation>必须%1完成</translation>
+        <translation>必须 %1 完成</translation>
     </message>
     <message>
         <source>must be %1</source>
@@ -1946,7 +1946,7 @@
     </message>
     <message>
         <source>the job is done %1</source>
-        <translation>作业%1完成</translation>
+        <translation>作业 %1 完成</translation>
     </message>
     <message>
         <source>%1 is %2</source>
@@ -1966,7 +1966,7 @@
     </message>
     <message>
         <source>%1 in %2 of %3, %4 a %5.</source>
-        <translation>%1（占全部%3的 %2），每%5 %4。</translation>
+        <translation>%1（占全部 %3 的 %2），每%5 %4。</translation>
     </message>
     <message>
         <source>With %1 the widest job does not fit.</source>
@@ -1994,7 +1994,7 @@
     </message>
     <message>
         <source>%1 of %2 %3 do not finish: %4</source>
-        <translation>仿真的%3中有 %1 / %2 未能完成：%4</translation>
+        <translation>仿真的 %3 中有 %1 / %2 未能完成：%4</translation>
     </message>
     <message>
         <source>Usually %1.</source>
@@ -2002,11 +2002,11 @@
     </message>
     <message>
         <source>finishes %1</source>
-        <translation>可%1完成</translation>
+        <translation>可 %1 完成</translation>
     </message>
     <message>
         <source>finish %1</source>
-        <translation>可%1完成</translation>
+        <translation>可 %1 完成</translation>
     </message>
     <message>
         <source>keeps %1 %2</source>
@@ -2026,15 +2026,15 @@
     </message>
     <message>
         <source>one %1 in %2</source>
-        <translation>每 %2 %1有一次</translation>
+        <translation>每 %2 %1 有一次</translation>
     </message>
     <message>
         <source>With %1 it is late %2.</source>
-        <translation>使用 %1 时，%2会超时。</translation>
+        <translation>使用 %1 时，%2 会超时。</translation>
     </message>
     <message>
         <source>With %1 a goal is missed %2.</source>
-        <translation>使用 %1 时，%2达不到目标。</translation>
+        <translation>使用 %1 时，%2 达不到目标。</translation>
     </message>
     <message>
         <source>The goals exclude each other: each is met by some column, but none meets all.</source>
@@ -2066,7 +2066,7 @@
     </message>
     <message>
         <source>No number of nodes finishes %1.</source>
-        <translation>无论多少节点都无法%1完成。</translation>
+        <translation>无论多少节点都无法 %1 完成。</translation>
     </message>
     <message>
         <source>The longest chain of tasks that wait for each other takes %1. Only shorter tasks or faster cores help.</source>
@@ -2090,7 +2090,7 @@
     </message>
     <message>
         <source>%1 are enough too and cost less: %2.</source>
-        <translation>%1也够用，而且更便宜：%2。</translation>
+        <translation>%1 也够用，而且更便宜：%2。</translation>
     </message>
     <message>
         <source>Beyond %1, no size tried gains over 5 %.</source>
@@ -2117,7 +2117,7 @@
         <translation>已仿真的%2：%1</translation>
     </message>
     <message>
-        <source>It is of %1 that had no part in the choice.</source>
+        <source>It comes from %1 runs that had no part in the choice.</source>
         <translation>它来自未参与选择的 %1 次运行。</translation>
     </message>
 </context>
@@ -2250,10 +2250,6 @@
         <translation>减半</translation>
     </message>
     <message>
-        <source>The past, replayed</source>
-        <translation>历史回放</translation>
-    </message>
-    <message>
         <source>%1, today on %2, %3 in all</source>
         <translation>%1，现有 %2，共 %3</translation>
     </message>
@@ -2263,13 +2259,17 @@
     </message>
     <message>
         <source>%1, in at least %2 of %3</source>
-        <translation>%1，至少占全部%3的 %2</translation>
+        <translation>%1（达标的%3：至少 %2）</translation>
     </message>
     <message numerus="yes">
         <source>%n task(s)</source>
         <translation>
             <numerusform>%n 个任务</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The past, replayed by %1 on %2</source>
+        <translation>历史回放（%1，%2）</translation>
     </message>
     <message>
         <source>%1 from %2</source>
@@ -2320,6 +2320,10 @@
     <message>
         <source>Job</source>
         <translation>作业</translation>
+    </message>
+    <message>
+        <source>Starts</source>
+        <translation>开始时间</translation>
     </message>
     <message>
         <source>A node costs %1 an hour and is paid until the job is done.</source>
@@ -2751,6 +2755,10 @@
         <translation>时间已到</translation>
     </message>
     <message>
+        <source>Not yet submitted</source>
+        <translation>尚未提交</translation>
+    </message>
+    <message>
         <source>Waiting for predecessors</source>
         <translation>等待前驱</translation>
     </message>
@@ -3007,6 +3015,10 @@
         <source>Only in the other run: %1</source>
         <translation>只在另一次运行中：%1</translation>
     </message>
+    <message>
+        <source>On average %L1 nodes are up.</source>
+        <translation>平均有 %L1 个节点在线。</translation>
+    </message>
     <message numerus="yes">
         <source>%Ln job(s)</source>
         <translation>
@@ -3015,11 +3027,11 @@
     </message>
     <message>
         <source>%1 runs %2 on %3, and none waits.</source>
-        <translation>%1 在 %3上运行 %2，没有作业需要等待。</translation>
+        <translation>%1 运行 %2（%3），没有作业需要等待。</translation>
     </message>
     <message>
         <source>%1 runs %2 on %3: the mean wait is %4, and 95 % start within %5.</source>
-        <translation>%1 在 %3上运行 %2：平均等待 %4，95% 的作业在 %5 内开始。</translation>
+        <translation>%1 运行 %2（%3）：平均等待 %4，95% 的作业在 %5 内开始。</translation>
     </message>
     <message>
         <source>The mean wait is still %1, and 95 % start within %2.</source>
@@ -4258,7 +4270,7 @@
     <message>
         <source>MMM yyyy</source>
         <extracomment>A format of QDate: the month, then the year.</extracomment>
-        <translation>yyyy年M月</translation>
+        <translation>yyyy&apos;年&apos;M&apos;月&apos;</translation>
     </message>
 </context>
 <context>
@@ -4872,15 +4884,15 @@
     </message>
     <message>
         <source>%1, as simulated</source>
-        <translation>%1，与模拟一致</translation>
+        <translation>%1，与仿真一致</translation>
     </message>
     <message>
         <source>%1; simulated %2 later</source>
-        <translation>%1；模拟中晚 %2</translation>
+        <translation>%1；仿真中晚 %2</translation>
     </message>
     <message>
         <source>%1; simulated %2 earlier</source>
-        <translation>%1；模拟中早 %2</translation>
+        <translation>%1；仿真中早 %2</translation>
     </message>
     <message>
         <source>Recorded start</source>
@@ -5386,8 +5398,8 @@ Click for the other formulas.</source>
         <translation>碳排放</translation>
     </message>
     <message>
-        <source>This scenario has no prices. Add &quot;prices&quot;: &quot;example:cloud&quot; or &quot;power&quot;: &quot;example:server&quot; in Build &gt; Text.</source>
-        <translation>本场景没有价格。可在“搭建 &gt; 文本”里加上 "prices": "example:cloud" 或 "power": "example:server"。</translation>
+        <source>This scenario has no prices. Choose prices or power in Build &gt; Operation.</source>
+        <translation>本场景没有价格。可在“搭建 &gt; 运营”里选择价格或功耗。</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -9426,6 +9438,14 @@ every %2</source>
         <translation>时间</translation>
     </message>
     <message>
+        <source>The run lasts from %1 to %2.</source>
+        <translation>这次运行从 %1 开始，到 %2 结束。</translation>
+    </message>
+    <message>
+        <source>Type a time of day such as 6:00, or a time since the beginning such as 90 min (G)</source>
+        <translation>输入时刻（如 6:00）或开始后经过的时间（如 90 min）（G）</translation>
+    </message>
+    <message>
         <source>Type a time, for instance 12.5 s or 300 ms (G)</source>
         <translation>输入时刻，例如 12.5 s 或 300 ms（G）</translation>
     </message>
@@ -9435,6 +9455,10 @@ every %2</source>
     </message>
     <message>
         <source>of %1</source>
+        <translation>共 %1</translation>
+    </message>
+    <message>
+        <source>%1 in all</source>
         <translation>共 %1</translation>
     </message>
     <message>
@@ -11638,7 +11662,7 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
     <name>loom::WaitSection</name>
     <message>
         <source>Zoom to it</source>
-        <translation>放大到它</translation>
+        <translation>放大此作业</translation>
     </message>
     <message>
         <source>Shows the time from its submission to its end</source>

@@ -997,7 +997,7 @@
         </message>
         <message>
             <source>no column says when the jobs were submitted: all are there from the beginning</source>
-            <translation>没有提交时间列：所有作业从一开始就已提交</translation>
+            <translation>没有提交时间列：所有作业从一开始就在队列中</translation>
         </message>
         <message>
             <source>no column says how long the jobs ran: their estimates count, upper bounds</source>
@@ -5055,63 +5055,63 @@
         </message>
         <message>
             <source>the simulated run ends with the recorded one</source>
-            <translation>模拟的运行与记录同时结束</translation>
+            <translation>仿真的运行与记录同时结束</translation>
         </message>
         <message>
             <source>the simulated run ends %1 % earlier than the recorded one</source>
-            <translation>模拟的运行比记录早结束 %1%</translation>
+            <translation>仿真的运行比记录早结束 %1%</translation>
         </message>
         <message>
             <source>the simulated run ends %1 % later than the recorded one</source>
-            <translation>模拟的运行比记录晚结束 %1%</translation>
+            <translation>仿真的运行比记录晚结束 %1%</translation>
         </message>
         <message>
             <source>the simulated day ends with the recorded one</source>
-            <translation>模拟的这一天与记录同时结束</translation>
+            <translation>仿真的这一天与记录同时结束</translation>
         </message>
         <message>
             <source>the simulated day ends %1 % earlier than the recorded one</source>
-            <translation>模拟的这一天比记录早结束 %1%</translation>
+            <translation>仿真的这一天比记录早结束 %1%</translation>
         </message>
         <message>
             <source>the simulated day ends %1 % later than the recorded one</source>
-            <translation>模拟的这一天比记录晚结束 %1%</translation>
+            <translation>仿真的这一天比记录晚结束 %1%</translation>
         </message>
         <message>
             <source>the simulated week ends with the recorded one</source>
-            <translation>模拟的这一周与记录同时结束</translation>
+            <translation>仿真的这一周与记录同时结束</translation>
         </message>
         <message>
             <source>the simulated week ends %1 % earlier than the recorded one</source>
-            <translation>模拟的这一周比记录早结束 %1%</translation>
+            <translation>仿真的这一周比记录早结束 %1%</translation>
         </message>
         <message>
             <source>the simulated week ends %1 % later than the recorded one</source>
-            <translation>模拟的这一周比记录晚结束 %1%</translation>
+            <translation>仿真的这一周比记录晚结束 %1%</translation>
         </message>
         <message>
             <source>the simulated month ends with the recorded one</source>
-            <translation>模拟的这个月与记录同时结束</translation>
+            <translation>仿真的这个月与记录同时结束</translation>
         </message>
         <message>
             <source>the simulated month ends %1 % earlier than the recorded one</source>
-            <translation>模拟的这个月比记录早结束 %1%</translation>
+            <translation>仿真的这个月比记录早结束 %1%</translation>
         </message>
         <message>
             <source>the simulated month ends %1 % later than the recorded one</source>
-            <translation>模拟的这个月比记录晚结束 %1%</translation>
+            <translation>仿真的这个月比记录晚结束 %1%</translation>
         </message>
         <message>
             <source>the simulated year ends with the recorded one</source>
-            <translation>模拟的这一年与记录同时结束</translation>
+            <translation>仿真的这一年与记录同时结束</translation>
         </message>
         <message>
             <source>the simulated year ends %1 % earlier than the recorded one</source>
-            <translation>模拟的这一年比记录早结束 %1%</translation>
+            <translation>仿真的这一年比记录早结束 %1%</translation>
         </message>
         <message>
             <source>the simulated year ends %1 % later than the recorded one</source>
-            <translation>模拟的这一年比记录晚结束 %1%</translation>
+            <translation>仿真的这一年比记录晚结束 %1%</translation>
         </message>
         <message>
             <source>waits are right on average</source>
@@ -5147,15 +5147,15 @@
         </message>
         <message>
             <source>the first job that differs is %1, which starts at %2 in the log and %3 earlier in the simulation</source>
-            <translation>第一个不一致的作业是 %1：日志中在 %2 开始，模拟中早 %3</translation>
+            <translation>第一个不一致的作业是 %1：日志中在 %2 开始，仿真中早 %3</translation>
         </message>
         <message>
             <source>the first job that differs is %1, which starts at %2 in the log and %3 later in the simulation</source>
-            <translation>第一个不一致的作业是 %1：日志中在 %2 开始，模拟中晚 %3</translation>
+            <translation>第一个不一致的作业是 %1：日志中在 %2 开始，仿真中晚 %3</translation>
         </message>
         <message>
             <source>the simulation does not finish</source>
-            <translation>模拟没有完成</translation>
+            <translation>仿真没有完成</translation>
         </message>
         <message>
             <source>the log does not say when it ends</source>
@@ -5175,11 +5175,11 @@
         </message>
         <message>
             <source>jobs that do not end in the simulation are left out: %1</source>
-            <translation>在模拟中没有结束的作业不计入：%1 个</translation>
+            <translation>在仿真中没有结束的作业不计入：%1 个</translation>
         </message>
         <message>
             <source>jobs that the simulation kills at their estimates: %1</source>
-            <translation>在模拟中因达到申请时长而被终止的作业：%1 个</translation>
+            <translation>在仿真中因达到申请时长而被终止的作业：%1 个</translation>
         </message>
         <message>
             <source>jobs without times in the log are left out: %1</source>
@@ -5263,7 +5263,7 @@
         </message>
         <message>
             <source>from %1 to %2 jobs waited and none ran, which looks like downtime</source>
-            <translation>从 %1 到 %2 有作业等待却没有作业运行，像是停机</translation>
+            <translation>从 %1 到 %2 有作业等待却没有作业运行，像是停机时间</translation>
         </message>
         <message>
             <source>%1 such stretches last %2 in all</source>

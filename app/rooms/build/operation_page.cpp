@@ -135,7 +135,7 @@ void OperationPage::showDocument() {
 void OperationPage::showResult() {
     for (const auto& each : lists_) each.first->showProblem();
     const RunEntry* now = studio().simulated();
-    const bool billed = now != nullptr && now->digest->bill;
+    const bool billed = now != nullptr && now->digest->bill && (now->digest->bill->cost || now->digest->bill->energy);
     billNote_->setText(billed ? tr("The fold Bill in Watch says what this run costs.")
                               : tr("What ships is an example. Your own figures go into a small JSON file."));
 }

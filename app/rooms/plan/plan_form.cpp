@@ -179,9 +179,7 @@ void PlanForm::addTimes() {
         planner_->edit([&](PlanInputs& inputs) { inputs.deadline = *readDeadlineField(text, inputs); });
     });
     refreshers_.emplace_back([this, starts, deadline](const PlanInputs& inputs) {
-        const bool anyDay = inputs.starts && !inputs.starts->dated && inputs.starts->secondsOfWeek() < kSecondsInDay;
-        starts->setShown(!inputs.starts ? QString()
-                                        : toQString(anyDay ? clockFace(*inputs.starts) : formatWallTime(*inputs.starts)));
+        starts->setShown(PlanText::start(inputs));
         const QString clock = PlanText::deadlineOnClock(inputs);
         deadline->setShown(inputs.deadline == 0 ? QString() : clock.isEmpty() ? PlanText::time(inputs.deadline) : clock);
         rename(deadline, inputs.starts && (inputs.deadline == 0 || !clock.isEmpty()) ? tr("Done by") : tr("Done within"));

@@ -22,19 +22,25 @@ QStringList figuresOfSentence(const QString& sentence) {
     return figures;
 }
 
+// A name in a sentence may be "fifo", which Chinese sets off by spaces, or Chinese itself.
+QString withoutGapsInChinese(QString text) {
+    static const QRegularExpression gap(R"((?<=\p{Han}) (?=\p{Han}))");
+    return text.remove(gap);
+}
+
 bool isDeadlineGoal(const PlanGoal& goal) { return goal.measure.isEnd() && goal.relation <= GoalRelation::atMost; }
 
 }  // namespace
 
 QString PlanSentences::sentences(QStringList parts) {
     parts.removeAll(QString());
-    return parts.join(QLocale().language() == QLocale::Chinese ? "" : " ");
+    return withoutGapsInChinese(parts.join(QLocale().language() == QLocale::Chinese ? "" : " "));
 }
 
 QString PlanSentences::together(const QStringList& parts) {
     QString text;
     for (const QString& part : parts) text = text.isEmpty() ? part : tr("%1 and %2").arg(text, part);
-    return text;
+    return withoutGapsInChinese(text);
 }
 
 bool PlanSentences::asksForEndAlone(const PlanAnswer& answer) {
@@ -51,7 +57,7 @@ QString PlanSentences::bound(const PlanAnswer& answer, const PlanGoal& goal) {
 }
 
 QString PlanSentences::demand(const PlanAnswer& answer, const PlanGoal& goal) {
-    return (goal.measure.isEnd() ? tr("must be done %1") : tr("must be %1")).arg(bound(answer, goal));
+    return withoutGapsInChinese((goal.measure.isEnd() ? tr("must be done %1") : tr("must be %1")).arg(bound(answer, goal)));
 }
 
 QString PlanSentences::goals(const PlanAnswer& answer) {
@@ -77,9 +83,10 @@ QString PlanSentences::standing(const PlanAnswer& answer, const PlanOutcome& out
 
 QString PlanSentences::withFigures(const PlanAnswer& answer, const QString& claim, const PlanOutcome& outcome) {
     const QString cost = PlanText::money(outcome.cost, answer.question.currency);
-    if (outcome.fixed) return tr("%1, for %2.").arg(claim, cost);
-    return tr("%1 in %2 of %3, %4 a %5.")
-        .arg(claim, PlanText::share(outcome.share()), PlanText::runs(answer), cost, PlanText::oneRun(answer));
+    if (outcome.fixed) return withoutGapsInChinese(tr("%1, for %2.").arg(claim, cost));
+    return withoutGapsInChinese(
+        tr("%1 in %2 of %3, %4 a %5.")
+            .arg(claim, PlanText::share(outcome.share()), PlanText::runs(answer), cost, PlanText::oneRun(answer)));
 }
 
 Headline PlanSentences::outcome(const PlanAnswer& answer, const QString& name, const PlanOutcome& outcome) {
@@ -96,7 +103,7 @@ Headline PlanSentences::outcome(const PlanAnswer& answer, const QString& name, c
                           .arg(countText(outcome.unfinished), countText(outcome.runs), PlanText::runs(answer), cause);
     else
         said.detail = tr("Usually %1.").arg(standing(answer, outcome));
-    return said;
+    return {said.text, withoutGapsInChinese(said.detail)};
 }
 
 QString PlanSentences::sizeIsEnough(const PlanAnswer& answer) {
@@ -207,12 +214,13 @@ Headline PlanSentences::headline(const PlanAnswer& answer, std::size_t selected)
         if (answer.inputs.axis.path == kClusterNodes) {
             said.text = sizeIsEnough(answer);
             if (shown.fixed) said.detail = tr("With %1 %2.").arg(PlanText::column(answer, selected), standing(answer, shown));
+            if (shown.nodes == answer.basis->cluster.nodes && !tenMore(answer).isEmpty()) said.detail.clear();
         }
         said.detail = answer.basis->p95Wait ? sentences({tenMore(answer), said.detail, neighbours(answer)})
                                             : sentences({PlanText::nodeSize(answer), neighbours(answer), said.detail});
     }
     if (!answer.settled) said.text = tr("So far: %1").arg(said.text);
-    return said;
+    return {withoutGapsInChinese(said.text), said.detail};
 }
 
 bool PlanSentences::stillHolds(const QString& sentence, const PlanAnswer& answer) {
@@ -231,10 +239,10 @@ Headline PlanSentences::evidence(const PlanAnswer& answer) {
     const QString interval = tr("With %1 the share lies between %2 and %3 (95 % interval).")
                                  .arg(PlanText::column(answer, answer.chosen), PlanText::share(chosen.interval.low),
                                       PlanText::share(std::min(1.0, std::ceil(chosen.interval.high * 100 - 1e-9) / 100)));
-    return {
-        tr("%1 %2 simulated").arg(countText(answer.runs), PlanText::runs(answer)),
-        sentences({interval, chosen.firstRun > 0 ? tr("It is of %1 that had no part in the choice.").arg(countText(chosen.runs))
-                                                 : QString()})};
+    return {tr("%1 %2 simulated").arg(countText(answer.runs), PlanText::runs(answer)),
+            sentences({interval, chosen.firstRun > 0
+                                     ? tr("It comes from %1 runs that had no part in the choice.").arg(countText(chosen.runs))
+                                     : QString()})};
 }
 
 }  // namespace loom

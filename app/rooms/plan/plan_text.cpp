@@ -77,6 +77,12 @@ QString PlanText::deadlineOnClock(const PlanInputs& inputs) {
     return inputs.starts && inputs.deadline > 0 ? toQString(clockOfDeadline(*inputs.starts, inputs.deadline)) : QString();
 }
 
+QString PlanText::start(const PlanInputs& inputs) {
+    if (!inputs.starts) return {};
+    const bool anyDay = !inputs.starts->dated && inputs.starts->secondsOfWeek() < kSecondsInDay;
+    return toQString(anyDay ? clockFace(*inputs.starts) : formatWallTime(*inputs.starts));
+}
+
 QString PlanText::measured(double value, const PlanMeasure& measure, const PlanQuestion& question) {
     if (!std::isfinite(value)) return QStringLiteral("–");
     if (measure.isCost()) return money(value, question.currency);
@@ -112,7 +118,11 @@ QString PlanText::factor(double times) {
 }
 
 QString PlanText::past(const PlanBasis& basis) {
-    return basis.past ? labelled(tr("The past, replayed"), registryText(basis.past->headline)) : QString();
+    if (!basis.past) return {};
+    // A slider or an edit may have made it another cluster than the log's.
+    const QString how =
+        tr("The past, replayed by %1 on %2").arg(toQString(schedulersText(*basis.file)), nodes(basis.cluster.nodes));
+    return labelled(how, registryText(basis.past->headline));
 }
 
 QString PlanText::workflow(const PlanBasis& basis) {
@@ -187,7 +197,10 @@ QStringList PlanText::assumptions(const PlanAnswer& answer) {
     const ScenarioFile& file = *answer.basis->file;
     const QString goals = PlanSentences::goals(answer);
     QStringList lines{
-        labelled(tr("Job"), workflow(*answer.basis)), past(*answer.basis), nodeSize(answer),
+        labelled(tr("Job"), workflow(*answer.basis)),
+        past(*answer.basis),
+        nodeSize(answer),
+        inputs.starts ? labelled(tr("Starts"), start(inputs)) : QString(),
         labelled(tr("Goals"),
                  answer.steady()
                      ? goals

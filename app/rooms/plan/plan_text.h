@@ -27,6 +27,8 @@ public:
     static QString money(double amount, const std::string& currency);
     // "6:00"; empty where the deadline is shown as a duration.
     static QString deadlineOnClock(const PlanInputs& inputs);
+    // "22:00", with its day if one was stated; empty without a clock.
+    static QString start(const PlanInputs& inputs);
     // With its unit, or as a time of day where its goal is one.
     static QString measured(double value, const PlanMeasure& measure, const PlanQuestion& question);
     static RunWord runWord(const PlanBasis& basis, const PlanInputs& inputs);

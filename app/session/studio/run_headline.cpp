@@ -47,9 +47,7 @@ public:
             return {tr("%Ln process(es) ran for %1 on a cluster of %2.", nullptr, count).arg(end, nodes), detail};
         }
         const QString tasks = tr("%Ln task(s)", nullptr, static_cast<int>(digest_.metrics.tasks));
-        const QString busy =
-            (run_.world == WorldKind::real ? tr("Its workers had a task %1 of the time.") : tr("The cores are %1 busy."))
-                .arg(percentText(digest_.metrics.utilisation * 100, 0));
+        const QString busy = usage();
         if (run_.world == WorldKind::real)
             return {joinedSentences({tr("The real run of %1 took %2.").arg(tasks, end), busy}), detail};
         if (digest_.jobs) return {waits(nodes), joinedSentences({jobsDetail(), busy, detail})};
@@ -87,6 +85,14 @@ public:
     }
 
 private:
+    [[nodiscard]] QString usage() const {
+        // Utilisation counts the cores of nodes that were never ordered as idle.
+        if (run_.world != WorldKind::real && scenario_.file.autoscaling.rule && digest_.bill)
+            return tr("On average %L1 nodes are up.").arg(digest_.bill->meanNodes, 0, 'f', 1);
+        return (run_.world == WorldKind::real ? tr("Its workers had a task %1 of the time.") : tr("The cores are %1 busy."))
+            .arg(percentText(digest_.metrics.utilisation * 100, 0));
+    }
+
     [[nodiscard]] QString waits(const QString& nodes) const {
         const JobLedger& jobs = *digest_.jobs;
         const QString count = tr("%Ln job(s)", nullptr, static_cast<int>(jobs.jobs.size()));

@@ -183,11 +183,11 @@ void InspectorPanel::showTask() {
     const TaskReasons unknown;
     const TaskStory story(view, studio_->reasons() ? *studio_->reasons() : unknown);
     const bool wideJob = !wait_->isHidden() && graph.terms(task).parts > 1;  // no one node is its place
-    const QString title = wideJob ? labelled(toQString(graph.name(task)), RecordText::state(status.state)) : story.title();
+    const QString title = wideJob ? labelled(toQString(graph.name(task)), RecordText::state(status.state, graph)) : story.title();
     title_->setText(QStringLiteral("<b>%1</b>").arg(title.toHtmlEscaped()));
     task_->tell(story);
     Facts facts;
-    facts.add(tr("State"), RecordText::state(status.state));
+    facts.add(tr("State"), RecordText::state(status.state, graph));
     const Scenario& scenario = *view.run()->scenario;
     if (!scenario.members.empty()) facts.add(tr("Scheduler"), RecordText::scheduler(workloadOf(scenario, task), scenario));
     facts.add(tr("Kind"), toQString(graph.kindName(graph.kind(task))));
@@ -258,7 +258,8 @@ void InspectorPanel::showRun() {
     if (replay.tasks().empty()) return facts_->setText(tr("This run has no tasks."));
     for (std::size_t i = 0; i < kTaskStates; ++i) {
         const auto state = static_cast<TaskState>(i);
-        if (replay.countOf(state) > 0) facts.add(RecordText::state(state), countText(replay.countOf(state)));
+        if (replay.countOf(state) > 0)
+            facts.add(RecordText::state(state, *view.run()->scenario->graph), countText(replay.countOf(state)));
     }
     for (const auto& [workload, host] : replay.schedulers())
         if (!host.valid()) facts.add(tr("Scheduler down"), RecordText::scheduler(workload, *view.run()->scenario));

@@ -50,7 +50,8 @@ QString TaskStory::timeText(Time time) const {
 QString TaskStory::title() const {
     const QString task = toQString(scenario_.graph->name(task_));
     const NodeId place = move_ != nullptr ? move_->node : status_.node;
-    if (!place.valid() || status_.state == TaskState::failed) return labelled(task, RecordText::state(status_.state));
+    if (!place.valid() || status_.state == TaskState::failed)
+        return labelled(task, RecordText::state(status_.state, *scenario_.graph));
     const QString node = nodeName(place);
     const bool again = move_ != nullptr ? move_->attempt > 0 : status_.attempts > 1;
     if (status_.state == TaskState::running) return (again ? tr("%1 runs again, on %2") : tr("%1 runs on %2")).arg(task, node);

@@ -14,6 +14,7 @@
 #include "app/views/canvas/clock_ticks.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/timecanvas/time_scene.h"
+#include "app/views/timeline/fault_marks.h"
 #include "app/words/job_words.h"
 #include "tests/app/support/reference_files.h"
 #include "tests/app/support/shaped_window.h"
@@ -152,6 +153,18 @@ private slots:
             QCOMPARE(opened->file->scheduler.name, policy);
             QCOMPARE(opened->scenario->file.scheduler.name, policy);
         }
+    }
+
+    void aClusterThatGrowsIsDescribedByItsNodesAndItsClock() {
+        QVERIFY(window_->open(R"("scheduler": "fcfs", "begins": "22:00", "autoscaler": "queue[min=1,max=1]",
+            "failures": {"crashes": [{"node": "n0", "at": 60, "repair": 1}]},
+            "workload": {"tasks": [{"id": "a", "work": 100}, {"id": "b", "work": 10, "release": 300}]})"));
+        QVERIFY(window_->page().sentence().detail.contains("On average 1.0 nodes are up."));
+        view().setCursor(Time::fromSeconds(10));
+        LOOM_TRY_CONTAINS(window_->label("inspectorFacts"), "Not yet submitted");
+        QVERIFY(faultMarks(*view().run(), {Time::zero(), view().end(), 0, 800}, {}).at(0).text.endsWith("at Mon 22:01"));
+        window_->showView("operation");
+        LOOM_TRY_CONTAINS(window_->label("billNote"), "What ships is an example.");
     }
 
     void theTableOfJobsSortsByWait() {

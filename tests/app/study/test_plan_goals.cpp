@@ -6,6 +6,7 @@
 #include <QtTest>
 
 #include "app/rooms/plan/plan_page.h"
+#include "app/rooms/plan/plan_text.h"
 #include "app/session/studio/studio.h"
 #include "app/session/study/planner.h"
 #include "app/style/theme.h"
@@ -72,6 +73,7 @@ private slots:
         QVERIFY2(said().startsWith("4 nodes finish by 3:30 in ") && said().endsWith(" USD a night."), qPrintable(said()));
         QVERIFY2(page_->sentence().detail.contains("With 3 nodes it is late one night in "),
                  qPrintable(page_->sentence().detail));
+        QVERIFY(PlanText::assumptions(*studio_->part<Planner>().answer()).contains("Starts: 23:00"));
         page_->reveal("plan-assumptions");
         said();
         QCOMPARE(studio_->part<Planner>().answer()->assumptions.size(), 4u);
@@ -125,11 +127,13 @@ private slots:
                  qPrintable(page_->sentence().detail));
         const auto* past = page_->findChild<QLabel*>("planPast");
         QVERIFY2(past->isVisible() && past->text().contains("later"), qPrintable(past->text()));
+        QVERIFY2(past->text().contains("by fcfs on 4 node"), qPrintable(past->text()));
         QTest::mouseClick(page_->findChild<QPushButton*>("planFit"), Qt::LeftButton);
         said();
         QVERIFY2(past->text().contains("cluster.speed") && !past->text().contains("later"), qPrintable(past->text()));
         QVERIFY2(page_->sentence().detail.startsWith("With today's 4 nodes p95(wait) is 9 min"),
                  qPrintable(page_->sentence().detail));
+        QVERIFY2(!page_->sentence().detail.contains("With 4 nodes"), qPrintable(page_->sentence().detail));
     }
 };
 
