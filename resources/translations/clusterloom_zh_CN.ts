@@ -6138,6 +6138,14 @@ Click for the other formulas.</source>
         <translation>碳排放</translation>
     </message>
     <message>
+        <source>Mean wait</source>
+        <translation>平均等待时间</translation>
+    </message>
+    <message>
+        <source>p95 wait</source>
+        <translation>等待时间 p95</translation>
+    </message>
+    <message>
         <source>does not end</source>
         <translation>未能完成</translation>
     </message>
@@ -8963,6 +8971,10 @@ every %2</source>
     <message>
         <source>%1 busy</source>
         <translation>利用率 %1</translation>
+    </message>
+    <message>
+        <source>mean wait %1</source>
+        <translation>平均等待 %1</translation>
     </message>
     <message>
         <source>%1 moved</source>

@@ -11,6 +11,7 @@
 #include "app/style/icons.h"
 #include "app/views/canvas/time_axis.h"
 #include "app/words/job_words.h"
+#include "app/words/run_words.h"
 #include "app/words/text.h"
 
 namespace loom {

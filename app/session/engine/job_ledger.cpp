@@ -51,14 +51,17 @@ void sumUpJobWaits(JobLedger& ledger) {
 
 }  // namespace
 
+bool isBatchPolicy(const std::string& scheduler) {
+    return std::ranges::any_of(schedulerFamilies(), [&](const SchedulerFamily& family) {
+        return std::string_view(family.title) == "batch queues" && std::ranges::count(family.members, scheduler) > 0;
+    });
+}
+
 bool isOfJobs(const Scenario& scenario) {
     const TaskGraph& graph = *scenario.graph;
     if (graph.taskCount() == 0) return false;
     if (graph.userCount() > 0 || graph.queueCount() > 0 || graph.estimate(TaskId(0)) > 0) return true;
-    const std::string& scheduler = schedulerOf(scenario, TaskId(0)).name;
-    return std::ranges::any_of(schedulerFamilies(), [&](const SchedulerFamily& family) {
-        return std::string_view(family.title) == "batch queues" && std::ranges::count(family.members, scheduler) > 0;
-    });
+    return isBatchPolicy(schedulerOf(scenario, TaskId(0)).name);
 }
 
 std::uint64_t jobCores(const TaskGraph& graph, TaskId job) {

@@ -3,11 +3,14 @@
 
 #include <cstdint>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "core/trace/job_times.h"
 
 namespace loom {
+
+bool isBatchPolicy(const std::string& scheduler);
 
 // Its tasks are jobs of a batch system: a batch policy schedules them, or they have users, queues or estimates.
 bool isOfJobs(const Scenario& scenario);

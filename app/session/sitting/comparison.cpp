@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/session/engine/digest.h"
+#include "app/session/engine/job_ledger.h"
 #include "app/words/run_words.h"
 #include "app/words/text.h"
 #include "core/scenario/scheduler_choice.h"
@@ -107,7 +108,9 @@ CompareSide& Comparison::appendSide() {
 void Comparison::choose() {
     if (document_->empty()) return;
     const Spec now = schedulersInUse(*document_->model().file).front();
-    for (const char* name : {"", now.name == "heft" ? "fifo" : "heft"}) {
+    const char* otherPolicy = now.name == "fcfs" ? "easy-count" : "fcfs";
+    const char* otherScheduler = now.name == "heft" ? "fifo" : "heft";
+    for (const char* name : {"", isBatchPolicy(now.name) ? otherPolicy : otherScheduler}) {
         appendSide().scheduler = *name == '\0' ? now : Spec{name, {}};
     }
     emit sidesChanged();

@@ -3,6 +3,7 @@
 
 #include <QUndoCommand>
 
+#include "app/session/engine/job_ledger.h"
 #include "app/session/sitting/comparison.h"
 #include "app/words/scheduler_text.h"
 #include "app/words/text.h"
@@ -108,8 +109,11 @@ void Comparison::add(int serial) {
         added.view.setRun(added.run);
     } else {
         // The first that is not there yet.
-        for (const char* name : {"heft", "fifo", "min-min", "round-robin", "random", "dask", "work-stealing", "cpop", "peft",
-                                 "spark", "max-min", "mct", "ray", "etf", "hlfet", "sufferage"}) {
+        std::vector<const char*> names{"heft", "fifo",  "min-min", "round-robin", "random", "dask", "work-stealing", "cpop",
+                                       "peft", "spark", "max-min", "mct",         "ray",    "etf",  "hlfet",         "sufferage"};
+        if (isBatchPolicy(sides_.front()->scheduler.name))
+            names.insert(names.begin(), {"fcfs", "easy-count", "conservative-count", "sjf", "multifactor"});
+        for (const char* name : names) {
             added.scheduler = Spec{name, {}};
             if (std::none_of(sides_.begin(), sides_.end() - 1, [&](const auto& side) { return side->scheduler.name == name; })) break;
         }

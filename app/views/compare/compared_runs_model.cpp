@@ -25,6 +25,11 @@ std::optional<double> billedFigureOf(const CompareSide& side, int column) {
                                                        : bill.carbon;
 }
 
+std::optional<double> waitFigureOf(const CompareSide& side, int column) {
+    if (side.seconds() <= 0 || !side.digest->jobs) return std::nullopt;
+    return column == ComparedRunsModel::meanWaitColumn ? side.digest->jobs->meanWait : side.digest->jobs->p95Wait;
+}
+
 QString billedCellText(const CompareSide& side, int column) {
     const std::optional<double> figure = billedFigureOf(side, column);
     if (!figure) return QStringLiteral("–");
@@ -40,6 +45,8 @@ QString billedCellText(const CompareSide& side, int column) {
 
 QList<int> ComparedRunsModel::columnsOf(const Comparison& comparison) {
     QList<int> columns{nameColumn, makespanColumn, ratioColumn, utilisationColumn, movedColumn};
+    if (std::ranges::any_of(comparison.sides(), [](const auto& side) { return waitFigureOf(*side, meanWaitColumn).has_value(); }))
+        columns = QList<int>{nameColumn, meanWaitColumn, p95WaitColumn} + columns.mid(1);
     for (const int column : {costColumn, energyColumn, carbonColumn})
         if (std::ranges::any_of(comparison.sides(),
                                 [column](const auto& side) { return billedFigureOf(*side, column).has_value(); }))
@@ -48,8 +55,8 @@ QList<int> ComparedRunsModel::columnsOf(const Comparison& comparison) {
 }
 
 QString ComparedRunsModel::columnTitle(int column) {
-    return QStringList{tr("Run"),        tr("Makespan"), tr("Against best"), tr("Utilisation"),
-                       tr("Data moved"), tr("Cost"),     tr("Energy"),       tr("Carbon")}
+    return QStringList{tr("Run"),       tr("Makespan"), tr("Against best"), tr("Utilisation"), tr("Data moved"),
+                       tr("Mean wait"), tr("p95 wait"), tr("Cost"),         tr("Energy"),      tr("Carbon")}
         .value(column);
 }
 
@@ -60,6 +67,10 @@ QString ComparedRunsModel::cellText(const Comparison& comparison, const CompareS
         return side.run || !side.wrong.isEmpty() ? tr("does not end") : tr("simulating …");
     }
     if (column >= costColumn) return billedCellText(side, column);
+    if (column >= meanWaitColumn) {
+        const std::optional<double> wait = waitFigureOf(side, column);
+        return wait ? briefSeconds(*wait) : QStringLiteral("–");
+    }
     switch (column) {
         case makespanColumn:
             return briefSeconds(side.seconds(), comparison.best());
@@ -93,8 +104,8 @@ QVariant ComparedRunsModel::data(const QModelIndex& index, int role) const {
     if (role == Qt::TextAlignmentRole) return QVariant((name ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter);
     if (role == Qt::DisplayRole || (role == kBareRole && name)) return cellText(*comparison_, side, column);
     if (role != kBareRole || side.seconds() <= 0) return {};
-    if (column >= costColumn) {
-        const std::optional<double> figure = billedFigureOf(side, column);
+    if (column >= meanWaitColumn) {
+        const std::optional<double> figure = column >= costColumn ? billedFigureOf(side, column) : waitFigureOf(side, column);
         return figure ? QVariant(*figure) : QVariant();
     }
     const Metrics& metrics = side.digest->metrics;
@@ -106,7 +117,8 @@ QVariant ComparedRunsModel::headerData(int section, Qt::Orientation orientation,
     if (orientation != Qt::Horizontal || (role != Qt::DisplayRole && role != kBareRole)) return {};
     section = columns_.value(section);
     QString name = columnTitle(section);
-    if (role == kBareRole && section == makespanColumn) name += QStringLiteral(" [s]");
+    const bool isTime = section == makespanColumn || section == meanWaitColumn || section == p95WaitColumn;
+    if (role == kBareRole && isTime) name += QStringLiteral(" [s]");
     if (role == kBareRole && section == movedColumn) name += QStringLiteral(" [B]");
     if (role == kBareRole && section == energyColumn) name += QStringLiteral(" [J]");
     if (role == kBareRole && section == carbonColumn) name += QStringLiteral(" [g]");

@@ -18,6 +18,8 @@ public:
         ratioColumn,
         utilisationColumn,
         movedColumn,
+        meanWaitColumn,
+        p95WaitColumn,
         costColumn,
         energyColumn,
         carbonColumn
@@ -25,7 +27,7 @@ public:
 
     ComparedRunsModel(const Comparison* comparison, QObject* parent) : QAbstractTableModel(parent), comparison_(comparison) {}
 
-    // Those of the bill only where some run has such a figure.
+    // Those of waits and of the bill only where some run has such a figure.
     static QList<int> columnsOf(const Comparison& comparison);
     static QString columnTitle(int column);
     static QString cellText(const Comparison& comparison, const CompareSide& side, int column);

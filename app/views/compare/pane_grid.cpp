@@ -78,7 +78,8 @@ QString PaneGrid::titleOf(std::size_t place, bool named) const {
         parts << cell(Runs::makespanColumn);
     if (columns() == 1 && side.seconds() > 0)
         parts << cell(Runs::ratioColumn) << tr("%1 busy").arg(cell(Runs::utilisationColumn))
-              << tr("%1 moved").arg(cell(Runs::movedColumn));
+              << (side.digest->jobs ? tr("mean wait %1").arg(cell(Runs::meanWaitColumn))
+                                    : tr("%1 moved").arg(cell(Runs::movedColumn)));
     if (columns() == 1 && side.seconds() > 0 && side.digest->bill && side.digest->bill->cost) parts << cell(Runs::costColumn);
     return parts.join(QStringLiteral(" · "));
 }

@@ -13,6 +13,7 @@
 #include "app/session/engine/open_files.h"
 #include "app/views/canvas/clock_ticks.h"
 #include "app/views/canvas/task_groups.h"
+#include "app/views/compare/compared_runs_model.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/fault_marks.h"
 #include "app/words/job_words.h"
@@ -165,6 +166,19 @@ private slots:
         QVERIFY(faultMarks(*view().run(), {Time::zero(), view().end(), 0, 800}, {}).at(0).text.endsWith("at Mon 22:01"));
         window_->showView("operation");
         LOOM_TRY_CONTAINS(window_->label("billNote"), "What ships is an example.");
+    }
+
+    void sideBySideJobsMeetAnotherBatchPolicyAndAreJudgedByTheirWaits() {
+        QVERIFY(openMorning());
+        window_->showView("compare");
+        LOOM_TRY_CONTAINS(window_->label("compareTitleA"), "mean wait 60.6 min");
+        Comparison& comparison = studio().comparison();
+        QCOMPARE(comparison.sides().at(1)->scheduler.name, "fcfs");
+        QCOMPARE(
+            ComparedRunsModel::cellText(comparison, *comparison.sides().at(0), ComparedRunsModel::columnsOf(comparison).at(2)),
+            "2.58 h");
+        comparison.add(-1);
+        QCOMPARE(comparison.sides().back()->scheduler.name, "easy-count");
     }
 
     void theTableOfJobsSortsByWait() {
