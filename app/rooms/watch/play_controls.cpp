@@ -1,5 +1,6 @@
 #include "app/rooms/watch/play_controls.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -74,6 +75,12 @@ QToolButton* PlayControls::addButton(const QString& icon, const QString& name, c
     connect(button, &QToolButton::clicked, this, action);
     layout()->addWidget(button);
     return button;
+}
+
+// The text of a lesson grows with the window, and the field with it.
+void PlayControls::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) showTime();
 }
 
 void PlayControls::editTime() {

@@ -29,6 +29,9 @@ signals:
     void timeEntered();
     void message(const QString& sentence);
 
+protected:
+    void changeEvent(QEvent* event) override;
+
 private:
     QToolButton* addButton(const QString& icon, const QString& name, const std::function<void()>& action);
     void takeTime();

@@ -49,8 +49,8 @@ Result<ScenarioFile> loadForEditing(const std::string& path) {
     return unfinished;
 }
 
-// The scenario under the usual batch policy that gives most of the log's starts. Another policy than its own must give a tenth of
-// them more, since a few agree by chance. A long log is not simulated several times before it opens: the Plan room fits it.
+// The scenario under the usual batch policy that gives most of the log's starts. Another policy must miss a tenth fewer than
+// its own, since a few agree by chance. A long log is not simulated several times before it opens: the Plan room fits it.
 ScenarioPtr underPolicyOfLog(const ScenarioPtr& own) {
     constexpr std::size_t kMostJobsReplayed = 10'000;
     const std::size_t jobs = own->recorded ? own->recorded->timedTasks() : 0;
@@ -61,7 +61,8 @@ ScenarioPtr underPolicyOfLog(const ScenarioPtr& own) {
         return past ? past->all.startsAgree : 0;
     };
     ScenarioPtr best = own;
-    std::size_t toBeat = startsGiven(own) + jobs / 10;
+    std::size_t toBeat = startsGiven(own);
+    toBeat += (jobs - toBeat) / 10;
     for (const char* policy : {"easy-machines", "fcfs"}) {
         if (toBeat >= jobs) break;
         ScenarioFile file = own->file;

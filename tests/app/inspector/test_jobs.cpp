@@ -157,12 +157,13 @@ private slots:
     }
 
     void aClusterThatGrowsIsDescribedByItsNodesAndItsClock() {
-        QVERIFY(window_->open(R"("scheduler": "fcfs", "begins": "22:00", "autoscaler": "queue[min=1,max=1]",
-            "failures": {"crashes": [{"node": "n0", "at": 60, "repair": 1}]},
-            "workload": {"tasks": [{"id": "a", "work": 100}, {"id": "b", "work": 10, "release": 300}]})"));
-        QVERIFY(window_->page().sentence().detail.contains("On average 1.0 nodes are up."));
+        const std::string keys = R"("scheduler": "fcfs", "begins": "22:00", "autoscaler": "queue[min=1,max=1]",
+            "workload": {"tasks": [{"id": "a", "work": 100}, {"id": "b", "work": 10, "release": 300}]})";
+        QVERIFY(window_->open(keys));
+        LOOM_TRY_CONTAINS(window_->page().sentence().detail, "On average 1.0 nodes are up.");
         view().setCursor(Time::fromSeconds(10));
         LOOM_TRY_CONTAINS(window_->label("inspectorFacts"), "Not yet submitted");
+        QVERIFY(window_->open(keys + R"(, "failures": {"crashes": [{"node": "n0", "at": 60}]})"));
         QVERIFY(faultMarks(*view().run(), {Time::zero(), view().end(), 0, 800}, {}).at(0).text.endsWith("at Mon 22:01"));
         window_->showView("operation");
         LOOM_TRY_CONTAINS(window_->label("billNote"), "What ships is an example.");
