@@ -1379,6 +1379,22 @@
             <source>%1 tasks say where or with whom they run</source>
             <translation>%1 个任务指定了在哪里或与谁一起运行</translation>
         </message>
+        <message>
+            <source>left out: dependencies, reservations and limits of accounts</source>
+            <translation>未包含：依赖关系、预留和账户限额</translation>
+        </message>
+        <message>
+            <source>%1 node is down or drained and is left out; a list of nodes without their states keeps all</source>
+            <translation>%1 个节点已宕机或已排空，已略去；不含状态的节点列表会保留全部节点</translation>
+        </message>
+        <message>
+            <source>%1 nodes are down or drained and are left out; a list of nodes without their states keeps all</source>
+            <translation>%1 个节点已宕机或已排空，已略去；不含状态的节点列表会保留全部节点</translation>
+        </message>
+        <message>
+            <source>times count from the first submission, at %1</source>
+            <translation>时间从第一次提交（%1）算起</translation>
+        </message>
     </context>
     <context>
         <name>QAbstractFileIconProvider</name>
