@@ -1064,10 +1064,6 @@
             <translation>%1 个优先级不是数字，已忽略</translation>
         </message>
         <message>
-            <source>left out: dependencies, reservations, limits of accounts, and which nodes belong to a job's partition</source>
-            <translation>未包含：依赖关系、预留、账户限额，以及作业所在分区有哪些节点</translation>
-        </message>
-        <message>
             <source>%1 line is a step of a job and counts nothing</source>
             <translation>%1 行是作业步，不计入</translation>
         </message>
