@@ -23,6 +23,7 @@
 #include "core/runfile/load_scenario.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/workload_sources.h"
+#include "sim/calibrate/likely_policy.h"
 #include "sim/plan/sentence.h"
 
 namespace loom::cli {
@@ -91,7 +92,7 @@ Status checkKeeping(const PlanCommandOptions& options, const ScenarioFile& file)
 }
 
 // A log of jobs without a scenario would meet four nodes and a scheduler that knows the future. It gets the cluster that it
-// names or fits on, and the policy that most batch systems have.
+// names or fits on, and the usual policy that explains its starts best.
 void assumeSurroundingsOfLog(PlanPrintout& plan) {
     Overrides& overrides = plan.overrides;
     const bool needsPlatform = overrides.platform.empty() && !overrides.sets("platform");
@@ -103,7 +104,14 @@ void assumeSurroundingsOfLog(PlanPrintout& plan) {
     if (!log || !log->spansNodes) return;
     for (const std::string& line : log->report.read)
         if (needsPlatform && !loggedClusterIn(line).empty()) overrides.platform = loggedClusterIn(line);
-    if (needsScheduler) overrides.scheduler = "easy-count";
+    if (needsScheduler) {
+        overrides.scheduler = "easy-count";
+        ScenarioFile usual = *file;
+        usual.scheduler = Spec{overrides.scheduler, {}};
+        if (const Result<PlatformSource> platform = parsePlatformSource(overrides.platform)) usual.platform = *platform;
+        if (const Result<ScenarioPtr> scenario = resolveScenario(std::move(usual)))
+            overrides.scheduler = underPolicyOfLog(*scenario)->file.scheduler.text();
+    }
     Overrides assumed;
     if (needsPlatform) assumed.platform = overrides.platform;
     if (needsScheduler) assumed.scheduler = overrides.scheduler;

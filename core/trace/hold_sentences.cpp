@@ -60,7 +60,7 @@ Sentence sentenceOf(const Hold& hold, const Scenario& scenario) {
             if (hold.until.isNever()) return {"It starts ahead of %1, which waits for more than running jobs.", {other}};
             return {"It starts ahead of %1: its estimate of %3 ends before that job can start at %2.", {other, until, estimate}};
         case Hold::Kind::spareRoom:
-            return {"It starts ahead of %1, on cores that this job does not need at %2.", {other, until}};
+            return {"It starts ahead of %1, on cores that %1 does not need at %2.", {other, until}};
         case Hold::Kind::preempts:
             if (hold.cores == 1) return {"%1 has a lower priority and is stopped for it.", {other}};
             return {"%2 jobs of lower priority are stopped for it, among them %1.", {other, cores}};

@@ -4682,8 +4682,8 @@
             <translation>它先于 %1 开始：按申请时长 %3，它会在那个作业能开始（%2）之前结束。</translation>
         </message>
         <message>
-            <source>It starts ahead of %1, on cores that this job does not need at %2.</source>
-            <translation>它先于 %1 开始，用的是那个作业在 %2 不需要的核心。</translation>
+            <source>It starts ahead of %1, on cores that %1 does not need at %2.</source>
+            <translation>它先于 %1 开始，用的是 %1 在 %2 不需要的核心。</translation>
         </message>
         <message>
             <source>%1 has a lower priority and is stopped for it.</source>

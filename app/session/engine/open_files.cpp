@@ -8,14 +8,13 @@
 #include "app/session/document/file_place.h"
 #include "core/archive/run_file_open.h"
 #include "core/import/importer.h"
-#include "core/import/recorded_run.h"
 #include "core/runfile/load_scenario.h"
 #include "core/runfile/run_file.h"
 #include "core/scenario/fold_cores.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/unfinished.h"
 #include "core/tournament/tournament_file.h"
-#include "sim/calibrate/past_replay.h"
+#include "sim/calibrate/likely_policy.h"
 
 namespace loom {
 
@@ -47,33 +46,6 @@ Result<ScenarioFile> loadForEditing(const std::string& path) {
     if (!unfinished) return whole;
     unfinished->baseFolder = QFileInfo(QString::fromStdString(path)).absolutePath().toStdString();
     return unfinished;
-}
-
-// The scenario under the usual batch policy that gives most of the log's starts. Another policy must miss a tenth fewer than
-// its own, since a few agree by chance. A long log is not simulated several times before it opens: the Plan room fits it.
-ScenarioPtr underPolicyOfLog(const ScenarioPtr& own) {
-    constexpr std::size_t kMostJobsReplayed = 10'000;
-    const std::size_t jobs = own->recorded ? own->recorded->timedTasks() : 0;
-    if (jobs == 0 || own->graph->taskCount() > kMostJobsReplayed) return own;
-    const auto startsGiven = [](const ScenarioPtr& scenario) {
-        Progress progress;
-        const Result<PastReplay> past = replayPast(scenario, progress);
-        return past ? past->all.startsAgree : 0;
-    };
-    ScenarioPtr best = own;
-    std::size_t toBeat = startsGiven(own);
-    toBeat += (jobs - toBeat) / 10;
-    for (const char* policy : {"easy-machines", "fcfs"}) {
-        if (toBeat >= jobs) break;
-        ScenarioFile file = own->file;
-        file.scheduler = Spec{policy, {}};
-        const Result<ScenarioPtr> other = resolveScenario(std::move(file), *own);
-        if (const std::size_t given = other ? startsGiven(*other) : 0; given > toBeat) {
-            toBeat = given;
-            best = *other;
-        }
-    }
-    return best;
 }
 
 // A workload that cannot be resolved is refused. A scenario opens, for it can be corrected in the window.
