@@ -158,6 +158,8 @@ QVariant RunTableModel::data(const QModelIndex& index, int role) const {
     const auto column = static_cast<std::size_t>(index.column());
     const bool words = table_->def->columns[column].type == CellType::text;
     if (role == Qt::TextAlignmentRole) return QVariant((words ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter);
+    // No other table says which job a number is.
+    if (role == kBareRole && table_->def == &jobTable() && column == 0) return text(place, column);
     if (role == kBareRole && !words) return table_->columns[column].numbers[place];
     if (role == Qt::ToolTipRole && dimensionOf(table_->def->columns[column].unit) == Dimension::time)
         if (const double exact = table_->columns[column].numbers[place]; std::isfinite(exact)) return toQString(formatNumber(exact, 12) + " s");

@@ -75,6 +75,7 @@ ExportDialog::ExportDialog(Studio* studio, RoomStack* rooms, ExportChoices* choi
     tree_->setRootIsDecorated(false);
     tree_->setIndentation(10);
     tree_->setWordWrap(true);
+    tree_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);  // by lines of uneven height the last are out of reach
     tree_->setFixedWidth(width() * 3 / 10);
     auto* across = new QHBoxLayout;
     across->addWidget(tree_, 1);
