@@ -66,6 +66,34 @@ private:
     std::size_t rows_ = 0;
 };
 
+// Leaves out the last columns of each task, which only jobs fill: programs read the table of other tasks by position.
+class WithoutJobFactsSink final : public RowSink {
+public:
+    WithoutJobFactsSink(RowSink& sink, std::size_t columns) : sink_(sink), kept_(columns - kJobFacts) {}
+
+    void integer(std::int64_t value) override {
+        if (column_++ < kept_) sink_.integer(value);
+    }
+    void real(double value) override {
+        if (column_++ < kept_) sink_.real(value);
+    }
+    void text(std::string_view value) override {
+        if (column_++ < kept_) sink_.text(value);
+    }
+    void null() override {
+        if (column_++ < kept_) sink_.null();
+    }
+    Status endRow() override {
+        column_ = 0;
+        return sink_.endRow();
+    }
+
+private:
+    static constexpr std::size_t kJobFacts = 4;  // estimate, deadline, user, queue
+    RowSink& sink_;
+    std::size_t kept_, column_ = 0;
+};
+
 bool isGraphOfJobs(const TaskGraph& graph) {
     for (std::size_t t = 0; t < graph.taskCount(); ++t)
         if (graph.estimate(TaskId(t)) > 0) return true;
@@ -78,8 +106,13 @@ Result<std::string> csvTable(const Run& run, const RunTableDef& table) {
     std::string out;
     CsvSink plain(out);
     std::optional<JobColumnsSink> ofJobs;
-    if (std::string_view(table.name) == "tasks" && isGraphOfJobs(*run.scenario->graph)) ofJobs.emplace(out, run);
-    CsvSink& sink = ofJobs ? *ofJobs : plain;
+    std::optional<WithoutJobFactsSink> ofTasks;
+    RowSink* chosen = &plain;
+    if (std::string_view(table.name) == "tasks") {
+        if (isGraphOfJobs(*run.scenario->graph)) chosen = &ofJobs.emplace(out, run);
+        else chosen = &ofTasks.emplace(plain, table.columns.size());
+    }
+    RowSink& sink = *chosen;
     for (const RunColumn& column : table.columns) {
         const std::string unit = column.unit;
         sink.text(unit.empty() ? column.name : std::string(column.name) + " [" + unit + "]");

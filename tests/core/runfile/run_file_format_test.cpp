@@ -151,8 +151,9 @@ TEST_F(SavedRun, CsvHasTheRowsOfTheTables) {
             EXPECT_EQ(rows.size(), 1u);
             continue;
         }
-        for (const auto& row : rows) ASSERT_EQ(row.size(), table.columns.size());
         const std::string name = table.name;
+        // Without jobs, both keep the twelve columns that tasks had before format 7.
+        for (const auto& row : rows) ASSERT_EQ(row.size(), name == "tasks" ? 12u : table.columns.size());
         const double expected =
             name == "records" ? static_cast<double>(run_->trace->size()) : askSql(path_, "SELECT count(*) FROM " + name);
         EXPECT_EQ(static_cast<double>(rows.size() - 1), expected);
