@@ -72,6 +72,13 @@ if(LOOM_FUZZ)
 endif()
 target_include_directories(loom_options INTERFACE ${PROJECT_SOURCE_DIR})
 
+# loom_shareable(TARGET): it may be linked into a shared library, such as the Python module. Its functions cannot be replaced from
+# outside, so they are inlined as in a program.
+function(loom_shareable target)
+  set_target_properties(${target} PROPERTIES POSITION_INDEPENDENT_CODE ON VISIBILITY_INLINES_HIDDEN ON)
+  target_compile_options(${target} PRIVATE -fno-semantic-interposition)
+endfunction()
+
 include(cmake/unity.cmake)
 if(LOOM_LARGE_UNITS)
   target_compile_options(loom_options INTERFACE -Wno-shadow)  # a local name may hide a constant of another folder's file

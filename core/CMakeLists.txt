@@ -33,5 +33,6 @@ target_link_libraries(loom_core PRIVATE $<BUILD_INTERFACE:loom_options> $<BUILD_
                       $<BUILD_INTERFACE:${LOOM_YAML}> $<INSTALL_INTERFACE:clusterloom::yaml>
                       $<BUILD_INTERFACE:${LOOM_OTF2}> $<INSTALL_INTERFACE:clusterloom::otf2>
                       "$<BUILD_INTERFACE:${LUA_LIBRARIES}>" $<INSTALL_INTERFACE:clusterloom::lua>)
+loom_shareable(loom_core)
 loom_precompile(loom_core <nlohmann/json.hpp>)
 loom_unite(loom_core)

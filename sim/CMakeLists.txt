@@ -4,13 +4,16 @@ file(GLOB LOOM_REAL_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/real/*
 list(REMOVE_ITEM LOOM_SIM_SOURCES ${LOOM_REAL_SOURCES})
 find_package(Threads REQUIRED)
 find_package(Lua 5.4 REQUIRED)
+find_package(nlohmann_json REQUIRED)
 
 add_library(loom_sim STATIC ${LOOM_SIM_SOURCES})
 add_library(clusterloom::sim ALIAS loom_sim)
 set_target_properties(loom_sim PROPERTIES EXPORT_NAME sim OUTPUT_NAME clusterloom_sim)
 target_include_directories(loom_sim SYSTEM PRIVATE ${LUA_INCLUDE_DIR})
 target_link_libraries(loom_sim PUBLIC loom_core PRIVATE $<BUILD_INTERFACE:loom_options> Threads::Threads ${CMAKE_DL_LIBS}
+                      $<BUILD_INTERFACE:nlohmann_json::nlohmann_json>
                       "$<BUILD_INTERFACE:${LUA_LIBRARIES}>" $<INSTALL_INTERFACE:clusterloom::lua>)
+loom_shareable(loom_sim)
 loom_precompile(loom_sim)
 loom_unite(loom_sim)
 if(NOT PROJECT_IS_TOP_LEVEL)

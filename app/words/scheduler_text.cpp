@@ -5,6 +5,7 @@
 #include "app/words/text.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload_sources.h"
+#include "core/schedule/own_schedulers.h"
 #include "core/schedule/scheduler.h"
 #include "core/systems/system.h"
 
@@ -16,7 +17,7 @@ constexpr std::string_view kSystemChoice = "system ";  // as schedulersText() ha
 
 Result<Spec> readScheduler(const QString& text) {
     Result<Spec> spec = parseSpec(text.toStdString());
-    if (!spec || namesScript(*spec)) return spec;
+    if (!spec || !namesBuiltInScheduler(*spec)) return spec;
     if (const Result<std::unique_ptr<Scheduler>> known = makeScheduler(*spec); !known) return known.error();
     return asRegistered(*spec, schedulerRegistry(), "scheduler");
 }

@@ -17,6 +17,7 @@ struct ScenarioAccess {
 
 struct RunAccess {
     static Run made(loom::RunPtr run);
+    static const loom::RunPtr& inside(const Run& run);
 };
 
 // What the public forms say, as the inline forms of a scenario file. Errors name the entry.

@@ -21,6 +21,7 @@ Ours checked(Desk& desk, Theirs id, std::size_t count, const char* asked, const 
 void Desk::openPlan(const loom::View& view, loom::PartialSchedule& schedule) {
     view_ = &view;
     schedule_ = &schedule;
+    stream_.reset();
 }
 
 void Desk::openMoment(const loom::View& view, std::vector<loom::Placement>& placements) {
@@ -55,6 +56,11 @@ loom::NodeId Desk::node(NodeId id, const char* asked) {
 }
 loom::DataId Desk::data(DataId id, const char* asked) {
     return checked<loom::DataId>(*this, id, loom::knownDataCount(view()), asked, "data object");
+}
+
+loom::RandomStream& Desk::stream() {
+    if (!stream_) stream_.emplace(view().seed, loom::Purpose::scheduler, 0);
+    return *stream_;
 }
 
 void Desk::mistake(std::string cause) {

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/rng.h"
 #include "core/schedule/ready_book.h"
 #include "core/schedule/user_scheduler.h"
 #include "include/clusterloom/scheduler.h"
@@ -42,6 +43,9 @@ public:
     void mistake(std::string cause);
     [[nodiscard]] const loom::Error* firstMistake() const { return mistake_ ? &*mistake_ : nullptr; }
 
+    // That of Lua's math.random. Every plan begins it anew, as a script is loaded anew for each piece of a graph.
+    [[nodiscard]] loom::RandomStream& stream();
+
     // Filled by View::options.
     std::vector<Option> options;
     loom::KnownRanks ranks;
@@ -53,6 +57,7 @@ private:
     bool inMoment_ = false;
     loom::ReadyBook book_;
     std::vector<bool> ready_;  // by task
+    std::optional<loom::RandomStream> stream_;
     std::optional<loom::Error> mistake_;
 };
 

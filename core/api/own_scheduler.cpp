@@ -103,4 +103,16 @@ loom::NodeId OwnOnline::placeSecondAttempt(const loom::View& view, loom::TaskId 
     });
 }
 
+loom::Result<std::unique_ptr<loom::Scheduler>> schedulerFrom(const SchedulerMaker& make) {
+    Desk desk;
+    AnyScheduler made;
+    ask(desk, [&] { made = make(); });
+    if (auto* own = std::get_if<0>(&made); own != nullptr && *own != nullptr)
+        return std::unique_ptr<loom::Scheduler>(std::make_unique<OwnStatic>(std::move(*own)));
+    if (auto* own = std::get_if<1>(&made); own != nullptr && *own != nullptr)
+        return std::unique_ptr<loom::Scheduler>(std::make_unique<OwnOnline>(std::move(*own)));
+    desk.mistake("its maker gave none");
+    return *desk.firstMistake();
+}
+
 }  // namespace clusterloom

@@ -1,17 +1,20 @@
 // Schedulers that users derive from the public headers, as schedulers of ours.
 #pragma once
 
+#include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "core/api/desk.h"
 
 namespace clusterloom {
 
-// Refers to the user's scheduler, which must outlive it. One for each run.
+// Owns the user's scheduler, or refers to one that outlives it. One for each run.
 class OwnStatic final : public loom::Scheduler {
 public:
     explicit OwnStatic(StaticScheduler& own) : own_(&own) {}
+    explicit OwnStatic(std::unique_ptr<StaticScheduler> own) : own_(own.get()), kept_(std::move(own)) {}
     [[nodiscard]] bool isStatic() const override { return true; }
     [[nodiscard]] const loom::Error* failure() const override { return desk_.firstMistake(); }
     void plan(const loom::View& view, std::vector<loom::Placement>& placements, loom::DecisionLog* log) override;
@@ -20,6 +23,7 @@ public:
 
 private:
     StaticScheduler* own_;
+    std::unique_ptr<StaticScheduler> kept_;  // may be null
     Desk desk_;
 };
 
@@ -27,6 +31,7 @@ private:
 class OwnOnline final : public loom::Scheduler {
 public:
     explicit OwnOnline(OnlineScheduler& own) : own_(&own) {}
+    explicit OwnOnline(std::unique_ptr<OnlineScheduler> own) : own_(own.get()), kept_(std::move(own)) {}
     [[nodiscard]] bool isStatic() const override { return false; }
     [[nodiscard]] const loom::Error* failure() const override { return desk_.firstMistake(); }
     void react(const loom::View& view, std::vector<loom::Placement>& placements, loom::DecisionLog* log) override;
@@ -40,9 +45,13 @@ private:
     void tellOfTasks(const View& view);
 
     OnlineScheduler* own_;
+    std::unique_ptr<OnlineScheduler> kept_;  // may be null
     Desk desk_;
     std::size_t toldTasks_ = 0;  // those that grew() was called for
     std::optional<loom::Error> leftWaiting_;
 };
+
+// What `make` gives. An error where it throws or gives none.
+loom::Result<std::unique_ptr<loom::Scheduler>> schedulerFrom(const SchedulerMaker& make);
 
 }  // namespace clusterloom

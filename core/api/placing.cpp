@@ -63,6 +63,27 @@ std::span<const Option> View::options(TaskId task) {
 
 std::uint64_t View::seed() const { return desk_->view().seed; }
 
+double View::random() { return desk_->stream().uniform(); }
+
+std::int64_t View::random(std::int64_t low, std::int64_t high) {
+    if (low > high) {
+        desk_->mistake("random: there is no number from " + std::to_string(low) + " to " + std::to_string(high));
+        return low;
+    }
+    const std::uint64_t width = static_cast<std::uint64_t>(high) - static_cast<std::uint64_t>(low) + 1;
+    return static_cast<std::int64_t>(static_cast<std::uint64_t>(low) +
+                                     (width == 0 ? desk_->stream().next() : desk_->stream().below(width)));
+}
+
+const std::string* View::mistake() const { return desk_->firstMistake() != nullptr ? &desk_->firstMistake()->cause : nullptr; }
+
+double Plan::inputsThere(TaskId task, NodeId node) const {
+    const loom::TaskId id = desk_->task(task, "inputsThere");
+    const loom::NodeId at = desk_->node(node, "inputsThere");
+    if (!id.valid() || !at.valid() || !parentsArePlaced(*desk_, id, "inputsThere")) return Option{}.start;
+    return secondsOf(desk_->schedule()->dataReady(id, at));
+}
+
 Option Plan::when(TaskId task, NodeId node) const {
     const loom::TaskId id = desk_->task(task, "when");
     const loom::NodeId at = desk_->node(node, "when");

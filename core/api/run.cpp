@@ -28,6 +28,8 @@ Run::Run(std::shared_ptr<const State> state) : state_(std::move(state)) {}
 
 Run RunAccess::made(loom::RunPtr run) { return Run(std::make_shared<const Run::State>(Run::State{std::move(run)})); }
 
+const loom::RunPtr& RunAccess::inside(const Run& run) { return run.state_->run; }
+
 Outcome Run::outcome() const {
     switch (state_->run->outcome) {
         case loom::Outcome::finished:
@@ -40,7 +42,7 @@ Outcome Run::outcome() const {
             return Outcome::stopped;
         case loom::Outcome::stuck:
         case loom::Outcome::cancelled:
-            break;  // nobody can cancel a run of the library
+            break;  // a saved run alone can be one
     }
     return Outcome::stuck;
 }

@@ -6,11 +6,15 @@
 #include <utility>
 
 #include "core/api/access.h"
+#include "core/api/own_scheduler.h"
 #include "core/runfile/load_scenario.h"
 #include "core/scenario/label_workload.h"
+#include "core/scenario/named_files.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/replace_key.h"
 #include "core/scenario/scheduler_choice.h"
+#include "core/scenario/variation.h"
+#include "core/schedule/own_schedulers.h"
 
 namespace clusterloom {
 
@@ -145,6 +149,20 @@ Scenario& Scenario::setScheduler(std::string_view text) {
     return *this;
 }
 
+Scenario& Scenario::addScheduler(std::string_view name, SchedulerMaker make) {
+    const loom::Spec spec{std::string(loom::kOwnSchedulerPrefix) + std::string(name), {}};
+    state_->isCurrent = false;
+    if (const auto read = loom::parseSpec(spec.name);
+        name.empty() || name.find_first_of(",=") != std::string_view::npos || !read || *read != spec || !loom::namesOwnScheduler(spec)) {
+        state_->faults.emplace(spec.name, Error{{}, "scheduler", "'" + std::string(name) + "' cannot be the name of a scheduler"});
+        return *this;
+    }
+    loom::OwnSchedulers own = state_->file.ownSchedulers ? *state_->file.ownSchedulers : loom::OwnSchedulers{};
+    own.makers[spec.name] = [make = std::move(make)] { return schedulerFrom(make); };
+    state_->file.ownSchedulers = std::make_shared<const loom::OwnSchedulers>(std::move(own));
+    return *this;
+}
+
 Scenario& Scenario::setSystem(std::string_view text) {
     loom::Spec system;
     take(*state_, "system", loom::parseSpec(text), system);
@@ -168,6 +186,26 @@ Scenario& Scenario::set(std::string_view key, std::string_view json) {
     if (const loom::Status replaced = loom::replaceKey(state_->file, key, json); !replaced)
         state_->faults.emplace(key, errorOf(replaced.error()));
     return *this;
+}
+
+Scenario& Scenario::setPath(std::string_view path, std::string_view value) {
+    const loom::Setting setting{std::string(path), std::string(value)};
+    state_->change(path);
+    state_->changed.emplace(path.substr(0, path.find('.')));
+    loom::Result<loom::ScenarioFile> changed = loom::ScenarioVariation(state_->file).with(std::span(&setting, 1));
+    if (changed)
+        state_->file = std::move(*changed);
+    else
+        state_->faults.emplace(path, errorOf(changed.error()));
+    return *this;
+}
+
+std::string Scenario::folder() const { return state_->file.baseFolder; }
+
+std::vector<std::string> Scenario::files() const {
+    std::vector<std::string> paths;
+    for (loom::NamedFile& named : loom::namedFiles(state_->file)) paths.push_back(std::move(named.path));
+    return paths;
 }
 
 std::string Scenario::json() const { return loom::formatScenario(state_->file); }

@@ -3,6 +3,8 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
+#include <utility>
 
 namespace loom {
 
@@ -11,10 +13,14 @@ class Progress {
 public:
     void cancel() { cancelled_.store(true, std::memory_order_relaxed); }
     [[nodiscard]] bool cancelled() const {
+        if (polled_ && ++polls_ % kPollsOfCall == 0) polled_();
         return cancelled_.load(std::memory_order_relaxed) || (outer_ != nullptr && outer_->cancelled());
     }
     // This work is a part of `outer`, which must outlive it: whoever cancels that cancels this. Before the work begins.
     void isPartOf(const Progress& outer) { outer_ = &outer; }
+    // For a watcher without a thread of its own: some of the worker's polls call `polled`, which may cancel. Before the work
+    // begins, and only for work on one thread.
+    void whenPolled(std::function<void()> polled) { polled_ = std::move(polled); }
 
     void begin(std::uint64_t total) {
         done_.store(0, std::memory_order_relaxed);
@@ -29,6 +35,10 @@ public:
     static bool cancelled(const Progress* progress) { return progress != nullptr && progress->cancelled(); }
 
 private:
+    static constexpr std::uint32_t kPollsOfCall = 16;
+
+    std::function<void()> polled_;
+    mutable std::uint32_t polls_ = 0;
     const Progress* outer_ = nullptr;
     std::atomic<bool> cancelled_{false};
     std::atomic<std::uint64_t> done_{0};

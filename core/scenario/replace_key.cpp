@@ -23,6 +23,7 @@ Status replaceKey(ScenarioFile& file, std::string_view key, std::string_view jso
     Result<ScenarioFile> changed = whole ? parseScenario(whole->dump(-1, ' ', false, Json::error_handler_t::replace), {})
                                          : Result<ScenarioFile>(whole.error());
     if (changed) changed->baseFolder = std::exchange(file.baseFolder, {});
+    if (changed) changed->ownSchedulers = file.ownSchedulers;
     if (changed) file = std::move(*changed);
     if (!changed || (key != "workload" && key != "workloads")) {  // each takes the place of the other
         file.workload = std::move(workload);

@@ -29,6 +29,7 @@
 #include "core/scenario/storage_file.h"
 #include "core/scenario/system_file.h"
 #include "core/scenario/workload_sources.h"
+#include "core/schedule/own_schedulers.h"
 #include "core/schedule/scheduler.h"
 #include "core/systems/system.h"
 #include "core/workloads/registry.h"
@@ -254,7 +255,7 @@ Status settleRegistryTexts(ScenarioFile& file) {
         if (auto* spec = std::get_if<Spec>(&source); spec != nullptr && status) status = settle(place.c_str(), *spec, workloadRegistry(), "workload");
     });
     forEachScheduler(file, [&](Spec& spec, const SchedulerHost&, const std::string& place) {
-        if (status && !namesScript(spec)) status = settle(place.c_str(), spec, schedulerRegistry(), "scheduler");
+        if (status && namesBuiltInScheduler(spec)) status = settle(place.c_str(), spec, schedulerRegistry(), "scheduler");
     });
     if (!status) return status;
     for (std::size_t i = 0; i < file.programs.size(); ++i)

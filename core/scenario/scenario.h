@@ -207,6 +207,8 @@ struct WorkloadSpec {
 // Which of several graphs of equal priority gets a free core: the one that has fewest, or the first of the list.
 enum class GraphSharing : std::uint8_t { fair, order };
 
+struct OwnSchedulers;
+
 // What stands in a scenario file. Every member has the default that an absent key means.
 struct ScenarioFile {
     std::string name;
@@ -250,6 +252,7 @@ struct ScenarioFile {
     std::vector<GivenAnswer> yourAnswers{};  // of the person of the kind `you`, in the order they were given
     std::map<std::string, std::string> plan{};  // the capacity question (deadline, price ...) by key; no run depends on it
     std::string baseFolder;  // where file references start; not saved
+    std::shared_ptr<const OwnSchedulers> ownSchedulers{};  // those that the calling program brings; may be null; not saved
     friend bool operator==(const ScenarioFile&, const ScenarioFile&) = default;
 };
 

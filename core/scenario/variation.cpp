@@ -363,6 +363,7 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
     Result<ScenarioFile> file = parseScenario(json.dump(-1, ' ', false, Json::error_handler_t::replace), "");
     if (!file) return blamed(settings, file.error());
     file->baseFolder = base_.baseFolder;
+    file->ownSchedulers = base_.ownSchedulers;
     if (!whole) {
         file->workload = base_.workload;
         file->platform = base_.platform;

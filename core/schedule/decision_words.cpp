@@ -1,4 +1,5 @@
 #include "core/schedule/decision_words.h"
+#include "core/schedule/own_schedulers.h"
 
 #include <algorithm>
 #include <cmath>
@@ -57,7 +58,7 @@ constexpr Row kRows[] = {
 }  // namespace
 
 std::string priorityName(const Spec& scheduler) {
-    if (namesScript(scheduler)) return "priority";
+    if (!namesBuiltInScheduler(scheduler)) return "priority";
     // These are told which number to take.
     for (const auto& [name, parameter] : {std::pair("priority-queue", "key"), std::pair("parametric", "priority")}) {
         if (scheduler.name != name) continue;

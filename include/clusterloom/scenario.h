@@ -11,6 +11,7 @@
 
 #include "ids.h"
 #include "result.h"
+#include "scheduler.h"
 
 namespace clusterloom {
 
@@ -140,6 +141,9 @@ public:
     Scenario& setPlatform(const Platform& platform);
     // `heft`, `heft[insertion=false]`, or the path of a script in Lua. `clusterloom schedulers` lists them. For all workloads.
     Scenario& setScheduler(std::string_view text);
+    // From now on `own:NAME` names your scheduler, wherever a scheduler is named: here, for one of several workloads, in a study.
+    // NAME has no brackets, commas or equals signs. Files that are written hold the name alone.
+    Scenario& addScheduler(std::string_view name, SchedulerMaker make);
     // In place of a scheduler: `spark`, `crowd[answers=5]`. `clusterloom systems` lists them.
     Scenario& setSystem(std::string_view text);
     // `unshared` (every transfer is alone), `max-min` and others that `clusterloom networks` lists.
@@ -148,9 +152,14 @@ public:
     Scenario& setSeed(std::uint64_t seed);
     // Any key of a scenario file with its value as JSON: set("failures", R"({"crashes": [{"node": "n1", "at": "5 s"}]})").
     Scenario& set(std::string_view key, std::string_view json);
+    // One value inside a key, as `clusterloom run --set`: setPath("cluster.nodes", "12"), setPath("fail", "n1 crashes at 20 s").
+    Scenario& setPath(std::string_view path, std::string_view value);
 
     // The text of the scenario file that says the same. Scenarios with something wrong are written without it.
     [[nodiscard]] std::string json() const;
+    // From where the files that it names are found, and their paths.
+    [[nodiscard]] std::string folder() const;
+    [[nodiscard]] std::vector<std::string> files() const;
     // What is wrong with it, if anything is. Reads the files that it names, but for scripts: these are opened when a run begins.
     [[nodiscard]] std::optional<Error> check() const;
 

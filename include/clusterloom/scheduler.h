@@ -7,11 +7,14 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 
 #include "ids.h"
@@ -50,6 +53,7 @@ public:
     // By task its longest way to the end of the workload, or of its piece of one that grows, in mean times, s: HEFT's upward
     // rank.
     [[nodiscard]] std::vector<double> ranks() const;
+    [[nodiscard]] double rank(TaskId task) const;  // the same of one task
     // All tasks, the largest key first, but none before its parents; ties go to the lowest number. One key a task.
     [[nodiscard]] std::vector<TaskId> by(std::span<const double> keys) const;
 
@@ -133,6 +137,11 @@ public:
     [[nodiscard]] std::span<const Option> options(TaskId task);
     // The scenario's. Who draws at random starts from it, and the same scenario gives the same run again.
     [[nodiscard]] std::uint64_t seed() const;
+    // Draws from that seed, the same as math.random in Lua: a number in [0, 1), and one from `low` to `high` inclusive.
+    [[nodiscard]] double random();
+    [[nodiscard]] std::int64_t random(std::int64_t low, std::int64_t high);
+    // The first call that made no sense, with which the run will end; null: none so far.
+    [[nodiscard]] const std::string* mistake() const;
 
 protected:
     explicit View(Desk& desk) : tasks(desk), nodes(desk), estimate(desk), data(desk), desk_(&desk) {}
@@ -147,6 +156,8 @@ public:
 
     // When the task would start and finish on the node, as things are placed now. Its parents must be placed.
     [[nodiscard]] Option when(TaskId task, NodeId node) const;
+    // When the task's inputs would be on the node, s. Its parents must be placed.
+    [[nodiscard]] double inputsThere(TaskId task, NodeId node) const;
     // Where the task is placed, and when it starts and finishes there; nothing while it is not.
     [[nodiscard]] std::optional<Option> placed(TaskId task) const;
     // Places the task on the node, at the earliest start. Its parents must be placed, and every task once.
@@ -213,5 +224,10 @@ public:
         return options.front().node;
     }
 };
+
+// Makes a scheduler for one workload of one run, on the thread of that run: see Scenario::addScheduler. Studies call it from
+// several threads at once.
+using AnyScheduler = std::variant<std::unique_ptr<StaticScheduler>, std::unique_ptr<OnlineScheduler>>;
+using SchedulerMaker = std::function<AnyScheduler()>;
 
 }  // namespace clusterloom

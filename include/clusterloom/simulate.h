@@ -1,6 +1,7 @@
 // Runs a scenario. Link clusterloom::sim.
 #pragma once
 
+#include "progress.h"
 #include "result.h"
 #include "run.h"
 #include "scenario.h"
@@ -16,5 +17,18 @@ namespace clusterloom {
 // tasks without a node that could run them. A scheduler is for one run at a time, and is not copied.
 [[nodiscard]] Result<Run> simulate(const Scenario& scenario, StaticScheduler& scheduler);
 [[nodiscard]] Result<Run> simulate(const Scenario& scenario, OnlineScheduler& scheduler);
+
+// How much of a run is kept: all; tasks without data and transfers; totals alone. Less is faster and has another fingerprint.
+enum class Recording { full, tasks, none };
+
+struct RunOptions {
+    Recording recording = Recording::full;
+    Watcher watcher = {};
+};
+
+// As the three above.
+[[nodiscard]] Result<Run> simulate(const Scenario& scenario, const RunOptions& options);
+[[nodiscard]] Result<Run> simulate(const Scenario& scenario, StaticScheduler& scheduler, const RunOptions& options);
+[[nodiscard]] Result<Run> simulate(const Scenario& scenario, OnlineScheduler& scheduler, const RunOptions& options);
 
 }  // namespace clusterloom

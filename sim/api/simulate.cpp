@@ -5,19 +5,36 @@
 
 #include "core/api/access.h"
 #include "core/api/own_scheduler.h"
+#include "core/schedule/own_schedulers.h"
+#include "sim/api/watching.h"
 #include "sim/session/logged_run.h"
 
 namespace clusterloom {
 
 namespace {
 
+loom::RecordDetail detailOf(Recording recording) {
+    if (recording == Recording::full) return loom::RecordDetail::full;
+    return recording == Recording::tasks ? loom::RecordDetail::tasks : loom::RecordDetail::none;
+}
+
+// A run that is saved or exported must not name the scheduler that did not run.
+loom::ScenarioPtr underSchedulerObject(const loom::Scenario& scenario) {
+    auto renamed = std::make_shared<loom::Scenario>(scenario);
+    renamed->file.scheduler = {std::string(loom::kOwnSchedulerPrefix) + "scheduler", {}};
+    return renamed;
+}
+
 // Resolves the scenario and lets `run` simulate it. What is thrown inside, for want of memory say, is an Error outside.
 template <class Simulate>
-Result<Run> answer(const Scenario& scenario, Simulate&& run) {
+Result<Run> answer(const Scenario& scenario, const RunOptions& options, Simulate&& run) {
     try {
         const Result<loom::ScenarioPtr> resolved = ScenarioAccess::resolved(scenario);
         if (!resolved) return resolved.error();
-        const loom::Result<loom::RunPtr> made = run(*resolved);
+        loom::RunControl control;
+        watchHere(control.progress, options.watcher, "simulating");
+        const loom::Result<loom::RunPtr> made = run(*resolved, control, detailOf(options.recording));
+        if (control.progress.cancelled()) return stoppedError();
         if (!made) return errorOf(made.error());
         return RunAccess::made(*made);
     } catch (const std::exception& thrown) {
@@ -27,31 +44,35 @@ Result<Run> answer(const Scenario& scenario, Simulate&& run) {
 
 }  // namespace
 
-Result<Run> simulate(const Scenario& scenario) {
-    return answer(scenario, [](const loom::ScenarioPtr& resolved) {
-        loom::RunControl control;
-        return loom::simulate(resolved, control);
+Result<Run> simulate(const Scenario& scenario) { return simulate(scenario, RunOptions{}); }
+Result<Run> simulate(const Scenario& scenario, StaticScheduler& scheduler) { return simulate(scenario, scheduler, {}); }
+Result<Run> simulate(const Scenario& scenario, OnlineScheduler& scheduler) { return simulate(scenario, scheduler, {}); }
+
+Result<Run> simulate(const Scenario& scenario, const RunOptions& options) {
+    return answer(scenario, options, [](const loom::ScenarioPtr& resolved, loom::RunControl& control, loom::RecordDetail detail) {
+        return loom::simulate(resolved, control, {}, detail);
     });
 }
 
-Result<Run> simulate(const Scenario& scenario, StaticScheduler& scheduler) {
-    return answer(scenario, [&](const loom::ScenarioPtr& resolved) {
-        loom::RunControl control;
+Result<Run> simulate(const Scenario& scenario, StaticScheduler& scheduler, const RunOptions& options) {
+    const auto run = [&](const loom::ScenarioPtr& resolved, loom::RunControl& control, loom::RecordDetail detail) {
         OwnStatic own(scheduler);
-        return loom::simulateUnder(own, resolved, control, {}, loom::RecordDetail::full, nullptr);
-    });
+        return loom::simulateUnder(own, underSchedulerObject(*resolved), control, {}, detail, nullptr);
+    };
+    return answer(scenario, options, run);
 }
 
-Result<Run> simulate(const Scenario& scenario, OnlineScheduler& scheduler) {
-    return answer(scenario, [&](const loom::ScenarioPtr& resolved) -> loom::Result<loom::RunPtr> {
-        loom::RunControl control;
+Result<Run> simulate(const Scenario& scenario, OnlineScheduler& scheduler, const RunOptions& options) {
+    const auto run = [&](const loom::ScenarioPtr& resolved, loom::RunControl& control,
+                         loom::RecordDetail detail) -> loom::Result<loom::RunPtr> {
         OwnOnline own(scheduler);
-        loom::Result<loom::RunPtr> run = loom::simulateUnder(own, resolved, control, {}, loom::RecordDetail::full, nullptr);
-        if (!run) return run;
+        loom::Result<loom::RunPtr> made = loom::simulateUnder(own, underSchedulerObject(*resolved), control, {}, detail, nullptr);
+        if (!made) return made;
         if (own.failure() != nullptr) return *own.failure();
-        if ((*run)->outcome == loom::Outcome::stuck && own.leftWaiting() != nullptr) return *own.leftWaiting();
-        return run;
-    });
+        if ((*made)->outcome == loom::Outcome::stuck && own.leftWaiting() != nullptr) return *own.leftWaiting();
+        return made;
+    };
+    return answer(scenario, options, run);
 }
 
 }  // namespace clusterloom

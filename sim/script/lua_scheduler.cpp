@@ -6,6 +6,7 @@
 
 #include "core/archive/input_file.h"
 #include "core/lua/lua_sandbox.h"
+#include "core/schedule/own_schedulers.h"
 #include "sim/script/script_advice.h"
 #include "sim/script/script_values.h"
 
@@ -188,6 +189,12 @@ private:
     std::optional<Error> failure_;
 };
 
+Result<std::unique_ptr<Scheduler>> makeOwnScheduler(const Spec& spec, const OwnSchedulers* own) {
+    if (own == nullptr || !own->makers.contains(spec.text()))
+        return failureAt("scheduler", spec.text() + " is a part of a program in Python or C++ and runs only there; choose another scheduler");
+    return own->makers.at(spec.text())();
+}
+
 }  // namespace
 
 Result<std::unique_ptr<Scheduler>> makeLuaScheduler(const std::string& name, std::string_view text) {
@@ -196,7 +203,8 @@ Result<std::unique_ptr<Scheduler>> makeLuaScheduler(const std::string& name, std
     return std::unique_ptr<Scheduler>(std::move(scheduler));
 }
 
-Result<std::unique_ptr<Scheduler>> openScheduler(const Spec& spec, const std::string& baseFolder) {
+Result<std::unique_ptr<Scheduler>> openScheduler(const Spec& spec, const std::string& baseFolder, const OwnSchedulers* own) {
+    if (namesOwnScheduler(spec)) return makeOwnScheduler(spec, own);
     if (!namesScript(spec)) return makeScheduler(spec);
     if (!spec.arguments.empty()) return failureAt("scheduler", "a script has no parameters: " + spec.text() + "; keep each variant in a file of its own");
     const std::filesystem::path path = std::filesystem::path(baseFolder) / spec.name;

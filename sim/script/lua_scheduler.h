@@ -14,7 +14,10 @@ namespace loom {
 // What a script may call is described in README.md here.
 Result<std::unique_ptr<Scheduler>> makeLuaScheduler(const std::string& name, std::string_view text);
 
-// The scheduler a scenario names: of the registry, or a script (namesScript) whose path starts at `baseFolder`.
-Result<std::unique_ptr<Scheduler>> openScheduler(const Spec& spec, const std::string& baseFolder);
+struct OwnSchedulers;
+
+// The scheduler a scenario names: of the registry, a script (namesScript) whose path starts at `baseFolder`, or one of `own`.
+Result<std::unique_ptr<Scheduler>> openScheduler(const Spec& spec, const std::string& baseFolder,
+                                                 const OwnSchedulers* own = nullptr);
 
 }  // namespace loom

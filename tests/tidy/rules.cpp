@@ -40,7 +40,7 @@ struct IncludeRule {
 
 const std::vector<IncludeRule>& includeRules() {
     static const std::vector<IncludeRule> rules{
-        {"include/", {"core/api/", "sim/api/", "tests/"}},
+        {"include/", {"core/api/", "sim/api/", "app/python/", "tests/"}},
         {"core/", {"core/", "sim/", "course/", "app/", "tests/"}},
         {"sim/", {"sim/", "course/play/", "course/pages/", "app/session/", "app/cli/", "tests/"}},
         {"course/", {"course/", "app/", "tests/"}},
@@ -50,8 +50,9 @@ const std::vector<IncludeRule>& includeRules() {
         {"app/views/", {"app/views/", "app/rooms/", "app/window/", "tests/"}},
         {"app/", {"app/", "tests/"}},
         {"tests/", {"tests/"}},
-        {"boost/", {"core/graph/", "tests/"}},
-        {"nlohmann/", {"core/import/", "core/monitoring/recorded_series", "core/runfile/", "core/scenario/", "core/tournament/", "app/cli/", "tests/"}},
+        {"boost/", {"core/graph/", "app/python/", "tests/"}},
+        {"pybind11/", {"app/python/"}},
+        {"nlohmann/", {"core/import/", "core/monitoring/recorded_series", "core/runfile/", "core/scenario/", "core/tournament/", "sim/study/", "sim/api/", "app/cli/", "tests/"}},
         {"pugixml", {"core/text/"}},
         {"yaml", {"core/import/"}},
         {"sqlite3", {"core/archive/", "tests/core/runfile/"}},
