@@ -63,9 +63,9 @@ std::span<const Option> View::options(TaskId task) {
 
 std::uint64_t View::seed() const { return desk_->view().seed; }
 
-double View::random() { return desk_->stream().uniform(); }
+double View::random() const { return desk_->stream().uniform(); }
 
-std::int64_t View::random(std::int64_t low, std::int64_t high) {
+std::int64_t View::random(std::int64_t low, std::int64_t high) const {
     if (low > high) {
         desk_->mistake("random: there is no number from " + std::to_string(low) + " to " + std::to_string(high));
         return low;

@@ -152,9 +152,10 @@ Scenario& Scenario::setScheduler(std::string_view text) {
 Scenario& Scenario::addScheduler(std::string_view name, SchedulerMaker make) {
     const loom::Spec spec{std::string(loom::kOwnSchedulerPrefix) + std::string(name), {}};
     state_->isCurrent = false;
-    if (const auto read = loom::parseSpec(spec.name);
-        name.empty() || name.find_first_of(",=") != std::string_view::npos || !read || *read != spec || !loom::namesOwnScheduler(spec)) {
-        state_->faults.emplace(spec.name, Error{{}, "scheduler", "'" + std::string(name) + "' cannot be the name of a scheduler"});
+    if (const auto read = loom::parseSpec(spec.name); name.empty() || name.find_first_of(",=") != std::string_view::npos ||
+                                                      !read || *read != spec || !loom::namesOwnScheduler(spec)) {
+        state_->faults.emplace(spec.name,
+                               Error{{}, "scheduler", "'" + std::string(name) + "' cannot be the name of a scheduler"});
         return *this;
     }
     loom::OwnSchedulers own = state_->file.ownSchedulers ? *state_->file.ownSchedulers : loom::OwnSchedulers{};
@@ -209,6 +210,15 @@ std::vector<std::string> Scenario::files() const {
 }
 
 std::string Scenario::json() const { return loom::formatScenario(state_->file); }
+
+std::optional<Error> Scenario::write(const std::string& path) const {
+    if (!state_->faults.empty()) return state_->faults.begin()->second;
+    return guarded(path, [&]() -> std::optional<Error> {
+        loom::Status written = loom::checkReplacesNone(path, loom::namedFiles(state_->file));
+        if (written) written = loom::saveScenarioFile(state_->file, path);
+        return written ? std::nullopt : std::optional(errorOf(written.error()));
+    });
+}
 
 std::optional<Error> Scenario::check() const {
     const Result<loom::ScenarioPtr> resolved = ScenarioAccess::resolved(*this);

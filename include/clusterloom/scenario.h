@@ -157,6 +157,8 @@ public:
 
     // The text of the scenario file that says the same. Scenarios with something wrong are written without it.
     [[nodiscard]] std::string json() const;
+    // Writes that file, whole or not at all. Files that it names are named from the folder of `path`.
+    [[nodiscard]] std::optional<Error> write(const std::string& path) const;
     // From where the files that it names are found, and their paths.
     [[nodiscard]] std::string folder() const;
     [[nodiscard]] std::vector<std::string> files() const;

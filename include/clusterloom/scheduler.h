@@ -138,8 +138,8 @@ public:
     // The scenario's. Who draws at random starts from it, and the same scenario gives the same run again.
     [[nodiscard]] std::uint64_t seed() const;
     // Draws from that seed, the same as math.random in Lua: a number in [0, 1), and one from `low` to `high` inclusive.
-    [[nodiscard]] double random();
-    [[nodiscard]] std::int64_t random(std::int64_t low, std::int64_t high);
+    [[nodiscard]] double random() const;
+    [[nodiscard]] std::int64_t random(std::int64_t low, std::int64_t high) const;
     // The first call that made no sense, with which the run will end; null: none so far.
     [[nodiscard]] const std::string* mistake() const;
 

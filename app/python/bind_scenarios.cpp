@@ -1,0 +1,79 @@
+// Scenarios, and their runs.
+#include "app/python/bindings.h"
+#include "app/python/call.h"
+#include "include/clusterloom/simulate.h"
+
+namespace clusterloom::python {
+
+namespace {
+
+using namespace py::literals;
+
+auto textSetter(Scenario& (Scenario::*set)(std::string_view)) {
+    return [set](Scenario& self, const py::str& text) {
+        const std::string bytes = utf8Of(text);
+        unlocked([&] { (self.*set)(bytes); });
+    };
+}
+
+auto keySetter(Scenario& (Scenario::*set)(std::string_view, std::string_view)) {
+    return [set](Scenario& self, const py::str& key, const py::str& value) {
+        const std::string keyBytes = utf8Of(key), valueBytes = utf8Of(value);
+        unlocked([&] { (self.*set)(keyBytes, valueBytes); });
+    };
+}
+
+Scenario readScenario(const py::str& path) {
+    return valueOf(unlocked([file = utf8Of(path)] { return Scenario::read(file); }));
+}
+
+Scenario parseScenario(const py::str& json, const py::str& folder) {
+    return valueOf(unlocked([text = utf8Of(json), from = utf8Of(folder)] { return Scenario::parse(text, from); }));
+}
+
+Run simulateScenario(const Scenario& scenario, const py::dict& schedulers, Recording recording, py::object progress) {
+    Call call(std::move(progress));
+    const std::optional<Scenario> own =
+        schedulers.empty() ? std::nullopt : std::optional(call.withSchedulers(scenario, schedulers));
+    return call.work([&] { return simulate(own ? *own : scenario, RunOptions{recording, call.watcher()}); });
+}
+
+}  // namespace
+
+void bindScenarios(py::module_ module) {
+    py::enum_<Recording>(module, "Recording")
+        .value("full", Recording::full)
+        .value("tasks", Recording::tasks)
+        .value("none", Recording::none);
+    py::class_<Scenario>(module, "Scenario")
+        .def(py::init<>())
+        .def_static("read", readScenario, "path"_a)
+        .def_static("parse", parseScenario, "json"_a, "folder"_a)
+        .def("copy", [](const Scenario& self) { return self; })
+        .def("set_workload", textSetter(&Scenario::setWorkload), "text"_a)
+        .def("set_platform", textSetter(&Scenario::setPlatform), "text"_a)
+        .def("set_scheduler", textSetter(&Scenario::setScheduler), "text"_a)
+        .def("set_system", textSetter(&Scenario::setSystem), "text"_a)
+        .def(
+            "set_seed", [](Scenario& self, std::uint64_t seed) { self.setSeed(seed); }, "seed"_a)
+        .def("set", keySetter(&Scenario::set), "key"_a, "json"_a)
+        .def("set_path", keySetter(&Scenario::setPath), "path"_a, "value"_a)
+        .def("json", [](const Scenario& self) { return strOf(unlocked([&] { return self.json(); })); })
+        .def("folder", [](const Scenario& self) { return strOf(self.folder()); })
+        .def("files",
+             [](const Scenario& self) {
+                 py::list paths;
+                 for (const std::string& path : self.files()) paths.append(strOf(path));
+                 return paths;
+             })
+        .def("check", [](const Scenario& self) { raiseIfAny(unlocked([&] { return self.check(); })); })
+        .def(
+            "write",
+            [](const Scenario& self, const py::str& path) {
+                raiseIfAny(unlocked([&, file = utf8Of(path)] { return self.write(file); }));
+            },
+            "path"_a)
+        .def("simulate", simulateScenario, "schedulers"_a, "recording"_a, "progress"_a);
+}
+
+}  // namespace clusterloom::python

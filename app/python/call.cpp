@@ -1,0 +1,33 @@
+#include "app/python/call.h"
+
+#include "app/python/python_scheduler.h"
+
+namespace clusterloom::python {
+
+Scenario Call::withSchedulers(Scenario scenario, const py::dict& schedulers) {
+    for (const auto& [name, maker] : schedulers) {
+        makers_.push_back(std::make_shared<py::object>(py::reinterpret_borrow<py::object>(maker)));
+        scenario.addScheduler(utf8Of(py::str(name)), [this, kept = std::weak_ptr(makers_.back())] {
+            const std::shared_ptr<py::object> make = kept.lock();
+            return make != nullptr ? makePythonScheduler(*this, *make) : AnyScheduler();
+        });
+    }
+    return scenario;
+}
+
+Watcher Call::watcher() {
+    return [this](const Progress& progress) {
+        const py::gil_scoped_acquire locked;
+        if (!raised_)
+            keepingException([&] {
+                if (PyErr_CheckSignals() != 0) throw py::error_already_set();
+                if (!progress_.is_none()) progress_(strOf(progress.step), progress.done, progress.total);
+            });
+        // Signals reach the main thread alone, and a scheduler on another one may never return by itself.
+        if (raised_ && deciding_ != 0 && deciding_ != PyThread_get_thread_ident())
+            PyThreadState_SetAsyncExc(deciding_, PyExc_KeyboardInterrupt);
+        return !raised_;
+    };
+}
+
+}  // namespace clusterloom::python

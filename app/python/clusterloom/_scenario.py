@@ -1,0 +1,204 @@
+"""Scenarios as dictionaries, and all that stands for one as the engine's."""
+import json
+import operator
+import os
+from typing import Any, Mapping, NamedTuple, Optional, Union
+
+from ._errors import Error
+from ._native import scenarios
+from ._scheduler import OwnSchedulers, is_own_scheduler
+
+StrPath = Union[str, "os.PathLike[str]"]
+# A dictionary with the keys of a scenario file; any file that `clusterloom run` opens; a workload such as "cholesky[tiles=8]".
+ScenarioLike = Union[Mapping[str, Any], StrPath]
+
+
+class Scenario(dict[str, Any]):
+    """The keys of a scenario file. Files that they name are found from `folder`."""
+
+    folder = ""
+    _source = ("", "")  # the file that it was read from, and its keys at that time as JSON
+
+    def copy(self) -> "Scenario":
+        """A copy with the same folder. As of any dictionary, nested values are shared; copy.deepcopy parts them."""
+        other = Scenario(self)
+        vars(other).update(vars(self))
+        return other
+
+    def __or__(self, changes: Mapping[str, Any]) -> "Scenario":  # type: ignore[override]
+        other = self.copy()
+        other.update(changes)
+        return other
+
+    def check(self) -> None:
+        """Raises an Error for the first thing that is wrong with it or with the files that it names."""
+        prepare(self, {}, OwnSchedulers(copies=False))
+
+    def save(self, path: StrPath) -> None:
+        """Writes a scenario file for the command line and the window. Of a scheduler in Python it holds the name alone."""
+        _described(self, OwnSchedulers(copies=False))[0].opened().write(os.fspath(path))
+
+
+def read(source: ScenarioLike, **changes: Any) -> Scenario:
+    """A scenario file, a saved run, a workload file or a workload's text as a Scenario. `changes` are those of run()."""
+    schedulers = OwnSchedulers(copies=False)
+    if changes:
+        native = prepare(source, changes, schedulers)
+    else:
+        origin, seed = _described(source, schedulers)
+        native = _seeded(origin.opened(), seed)
+    scenario = Scenario(schedulers.restored(json.loads(native.json())))
+    scenario.folder = os.path.abspath(native.folder())
+    if not changes and not isinstance(source, Mapping) and origin.form == "file":
+        scenario._source = (origin.text, _json(scenario, schedulers))
+    return scenario
+
+
+class _Origin(NamedTuple):
+    form: str  # "file", "workload" or "json"
+    text: str
+    folder: str = ""
+
+    def opened(self) -> scenarios.Scenario:
+        if self.form == "file":
+            return scenarios.Scenario.read(self.text)
+        if self.form == "json":
+            return scenarios.Scenario.parse(self.text, self.folder)
+        native = scenarios.Scenario()
+        native.set("name", json.dumps(self.text))
+        native.set_workload(self.text)
+        return native
+
+
+def _json(value: object, schedulers: OwnSchedulers) -> str:
+    def plain(item: Any) -> object:
+        if isinstance(item, os.PathLike):
+            return os.fspath(item)
+        if isinstance(item, Mapping):
+            return dict(item)
+        if isinstance(item, range):
+            return list(item)
+        if is_own_scheduler(item):
+            return schedulers.text(item)
+        if hasattr(item, "tolist"):  # NumPy's numbers and arrays, columns of pandas
+            return item.tolist()
+        raise TypeError(f"a scenario holds texts, numbers, lists, dictionaries and schedulers; got {item!r}")
+
+    try:
+        return json.dumps(value, default=plain, allow_nan=False, ensure_ascii=False)
+    except ValueError as problem:
+        raise Error("", _place_of_no_number(value), f"has no form in a scenario file: {problem}") from None
+
+
+def _place_of_no_number(value: Any, place: str = "", depth: int = 0) -> str:
+    """The key of the first NaN or infinity; empty where there is none."""
+    if isinstance(value, float):
+        return place if value - value != 0 else ""
+    if isinstance(value, Mapping):
+        inner = ((f"{place}.{key}".lstrip("."), item) for key, item in value.items())
+    else:
+        inner = ((f"{place}[{index}]", item) for index, item in enumerate(value if isinstance(value, (list, tuple)) else ()))
+    places = (_place_of_no_number(item, key, depth + 1) for key, item in inner if depth < 8)
+    return next(filter(None, places), "")
+
+
+def _described(scenario: ScenarioLike, schedulers: OwnSchedulers) -> tuple[_Origin, object]:
+    """Where it comes from, and apart from that the seed of a dictionary."""
+    if isinstance(scenario, Mapping):
+        keys = {"clusterloom": 1, **scenario}
+        seed = keys.pop("seed", None)
+        return _Origin("json", _json(keys, schedulers), getattr(scenario, "folder", "")), seed
+    if not isinstance(scenario, (str, os.PathLike)):
+        raise TypeError(f"a scenario is a dictionary, a path or a workload's text; got {type(scenario).__name__}")
+    text = os.path.expanduser(scenario)
+    is_file = not isinstance(scenario, str) or os.path.lexists(text) or ("[" not in text and ("." in text or os.sep in text))
+    return _Origin("file" if is_file else "workload", text), None
+
+
+def setting_text(value: object, schedulers: OwnSchedulers) -> str:
+    """A value as it stands behind `--set PATH=`."""
+    text = _json(value, schedulers)
+    return str(json.loads(text)) if text.startswith('"') else text
+
+
+def _steps(changes: Mapping[str, Any], schedulers: OwnSchedulers) -> list[tuple[str, ...]]:
+    """The calls that make the changes, all but the seed, in the order of the command line's options."""
+    steps: list[tuple[str, ...]] = []
+    given = {key: value for key, value in changes.items() if value is not None}
+    if "scheduler" in given and "system" in given:
+        raise Error("", "system", "a system takes the place of the scheduler; give one of the two")
+    for key in sorted(given.keys() - {"seed"}, key=lambda key: (_ORDER.get(key, 3), key)):
+        value = given[key]
+        if key == "set":
+            steps += [("set_path", path, setting_text(each, schedulers)) for path, each in value.items()]
+        elif key == "fail":
+            steps += [("set_path", "fail", sentence) for sentence in ([value] if isinstance(value, str) else value)]
+        elif key == "scheduler" and not isinstance(value, Mapping):
+            steps.append(("set_scheduler", schedulers.text(value)))
+        elif key in ("workload", "platform", "system") and isinstance(value, (str, os.PathLike)):
+            text = os.path.expanduser(value)
+            steps.append((f"set_{key}", os.path.abspath(text) if key != "system" and os.path.isfile(text) else text))
+        else:
+            steps.append(("set", key, _json(value, schedulers)))
+    return steps
+
+
+_ORDER = {"workload": 0, "workloads": 0, "scheduler": 1, "system": 1, "platform": 2, "set": 4, "fail": 5}
+
+
+def checked_seed(seed: Any) -> int:
+    if isinstance(seed, bool) or not hasattr(seed, "__index__") or not 0 <= operator.index(seed) < 2**64:
+        raise Error("", "seed", f"expected a whole number from 0 to 2**64 - 1, not {seed!r}")
+    return operator.index(seed)
+
+
+def _seeded(native: scenarios.Scenario, seed: object) -> scenarios.Scenario:
+    if seed is not None:
+        native.set_seed(checked_seed(seed))
+    return native
+
+
+def _stamp(path: str) -> Optional[tuple[int, int, int]]:
+    try:
+        status = os.stat(path)
+    except OSError:
+        return None
+    return status.st_ino, status.st_mtime_ns, status.st_size
+
+
+class _Built(NamedTuple):
+    key: object
+    stamps: dict[str, Optional[tuple[int, int, int]]]
+    native: scenarios.Scenario
+
+
+# The scenario that was used last. A loop over seeds reads its files once, and builds only what the seed changes.
+_last: Optional[_Built] = None
+
+
+def prepare(scenario: ScenarioLike, changes: Mapping[str, Any], schedulers: OwnSchedulers) -> scenarios.Scenario:
+    """The engine's scenario, checked. Schedulers in Python are added to `schedulers`. The result may not be changed."""
+    global _last
+    origin, seed = _described(scenario, schedulers)
+    if changes.get("seed") is not None:
+        seed = changes["seed"]
+    steps = _steps(changes, schedulers)
+    key = (origin, steps, seed is None, os.getcwd())
+    last = _last
+    if last is not None and last.key == key and all(_stamp(path) == stamp for path, stamp in last.stamps.items()):
+        stamps, native = last.stamps, last.native.copy()
+    else:
+        _last = last = None
+        stamps = {origin.text: _stamp(origin.text)} if origin.form == "file" else {}
+        native = origin.opened()
+        for method, *arguments in steps:
+            getattr(native, method)(*arguments)
+        stamps.update((path, _stamp(path)) for path in native.files())
+    try:
+        _seeded(native, seed).check()
+    except Error as error:
+        if error.file or steps or not isinstance(scenario, Scenario) or scenario._source[1] != _json(scenario, schedulers):
+            raise
+        raise Error(scenario._source[0], error.place, error.cause) from None
+    _last = _Built(key, stamps, native)
+    return native

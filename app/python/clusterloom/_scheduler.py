@@ -1,0 +1,138 @@
+"""Functions, classes and objects of the user as schedulers."""
+import copy
+import functools
+import inspect
+import os
+import re
+from dataclasses import dataclass
+from typing import Any, Callable, NamedTuple, Optional, Protocol, Union, overload
+
+from ._native.view import View
+
+_OWN = "own:"
+
+Rule = Callable[[View], object]
+
+
+class Plans(Protocol):
+    def plan(self, view: View, /) -> object: ...
+
+
+class Reacts(Protocol):
+    def react(self, view: View, /) -> object: ...
+
+
+@dataclass(frozen=True)
+class Named:
+    name: str
+    scheduler: "OwnScheduler"
+
+
+OwnScheduler = Union[Rule, Plans, Reacts, type[Plans], type[Reacts], Named]
+# A text names one that is built in, "heft[insertion=false]", or a script in Lua.
+Scheduler = Union[str, "os.PathLike[str]", OwnScheduler]
+
+
+@dataclass(frozen=True)
+class Static:
+    plan: Rule
+    insertion: bool
+    name: str
+
+    def __deepcopy__(self, memo: dict[int, object]) -> "Static":
+        return self
+
+
+@overload
+def static(plan: Rule, *, insertion: bool = True) -> Static: ...
+
+
+@overload
+def static(*, insertion: bool = True) -> Callable[[Rule], Static]: ...
+
+
+def static(plan: Optional[Rule] = None, *, insertion: bool = True) -> Union[Static, Callable[[Rule], Static]]:
+    """Marks a function that plans all tasks before the run. With `insertion` a task may go into an idle gap."""
+    if plan is None:
+        return functools.partial(static, insertion=insertion)
+    return Static(plan, insertion, _name_of(plan))
+
+
+def named(name: str, scheduler: OwnScheduler) -> Named:
+    """The scheduler under the name `own:NAME` in results."""
+    return Named(name, scheduler)
+
+
+class Rules(NamedTuple):
+    """What the engine calls in one run."""
+
+    plan: Optional[Rule]
+    react: Optional[Rule]
+    grew: Optional[Callable[[View, int, int], object]]
+    second_attempt: Optional[Callable[[View, int, int, list[int]], Optional[int]]]
+    insertion: bool
+
+
+def _name_of(scheduler: object) -> str:
+    if isinstance(scheduler, functools.partial):
+        return _name_of(scheduler.func)
+    names = (getattr(scheduler, attribute, None) for attribute in ("name", "__name__"))
+    return next((name for name in names if isinstance(name, str)), type(scheduler).__name__)
+
+
+def _is_class(scheduler: object) -> bool:
+    return inspect.isclass(scheduler.func if isinstance(scheduler, functools.partial) else scheduler)
+
+
+def is_own_scheduler(value: object) -> bool:
+    return isinstance(value, Named) or callable(value) or any(callable(getattr(value, name, None)) for name in ("plan", "react"))
+
+
+def _rules_of(scheduler: Any, copies: bool) -> Rules:
+    if _is_class(scheduler):
+        scheduler = scheduler()
+    elif copies and not inspect.ismodule(scheduler):
+        scheduler = copy.deepcopy(scheduler)
+    plan, react, grew, second_attempt = (
+        method if callable(method := getattr(scheduler, name, None)) else None for name in Rules._fields[:4])
+    if plan is None and react is None:
+        if not callable(scheduler):
+            raise TypeError(f"a scheduler has plan(view) or react(view); {type(scheduler).__name__} has neither")
+        react = scheduler
+    return Rules(plan, react, grew, second_attempt, bool(getattr(scheduler, "insertion", True)))
+
+
+class OwnSchedulers:
+    """The schedulers in Python of one call, by name. With `copies` every run gets a copy of an object, as it is now."""
+
+    def __init__(self, copies: bool) -> None:
+        self.makers: dict[str, Callable[[], Rules]] = {}
+        self._given: dict[str, object] = {}
+        self._copies = copies
+
+    def restored(self, value: Any) -> Any:
+        """Parsed JSON with the schedulers in the place of their names."""
+        if not self._given:
+            return value
+        if isinstance(value, dict):
+            return {key: self.restored(item) for key, item in value.items()}
+        if isinstance(value, list):
+            return [self.restored(item) for item in value]
+        return self._given.get(value[len(_OWN):], value) if isinstance(value, str) and value.startswith(_OWN) else value
+
+    def text(self, scheduler: Scheduler) -> str:
+        """How the engine calls any scheduler. A script is looked for in the current folder, then in the scenario's."""
+        if isinstance(scheduler, (str, os.PathLike)):
+            text = os.fspath(scheduler)
+            return os.path.abspath(text) if text.endswith(".lua") and os.path.exists(text) else text
+        if not is_own_scheduler(scheduler):
+            raise TypeError(f"a scheduler is a text, a function, or has plan(view) or react(view); got {scheduler!r}")
+        stem = re.sub(r"[^\w+-]+", "-", _name_of(scheduler)).strip("-") or "scheduler"
+        name, count = stem, 1
+        while self._given.setdefault(name, scheduler) is not scheduler:
+            count += 1
+            name = f"{stem}-{count}"
+        while isinstance(scheduler, Named):
+            scheduler = scheduler.scheduler
+        self.makers[name] = functools.partial(_rules_of, scheduler, self._copies)
+        return _OWN + name

@@ -1,0 +1,32 @@
+"""One run."""
+from typing import Any, Literal, Optional
+
+from ._errors import warn
+from ._native.scenarios import Recording
+from ._progress import Progress, watching
+from ._run import Run
+from ._scenario import ScenarioLike, prepare
+from ._scheduler import OwnSchedulers, Scheduler
+
+_RECORDINGS = {"full": Recording.full, "tasks": Recording.tasks, "none": Recording.none}
+
+
+def run(scenario: ScenarioLike, scheduler: Optional[Scheduler] = None, *, record: Literal["full", "tasks", "none"] = "full",
+        progress: Progress = None, **changes: Any) -> Run:
+    """Simulates a scenario, under `scheduler` if one is given.
+
+    `changes` replace keys of the scenario: seed=2, platform="star[nodes=8]", retry={"attempts": 3}. Two more are those of the
+    command line: set={"cluster.nodes": 12} and fail="n1 crashes at 20 s". With record="tasks" the run has no transfers, and with
+    "none" its totals alone. Raises Error where the run cannot begin, and warns where it does not finish.
+    """
+    if record not in _RECORDINGS:
+        raise ValueError(f"record is 'full', 'tasks' or 'none', not {record!r}")
+    schedulers = OwnSchedulers(copies=False)
+    native = prepare(scenario, {**changes, "scheduler": scheduler}, schedulers)
+    with watching(progress) as watcher:
+        made = native.simulate(schedulers.makers, _RECORDINGS[record], watcher)
+    for text in made.warnings():
+        warn(text)
+    if failure := made.failure():
+        warn(f"the run did not finish: {failure}")
+    return Run(made)

@@ -1,0 +1,26 @@
+// What a scheduler in Python sees and decides with: the library's View under the names that it has in Lua.
+#pragma once
+
+#include <memory>
+
+#include "app/python/values.h"
+#include "include/clusterloom/scheduler.h"
+
+namespace clusterloom::python {
+
+// What the scheduler is asked right now; all null between its calls. Guarded by the interpreter lock.
+struct Scope {
+    const View* view = nullptr;
+    Plan* plan = nullptr;
+    Moment* moment = nullptr;
+
+    // Each raises a SchedulerError that says where it can be had.
+    [[nodiscard]] const View& seen() const;
+    [[nodiscard]] Plan& planned() const;
+    [[nodiscard]] Moment& present() const;
+};
+
+// A clusterloom.View that shows whatever stands in `scope`.
+py::object viewObject(const std::shared_ptr<Scope>& scope);
+
+}  // namespace clusterloom::python

@@ -1,0 +1,41 @@
+// Texts and errors of the library as Python's.
+#pragma once
+
+#include <pybind11/pybind11.h>
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "include/clusterloom/result.h"
+
+namespace clusterloom::python {
+
+namespace py = pybind11;
+
+// Bytes that are no UTF-8, as files may hold in names, are kept as os.fsdecode keeps them.
+py::str strOf(std::string_view text);
+std::string utf8Of(const py::str& text);
+
+// Throws the exception of that name in clusterloom._errors. These three need the interpreter lock.
+[[noreturn]] void raiseError(const Error& error, const char* type = "Error");
+
+inline void raiseIfAny(const std::optional<Error>& error) {
+    if (error) raiseError(*error);
+}
+
+template <class T>
+T valueOf(Result<T> result) {
+    if (!result) raiseError(result.error());
+    return std::move(*result);
+}
+
+// What `work` returns, done without the interpreter lock. It may not touch a Python object.
+template <class Work>
+auto unlocked(Work&& work) {
+    const py::gil_scoped_release released;
+    return work();
+}
+
+}  // namespace clusterloom::python
