@@ -221,6 +221,8 @@ py::object viewObject(const std::shared_ptr<Scope>& scope) {
     return view;
 }
 
+const Scope& scopeOf(py::handle view) { return *view.cast<const Facet<View>&>().scope; }
+
 void bindView(py::module_ module) {
     bindTasks(module);
     bindNodes(module);

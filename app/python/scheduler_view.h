@@ -22,5 +22,6 @@ struct Scope {
 
 // A clusterloom.View that shows whatever stands in `scope`.
 py::object viewObject(const std::shared_ptr<Scope>& scope);
+const Scope& scopeOf(py::handle view);
 
 }  // namespace clusterloom::python

@@ -36,7 +36,8 @@ class Scenario(dict[str, Any]):
 
     def save(self, path: StrPath) -> None:
         """Writes a scenario file for the command line and the window. Of a scheduler in Python it holds the name alone."""
-        _described(self, OwnSchedulers(copies=False))[0].opened().write(os.fspath(path))
+        origin, seed = _described(self, OwnSchedulers(copies=False))
+        _seeded(origin.opened(), seed).write(os.fspath(path))
 
 
 def read(source: ScenarioLike, **changes: Any) -> Scenario:
