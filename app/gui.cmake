@@ -3,7 +3,7 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets PrintSupport Svg Concu
 find_package(QCustomPlotQt6 CONFIG REQUIRED)
 set(CMAKE_AUTOMOC ON)
 file(GLOB_RECURSE LOOM_GUI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
-list(FILTER LOOM_GUI_SOURCES EXCLUDE REGEX "/app/(window/main\\.cpp|cli/[^/]*)$")
+list(FILTER LOOM_GUI_SOURCES EXCLUDE REGEX "/app/(window/main\\.cpp|cli/[^/]*|python/[^/]*)$")
 file(GLOB LOOM_RESOURCE_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
 
 add_library(loom_gui STATIC ${LOOM_GUI_SOURCES})

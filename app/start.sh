@@ -18,6 +18,7 @@ if ! { cmake --preset release && cmake --build --preset release; } >"$log" 2>&1;
   echo "error: the build failed" >&2
   exit 1
 fi
+sed -n 's/^-- \(Python module: \)/\1/p' "$log"
 
 example=examples/01-canonical-graph/scenario.json
 if [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then

@@ -102,11 +102,11 @@ function(loom_unite target)
   target_compile_options(${target} PRIVATE ${LOOM_COLD_LEVEL})
 endfunction()
 
-# The linker keeps the first copy of a template. Programs that link TARGET read the engine first, and in it the optimised units
-# first, so that the engine does not run the unoptimised copies of its callers.
-function(loom_link_engine_first target)
+# loom_link_engine_first(TARGET PRIVATE|INTERFACE): the linker keeps the first copy of a template. TARGET, or what links it, reads
+# the engine first, and in it the optimised units first, so that the engine does not run the unoptimised copies of its callers.
+function(loom_link_engine_first target scope)
   if(LOOM_COLD_LEVEL)
-    target_link_options(${target} INTERFACE
+    target_link_options(${target} ${scope}
                         "LINKER:--whole-archive,$<TARGET_FILE:loom_sim>,$<TARGET_FILE:loom_core>,--no-whole-archive,--gc-sections")
   endif()
 endfunction()

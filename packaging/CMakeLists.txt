@@ -5,7 +5,7 @@ set(LOOM_MAINTAINER_ADDRESS "clusterloom@localhost" CACHE STRING "Mail address o
 
 install(TARGETS clusterloom RUNTIME)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples ${PROJECT_SOURCE_DIR}/resources/platforms ${PROJECT_SOURCE_DIR}/resources/schema
-        ${PROJECT_SOURCE_DIR}/resources/lessons DESTINATION ${CMAKE_INSTALL_DATADIR}/clusterloom)
+        ${PROJECT_SOURCE_DIR}/resources/lessons DESTINATION ${CMAKE_INSTALL_DATADIR}/clusterloom PATTERN __pycache__ EXCLUDE)
 
 # Day of the release: "## 1.0.0 (2026-12-21)" in the changelog.
 file(STRINGS ${PROJECT_SOURCE_DIR}/CHANGELOG.md LOOM_RELEASE_DATE REGEX "^## ${PROJECT_VERSION} ")
@@ -35,11 +35,11 @@ if(LOOM_GUI)
 endif()
 
 # Shells look for a program's completion by its name.
-set(LOOM_PROGRAMS clusterloom)
+set(programs clusterloom)
 if(LOOM_GUI)
-  list(APPEND LOOM_PROGRAMS clusterloom-gui)
+  list(APPEND programs clusterloom-gui)
 endif()
-foreach(program ${LOOM_PROGRAMS})
+foreach(program ${programs})
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${program}.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/clusterloom.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME ${program})
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/clusterloom.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d RENAME ${program}.fish)
@@ -76,4 +76,7 @@ endif()
 add_custom_target(loom_papers ALL DEPENDS ${LOOM_PAPERS})
 
 include(debian.cmake)
+if(TARGET loom_python)
+  include(python.cmake)
+endif()
 include(CPack)

@@ -1,4 +1,4 @@
-# The Debian package: `cpack` in a built folder, or `cpack -G DEB`.
+# The Debian package of the programs, and what that of python.cmake shares with it: `cpack` in a built folder, or `cpack -G DEB`.
 install(FILES ${CMAKE_CURRENT_LIST_DIR}/copyright DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/clusterloom)
 
 # The changelog as Debian wants it (deb-changelog(5)), of the newest release. Its links and marks are plain text there.
@@ -27,9 +27,11 @@ set(CPACK_PACKAGE_NAME clusterloom)
 set(CPACK_PACKAGE_VENDOR "Clusterloom developers")
 set(CPACK_PACKAGE_CONTACT "${maintainer}")
 set(CPACK_PACKAGE_VERSION ${PROJECT_VERSION})
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "desktop simulator and visualizer of clusters")
-set(CPACK_PACKAGE_DESCRIPTION
-    "Describe a workload, a cluster and a scheduler once, and get three answers\nside by side: closed forms, a deterministic simulation, and a real run on\nthis computer. With a desktop that plays and explains every run, and the\ncommand clusterloom for everything without a screen.")
+set(CPACK_DEBIAN_RUNTIME_DESCRIPTION "desktop simulator and visualizer of clusters
+Describe a workload, a cluster and a scheduler once, and get three answers
+side by side: closed forms, a deterministic simulation, and a real run on
+this computer. With a desktop that plays and explains every run, and the
+command clusterloom for everything without a screen.")
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_COMPONENTS_ALL Runtime)
@@ -38,6 +40,9 @@ set(CPACK_DEBIAN_RUNTIME_PACKAGE_NAME clusterloom)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION science)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+if(CMAKE_BUILD_TYPE STREQUAL Debug)
+  set(CPACK_DEBIAN_COMPRESSION_TYPE none)  # tests pack these large programs only to unpack them
+endif()
 # A font with Chinese characters, and the words of Qt's own dialogs in that language.
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "fonts-wqy-microhei | fonts-noto-cjk, qt6-translations-l10n")
+set(CPACK_DEBIAN_RUNTIME_PACKAGE_RECOMMENDS "fonts-wqy-microhei | fonts-noto-cjk, qt6-translations-l10n")
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)

@@ -16,7 +16,7 @@ target_link_libraries(loom_sim PUBLIC loom_core PRIVATE $<BUILD_INTERFACE:loom_o
 loom_shareable(loom_sim)
 loom_precompile(loom_sim)
 loom_unite(loom_sim)
-if(NOT PROJECT_IS_TOP_LEVEL)
+if(NOT LOOM_PROGRAMS)
   return()
 endif()
 
@@ -33,7 +33,7 @@ target_include_directories(loom_real SYSTEM PRIVATE ${LOOM_OPENCV_INCLUDE} ${LOO
 target_link_libraries(loom_real PUBLIC loom_sim PRIVATE loom_options Threads::Threads
                       ${LOOM_OPENCV_DNN} ${LOOM_OPENCV_IMGPROC} ${LOOM_OPENCV_CORE})
 loom_unite(loom_real "/(aligned_new|embedded)\\.cpp$")  # one replaces operator new, one has definitions of its own
-loom_link_engine_first(loom_real)
+loom_link_engine_first(loom_real INTERFACE)
 
 # The demo's network and its labelled images live inside the program.
 set(LOOM_EMBEDDED ${PROJECT_SOURCE_DIR}/resources/kernels/digits.onnx ${PROJECT_SOURCE_DIR}/resources/kernels/digits_heldout.bin)

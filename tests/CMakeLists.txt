@@ -94,7 +94,9 @@ if(NOT LOOM_TEST_ROOMS AND NOT LOOM_SANITIZE)
 endif()
 
 if(NOT LOOM_SANITIZE AND NOT LOOM_FUZZ)
-  add_test(NAME "packaging: installed, moved, used, packed" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/packaging/install.sh ${PROJECT_BINARY_DIR})
+  include(python.cmake)
+  add_test(NAME "packaging: installed, moved, used, packed"
+           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/packaging/install.sh ${PROJECT_BINARY_DIR} ${LOOM_TEST_PYTHON})
   set_tests_properties("packaging: installed, moved, used, packed" PROPERTIES TIMEOUT 300)
 endif()
 

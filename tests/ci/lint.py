@@ -80,7 +80,7 @@ def check_tidy(added: list[str], options: dict[str, list[str]], seconds: float) 
 
 
 def check_python(added: list[str]) -> list[Outcome]:
-    files = [path for path in added if path.endswith(".py")]
+    files = [path for path in added if path.endswith((".py", ".pyi"))]
     if not files:
         return [Outcome("flake8, mypy: no new files", [])]
     outcomes = []
