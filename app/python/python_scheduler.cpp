@@ -75,6 +75,7 @@ private:
             const std::unique_ptr<Scope, decltype(close)> open(scope_.get());
             *open = scope;
             code();
+            if (const std::string* caught = scope.view->mistake()) raiseError({{}, "scheduler", *caught}, "SchedulerError");
         });
     }
 

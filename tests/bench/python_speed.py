@@ -1,0 +1,132 @@
+#!/usr/bin/env python3
+"""Speed of the Python module, by wall time: medians of rounds in which the contenders take turns.
+
+usage: PYTHONPATH=BUILD/python python_speed.py BUILD/bin [ROUNDS]
+
+BUILD is a release. The row of C++ needs own_locality there (preset bench). Needs pandas.
+"""
+import json
+import runpy
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+from typing import Any, Callable
+
+import pandas
+
+import clusterloom
+from clusterloom.learning import Env, VectorEnv
+
+EXAMPLES = Path(__file__).resolve().parents[2] / "examples"
+SCENARIO = {"clusterloom": 1, "workload": "layered[tasks=1000,width=32]", "platform": "star[nodes=8]"}
+TASKS = 1000
+Contenders = dict[str, Callable[[], float]]  # each does its work and returns how much of it in a second
+
+
+def rate(count: int, work: Callable[[], object]) -> float:
+    begun = time.perf_counter()
+    work()
+    return count / (time.perf_counter() - begun)
+
+
+def race(title: str, contenders: Contenders, rounds: int) -> None:
+    rates = [[contender() for contender in contenders.values()] for _ in range(rounds)]
+    print(title)
+    for at, name in enumerate(contenders):
+        share = statistics.median(each[at] / each[0] for each in rates)
+        print(f"  {name:44}{statistics.median(each[at] for each in rates):12,.0f}{share:8.0%}")
+
+
+def built_in(programs: Path, path: Path, scheduler: str, runs: int = 500) -> Contenders:
+    """A sweep records totals alone for all seeds but the first."""
+    command = [str(programs / "clusterloom"), "sweep", str(path), f"--scheduler={scheduler}", f"--repeat={runs}", "--jobs=1"]
+
+    def loop(**options: Any) -> float:
+        return rate(runs, lambda: [clusterloom.run(SCENARIO, scheduler, seed=seed, **options).makespan for seed in range(runs)])
+
+    return {
+        "clusterloom sweep --jobs 1": lambda: rate(runs, lambda: subprocess.run(command, check=True, capture_output=True)),
+        "sweep(jobs=1)": lambda: rate(runs, lambda: clusterloom.sweep(path, scheduler=scheduler, repeat=runs, jobs=1)),
+        "run(record='none') in a loop": lambda: loop(record="none"),
+        "run() in a loop, with all records": loop,
+    }
+
+
+def languages(programs: Path, path: Path, runs: int = 200) -> Contenders:
+    fingerprints: set[str] = set()
+
+    def under(scheduler: clusterloom.Scheduler) -> float:
+        fingerprints.add(clusterloom.run(path, scheduler).fingerprint)
+        if len(fingerprints) > 1:
+            sys.exit(f"error: the runs differ: {fingerprints}")
+        return rate(runs, lambda: [clusterloom.run(path, scheduler).makespan for _ in range(runs)])
+
+    def compiled() -> float:
+        fingerprint, seconds = subprocess.check_output([str(programs / "own_locality"), str(path), str(runs)], text=True).split()
+        fingerprints.add(fingerprint)
+        return runs / float(seconds)
+
+    locality = runpy.run_path(str(EXAMPLES / "42-from-python/schedulers.py"))["locality"]
+    contenders: Contenders = {"C++": compiled} if (programs / "own_locality").exists() else {}
+    return contenders | {"Lua": lambda: under(EXAMPLES / "10-write-your-own/locality.lua"), "Python": lambda: under(locality)}
+
+
+def decisions(runs: int = 100, side_by_side: int = 16) -> Contenders:
+    """Each decision places one task. Every run has a graph of its own, which is built within the time."""
+    def first(view: clusterloom.View) -> None:
+        for task in view.ready:
+            options = view.nodes.fitting(task)
+            if not options:
+                return
+            view.place(task, options[0][0])
+
+    def episodes() -> None:
+        env = Env(SCENARIO)
+        for seed in range(runs):
+            observation, _ = env.reset(seed=seed)
+            ended = False
+            while not ended:
+                observation, _, ended, _, _ = env.step(observation["action_mask"].argmax())
+
+    def vector() -> None:
+        envs = VectorEnv(SCENARIO, side_by_side)
+        observation, _ = envs.reset(seed=0)
+        for _ in range(runs * TASKS // side_by_side):
+            observation, *_ = envs.step(observation["action_mask"].argmax(axis=1))
+
+    return {
+        "a scheduler function": lambda: rate(runs * TASKS, lambda: [clusterloom.run(SCENARIO, first, seed=seed).makespan
+                                                                    for seed in range(runs)]),
+        "Env.step": lambda: rate(runs * TASKS, episodes),
+        f"VectorEnv.step of {side_by_side}": lambda: rate(runs * TASKS, vector),
+    }
+
+
+def seconds_into_pandas() -> float:
+    run = clusterloom.run("layered[tasks=1000000]", "fifo", platform="star[nodes=64]")
+    begun = time.perf_counter()
+    frame = run.tasks.to_pandas()
+    seconds = time.perf_counter() - begun
+    assert isinstance(frame, pandas.DataFrame) and len(frame) == 1_000_000
+    return seconds
+
+
+def main() -> None:
+    if not 2 <= len(sys.argv) <= 3:
+        sys.exit(__doc__)
+    programs, rounds = Path(sys.argv[1]), int(sys.argv[2]) if sys.argv[2:] else 7
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder) / "scenario.json"
+        path.write_text(json.dumps(SCENARIO))
+        for scheduler in ("heft", "fifo"):
+            race(f"runs of {TASKS:,} tasks a second under {scheduler}", built_in(programs, path, scheduler), rounds)
+        race("runs a second under the rule of locality.lua, with one fingerprint", languages(programs, path), rounds)
+    race("decisions a second of a policy that takes the first", decisions(), rounds)
+    print(f"a million tasks into pandas: {statistics.median(seconds_into_pandas() for _ in range(min(rounds, 5))):.2f} s")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,44 @@
+"""Progress, Ctrl+C and other threads during a run that would not end by itself."""
+import _thread
+import contextlib
+import io
+import os
+import signal
+import threading
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+import clusterloom
+
+ENDLESS: dict[str, Any] = {"platform": "star[nodes=5]", "programs": [{"name": "log", "run": "raft"}],
+                           "until": "365 d"}
+
+
+class LongWork(unittest.TestCase):
+    def test_progress_counts_and_what_it_raises_stops(self) -> None:
+        def watch(step: str, done: int, total: int) -> None:
+            raise TimeoutError(step)
+
+        self.assertRaisesRegex(TimeoutError, "simulating", clusterloom.run, ENDLESS, record="none", progress=watch)
+
+    def test_ctrl_c_stops_and_another_thread_runs_meanwhile(self) -> None:
+        """The timer can only fire while the run holds no lock."""
+        for interrupt in (lambda: os.kill(os.getpid(), signal.SIGINT), _thread.interrupt_main):
+            threading.Timer(0.2, interrupt).start()
+            with contextlib.redirect_stderr(io.StringIO()) as line, self.assertRaises(KeyboardInterrupt):
+                clusterloom.run(ENDLESS, record="none", progress=True)
+        self.assertRegex(line.getvalue(), r"^(\rsimulating.*\r +\r)?$")
+        self.assertGreater(clusterloom.run("chain").makespan, 0)
+
+    def test_threads_run_side_by_side(self) -> None:
+        def first(view: clusterloom.View) -> None:
+            for task in view.ready:
+                for node, _, _ in view.nodes.fitting(task)[:1]:
+                    view.place(task, node)
+
+        def one(seed: int) -> str:
+            return clusterloom.run("layered[tasks=60,width=8]", first if seed % 2 else "heft", seed=seed).fingerprint
+
+        with ThreadPoolExecutor(4) as pool:
+            self.assertEqual(list(pool.map(one, range(24))), list(map(one, range(24))))
