@@ -1,0 +1,159 @@
+"""What Env and VectorEnv share: their settings, the scenarios of their episodes and the layout of their observations."""
+import functools
+import math
+import operator
+from typing import Any, Callable, Literal, Mapping, Optional, Sequence, SupportsIndex, TypeVar, Union
+
+import numpy as np
+from numpy.typing import NDArray
+
+from . import _gym
+from ._errors import Error, warn
+from ._native import episodes, scenarios
+from ._run import Run
+from ._scenario import ScenarioLike, checked_seed, prepare
+from ._scheduler import Named, OwnSchedulers, is_own_scheduler
+from ._simulate import _RECORDINGS
+
+# One scenario; a list, of which seed % len picks one; or a function that makes one of a seed.
+Scenarios = Union[ScenarioLike, Sequence[ScenarioLike], Callable[[int], ScenarioLike]]
+Observation = NDArray[np.float32]
+Mask = NDArray[np.bool_]
+Policy = Callable[[Observation, Mask], SupportsIndex]
+
+_MOST_ACTIONS = 2**22
+_Self = TypeVar("_Self", bound="Environment")
+
+
+def checked_count(name: str, value: int, most: int) -> int:
+    if not 1 <= operator.index(value) <= most:
+        raise ValueError(f"{name} is a number from 1 to {most}, not {value}")
+    return operator.index(value)
+
+
+def check_choice(name: str, value: object, *choices: object) -> None:
+    if value not in choices:
+        raise ValueError(f"{name} is {' or '.join(map(repr, choices))}, not {value!r}")
+
+
+def drawn_seed(random: np.random.Generator) -> int:
+    """Never one of the small seeds that people keep for their tests, and exact as a float."""
+    return int(random.integers(2**32, 2**53))
+
+
+class Environment:
+    metadata: dict[str, Any] = {"render_modes": ["ansi"], "render_fps": 4}
+    window: int
+    nodes: int
+    render_mode: Optional[str]
+
+    def __init__(self, scenario: Scenarios, count: int, window: int, nodes: Optional[int], reward: Literal["makespan", "waiting"],
+                 failure_penalty: float, forbidden: Literal["raise", "first"], record: Literal["full", "tasks", "none"],
+                 render_mode: Optional[str], changes: dict[str, Any]) -> None:
+        check_choice("reward", reward, "makespan", "waiting")
+        check_choice("forbidden", forbidden, "raise", "first")
+        check_choice("record", record, *_RECORDINGS)
+        check_choice("render_mode", render_mode, None, "ansi")
+        if not 0 <= failure_penalty < math.inf:
+            raise ValueError(f"failure_penalty is a finite number of seconds from 0, not {failure_penalty}")
+        if "scheduler" in changes:
+            raise TypeError("an environment takes no scheduler: its actions place the tasks")
+        self.metadata = dict(self.metadata)  # vectors write into it
+        self.render_mode = render_mode
+        self._first_seed: Optional[int] = changes.pop("seed", None)
+        self._changes = changes
+        self._make = scenario if callable(scenario) else None
+        listed = [] if callable(scenario) else scenario if isinstance(scenario, (list, tuple)) else [scenario]
+        self._listed = [self._prepared(each) for each in listed]
+        if not self._listed and self._make is None:
+            raise ValueError("the list of scenarios is empty")
+        if nodes is None:
+            nodes = max(map(episodes.count_nodes, self._listed or [self._scenario(1, {})]))
+        self.nodes = checked_count("nodes", nodes, _MOST_ACTIONS)
+        self.window = checked_count("window", window, _MOST_ACTIONS // self.nodes)
+        self._rules = episodes.Rules(self.window, self.nodes, _RECORDINGS[record], reward == "waiting", failure_penalty,
+                                     forbidden == "first")
+        self._episodes = episodes.Episodes(self._rules, count)
+        self._places: dict[str, tuple[slice, tuple[int, ...]]] = {}
+        self._size = 0
+        for names, shape in ((episodes.run_features, ()), (episodes.task_features, (self.window,)),
+                             (episodes.node_features, (self.nodes,)), (episodes.pair_features, (self.window, self.nodes))):
+            for name in names:
+                self._places[name] = slice(self._size, self._size + math.prod(shape)), shape
+                self._size += math.prod(shape)
+
+    @property
+    def wait(self) -> int:
+        """The action that waits for the next change. All others are slot * nodes + node."""
+        return self.window * self.nodes
+
+    def features(self, observation: Observation) -> dict[str, Observation]:
+        """The parts of an observation, or of a batch of them, by name and without copies."""
+        if observation.shape[-1:] != (self._size,):
+            raise ValueError(f"an observation has {self._size} values; got the shape {observation.shape}")
+        batch = observation.shape[:-1]
+        return {name: observation[..., place].reshape(batch + shape) for name, (place, shape) in self._places.items()}
+
+    def scheduler(self, policy: Policy, name: str = "policy") -> Named:
+        """`policy(observation, mask) -> action` as a scheduler for run(), compare() and sweep(), on at most `nodes` nodes."""
+        if not callable(policy):
+            raise TypeError(f"a policy is a function of an observation and a mask; got {type(policy).__name__}")
+        maker: Any = functools.partial(episodes.PolicyScheduler, self._rules, policy)
+        return Named(name, maker)
+
+    def close(self) -> None:
+        """Abandons what is under way."""
+        self._episodes.abandon()
+
+    def __enter__(self: _Self) -> _Self:
+        return self
+
+    def __exit__(self, *raised: object) -> None:
+        self.close()
+
+    def _box(self, *batch: int) -> _gym.Box:
+        return _gym.Box(-episodes.feature_limit, episodes.feature_limit, (*batch, self._size), np.float32)
+
+    def _prepared(self, scenario: Any) -> scenarios.Scenario:
+        workloads = self._changes.get("workloads", scenario.get("workloads") if isinstance(scenario, Mapping) else None)
+        if isinstance(workloads, (list, tuple)) and any(
+                isinstance(each, Mapping) and is_own_scheduler(each.get("scheduler")) for each in workloads):
+            raise Error("", "workloads", "in an environment the other workloads need a built-in scheduler or one in Lua")
+        return prepare(scenario, self._changes, OwnSchedulers(copies=False))
+
+    def _scenario(self, seed: int, options: Mapping[str, Any]) -> scenarios.Scenario:
+        if unknown := options.keys() - {"scenario"}:
+            raise ValueError(f"reset() has no option {unknown.pop()!r}")
+        if "scenario" in options:
+            native = self._prepared(options["scenario"])
+        elif self._make is None:
+            native = self._listed[seed % len(self._listed)]
+        else:
+            made = self._make(seed)
+            native = self._prepared(made)
+            if isinstance(made, Mapping) and made.get("seed") is not None:
+                return native
+        native = native.copy()
+        native.set_seed(seed)
+        return native
+
+    def _given_seed(self, seed: Optional[int]) -> Optional[int]:
+        """That of reset(), or for the first reset() that of the constructor."""
+        seed, self._first_seed = self._first_seed if seed is None else seed, None
+        return None if seed is None else checked_seed(seed)
+
+    def _ended(self, index: int) -> tuple[Run, dict[str, Any]]:
+        """The run of an episode that has ended, and what `info` says of it."""
+        native = self._episodes.run(index)
+        assert native is not None
+        for text in native.warnings():
+            warn(text)
+        return Run(native), {"makespan": native.makespan(), "failure": native.failure()}
+
+    def _rendered(self, index: int) -> str:
+        seen = self.features(self._episodes.features(index))
+        lines = [f"{seen['time']:.6g} s: {seen['ready']:.0f} ready, {seen['unplaced']:.0f} not placed yet"]
+        for slot, task in enumerate(self._episodes.slots(index)):
+            lines += [f"{slot * self.nodes + node:5}  task {task} on node {node}, done in {seen['finish'][slot, node]:.4g} s"
+                      for node in np.flatnonzero(seen["fits"][slot])]
+        return "\n".join(lines + [f"{self.wait:5}  wait"] * int(seen["can_wait"]))

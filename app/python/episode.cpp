@@ -1,0 +1,115 @@
+#include "app/python/episode.h"
+
+#include <boost/context/protected_fixedsize_stack.hpp>
+#include <stdexcept>
+#include <string>
+#include <utility>
+
+namespace clusterloom::python {
+
+namespace {
+
+// As much as a thread has. Pages take memory once they are touched, and a guard page lies below them.
+constexpr std::size_t kFiberStackBytes = std::size_t{8} << 20;
+
+// The library ends a run whose scheduler throws.
+[[noreturn]] void leaveRun() { throw std::runtime_error("the run was abandoned"); }
+
+struct NodeCounter final : OnlineScheduler {
+    void react(Moment& now) override {
+        count = now.nodes.size();
+        leaveRun();
+    }
+    std::size_t count = 0;
+};
+
+}  // namespace
+
+Episode::Episode(Layout layout, Recording recording)
+    : layout_(layout),
+      options_{recording, [this](const Progress&) { return suspend(); }},
+      observer_(layout),
+      fiber_(std::allocator_arg, boost::context::protected_fixedsize_stack(kFiberStackBytes),
+             [this](boost::context::fiber&& caller) {
+                 caller_ = std::move(caller);
+                 serve();
+                 return std::move(caller_);
+             }) {}
+
+// Destroying a fiber that has not returned would unwind it by an exception, which the library's catch (...) would swallow.
+Episode::~Episode() {
+    abandon();
+    resume();
+}
+
+// Returns when it is resumed without a scenario.
+void Episode::serve() {
+    while (scenario_) {
+        isRunning_ = true;
+        result_ = simulate(*scenario_, *this, options_);
+        isRunning_ = false;
+        scenario_.reset();
+        caller_ = std::move(caller_).resume();
+    }
+}
+
+bool Episode::suspend() {
+    if (!isAbandoned_) caller_ = std::move(caller_).resume();
+    return !isAbandoned_;
+}
+
+void Episode::react(Moment& now) {
+    moment_ = &now;
+    const bool goesOn = suspend();
+    moment_ = nullptr;
+    if (!goesOn) leaveRun();
+}
+
+void Episode::begin(Scenario scenario) {
+    abandon();
+    scenario_ = std::move(scenario);
+}
+
+bool Episode::proceed() {
+    while (scenario_ && !observer_.isDue()) {
+        resume();
+        if (moment_ == nullptr) return !scenario_;
+        if (const std::size_t nodes = moment_->nodes.size(); nodes > layout_.nodes) {
+            abandon();
+            result_ = tooManyNodesError(nodes, layout_);
+        } else {
+            observer_.open(*moment_);
+        }
+    }
+    return true;
+}
+
+void Episode::abandon() {
+    isAbandoned_ = true;
+    if (isRunning_) resume();
+    isAbandoned_ = false;
+    scenario_.reset();
+    result_.reset();
+    observer_ = Observer(layout_);
+}
+
+Result<std::size_t> nodeCount(const Scenario& scenario, const Watcher& watcher) {
+    NodeCounter counter;
+    const Result<Run> run = simulate(scenario, counter, {Recording::none, watcher});
+    if (counter.count > 0) return counter.count;
+    return run ? noDecisionError(*run) : run.error();
+}
+
+Error noDecisionError(const Run& run) {
+    const std::string failure = run.failure();
+    return {{}, {}, "there is nothing to decide: " + (failure.empty() ? "the run ends without a task to place" : failure)};
+}
+
+Error tooManyNodesError(std::size_t nodes, Layout layout) {
+    return {{},
+            "platform",
+            "it has " + std::to_string(nodes) + " nodes, but observations have room for " + std::to_string(layout.nodes) +
+                "; make the environment with nodes=" + std::to_string(nodes)};
+}
+
+}  // namespace clusterloom::python
