@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
-# tests/packaging/install.sh BUILD: installs BUILD into a scratch folder, moves it, uses it from another folder, and makes the package.
-# Validators that are not installed are skipped.
+# tests/packaging/install.sh BUILD [PYTHON]: installs BUILD into a scratch folder, moves it, uses it from another folder, and makes the
+# packages. PYTHON is the interpreter of its module. Validators that are not installed are skipped.
 set -euo pipefail
 build=$(cd "$1" && pwd)
-version=$(<"$(dirname "$0")/../../VERSION")
+python=${2:-}
+here=$(cd "$(dirname "$0")" && pwd)
+version=$(<"$here/../../VERSION")
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 export HOME=$scratch/home QT_QPA_PLATFORM=offscreen
@@ -31,10 +33,27 @@ if [ -x "$top/bin/clusterloom-gui" ]; then
   "$top/bin/clusterloom-gui" --screenshot "$scratch/window.png" --size 800x600 "$scratch/run.loom"
 fi
 
+if [ -n "$python" ]; then
+  cmake --install "$build" --prefix "$top" --component Python >/dev/null
+  site=$(PYTHONUSERBASE=$top "$python" -c "import site; print(site.getusersitepackages())")
+  PYTHONPATH=$site "$python" "$here/user.py" "$site"
+fi
+
 if command -v dpkg-shlibdeps >/dev/null && command -v file >/dev/null; then  # cpack needs both
   (cd "$scratch" && cpack --config "$build/CPackConfig.cmake" >log 2>&1) || { cat "$scratch/log"; fail "cpack"; }
   package=$(echo "$scratch"/clusterloom_*.deb)
   [[ $(dpkg-deb -f "$package" Depends) == *libsqlite3-0* ]] || fail "the package does not name its libraries"
   [[ $(dpkg-deb -c "$package") == *" ./usr/bin/clusterloom"$'\n'* ]] || fail "the package lacks the program"
+  if [ -n "$python" ] && grep -q python3-clusterloom "$build/CPackConfig.cmake"; then
+    package=$(echo "$scratch"/python3-clusterloom_*.deb)
+    for need in "python3 (<< 3." python3-numpy libboost-context libsqlite3-0; do
+      [[ $(dpkg-deb -f "$package" Depends) == *"$need"* ]] || fail "python3-clusterloom does not depend on $need"
+    done
+    [[ $(dpkg-deb -f "$package" Depends) != *libqt* ]] || fail "python3-clusterloom depends on Qt"
+    dpkg-deb -x "$package" "$scratch/unpacked"
+    site=$scratch/unpacked/usr/lib/python3/dist-packages
+    for file in py.typed _native/view.pyi; do [ -e "$site/clusterloom/$file" ] || fail "python3-clusterloom lacks $file"; done
+    PYTHONPATH=$site /usr/bin/python3 "$here/user.py" "$site"
+  fi
 fi
 echo "installed, moved, used, packed"

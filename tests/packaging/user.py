@@ -1,0 +1,20 @@
+"""user.py FOLDER: somebody's script, for a module that is installed below FOLDER. It runs, and `mypy --strict` accepts it."""
+import importlib.metadata
+import sys
+from pathlib import Path
+
+import clusterloom
+
+
+def first_fit(view: clusterloom.View) -> None:
+    for task in view.ready:
+        for node, _, _ in view.nodes.fitting(task)[:1]:
+            view.place(task, node)
+
+
+assert Path(clusterloom.__file__).is_relative_to(sys.argv[1]), clusterloom.__file__
+assert importlib.metadata.version("clusterloom") == clusterloom.__version__
+schedulers: list[clusterloom.Scheduler] = ["heft", first_fit]
+for scheduler in schedulers:
+    makespan: float = clusterloom.run("montage[images=4]", scheduler, platform="stock:torus").makespan
+    assert makespan > 0
