@@ -1,4 +1,4 @@
-"""The hooks by which pip builds Clusterloom (PEP 517, PEP 660). They need the standard library and CMake, and no package index."""
+"""The hooks by which pip builds Clusterloom (PEP 517, PEP 660). They need CMake, and no package index."""
 import subprocess
 import tempfile
 from pathlib import Path

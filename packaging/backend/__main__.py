@@ -6,6 +6,6 @@ from .metadata import DIST_INFO, dist_info, write
 
 files = {**dist_info(), f"{DIST_INFO}/INSTALLER": b"cmake\n"}
 names = [*(f"clusterloom/{name}" for name in sys.argv[2:]), *files, f"{DIST_INFO}/RECORD"]
-# Hashes are optional, and the module is stripped later (https://packaging.python.org/specifications/recording-installed-packages).
+# Without hashes, as the module is stripped later: https://packaging.python.org/specifications/recording-installed-packages
 files[f"{DIST_INFO}/RECORD"] = "".join(f"{name},,\n" for name in names).encode()
 write(files, Path(sys.argv[1]))

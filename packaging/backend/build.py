@@ -1,4 +1,4 @@
-"""Has CMake build the package, or takes it from a build folder. A failure is a SystemExit, which pip shows without a traceback."""
+"""Has CMake build the package, or takes it from a build folder. Failures are SystemExit, which pip shows without a traceback."""
 import os
 import re
 import shlex
@@ -14,6 +14,7 @@ Config = Optional[Mapping[str, Union[str, list[str]]]]
 
 # As deep as build/release: ccache compares paths relative to the build folder, so it has what app/start.sh compiled.
 FOLDER = ROOT / "build/wheel"
+PACKAGE = "python/clusterloom"
 MODULE = f"_native{sysconfig.get_config_var('EXT_SUFFIX')}"
 GUI = "bin/clusterloom-gui"
 MODULE_PACKAGES = "$LOOM_LIBRARY_PACKAGES $LOOM_PYTHON_PACKAGES"
@@ -30,8 +31,8 @@ class Settings(NamedTuple):
     @staticmethod
     def of(config: Config) -> "Settings":
         given = {name: value if isinstance(value, str) else value[-1] for name, value in (config or {}).items()}
-        for name in given.keys() - set(Settings._fields):
-            raise SystemExit(f"error: Clusterloom has no setting '{name}'; there are {', '.join(Settings._fields)}")
+        if unknown := given.keys() - set(Settings._fields):
+            raise SystemExit(f"error: Clusterloom has no setting '{min(unknown)}'; there are {', '.join(Settings._fields)}")
 
         def setting(name: str, *choices: str) -> str:
             value = given.get(name) or os.environ.get(f"CLUSTERLOOM_{name.upper()}") or (choices[0] if choices else "")
@@ -45,7 +46,7 @@ class Settings(NamedTuple):
 def built_package(settings: Settings) -> Path:
     """The folder `clusterloom` with the module for this interpreter."""
     folder = (ROOT / os.path.expanduser(settings.build)).resolve() if settings.build else _build(settings.figures)
-    package = folder / "python/clusterloom"
+    package = folder / PACKAGE
     if not (package / MODULE).is_file():
         raise SystemExit(f"error: there is no {package / MODULE}. Build that folder with -DPython_EXECUTABLE={sys.executable}, "
                          "or leave out the setting 'build'. A relative path counts from the sources.")
@@ -63,24 +64,23 @@ def package_files(package: Path, settings: Settings) -> list[str]:
 
 
 def _build(figures: str) -> Path:
-    with_gui = figures != "no"
-    problem = _configure(with_gui)
+    problem = _configure(programs=figures != "no")
     if problem and figures == "auto":
-        with_gui = False
-        problem = _configure(with_gui)
+        problem = _configure(programs=False)
         if not problem:
             print(f"warning: building without figures, which need the desktop's libraries.{_advice(GUI_PACKAGES)}", flush=True)
     if problem:
-        packages = f"{MODULE_PACKAGES} {GUI_PACKAGES if with_gui else ''}"
+        packages = f"{MODULE_PACKAGES} {GUI_PACKAGES if figures == 'yes' else ''}"
         raise SystemExit(f"{problem}\nerror: Clusterloom cannot be built here.{_advice(packages)}")
-    if subprocess.run(["cmake", "--build", str(FOLDER), "--target", "loom_python", *["clusterloom-gui"] * with_gui]).returncode:
+    targets = ["loom_python", "clusterloom-gui"] if (FOLDER / PACKAGE / GUI).is_symlink() else ["loom_python"]
+    if subprocess.run(["cmake", "--build", str(FOLDER), "--target", *targets]).returncode:
         raise SystemExit("error: the build of Clusterloom failed")
     return FOLDER
 
 
-def _configure(with_gui: bool) -> str:
+def _configure(programs: bool) -> str:
     """What CMake complains of; nothing where it succeeds."""
-    words = ["cmake", "--fresh", "--preset", "release", "-B", str(FOLDER), "-DLOOM_PYTHON=ON", f"-DLOOM_PROGRAMS={with_gui}",
+    words = ["cmake", "--fresh", "--preset", "release", "-B", str(FOLDER), "-DLOOM_PYTHON=ON", f"-DLOOM_PROGRAMS={programs}",
              f"-DPython_EXECUTABLE={sys.executable}", *shlex.split(os.environ.get("CMAKE_ARGS", ""))]
     try:
         done = subprocess.run(words, cwd=ROOT, capture_output=True, text=True, errors="replace")

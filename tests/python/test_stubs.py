@@ -36,7 +36,8 @@ def bound(name: str, function: object) -> list[list[str]]:
 
 def agree(stub: list[str], module: list[str]) -> bool:
     """A stub may keep a name from its callers."""
-    return len(stub) == len(module) and all(ours in (theirs, "/" + "=" * theirs.endswith("=")) for ours, theirs in zip(stub, module))
+    unnamed = [re.sub(r"\w+", "/", parameter) for parameter in module]
+    return len(stub) == len(module) and all(ours in allowed for ours, *allowed in zip(stub, module, unnamed))
 
 
 def differences(place: str, body: list[ast.stmt], real: object) -> Iterator[str]:
@@ -74,7 +75,7 @@ class Stubs(unittest.TestCase):
     def test_they_name_what_the_module_has(self) -> None:
         modules = {name: member for name, member in vars(_native).items() if isinstance(member, ModuleType)}
         modules["__init__"] = _native
-        self.assertEqual({path.stem for path in STUBS.glob("*.pyi")}, modules.keys())
+        self.assertEqual({path.stem for path in STUBS.glob("*.pyi")}, set(modules))
         self.assertEqual([line for name, module in modules.items()
                           for line in differences(name, ast.parse((STUBS / f"{name}.pyi").read_bytes()).body, module)], [])
 
