@@ -52,11 +52,12 @@ def write_wheel(folder: Path, members: dict[str, Member], compress: bool) -> str
 
 def write_sdist(folder: Path, members: dict[str, Member], compress: bool) -> str:
     """Adds the metadata, and returns the name of the file."""
+    packed = io.BytesIO()
+    with tarfile.open(fileobj=packed, mode="w", format=tarfile.PAX_FORMAT) as archive:
+        for name, member in sorted({**members, "PKG-INFO": Member(core_metadata())}.items()):
+            info = tarfile.TarInfo(f"{STEM}/{name}")
+            info.size, info.mode, info.mtime = len(member.data), member.mode, _time()
+            archive.addfile(info, io.BytesIO(member.data))
     sdist = folder / f"{STEM}.tar.gz"
-    with gzip.GzipFile(sdist, "wb", compresslevel=6 if compress else 0, mtime=_time()) as packed:
-        with tarfile.open(fileobj=packed, mode="w", format=tarfile.PAX_FORMAT) as archive:
-            for name, member in sorted({**members, "PKG-INFO": Member(core_metadata())}.items()):
-                info = tarfile.TarInfo(f"{STEM}/{name}")
-                info.size, info.mode, info.mtime = len(member.data), member.mode, _time()
-                archive.addfile(info, io.BytesIO(member.data))
+    sdist.write_bytes(gzip.compress(packed.getvalue(), 6 if compress else 0, mtime=_time()))
     return sdist.name

@@ -28,7 +28,8 @@ def core_metadata() -> bytes:
         fields += [(field, value) for value in project[key]]
     for extra, needs in table("project.optional-dependencies").items():
         fields += [("Provides-Extra", extra), *(("Requires-Dist", f'{need}; extra == "{extra}"') for need in needs)]
-    return "".join(f"{field}: {value}\n" for field, value in fields).encode() + b"\n" + (ROOT / project["readme"]).read_bytes()
+    head = "".join(f"{field}: {value}\n" for field, value in fields)
+    return f"{head}\n".encode() + Path(ROOT, project["readme"]).read_bytes()
 
 
 def wheel_tag() -> str:

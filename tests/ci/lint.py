@@ -84,7 +84,9 @@ def check_python(added: list[str]) -> list[Outcome]:
     if not files:
         return [Outcome("flake8, mypy: no new files", [])]
     outcomes = []
-    for tool in (["flake8", "--max-line-length=130"], ["mypy", "--strict", "--ignore-missing-imports"]):
+    # A stub may use a name before its definition, and has a body on its line.
+    flake8 = ["flake8", "--max-line-length=130", "--per-file-ignores=*.pyi:F821,E701,E704"]
+    for tool in (flake8, ["mypy", "--strict", "--ignore-missing-imports"]):
         done = subprocess.run([*tool, *files], cwd=ROOT, capture_output=True, text=True)
         outcomes.append(Outcome(f"{tool[0]}: {len(files)} new files", [done.stdout + done.stderr] if done.returncode else []))
     return outcomes
