@@ -14,7 +14,6 @@
 #include "core/export/without_names.h"
 #include "core/import/importer.h"
 #include "core/runfile/run_file.h"
-#include "core/runfile/run_tables.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/pseudonyms.h"
 #include "core/dataflow/system_job.h"
@@ -105,13 +104,6 @@ int say(const ConvertOptions& options, const std::string& format, const std::str
     return kDone;
 }
 
-std::vector<std::string> filesOf(const Exporter& exporter, const std::string& output) {
-    if (!exporter.folder) return {output};
-    std::vector<std::string> files;
-    for (const RunTableDef& table : runTableDefs()) files.push_back((fs::path(output) / (std::string(table.name) + ".csv")).string());
-    return files;
-}
-
 }  // namespace
 
 std::string formatsHelp() {
@@ -141,7 +133,7 @@ int convert(const ConvertOptions& options) {
     if (source->run != nullptr && meansFolder(options)) format = "tables";
     const Result<const Exporter*> exporter = chooseExporter(*source, options.output, format);
     if (!exporter) return reportError(exporter.error().in(options.output));
-    const std::vector<std::string> files = filesOf(**exporter, options.output);
+    const std::vector<std::string> files = filesWritten(**exporter, options.output);
     for (const std::string& file : files)
         if (const Status free = checkReplacesNone(file, read); !free) return reportError(free.error());
     Progress progress;

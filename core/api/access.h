@@ -15,10 +15,21 @@ struct ScenarioAccess {
     static Result<loom::ScenarioPtr> resolved(const Scenario& scenario);
 };
 
+// Where a run comes from, as far as its scenario does not say.
+struct RunOrigin {
+    std::string file = {};       // that it or its scenario was read from; empty: none
+    std::string savedForm = {};  // of an unpacked run: the bytes of its .loom, which alone still hold its input files
+    std::string scheduler = {};  // of an unpacked run: its text before a script got its name among those files
+};
+
 struct RunAccess {
-    static Run made(loom::RunPtr run);
+    static Run made(loom::RunPtr run, RunOrigin origin = {});
+    static const RunOrigin& origin(const Run& run);
     static const loom::RunPtr& inside(const Run& run);
 };
+
+// The Error of `what` ("the table 'links'"), if the run kept less than `needed`.
+std::optional<Error> checkRecorded(const loom::Run& run, loom::RecordDetail needed, const std::string& what);
 
 // What the public forms say, as the inline forms of a scenario file. Errors name the entry.
 loom::Result<loom::InlineWorkload> inlineForm(const Workload& workload);

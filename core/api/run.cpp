@@ -1,17 +1,36 @@
 #include "include/clusterloom/run.h"
-#include "core/trace/workload_figures.h"
 
+#include <filesystem>
+#include <mutex>
 #include <utility>
 
 #include "core/api/access.h"
+#include "core/api/guarded.h"
+#include "core/measures/measures.h"
+#include "core/runfile/run_file.h"
+#include "core/scenario/scheduler_choice.h"
 #include "core/trace/held_parts.h"
 #include "core/trace/metrics.h"
 #include "core/trace/transfer_table.h"
+#include "core/trace/workload_figures.h"
 
 namespace clusterloom {
 
 struct Run::State {
+    State(loom::RunPtr made, RunOrigin from) : run(std::move(made)), origin(std::move(from)) {}
+
+    // What `read` returns of the measures, which are worked out once.
+    template <class Read>
+    auto withMeasures(Read&& read) const {
+        const std::lock_guard lock(mutex);
+        if (!measures) measures = std::make_unique<loom::RunMeasures>(*run);
+        return read(*measures);
+    }
+
     loom::RunPtr run;
+    RunOrigin origin;
+    mutable std::mutex mutex;  // guards what follows
+    mutable std::unique_ptr<loom::RunMeasures> measures;
 };
 
 namespace {
@@ -22,13 +41,58 @@ void eachRecord(const loom::Run& run, Fold&& fold) {
     for (std::size_t i = 0; i < run.trace->size(); ++i) fold((*run.trace)[i]);
 }
 
+// A measure that lacks its records would be 0 rather than absent.
+Result<Measure> measureCalled(const loom::RunMeasures& measures, std::string_view name) {
+    const loom::Run& run = measures.run();
+    const loom::Result<loom::MeasureValue> found = measures.value(name);
+    if (!found) return errorOf(found.error());
+    const loom::RecordDetail needed = loom::detailToMeasure(*run.scenario, name);
+    if (auto lacking = checkRecorded(run, needed, "the measure '" + std::string(name) + "'")) return *lacking;
+    return Measure{std::string(name), found->value, loom::unitSymbol(found->unit, *run.scenario),
+                   found->unit == loom::MeasureUnit::count};
+}
+
+std::vector<std::string> namesOfMeasures(const loom::RunMeasures& measures, MeasureChoice choice) {
+    std::vector<std::string> names;
+    for (const loom::MeasureDef& measure : loom::measureTable())
+        if (choice == MeasureChoice::all || measures.listed(measure)) names.emplace_back(measure.name);
+    if (choice == MeasureChoice::usual) return names;
+    const std::vector<std::string> all = measures.names();  // the table's names and aliases come first
+    names.insert(names.end(), all.begin() + std::ssize(loom::measureNames()), all.end());
+    return names;
+}
+
 }  // namespace
+
+std::optional<Error> checkRecorded(const loom::Run& run, loom::RecordDetail needed, const std::string& what) {
+    if (run.detail <= needed) return std::nullopt;
+    return Error{
+        {},
+        {},
+        what + " needs the recording '" + loom::wordOf(needed) + "', and this run has '" + loom::wordOf(run.detail) + "'"};
+}
 
 Run::Run(std::shared_ptr<const State> state) : state_(std::move(state)) {}
 
-Run RunAccess::made(loom::RunPtr run) { return Run(std::make_shared<const Run::State>(Run::State{std::move(run)})); }
+Run RunAccess::made(loom::RunPtr run, RunOrigin origin) {
+    std::error_code unknown;
+    if (!origin.file.empty()) origin.file = std::filesystem::absolute(origin.file, unknown).string();
+    return Run(std::make_shared<const Run::State>(std::move(run), std::move(origin)));
+}
+
+const RunOrigin& RunAccess::origin(const Run& run) { return run.state_->origin; }
 
 const loom::RunPtr& RunAccess::inside(const Run& run) { return run.state_->run; }
+
+Result<Run> Run::read(const std::string& path) {
+    return guarded(path, [&]() -> Result<Run> {
+        const loom::Result<loom::RunPtr> loaded = loom::loadRun(path);
+        if (!loaded) return errorOf(loaded.error());
+        auto run = std::make_shared<loom::Run>(**loaded);
+        run->totals.lastCommit = loom::Time::fromSeconds(loom::computeMetrics(*run).makespan);  // files hold no totals
+        return RunAccess::made(std::move(run), {path});
+    });
+}
 
 Outcome Run::outcome() const {
     switch (state_->run->outcome) {
@@ -144,5 +208,23 @@ std::vector<std::string> Run::nodes() const {
 }
 
 std::vector<std::string> Run::warnings() const { return state_->run->scenario->warnings; }
+
+std::string Run::scheduler() const {
+    return state_->origin.scheduler.empty() ? loom::schedulersText(state_->run->scenario->file) : state_->origin.scheduler;
+}
+
+Result<Measure> Run::measure(std::string_view name) const {
+    return guarded({},
+                   [&] { return state_->withMeasures([&](const loom::RunMeasures& all) { return measureCalled(all, name); }); });
+}
+
+std::vector<Measure> Run::measures(MeasureChoice choice) const {
+    return state_->withMeasures([&](const loom::RunMeasures& all) {
+        std::vector<Measure> out;
+        for (const std::string& name : namesOfMeasures(all, choice))
+            if (Result<Measure> measure = measureCalled(all, name)) out.push_back(std::move(*measure));
+        return out;
+    });
+}
 
 }  // namespace clusterloom

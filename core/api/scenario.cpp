@@ -1,11 +1,11 @@
 #include "include/clusterloom/scenario.h"
 
-#include <exception>
 #include <mutex>
 #include <set>
 #include <utility>
 
 #include "core/api/access.h"
+#include "core/api/guarded.h"
 #include "core/api/own_scheduler.h"
 #include "core/runfile/load_scenario.h"
 #include "core/scenario/label_workload.h"
@@ -76,16 +76,6 @@ void takeWorkload(State& state, loom::Result<Value> read) {
     state.file.workloads.clear();
     if (!state.changed.contains("platform")) before.platform = state.file.platform;
     loom::followWorkload(state.file, before);
-}
-
-// Calls into the file system and allocations may throw; users get values.
-template <class Call>
-auto guarded(const std::string& file, Call&& call) -> decltype(call()) {
-    try {
-        return call();
-    } catch (const std::exception& thrown) {
-        return Error{file, {}, thrown.what()};
-    }
 }
 
 }  // namespace

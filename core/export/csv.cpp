@@ -1,7 +1,7 @@
 #include "core/export/csv.h"
 
+#include <array>
 #include <filesystem>
-#include <optional>
 #include <string_view>
 #include <system_error>
 #include <vector>
@@ -19,7 +19,7 @@ namespace loom {
 
 namespace {
 
-class CsvSink : public RowSink {
+class CsvSink final : public RowSink {
 public:
     explicit CsvSink(std::string& out) : out_(out) {}
     void integer(std::int64_t value) override { cell(std::to_string(value)); }
@@ -42,17 +42,20 @@ private:
     bool first_ = true;
 };
 
-// Puts what people look for in a table of jobs behind the columns of each task.
-class JobColumnsSink final : public CsvSink {
-public:
-    JobColumnsSink(std::string& out, const Run& run) : CsvSink(out), graph_(*run.scenario->graph), spans_(committedSpans(run)) {}
+constexpr std::array kJobColumns{RunColumn{"submit", CellType::real, "s"}, RunColumn{"wait", CellType::real, "s"},
+                                 RunColumn{"width", CellType::integer}};
 
+// Puts what people look for in a table of jobs behind the columns of each task.
+class JobColumnsSink final : public RowSink {
+public:
+    JobColumnsSink(RowSink& sink, const Run& run) : sink_(sink), graph_(*run.scenario->graph), spans_(committedSpans(run)) {}
+
+    void integer(std::int64_t value) override { sink_.integer(value); }
+    void real(double value) override { sink_.real(value); }
+    void text(std::string_view value) override { sink_.text(value); }
+    void null() override { sink_.null(); }
     Status endRow() override {
-        if (rows_++ == 0) {
-            for (const char* heading : {"submit [s]", "wait [s]", "width"}) text(heading);
-            return CsvSink::endRow();
-        }
-        const TaskId task(rows_ - 2);
+        const TaskId task(rows_++);
         const Time start = spans_[task.index()].start;
         real(graph_.release(task));
         if (start.isNever())
@@ -60,16 +63,17 @@ public:
         else
             real((start - Time::fromSeconds(graph_.release(task))).seconds());
         integer(static_cast<std::int64_t>(jobCores(graph_, task)));
-        return CsvSink::endRow();
+        return sink_.endRow();
     }
 
 private:
+    RowSink& sink_;
     const TaskGraph& graph_;
     std::vector<CommittedSpan> spans_;
     std::size_t rows_ = 0;
 };
 
-// Leaves out the last columns of each task, which only jobs fill: programs read the table of other tasks by position.
+// Leaves out the last columns of each task, which only jobs fill.
 class WithoutJobFactsSink final : public RowSink {
 public:
     WithoutJobFactsSink(RowSink& sink, std::size_t kept) : sink_(sink), kept_(kept) {}
@@ -96,26 +100,40 @@ private:
     std::size_t kept_, column_ = 0;
 };
 
+bool isTableOfTasks(const RunTableDef& table) { return std::string_view(table.name) == "tasks"; }
+bool tasksAreJobs(const Run& run) { return statesJobFacts(*run.scenario->graph) || statesReleases(*run.scenario->graph); }
+
 }  // namespace
+
+std::vector<RunColumn> exportedColumns(const Run& run, const RunTableDef& table) {
+    std::vector<RunColumn> columns(table.columns.begin(), table.columns.end());
+    if (!isTableOfTasks(table)) return columns;
+    if (tasksAreJobs(run))
+        columns.insert(columns.end(), kJobColumns.begin(), kJobColumns.end());
+    else
+        columns.resize(table.columnsOf(kWithShapes).size());
+    return columns;
+}
+
+Status writeExportedRows(const Run& run, const RunTableDef& table, RowSink& sink) {
+    if (!isTableOfTasks(table)) return table.write(run, sink);
+    if (tasksAreJobs(run)) {
+        JobColumnsSink ofJobs(sink, run);
+        return table.write(run, ofJobs);
+    }
+    WithoutJobFactsSink ofTasks(sink, table.columnsOf(kWithShapes).size());
+    return table.write(run, ofTasks);
+}
 
 Result<std::string> csvTable(const Run& run, const RunTableDef& table) {
     std::string out;
-    CsvSink plain(out);
-    std::optional<JobColumnsSink> ofJobs;
-    std::optional<WithoutJobFactsSink> ofTasks;
-    RowSink* chosen = &plain;
-    if (std::string_view(table.name) == "tasks") {
-        const TaskGraph& graph = *run.scenario->graph;
-        if (statesJobFacts(graph) || statesReleases(graph)) chosen = &ofJobs.emplace(out, run);
-        else chosen = &ofTasks.emplace(plain, table.columnsOf(kWithShapes).size());
-    }
-    RowSink& sink = *chosen;
-    for (const RunColumn& column : table.columns) {
+    CsvSink sink(out);
+    for (const RunColumn& column : exportedColumns(run, table)) {
         const std::string unit = column.unit;
         sink.text(unit.empty() ? column.name : std::string(column.name) + " [" + unit + "]");
     }
     if (Status status = sink.endRow(); !status) return status.error();
-    if (Status status = table.write(run, sink); !status) return status.error();
+    if (Status status = writeExportedRows(run, table, sink); !status) return status.error();
     return out;
 }
 

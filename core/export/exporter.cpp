@@ -199,7 +199,15 @@ Result<std::vector<std::string>> exportTo(const Exporter& exporter, const Export
     return std::move(exported->warnings);
 }
 
-Result<const Exporter*> chooseExporter(const ExportSource& source, const std::string& path, const std::string& format) {
+std::vector<std::string> filesWritten(const Exporter& exporter, const std::string& path) {
+    if (!exporter.folder) return {path};
+    std::vector<std::string> files;
+    for (const RunTableDef& table : runTableDefs()) files.push_back((std::filesystem::path(path) / (std::string(table.name) + ".csv")).string());
+    return files;
+}
+
+Result<const Exporter*> chooseExporter(const ExportSource& source, const std::string& path, const std::string& format,
+                                       const std::string& option) {
     const std::string extension = extensionOf(path);
     std::vector<std::string> known;
     for (const Exporter& exporter : exporters()) {
@@ -212,7 +220,7 @@ Result<const Exporter*> chooseExporter(const ExportSource& source, const std::st
     }
     if (!format.empty()) return failure(unknownWord("format", format, known));
     const std::string list = joinTexts(known, ", ");
-    return failure("the extension '" + extension + "' names no format this input can be written in; say it with --to: " + list);
+    return failure("the extension '" + extension + "' names no format this input can be written in; say it with " + option + ": " + list);
 }
 
 }  // namespace loom

@@ -67,8 +67,12 @@ std::span<const Exporter> exporters();
 Result<std::vector<std::string>> exportTo(const Exporter& exporter, const ExportSource& source, const std::string& path,
                                           Progress& progress);
 
+// `path`, or of a format that is a folder the files in it.
+std::vector<std::string> filesWritten(const Exporter& exporter, const std::string& path);
+
 // By name if `format` is not empty, else by the extension of `path`: a run's formats first if the source has a run, then
-// those of workloads, then those of platforms. Errors list what fits.
-Result<const Exporter*> chooseExporter(const ExportSource& source, const std::string& path, const std::string& format);
+// those of workloads, then those of platforms. Errors list what fits, and call the place where a format is named `option`.
+Result<const Exporter*> chooseExporter(const ExportSource& source, const std::string& path, const std::string& format,
+                                       const std::string& option = "--to");
 
 }  // namespace loom

@@ -7,9 +7,12 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "ids.h"
+#include "result.h"
+#include "table.h"
 
 namespace clusterloom {
 
@@ -81,9 +84,23 @@ struct WorkloadRun {
     double share = 0;                  // of the core-seconds of all workloads
 };
 
+// A named number of a run. catalog("measures") tells what each means.
+struct Measure {
+    std::string name;
+    double value = 0;
+    std::string unit;  // SI base unit or a currency; empty: a count or a ratio
+    bool isCount = false;
+};
+
+// Those that `clusterloom run --json` prints, or all that a run has.
+enum class MeasureChoice { usual, all };
+
 // A finished simulation. Copies share it; any number of threads may read it. Lists are made when they are asked for.
 class Run {
 public:
+    // Opens a saved run (.loom). export.h writes them.
+    [[nodiscard]] static Result<Run> read(const std::string& path);
+
     [[nodiscard]] Outcome outcome() const;
     [[nodiscard]] std::string failure() const;      // one sentence unless the outcome is `finished`
     [[nodiscard]] double makespan() const;          // s, when the last task ended
@@ -97,6 +114,19 @@ public:
     [[nodiscard]] std::vector<std::string> nodes() const;      // their names, by number
     [[nodiscard]] std::vector<std::string> warnings()
         const;  // what was assumed or left out when files were read, a sentence each
+    // "heft", "fifo + dask" of several workloads, "system spark", or "own:NAME".
+    [[nodiscard]] std::string scheduler() const;
+
+    // By any name that `clusterloom run --measure` takes: "cost", "p95Wait", "system.accuracy". The Error says why this run has
+    // no such value.
+    [[nodiscard]] Result<Measure> measure(std::string_view name) const;
+    [[nodiscard]] std::vector<Measure> measures(MeasureChoice choice = MeasureChoice::usual) const;
+
+    // "tasks", "attempts", "transfers", "nodes", "links", "decisions", "records" and more, then those of its system. A run that
+    // was not recorded in full has fewer.
+    [[nodiscard]] std::vector<std::string> tableNames() const;
+    // With the columns of its CSV file.
+    [[nodiscard]] Result<Table> table(std::string_view name) const;
 
 private:
     friend struct RunAccess;  // the library's own way in

@@ -81,7 +81,7 @@ class Table(dict[str, Column]):
     def _repr_html_(self) -> str:
         def line(tag: str, cells: list[str]) -> str:
             cells = cells if len(self) <= _SHOWN_COLUMNS else [*cells, "…"]
-            return "<tr>" + "".join(f"<{tag}>{html.escape(_printable(cell))}</{tag}>" for cell in cells) + "</tr>"
+            return "<tr>" + "".join(f"<{tag}>{html.escape(printable(cell))}</{tag}>" for cell in cells) + "</tr>"
 
         names = list(self)[:_SHOWN_COLUMNS]
         half = _SHOWN_ROWS // 2
@@ -105,6 +105,6 @@ def _cell(value: Any) -> str:
     return "" if value is None or (isinstance(value, np.int64) and value == -1) else str(value)
 
 
-def _printable(text: str) -> str:
+def printable(text: str) -> str:
     """Names keep the bytes of their files that are no UTF-8, which a notebook cannot be sent."""
     return text.encode(errors="replace").decode()

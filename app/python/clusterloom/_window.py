@@ -1,0 +1,95 @@
+"""The desktop program, which draws figures and shows runs."""
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import threading
+from pathlib import Path
+from typing import Callable, Iterator, Optional
+
+from ._errors import Error, warn
+
+_PROGRAM = "clusterloom-gui"
+# The program's options that are arguments of another name here.
+_ARGUMENTS = {"figure": "name", "lang": "language", "set": "options"}
+
+
+def _candidates() -> Iterator[Path]:
+    package = Path(__file__).absolute().parent
+    yield package / "bin" / _PROGRAM  # of a wheel or a build
+    # An installation has the package in PREFIX/lib/python3/dist-packages, or the like.
+    for folder in list(package.parents)[:3]:
+        if folder.name in ("lib", "lib64"):
+            yield folder.parent / "bin" / _PROGRAM
+
+
+def program() -> str:
+    """Its path. Raises an Error that says how to get it."""
+    if named := os.environ.get("CLUSTERLOOM_GUI"):
+        if found := shutil.which(named):
+            return os.path.abspath(found)
+        raise Error(named, "", "CLUSTERLOOM_GUI names it, but it is no program")
+    for candidate in (*map(str, _candidates()), _PROGRAM):
+        if found := shutil.which(candidate):
+            return os.path.abspath(found)
+    raise Error("", "", f"{_PROGRAM} was not found: install the package clusterloom, or set CLUSTERLOOM_GUI to the program's path")
+
+
+def _environment() -> dict[str, str]:
+    # Programs that use PyQt point this at the plugins of their own Qt, which ours cannot load.
+    return {name: value for name, value in os.environ.items() if name != "QT_QPA_PLATFORM_PLUGIN_PATH"}
+
+
+def _sentences(printed: bytes, level: str, folder: str) -> list[str]:
+    """The program's errors or warnings, with arguments in the place of its options."""
+    text = printed.decode(errors="replace").replace(os.path.realpath(folder) + os.sep, "").replace(folder + os.sep, "")
+    text = re.sub(r"(?<![\w'-])--([a-z][a-z-]+)", lambda option: _ARGUMENTS.get(option[1], option[1].replace("-", "_")), text)
+    return re.findall(f"^{level}: (.*)", text, re.MULTILINE)
+
+
+def _failure(path: str, status: int, printed: bytes, folder: str) -> Error:
+    if errors := _sentences(printed, "error", folder):
+        argument = re.fullmatch(r"([a-z_]+): (.*)", errors[0])
+        return Error("", argument[1], argument[2]) if argument else Error("", "", errors[0])
+    said = " ".join(printed.decode(errors="replace").split())
+    return Error(path, "", f"ended with status {status}" + (f": {said}" if said else ""))
+
+
+def draw(arguments: list[str], folder: str, warns: bool) -> None:
+    """Runs the program in `folder`, without a screen. KeyboardInterrupt ends it."""
+    path = program()
+    environment = {name: value for name, value in _environment().items() if "SCALE_FACTOR" not in name}
+    try:
+        done = subprocess.run([path, *arguments], cwd=folder, env={**environment, "QT_QPA_PLATFORM": "offscreen"},
+                              stdin=subprocess.DEVNULL, capture_output=True)
+    except OSError as problem:
+        raise Error(path, "", f"cannot be started: {problem.strerror}") from None
+    if done.returncode != 0:
+        raise _failure(path, done.returncode, done.stderr, folder)
+    for text in _sentences(done.stderr, "warning", folder) if warns else ():
+        warn(text)
+
+
+def show(save: Callable[[str], object]) -> None:
+    """Opens a window on what `save` writes. The window may outlive this process, so a shell removes the file after it."""
+    path = program()
+    if not {"DISPLAY", "WAYLAND_DISPLAY", "QT_QPA_PLATFORM"} & os.environ.keys():
+        raise Error("", "", "there is no display for a window; figure() draws without one")
+    folder = tempfile.mkdtemp(prefix="clusterloom-")
+    window: Optional["subprocess.Popen[bytes]"] = None
+    with tempfile.TemporaryFile() as printed:
+        try:
+            save(os.path.join(folder, "run.loom"))
+            window = subprocess.Popen(["/bin/sh", "-c", '"$0" "$1/run.loom"; status=$?; rm -r "$1"; exit $status', path, folder],
+                                      env=_environment(), stdin=subprocess.DEVNULL, stdout=printed, stderr=printed,
+                                      start_new_session=True)
+        finally:
+            if window is None:
+                shutil.rmtree(folder)
+        waiting = threading.Thread(target=window.wait, daemon=True)
+        waiting.start()
+        waiting.join(0.3)  # a program that cannot start says so at once
+        if window.returncode:
+            printed.seek(0)
+            raise _failure(path, window.returncode, printed.read(), folder)

@@ -1,0 +1,102 @@
+// A run as bytes: its saved form, and beside it what that works out from the records of a full recording.
+#include <cerrno>
+#include <cstdlib>
+#include <filesystem>
+#include <limits>
+#include <system_error>
+
+#include <nlohmann/json.hpp>
+
+#include "core/api/access.h"
+#include "core/api/guarded.h"
+#include "core/base/file.h"
+#include "core/export/without_names.h"
+#include "core/runfile/run_file.h"
+#include "include/clusterloom/export.h"
+
+namespace loom {
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Figure, name, value, unit)
+// All but lastCommit.
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunTotals, attempts, commits, failedAttempts, busySeconds, transfers, bytesMoved, events)
+
+}  // namespace loom
+
+namespace clusterloom {
+
+namespace {
+
+// A file's place in a folder of its own, which ends with this object.
+class TemporaryRunFile {
+public:
+    TemporaryRunFile() : folder_((std::filesystem::temp_directory_path() / "clusterloom-XXXXXX").string()) {
+        if (mkdtemp(folder_.data()) == nullptr) throw std::system_error(errno, std::generic_category(), folder_);
+    }
+    ~TemporaryRunFile() {
+        std::error_code ignored;
+        std::filesystem::remove_all(folder_, ignored);
+    }
+    TemporaryRunFile(const TemporaryRunFile&) = delete;
+    TemporaryRunFile& operator=(const TemporaryRunFile&) = delete;
+
+    [[nodiscard]] std::string path() const { return folder_ + "/run.loom"; }
+
+private:
+    std::string folder_;
+};
+
+loom::Result<std::string> savedFormOf(const Run& run) {
+    if (const std::string& saved = RunAccess::origin(run).savedForm; !saved.empty()) return saved;
+    const TemporaryRunFile file;
+    const loom::Run& inner = *RunAccess::inside(run);
+    if (const loom::Status saved = loom::saveRun(loom::fitToHandOn(inner), file.path(), inner.savedBy); !saved)
+        return saved.error();
+    return loom::readWholeFile(file.path(), std::numeric_limits<std::int64_t>::max());
+}
+
+loom::Result<loom::RunPtr> runOfSavedForm(const std::string& saved) {
+    const TemporaryRunFile file;
+    if (const loom::Status written = loom::writeFileAtomically(file.path(), saved); !written) return written.error();
+    return loom::loadRun(file.path());
+}
+
+}  // namespace
+
+// MessagePack holds NaN and any bytes as a text, which JSON does not.
+Result<std::string> pack(const Run& run) {
+    return guarded({}, [&]() -> Result<std::string> {
+        loom::Result<std::string> saved = savedFormOf(run);
+        if (!saved) return Error{{}, {}, "the run cannot be packed: " + saved.error().cause};
+        const loom::Run& inner = *RunAccess::inside(run);
+        const nlohmann::json parts{{"saved", std::move(*saved)},
+                                   {"file", RunAccess::origin(run).file},
+                                   {"scheduler", run.scheduler()},
+                                   {"detail", inner.detail},
+                                   {"lastCommit", inner.totals.lastCommit.nanoseconds()},
+                                   {"totals", inner.totals},
+                                   {"figures", inner.figures},
+                                   {"systemFigures", inner.systemFigures}};
+        std::string bytes;
+        nlohmann::json::to_msgpack(parts, bytes);
+        return bytes;
+    });
+}
+
+Result<Run> unpack(std::string_view bytes) {
+    return guarded({}, [&]() -> Result<Run> {
+        const nlohmann::json parts = nlohmann::json::from_msgpack(bytes.begin(), bytes.end(), true, false);
+        if (!parts.contains("saved")) return Error{{}, {}, "these bytes are no packed run"};
+        RunOrigin origin{parts.at("file"), parts.at("saved"), parts.at("scheduler")};
+        const loom::Result<loom::RunPtr> loaded = runOfSavedForm(origin.savedForm);
+        if (!loaded) return Error{{}, {}, "the run cannot be unpacked: " + loaded.error().cause};
+        auto run = std::make_shared<loom::Run>(**loaded);
+        parts.at("detail").get_to(run->detail);
+        run->totals.lastCommit = loom::Time::fromNanoseconds(parts.at("lastCommit"));
+        parts.at("totals").get_to(run->totals);
+        parts.at("figures").get_to(run->figures);
+        parts.at("systemFigures").get_to(run->systemFigures);
+        return RunAccess::made(std::move(run), std::move(origin));
+    });
+}
+
+}  // namespace clusterloom
