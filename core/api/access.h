@@ -1,6 +1,7 @@
 // How the library reaches what its public types keep.
 #pragma once
 
+#include "core/scenario/variation.h"
 #include "core/trace/run.h"
 #include "include/clusterloom/result.h"
 #include "include/clusterloom/run.h"
@@ -10,7 +11,18 @@ namespace clusterloom {
 
 inline Error errorOf(const loom::Error& error) { return {error.file, error.place, error.cause}; }
 
+// What a Scenario says and how it came to. Refers to it.
+struct ScenarioHistory {
+    const loom::ScenarioFile& file;  // need not resolve
+    const std::string& source;       // path of the file that it was read from; empty: none
+    // Since then, in their order and as `--set` would say them. A value without a short text is "...".
+    const std::vector<loom::Setting>& changes;
+};
+
 struct ScenarioAccess {
+    static Scenario made(loom::ScenarioFile file);
+    // An Error where it was given something that cannot be read.
+    static Result<ScenarioHistory> history(const Scenario& scenario);
     // Graph and platform, built when they are first asked for. The first thing wrong with the scenario otherwise.
     static Result<loom::ScenarioPtr> resolved(const Scenario& scenario);
 };

@@ -1,7 +1,7 @@
 #include "include/clusterloom/scenario.h"
 
+#include <algorithm>
 #include <mutex>
-#include <set>
 #include <utility>
 
 #include "core/api/access.h"
@@ -13,6 +13,7 @@
 #include "core/scenario/own_system.h"
 #include "core/scenario/replace_key.h"
 #include "core/scenario/scheduler_choice.h"
+#include "core/scenario/setting_text.h"
 #include "core/scenario/variation.h"
 #include "core/schedule/own_schedulers.h"
 
@@ -20,7 +21,7 @@ namespace clusterloom {
 
 struct Scenario::State {
     State() = default;
-    State(const State& other) : file(other.file), faults(other.faults), source(other.source), changed(other.changed) {
+    State(const State& other) : file(other.file), faults(other.faults), source(other.source), changes(other.changes) {
         const std::lock_guard lock(other.mutex);
         resolved = other.resolved;
         isCurrent = other.isCurrent;
@@ -29,19 +30,24 @@ struct Scenario::State {
     loom::ScenarioFile file;
     std::map<std::string, Error, std::less<>> faults;  // by key: what it was given last, if that was wrong
     std::string source;                                // path of the file that it was read from; empty: none
-    std::set<std::string, std::less<>> changed;        // keys that do not say what the file says
+    std::vector<loom::Setting> changes;                // see ScenarioHistory
 
-    // `key` is about to say something else.
-    void change(std::string_view key) {
+    // `path` is about to say `value`.
+    void change(std::string_view path, std::string_view value) {
+        constexpr std::size_t kLongestValue = 1000;
         isCurrent = false;
-        faults.erase(std::string(key));
-        changed.emplace(key);
+        faults.erase(std::string(path));
+        if (path != loom::kFailPath) std::erase_if(changes, [&](const loom::Setting& each) { return each.path == path; });
+        changes.push_back({std::string(path), std::string(value.empty() || value.size() > kLongestValue ? "..." : value)});
+    }
+    // Whether `key` does not say what the file says.
+    [[nodiscard]] bool changed(std::string_view key) const {
+        return std::ranges::any_of(changes, [&](const loom::Setting& each) { return loom::topKeyOf(each.path) == key; });
     }
     // The same error, naming the file where what is wrong stands in it.
     [[nodiscard]] Error placed(const loom::Error& error) const {
         const std::string key = error.place.substr(0, error.place.find_first_of(".[, "));
-        const bool isOwn = changed.contains(key) || changed.contains("workload") || changed.contains("workloads") ||
-                           changed.contains("platform");
+        const bool isOwn = changed(key) || changed("workload") || changed("workloads") || changed("platform");
         return errorOf(isOwn ? error : error.in(source));
     }
 
@@ -52,10 +58,10 @@ struct Scenario::State {
 
 namespace {
 
-// Lets `key`, which is `into` of the file, say what was read, or keeps the error.
+// Lets `key`, which is `into` of the file, say what was read of `text`, or keeps the error.
 template <class State, class Value, class Source>
-void take(State& state, const char* key, loom::Result<Value> read, Source& into) {
-    state.change(key);
+void take(State& state, const char* key, std::string_view text, loom::Result<Value> read, Source& into) {
+    state.change(key, text);
     if (read)
         into = std::move(*read);
     else
@@ -63,18 +69,18 @@ void take(State& state, const char* key, loom::Result<Value> read, Source& into)
 }
 
 template <class State, class Value>
-void takeWorkload(State& state, loom::Result<Value> read) {
+void takeWorkload(State& state, std::string_view text, loom::Result<Value> read) {
     loom::ScenarioFile before;
     before.workload = std::move(state.file.workload);
     before.system = state.file.system;
     before.baseFolder = state.file.baseFolder;
-    take(state, "workload", std::move(read), state.file.workload);
+    take(state, "workload", text, std::move(read), state.file.workload);
     if (state.faults.contains("workload")) {
         state.file.workload = std::move(before.workload);
         return;
     }
     state.file.workloads.clear();
-    if (!state.changed.contains("platform")) before.platform = state.file.platform;
+    if (!state.changed("platform")) before.platform = state.file.platform;
     loom::followWorkload(state.file, before);
 }
 
@@ -114,27 +120,27 @@ Result<Scenario> Scenario::parse(std::string_view json, const std::string& folde
 }
 
 Scenario& Scenario::setWorkload(std::string_view text) {
-    takeWorkload(*state_, loom::parseWorkloadSource(text));
+    takeWorkload(*state_, text, loom::parseWorkloadSource(text));
     return *this;
 }
 
 Scenario& Scenario::setPlatform(std::string_view text) {
-    take(*state_, "platform", loom::parsePlatformSource(text), state_->file.platform);
+    take(*state_, "platform", text, loom::parsePlatformSource(text), state_->file.platform);
     return *this;
 }
 
 Scenario& Scenario::setWorkload(const Workload& workload) {
-    takeWorkload(*state_, inlineForm(workload));
+    takeWorkload(*state_, {}, inlineForm(workload));
     return *this;
 }
 
 Scenario& Scenario::setPlatform(const Platform& platform) {
-    take(*state_, "platform", inlineForm(platform), state_->file.platform);
+    take(*state_, "platform", {}, inlineForm(platform), state_->file.platform);
     return *this;
 }
 
 Scenario& Scenario::setScheduler(std::string_view text) {
-    take(*state_, "scheduler", loom::parseSpec(text), state_->file.scheduler);
+    take(*state_, "scheduler", text, loom::parseSpec(text), state_->file.scheduler);
     if (!state_->faults.contains("scheduler")) loom::useScheduler(state_->file, state_->file.scheduler);
     return *this;
 }
@@ -156,24 +162,24 @@ Scenario& Scenario::addScheduler(std::string_view name, SchedulerMaker make) {
 
 Scenario& Scenario::setSystem(std::string_view text) {
     loom::Spec system;
-    take(*state_, "system", loom::parseSpec(text), system);
+    take(*state_, "system", text, loom::parseSpec(text), system);
     if (!state_->faults.contains("system")) loom::useSystem(state_->file, system);
     return *this;
 }
 
 Scenario& Scenario::setNetwork(std::string_view text) {
-    take(*state_, "network", loom::parseSpec(text), state_->file.network);
+    take(*state_, "network", text, loom::parseSpec(text), state_->file.network);
     return *this;
 }
 
 Scenario& Scenario::setSeed(std::uint64_t seed) {
-    state_->change("seed");
+    state_->change("seed", std::to_string(seed));
     state_->file.seed = seed;
     return *this;
 }
 
 Scenario& Scenario::set(std::string_view key, std::string_view json) {
-    state_->change(key);
+    state_->change(key, json);
     if (const loom::Status replaced = loom::replaceKey(state_->file, key, json); !replaced)
         state_->faults.emplace(key, errorOf(replaced.error()));
     return *this;
@@ -181,8 +187,7 @@ Scenario& Scenario::set(std::string_view key, std::string_view json) {
 
 Scenario& Scenario::setPath(std::string_view path, std::string_view value) {
     const loom::Setting setting{std::string(path), std::string(value)};
-    state_->change(path);
-    state_->changed.emplace(path.substr(0, path.find('.')));
+    state_->change(path, value);
     loom::Result<loom::ScenarioFile> changed = loom::ScenarioVariation(state_->file).with(std::span(&setting, 1));
     if (changed)
         state_->file = std::move(*changed);
@@ -213,6 +218,18 @@ std::optional<Error> Scenario::write(const std::string& path) const {
 std::optional<Error> Scenario::check() const {
     const Result<loom::ScenarioPtr> resolved = ScenarioAccess::resolved(*this);
     return resolved ? std::nullopt : std::optional(resolved.error());
+}
+
+Scenario ScenarioAccess::made(loom::ScenarioFile file) {
+    Scenario scenario;
+    scenario.state_->file = std::move(file);
+    return scenario;
+}
+
+Result<ScenarioHistory> ScenarioAccess::history(const Scenario& scenario) {
+    const Scenario::State& state = *scenario.state_;
+    if (!state.faults.empty()) return state.faults.begin()->second;
+    return ScenarioHistory{state.file, state.source, state.changes};
 }
 
 Result<loom::ScenarioPtr> ScenarioAccess::resolved(const Scenario& scenario) {

@@ -48,11 +48,23 @@ def read(source: ScenarioLike, **changes: Any) -> Scenario:
     else:
         origin, seed = _described(source, schedulers)
         native = _seeded(origin.opened(), seed)
-    scenario = Scenario(schedulers.restored(json.loads(native.json())))
-    scenario.folder = os.path.abspath(native.folder())
+    scenario = scenario_of(native, schedulers)
     if not changes and not isinstance(source, Mapping) and origin.form == "file":
         scenario._source = (origin.text, _json(scenario, schedulers))
     return scenario
+
+
+def scenario_of(native: scenarios.Scenario, schedulers: OwnSchedulers) -> Scenario:
+    scenario = Scenario(schedulers.restored(json.loads(native.json())))
+    scenario.folder = os.path.abspath(native.folder())
+    return scenario
+
+
+def source_of(scenario: ScenarioLike, schedulers: OwnSchedulers) -> str:
+    """The path or the workload's text that says the same; empty where there is none."""
+    if not isinstance(scenario, Mapping):
+        return os.path.expanduser(scenario)
+    return scenario._source[0] if isinstance(scenario, Scenario) and scenario._source[1] == _json(scenario, schedulers) else ""
 
 
 class _Origin(NamedTuple):
@@ -177,8 +189,9 @@ class _Built(NamedTuple):
 _last: Optional[_Built] = None
 
 
-def prepare(scenario: ScenarioLike, changes: Mapping[str, Any], schedulers: OwnSchedulers) -> scenarios.Scenario:
-    """The engine's scenario, checked. Schedulers in Python are added to `schedulers`. The result may not be changed."""
+def prepare(scenario: ScenarioLike, changes: Mapping[str, Any], schedulers: OwnSchedulers,
+            check: bool = True) -> scenarios.Scenario:
+    """The engine's scenario. Schedulers in Python are added to `schedulers`. The result may not be changed."""
     global _last
     origin, seed = _described(scenario, schedulers)
     if changes.get("seed") is not None:
@@ -195,8 +208,10 @@ def prepare(scenario: ScenarioLike, changes: Mapping[str, Any], schedulers: OwnS
         for method, *arguments in steps:
             getattr(native, method)(*arguments)
         stamps.update((path, _stamp(path)) for path in native.files())
+    _seeded(native, seed)
     try:
-        _seeded(native, seed).check()
+        if check:
+            native.check()
     except Error as error:
         if error.file or steps or not isinstance(scenario, Scenario) or scenario._source[1] != _json(scenario, schedulers):
             raise
