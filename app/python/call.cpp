@@ -17,7 +17,7 @@ Scenario Call::withSchedulers(Scenario scenario, const py::dict& schedulers) {
 
 Watcher Call::watcher() {
     return [this](const Progress& progress) {
-        const py::gil_scoped_acquire locked;
+        const Locked locked;
         if (!raised_)
             keepingException([&] {
                 if (PyErr_CheckSignals() != 0) throw py::error_already_set();

@@ -43,7 +43,7 @@ public:
     // Runs Python code of a scheduler, on any thread, under the lock. What it raises is kept, and ends the run.
     template <class Code>
     void decide(Code&& code) {
-        const py::gil_scoped_acquire locked;
+        const Locked locked;
         if (!raised_) {
             deciding_ = PyThread_get_thread_ident();
             keepingException(code);
@@ -60,7 +60,7 @@ private:
     template <class Code>
     void keepingException(Code&& code) {
         try {
-            code();
+            sleepingAtExit(code);
         } catch (const std::exception&) {
             if (!raised_) raised_ = std::current_exception();
         }

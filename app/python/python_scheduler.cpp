@@ -18,7 +18,7 @@ public:
         });
     }
     ~Rules() {
-        const py::gil_scoped_acquire locked;
+        const Locked locked;
         objects_.reset();
     }
     Rules(const Rules&) = delete;
@@ -63,8 +63,8 @@ private:
     };
     // Gives a thread of a study one state in the interpreter for the whole run, instead of a new one at every decision.
     struct ThreadState {
-        py::gil_scoped_acquire locked;
-        py::gil_scoped_release released;
+        Locked locked;
+        Unlocked released;
     };
 
     template <class Code>

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 
+#include "app/python/interpreter_lock.h"
 #include "include/clusterloom/result.h"
 
 namespace clusterloom::python {
@@ -29,13 +30,6 @@ template <class T>
 T valueOf(Result<T> result) {
     if (!result) raiseError(result.error());
     return std::move(*result);
-}
-
-// What `work` returns, done without the interpreter lock. It may not touch a Python object.
-template <class Work>
-auto unlocked(Work&& work) {
-    const py::gil_scoped_release released;
-    return work();
 }
 
 }  // namespace clusterloom::python

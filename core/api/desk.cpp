@@ -37,7 +37,8 @@ void Desk::openMoment(const loom::View& view, std::vector<loom::Placement>& plac
 void Desk::close() {
     std::uint32_t step = 0;
     if (std::exchange(inMoment_, false)) round_.end(nullptr, step);
-    if (schedule_ != nullptr) ranks = {};  // they may be those of one piece
+    if (schedule_ != nullptr) knownRanks_ = {};  // they may be those of one piece
+    ranks_ = {};
     view_ = nullptr;
     schedule_ = nullptr;
 }
@@ -56,6 +57,11 @@ loom::NodeId Desk::node(NodeId id, const char* asked) {
 }
 loom::DataId Desk::data(DataId id, const char* asked) {
     return checked<loom::DataId>(*this, id, loom::knownDataCount(view()), asked, "data object");
+}
+
+std::span<const double> Desk::ranks() {
+    if (ranks_.empty()) ranks_ = knownRanks_.of(view());
+    return ranks_;
 }
 
 loom::RandomStream& Desk::stream() {

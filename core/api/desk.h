@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -43,12 +44,13 @@ public:
     void mistake(std::string cause);
     [[nodiscard]] const loom::Error* firstMistake() const { return mistake_ ? &*mistake_ : nullptr; }
 
+    // Of the known tasks; valid until close().
+    [[nodiscard]] std::span<const double> ranks();
     // That of Lua's math.random. Every plan begins it anew, as a script is loaded anew for each piece of a graph.
     [[nodiscard]] loom::RandomStream& stream();
 
     // Filled by View::options.
     std::vector<Option> options;
-    loom::KnownRanks ranks;
 
 private:
     const loom::View* view_ = nullptr;
@@ -57,6 +59,8 @@ private:
     bool inMoment_ = false;
     loom::ReadyBook book_;
     std::vector<bool> ready_;  // by task
+    loom::KnownRanks knownRanks_;
+    std::span<const double> ranks_;  // empty: not asked for since it was opened
     std::optional<loom::RandomStream> stream_;
     std::optional<loom::Error> mistake_;
 };

@@ -113,12 +113,12 @@ IdList<DataId> Tasks::outputs(TaskId task) const {
 }
 
 std::vector<double> Tasks::ranks() const {
-    const std::span<const double> known = desk_->ranks.of(desk_->view());
+    const std::span<const double> known = desk_->ranks();
     return {known.begin(), known.end()};
 }
 double Tasks::rank(TaskId task) const {
     const loom::TaskId id = desk_->task(task, "tasks.rank");
-    return id.valid() ? desk_->ranks.of(desk_->view())[id.index()] : 0;
+    return id.valid() ? desk_->ranks()[id.index()] : 0;
 }
 std::vector<TaskId> Tasks::by(std::span<const double> keys) const {
     std::vector<TaskId> order;

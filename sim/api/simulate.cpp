@@ -36,7 +36,7 @@ Result<Run> answer(const Scenario& scenario, const RunOptions& options, Simulate
         const loom::Result<loom::RunPtr> made = run(*resolved, control, detailOf(options.recording));
         if (control.progress.cancelled()) return stoppedError();
         if (!made) return errorOf(made.error());
-        return RunAccess::made(*made);
+        return RunAccess::made(*made, {ScenarioAccess::history(scenario)->source});
     } catch (const std::exception& thrown) {
         return Error{{}, "simulation", thrown.what()};
     }

@@ -4,6 +4,8 @@ import contextlib
 import io
 import os
 import signal
+import subprocess
+import sys
 import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
@@ -42,3 +44,18 @@ class LongWork(unittest.TestCase):
 
         with ThreadPoolExecutor(4) as pool:
             self.assertEqual(list(pool.map(one, range(24))), list(map(one, range(24))))
+
+    def test_python_exits_while_daemon_threads_simulate(self) -> None:
+        program = """if True:
+            import clusterloom, threading, time
+            def first(view):
+                for node, _, _ in view.nodes.fitting(view.ready[0])[:1]:
+                    view.place(view.ready[0], node)
+            def forever(scheduler):
+                while True:
+                    clusterloom.run("chain", scheduler)
+            for scheduler in ("heft", first):
+                threading.Thread(target=forever, args=[scheduler], daemon=True).start()
+            time.sleep(0.1)"""
+        done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
+        self.assertEqual((done.returncode, done.stderr), (0, ""))

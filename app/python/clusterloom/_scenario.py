@@ -213,8 +213,8 @@ def prepare(scenario: ScenarioLike, changes: Mapping[str, Any], schedulers: OwnS
         if check:
             native.check()
     except Error as error:
-        if error.file or steps or not isinstance(scenario, Scenario) or scenario._source[1] != _json(scenario, schedulers):
+        if error.file or steps or not isinstance(scenario, Scenario):
             raise
-        raise Error(scenario._source[0], error.place, error.cause) from None
+        raise Error(source_of(scenario, schedulers), error.place, error.cause) from None
     _last = _Built(key, stamps, native)
     return native

@@ -5,7 +5,7 @@ from ._errors import warn
 from ._native.scenarios import Recording
 from ._progress import Progress, watching
 from ._run import Run
-from ._scenario import ScenarioLike, prepare
+from ._scenario import Scenario, ScenarioLike, prepare
 from ._scheduler import OwnSchedulers, Scheduler
 
 _RECORDINGS = {"full": Recording.full, "tasks": Recording.tasks, "none": Recording.none}
@@ -29,4 +29,4 @@ def run(scenario: ScenarioLike, scheduler: Optional[Scheduler] = None, *, record
         warn(text)
     if failure := made.failure():
         warn(f"the run did not finish: {failure}")
-    return Run(made)
+    return Run(made, scenario._source[0] if isinstance(scenario, Scenario) else "")
