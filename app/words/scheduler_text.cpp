@@ -1,5 +1,6 @@
 #include "app/words/scheduler_text.h"
 
+#include <QRegularExpression>
 #include <QStringList>
 
 #include "app/words/text.h"
@@ -63,8 +64,13 @@ std::vector<Spec> systemChoices(const ScenarioFile* file) {
     return choices;
 }
 
+QString schedulersTitle(const ScenarioFile& file) {
+    static const QRegularExpression keptIn(R"((?<=^| \+ )[^+]*\.loom/scheduler/)");
+    return toQString(schedulersText(file)).remove(keptIn);
+}
+
 QString runTitle(const ScenarioFile& file) {
-    if (file.programs.empty() || !hasNoTasks(file)) return toQString(schedulersText(file));
+    if (file.programs.empty() || !hasNoTasks(file)) return schedulersTitle(file);
     QStringList names;
     for (const ProgramSpec& program : file.programs) names << toQString(program.run.name);
     names.removeDuplicates();

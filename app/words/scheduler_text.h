@@ -26,6 +26,8 @@ void useChoice(ScenarioFile& file, const Spec& choice);
 // The choice of every system; that of `file` keeps its parameters.
 std::vector<Spec> systemChoices(const ScenarioFile* file = nullptr);
 
+// As schedulersText, but a script that a saved run keeps goes by its own name.
+QString schedulersTitle(const ScenarioFile& file);
 // The schedulers of a scenario, or its programs where it has no tasks.
 QString runTitle(const ScenarioFile& file);
 

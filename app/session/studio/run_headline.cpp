@@ -78,7 +78,7 @@ public:
         const QString text =
             digest_.workloads.size() > 1
                 ? tr("%1 workloads share %2 and end at %3.").arg(countText(digest_.workloads.size()), nodes, end)
-                : tr("%1 finishes %2 on %3 in %4.").arg(toQString(schedulersText(scenario_.file)), tasks, nodes, end);
+                : tr("%1 finishes %2 on %3 in %4.").arg(schedulersTitle(scenario_.file), tasks, nodes, end);
         return {joinedSentences({text, busy}), joinedSentences({detail, missedPlan()})};
     }
 
@@ -160,7 +160,7 @@ private:
     [[nodiscard]] QString waits(const QString& nodes) const {
         const JobLedger& jobs = *digest_.jobs;
         const QString count = tr("%Ln job(s)", nullptr, static_cast<int>(jobs.jobs.size()));
-        const QString scheduler = toQString(schedulersText(scenario_.file));
+        const QString scheduler = schedulersTitle(scenario_.file);
         if (jobs.longest.empty()) return tr("%1 runs %2 on %3, and none waits.").arg(scheduler, count, nodes);
         return tr("%1 runs %2 on %3: the mean wait is %4, and 95 % start within %5.")
             .arg(scheduler, count, nodes, briefSeconds(jobs.meanWait), briefSeconds(jobs.p95Wait));

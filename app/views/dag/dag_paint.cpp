@@ -8,8 +8,8 @@
 #include "app/views/dag/group_painter.h"
 #include "app/views/dag/recovery_marks.h"
 #include "app/words/marks.h"
+#include "app/words/scheduler_text.h"
 #include "app/words/text.h"
-#include "core/scenario/scheduler_choice.h"
 
 namespace loom {
 
@@ -66,7 +66,7 @@ void DagView::paintTitle(QPainter& painter, const QRectF& line) const {
     painter.setPen(colors.text);
     paintTextIfFits(painter, line, Qt::AlignLeft, title);
     const QRectF rest = line.adjusted(painter.fontMetrics().horizontalAdvance(title) + 16, 0, 0, 0);
-    QStringList facts{toQString(schedulersText(scenario().file))};
+    QStringList facts{schedulersTitle(scenario().file)};
     const Trace& trace = *run_->trace;
     if (!trace.empty() && trace[trace.size() - 1].kind == RecordKind::runEnd) facts << tr("makespan %1").arg(momentText(trace.end()));
     painter.setFont(detailFontOf(font()));
