@@ -99,6 +99,9 @@ private:
         const std::set<std::string> differing = differingLabels(courses);
         for (const loom::SeriesCourse& course : courses) {
             loom::promql::Labels own = course.labels;
+            // The rack follows from the node.
+            if (differing.contains("node") && !loom::promql::labelValue(own, "node").empty())
+                loom::promql::setLabel(own, "rack", "");
             std::erase_if(own, [&](const loom::promql::Label& label) { return !differing.contains(label.first); });
             std::vector<double>& values = addColumn(own.empty() ? name : name + loom::promql::labelsText(own));
             for (const loom::promql::Sample& sample : course.samples)

@@ -8,6 +8,7 @@
 #include "include/clusterloom/catalog.h"
 #include "include/clusterloom/export.h"
 #include "include/clusterloom/simulate.h"
+#include "tests/support/run_command.h"
 
 namespace loom::test {
 namespace {
@@ -43,7 +44,7 @@ TEST(PublicExport, TablesAndSeriesAreColumns) {
 
 TEST(PublicExport, ASavedRunOpensAgainAndIsNotReplaced) {
     const ScratchFolder folder;
-    const std::string path = folder.path("run.loom");
+    const std::string path = (folder.path() / "run.loom").string();
     ASSERT_TRUE(save(drainedQueue(), path));
     const auto again = clusterloom::Run::read(path);
     ASSERT_TRUE(again);

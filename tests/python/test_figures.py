@@ -1,6 +1,7 @@
 """A run shows itself as the figure that the window exports. CLUSTERLOOM_GUI names the desktop program of the same build."""
 import os
 import re
+import runpy
 import signal
 import subprocess
 import tempfile
@@ -11,17 +12,12 @@ from unittest import mock
 from xml.etree import ElementTree
 
 import clusterloom
-from clusterloom import Error, View
+from clusterloom import Error
 from support import EXAMPLES, scratch
 
 CRASH = EXAMPLES / "05-node-crash/scenario.json"
+FIFO = runpy.run_path(str(EXAMPLES / "42-from-python/schedulers.py"))["fifo"]
 WINDOW = os.environ.get("CLUSTERLOOM_GUI", "")
-
-
-def first(view: View) -> None:
-    for task in view.ready:
-        for node, _ in view.nodes.fitting(task)[:1]:
-            view.place(task, node)
 
 
 def environment(test: unittest.TestCase, **variables: object) -> None:
@@ -44,8 +40,8 @@ class WithTheWindow(unittest.TestCase):
     def test_a_figure_is_the_windows_file(self) -> None:
         folder, run = scratch(self), clusterloom.run(CRASH)
         run.save(folder / "run.loom")
-        subprocess.run([os.path.abspath(WINDOW), "run.loom", "--figure", "timeline", "--out", "figure.svg", "--width", "800px", "--at", "30",
-                        "--range", "10..40", "--color-by", "kind", "--dark", "--caption", "-<1>"],
+        subprocess.run([os.path.abspath(WINDOW), "run.loom", "--figure", "timeline", "--out", "figure.svg", "--at", "30",
+                        "--width", "800px", "--range", "10..40", "--color-by", "kind", "--dark", "--caption", "-<1>"],
                        cwd=folder, env={**os.environ, "QT_QPA_PLATFORM": "offscreen"}, check=True)
         figure = run.figure(width=800, at=30, range=(10, "40 s"), color_by="kind", dark=True, caption="-<1>")
         figure.save(folder / "ours.svg")
@@ -55,9 +51,9 @@ class WithTheWindow(unittest.TestCase):
     def test_a_run_under_a_python_scheduler_shows_itself_and_leaves_nothing(self) -> None:
         settings = scratch(self)
         environment(self, XDG_CONFIG_HOME=settings, XDG_DATA_HOME=settings, XDG_STATE_HOME=settings)
-        run = clusterloom.run(CRASH, first)
+        run = clusterloom.run(CRASH, FIFO)
         svg = run._repr_svg_() or ""
-        self.assertIn("own:first", "".join(ElementTree.fromstring(svg).itertext()))
+        self.assertIn("own:fifo", "".join(ElementTree.fromstring(svg).itertext()))
         self.assertNotIn(tempfile.gettempdir() + os.sep, svg)
         self.assertEqual((run._repr_html_(), run._repr_png_()), (None, None))
         self.assertEqual(list(settings.iterdir()), [])

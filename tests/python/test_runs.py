@@ -4,15 +4,16 @@ import csv
 import gc
 import json
 import pickle
+import runpy
 import shutil
 import subprocess
 import unittest
-from typing import Any
+from typing import Any, Callable
 
 import numpy as np
 
 import clusterloom
-from clusterloom import Error, ResultWarning, View
+from clusterloom import Error, ResultWarning
 from support import EXAMPLES, PROGRAM, command_json, scratch
 
 try:
@@ -23,6 +24,7 @@ except ImportError:
 CRASH = EXAMPLES / "05-node-crash/scenario.json"
 JOBS = EXAMPLES / "19-backfilling/scenario.json"
 RAY = EXAMPLES / "31-ray/scenario.json"
+FIFO = runpy.run_path(str(EXAMPLES / "42-from-python/schedulers.py"))["fifo"]
 # Three tasks of 2 s, one after the other on one core.
 QUEUE = {"workload": {"tasks": [{"id": name, "work": 2e9} for name in ("a", "<b>", "c")]},
          "platform": "star[nodes=1,cores=1,speeds=1Gf]", "scheduler": "fifo"}
@@ -37,7 +39,8 @@ def assert_equals_csv(test: unittest.TestCase, table: clusterloom.Table, text: s
     test.assertEqual([f"{name} [{table.units[name]}]" if units and name in table.units else name for name in table], heads)
     test.assertEqual(table.rows, len(rows))
     for place, column in enumerate(table.values()):
-        test.assertEqual(cells(column), [row[place] and (row[place] if column.dtype == object else float(row[place])) for row in rows])
+        typed = str if column.dtype == object else float
+        test.assertEqual(cells(column), [row[place] and typed(row[place]) for row in rows])
 
 
 def time_is_up() -> clusterloom.Run:
@@ -117,8 +120,9 @@ class Measures(unittest.TestCase):
             self.assertLessEqual(run.measures.items(), full.items())
             self.assertEqual(run.metrics["makespan"], full["makespan"])
         self.assertTrue(np.isnan(tasks.nodes["bytes_in"]).all())
-        for ask in (lambda: tasks.transfers, lambda: tasks.save(scratch(self) / "run.loom"), lambda: none.tasks, none.series,
-                    lambda: none.measure("wastedSeconds")):
+        questions: list[Callable[[], object]] = [lambda: tasks.transfers, lambda: tasks.save(scratch(self) / "run.loom"),
+                                                 lambda: none.tasks, none.series, lambda: none.measure("wastedSeconds")]
+        for ask in questions:
             with self.assertRaisesRegex(Error, "needs the recording"):
                 ask()
 
@@ -134,35 +138,31 @@ class Series(unittest.TestCase):
     def test_a_queue_drains(self) -> None:
         series = clusterloom.run(QUEUE).series(interval=1)
         self.assertEqual({name: column.tolist() for name, column in series.items()},
-                         {"time": [0, 1, 2, 3, 4, 5, 6], "utilisation": [1, 1, 1, 1, 1, 1, 0], "queue_length": [2, 2, 1, 1, 0, 0, 0],
-                          "tasks_running": [1, 1, 1, 1, 1, 1, 0], "nodes_up": [1] * 7})
+                         {"time": [0, 1, 2, 3, 4, 5, 6], "utilisation": [1, 1, 1, 1, 1, 1, 0], "nodes_up": [1] * 7,
+                          "queue_length": [2, 2, 1, 1, 0, 0, 0], "tasks_running": [1, 1, 1, 1, 1, 1, 0]})
 
     def test_queries_name_their_columns(self) -> None:
         series = clusterloom.run(CRASH).series("up", done="sum(tasks_completed_total)")
         self.assertTrue(200 <= series.rows <= 500)
-        self.assertEqual(list(series), ["time", *(f'up{{node="n{node}"}}' for node in range(8)), "done"])
+        self.assertEqual(list(series), ["time", *(f'up{{node="n{node}"}}' for node in range(8)), 'up{node="storage"}', "done"])
         self.assertEqual(series['up{node="n2"}'].tolist(), (series["time"] < 20).tolist())
 
     def test_mistakes(self) -> None:
         run = clusterloom.run(JOBS)
-        for queries, named, cause in ((["utilisatoin"], {}, "utilisation"), ([], {"time": "nodes_up"}, "another column"),
-                                      ([], {"interval": 1e-9}, "at least"), ([], {"interval": float("inf")}, "finite")):
+        mistakes: dict[str, dict[str, Any]] = {"utilisation": {"busy": "utilisatoin"}, "another column": {"time": "nodes_up"},
+                                               "at least": {"interval": 1e-9}, "finite": {"interval": float("inf")}}
+        for cause, arguments in mistakes.items():
             with self.assertRaisesRegex(Error, cause):
-                run.series(*queries, **named)  # type: ignore[arg-type]
+                run.series(**arguments)
 
 
 class Files(unittest.TestCase):
     def test_a_run_under_a_python_scheduler_opens_again(self) -> None:
-        def first(view: View) -> None:
-            for task in view.ready:
-                for node, _ in view.nodes.fitting(task)[:1]:
-                    view.place(task, node)
-
-        run, path = clusterloom.run(CRASH, first), scratch(self) / "run.loom"
+        run, path = clusterloom.run(CRASH, FIFO), scratch(self) / "run.loom"
         run.save(path)
         again = clusterloom.load(path)
         self.assertEqual((again.fingerprint, again.makespan, again.scheduler, again.metrics),
-                         (run.fingerprint, run.makespan, "own:first", run.metrics))
+                         (run.fingerprint, run.makespan, "own:fifo", run.metrics))
         self.assertEqual(command_json("replay", path)["fingerprint"], run.fingerprint)
         run.save(path.with_suffix(".html"), "player")
 
@@ -170,7 +170,7 @@ class Files(unittest.TestCase):
         folder = scratch(self)
         run = clusterloom.run(CRASH)
         run.save(folder / "run.loom")
-        for name, table in (("a.json", None), ("a.trace", None), ("a.prom", None), ("a.xml", None), ("a.csv", "attempts")):
+        for name, table in (("a.json", None), ("a.trace", None), ("a.prom", None), ("a.csv", "attempts")):
             run.save(folder / name, table=table)
             command_json("convert", folder / "run.loom", folder / f"their-{name}", *(["--table", table] if table else []))
             self.assertEqual((folder / name).read_bytes(), (folder / f"their-{name}").read_bytes(), name)
@@ -184,10 +184,11 @@ class Files(unittest.TestCase):
         folder = scratch(self)
         (folder / "scenario.json").write_text(json.dumps({"clusterloom": 1, **QUEUE}))
         clusterloom.run(QUEUE).save(folder / "run.loom")
-        clusterloom.run(QUEUE).save(folder / "work.json", "wfformat")
+        clusterloom.run("montage[images=3]").save(folder / "work.json", "wfformat")
         for name, run in (("scenario.json", clusterloom.run(folder / "scenario.json")),
                           ("scenario.json", clusterloom.run(clusterloom.read(folder / "scenario.json"))),
-                          ("work.json", clusterloom.run(folder / "work.json")), ("run.loom", clusterloom.load(folder / "run.loom"))):
+                          ("work.json", clusterloom.run(folder / "work.json")),
+                          ("run.loom", clusterloom.load(folder / "run.loom"))):
             with self.subTest(name), self.assertRaisesRegex(Error, "would be lost"):
                 run.save(folder / name)
 

@@ -28,7 +28,8 @@ class Entry(NamedTuple):
     def __repr__(self) -> str:
         lines = [f"{self.name}{f' ({self.unit})' if self.unit else ''}: {self.description}", self.reference]
         for each in self.parameters:
-            lines.append(f"  {each.name} = {each.default}: {each.help}" + (f" ({'|'.join(each.choices)})" if each.choices else ""))
+            choices = f" ({'|'.join(each.choices)})" if each.choices else ""
+            lines.append(f"  {each.name} = {each.default}: {each.help}{choices}")
         return "\n".join(filter(None, lines))
 
 

@@ -113,7 +113,7 @@ class Run:
 
     @property
     def records(self) -> Table:
-        """All that happened. The `kind` of a record says what `subject`, `a` and `b` are: of "computeEnd", task, node and lane."""
+        """All that happened. `kind` says what `subject`, `a` and `b` are: task, node and lane of a "computeEnd"."""
         return self.table("records")
 
     def series(self, *queries: str, interval: Optional[float] = None, progress: Progress = None, **named: str) -> Table:
@@ -211,12 +211,14 @@ class Run:
         return f"<p>{html.escape(repr(self)[1:-1])}</p>{picture}<p><small>{html.escape(note)}</small></p>"
 
     def _timeline(self) -> Union[Figure, Error]:
-        if self._shown is None:
+        shown = self._shown
+        if shown is None:
             try:
-                self._shown = Run(self._native).figure()  # of a twin: a circle of references would keep the records alive
+                shown = Run(self._native).figure()  # of a twin: a circle of references would keep the records alive
             except Error as error:
-                self._shown = Error(error.file, error.place, error.cause)
-        return self._shown
+                shown = Error(error.file, error.place, error.cause)
+            self._shown = shown
+        return shown
 
 
 def load(path: StrPath) -> Run:

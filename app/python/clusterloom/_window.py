@@ -33,7 +33,7 @@ def program() -> str:
     for candidate in (*map(str, _candidates()), _PROGRAM):
         if found := shutil.which(candidate):
             return os.path.abspath(found)
-    raise Error("", "", f"{_PROGRAM} was not found: install the package clusterloom, or set CLUSTERLOOM_GUI to the program's path")
+    raise Error("", "", f"{_PROGRAM} was not found: install the package clusterloom, or set CLUSTERLOOM_GUI to its path")
 
 
 def _environment() -> dict[str, str]:
@@ -61,13 +61,19 @@ def draw(arguments: list[str], folder: str, warns: bool) -> None:
     path = program()
     environment = {name: value for name, value in _environment().items() if "SCALE_FACTOR" not in name}
     try:
-        done = subprocess.run([path, *arguments], cwd=folder, env={**environment, "QT_QPA_PLATFORM": "offscreen"},
-                              stdin=subprocess.DEVNULL, capture_output=True)
+        process = subprocess.Popen([path, *arguments], cwd=folder, env={**environment, "QT_QPA_PLATFORM": "offscreen"},
+                                   stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
     except OSError as problem:
         raise Error(path, "", f"cannot be started: {problem.strerror}") from None
-    if done.returncode != 0:
-        raise _failure(path, done.returncode, done.stderr, folder)
-    for text in _sentences(done.stderr, "warning", folder) if warns else ():
+    with process:
+        try:
+            printed = process.communicate()[1]
+        finally:
+            process.kill()
+            process.wait()
+    if process.returncode != 0:
+        raise _failure(path, process.returncode, printed, folder)
+    for text in _sentences(printed, "warning", folder) if warns else ():
         warn(text)
 
 

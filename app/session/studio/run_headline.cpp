@@ -75,10 +75,9 @@ public:
             return {joinedSentences({text, costs.text}), joinedSentences({detail, costs.detail})};
         }
         if (digest_.jobs) return {waits(nodes), joinedSentences({jobsDetail(), busy, detail})};
-        const QString text =
-            digest_.workloads.size() > 1
-                ? tr("%1 workloads share %2 and end at %3.").arg(countText(digest_.workloads.size()), nodes, end)
-                : tr("%1 finishes %2 on %3 in %4.").arg(schedulersTitle(scenario_.file), tasks, nodes, end);
+        const QString text = digest_.workloads.size() > 1
+                                 ? tr("%1 workloads share %2 and end at %3.").arg(countText(digest_.workloads.size()), nodes, end)
+                                 : tr("%1 finishes %2 on %3 in %4.").arg(schedulersTitle(scenario_.file), tasks, nodes, end);
         return {joinedSentences({text, busy}), joinedSentences({detail, missedPlan()})};
     }
 
