@@ -41,11 +41,19 @@ void eachRecord(const loom::Run& run, Fold&& fold) {
     for (std::size_t i = 0; i < run.trace->size(); ++i) fold((*run.trace)[i]);
 }
 
+// "prices (--prices, or the key 'prices')" without the option, which only the command line has.
+Error withoutOptionHint(Error error) {
+    constexpr std::string_view kOr = ", or ";
+    const std::size_t option = error.cause.find("(--"), end = error.cause.find(kOr, option);
+    if (end != std::string::npos) error.cause.replace(option, end + kOr.size() - option, "(");
+    return error;
+}
+
 // A measure that lacks its records would be 0 rather than absent.
 Result<Measure> measureCalled(const loom::RunMeasures& measures, std::string_view name) {
     const loom::Run& run = measures.run();
     const loom::Result<loom::MeasureValue> found = measures.value(name);
-    if (!found) return errorOf(found.error());
+    if (!found) return withoutOptionHint(errorOf(found.error()));
     const loom::RecordDetail needed = loom::detailToMeasure(*run.scenario, name);
     if (auto lacking = checkRecorded(run, needed, "the measure '" + std::string(name) + "'")) return *lacking;
     return Measure{std::string(name), found->value, loom::unitSymbol(found->unit, *run.scenario),

@@ -103,7 +103,9 @@ private:
             if (differing.contains("node") && !loom::promql::labelValue(own, "node").empty())
                 loom::promql::setLabel(own, "rack", "");
             std::erase_if(own, [&](const loom::promql::Label& label) { return !differing.contains(label.first); });
-            std::vector<double>& values = addColumn(own.empty() ? name : name + loom::promql::labelsText(own));
+            const bool hasName = !loom::promql::labelValue(own, loom::promql::kNameLabel).empty();
+            std::vector<double>& values =
+                addColumn(own.empty() ? name : name + (hasName ? " " : "") + loom::promql::labelsText(own));
             for (const loom::promql::Sample& sample : course.samples)
                 values.at(static_cast<std::size_t>(sample.time.nanoseconds() / interval_.nanoseconds())) = sample.value;
         }

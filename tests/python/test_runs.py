@@ -112,6 +112,8 @@ class Measures(unittest.TestCase):
         self.assertIsInstance(run.measure("attempts"), int)
         with self.assertRaisesRegex(Error, "did you mean 'makespan'"):
             run.measure("makespam")
+        with self.assertRaisesRegex(Error, r"needs prices \(the key"):
+            run.measure("cost")
 
     def test_a_smaller_recording_gives_the_truth_or_nothing(self) -> None:
         full = clusterloom.run(CRASH).measures

@@ -150,16 +150,17 @@ class Run:
                dark: bool = False, language: Optional[str] = None, caption: Optional[str] = None, dpi: Optional[int] = None,
                text_size: Optional[float] = None, font: Optional[str] = None, ghost: Optional["Run"] = None,
                compare: Sequence["Run"] = (), options: Optional[Mapping[str, str]] = None) -> Figure:
-        """A figure as the window exports it: "timeline", "graph", "cluster", "network", "charts", "system", "compare" ...
+        """A figure as the window exports it: "timeline", "graph", "cluster", "network", "charts", "system", "bill" ...
 
         It shows the moment `at` and the stretch `range`. `color_by` is "state", "kind", "node", "workload", "user", "queue" or
         "wait"; `language` "en" or "zh". The caption "" is none. `ghost` is drawn thin above this run, and the runs of `compare`
-        stand beside it in the figure "compare". `options` are the choices of the figure's view, as the export dialog words them.
+        stand beside it on one time axis. `options` are the choices of the figure's view, as the export dialog words them.
         Raises an Error where the program clusterloom-gui, which draws it, is not installed.
         """
         _window.program()
         if range is not None and (isinstance(range, str) or len(range) != 2):
             raise ValueError(f"range is (begin, end), not {range!r}")
+        name = "compare" if compare and name == "timeline" else name
         given = {"figure": name, "width": _length(width), "height": _length(height), "at": at,
                  "range": range and f"{range[0]}..{range[1]}", "color-by": color_by, "lang": language, "caption": caption,
                  "dpi": dpi, "text-size": text_size, "font": font, "ghost": ghost and "ghost.loom"}
