@@ -10,9 +10,11 @@
 
 #include "core/base/result.h"
 
-namespace loom::cli {
-
+namespace loom {
 struct Overrides;
+}
+
+namespace loom::cli {
 
 // The words behind the program's name, which main() sets; and the whole line, for reports that say how to make a run again.
 std::vector<std::string>& typedWords();

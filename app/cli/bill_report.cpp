@@ -9,6 +9,7 @@
 #include "core/base/join.h"
 #include "core/bill/bill_text.h"
 #include "core/scenario/billing_examples.h"
+#include "sim/study/scenario_json.h"
 
 namespace loom::cli {
 
@@ -19,10 +20,6 @@ constexpr std::size_t kMostPayersPrinted = 10;
 std::string originLine(const std::string& what, const SheetOrigin& origin) {
     return what + (origin.example ? " (an example)" : "") + (origin.date.empty() ? "" : " of " + origin.date) +
            (origin.source.empty() ? "" : ": " + oneLine(origin.source));
-}
-
-nlohmann::ordered_json originJson(const SheetOrigin& origin) {
-    return {{"date", origin.date}, {"source", origin.source}, {"example", origin.example}};
 }
 
 nlohmann::ordered_json payersJson(const Bill& bill, const std::vector<Payer>& payers) {
@@ -119,16 +116,6 @@ std::vector<std::string> originLines(const Scenario& scenario) {
     if (tariff->power) lines.push_back(originLine("power figures", tariff->power->origin));
     std::erase_if(lines, [](const std::string& line) { return line == "prices" || line == "power figures"; });
     return lines;
-}
-
-void addOriginsJson(const Scenario& scenario, nlohmann::ordered_json& json) {
-    const Tariff* tariff = scenario.tariff.get();
-    if (tariff == nullptr) return;
-    if (tariff->prices) {
-        json["prices"] = originJson(tariff->prices->origin);
-        json["prices"]["currency"] = tariff->prices->currency;
-    }
-    if (tariff->power) json["power"] = originJson(tariff->power->origin);
 }
 
 void addBillJson(const RunMeasures& measures, nlohmann::ordered_json& json) {

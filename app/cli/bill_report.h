@@ -14,8 +14,6 @@ Result<std::string> sheetSetting(const std::string& key, const std::string& word
 
 // Where prices and power come from, a line each: "prices (an example) of 2026-03: ...".
 std::vector<std::string> originLines(const Scenario& scenario);
-// The keys "prices" and "power" with the same, where the scenario has them.
-void addOriginsJson(const Scenario& scenario, nlohmann::ordered_json& json);
 
 // Both do nothing unless isBilled().
 void addBillJson(const RunMeasures& measures, nlohmann::ordered_json& json);

@@ -113,7 +113,7 @@ void addLabelFacts(const Scenario& scenario, bool standsAlone, WorkloadFacts& fa
 Result<WorkloadFacts> gather(const std::string& path, const Overrides& overrides) {
     Result<ScenarioFile> file = scenarioOfWord(path);
     if (!file) return file.error().in(path);
-    if (const Status assumed = applyAssumptions(overrides.assume, *file); !assumed) return assumed.error();
+    if (const Status assumed = applyAssumptions(overrides.assume, *file, kCommandLine); !assumed) return assumed.error();
     if (const Status set = applySettings(overrides, *file); !set) return set.error();
     const auto* reference = std::get_if<FileReference>(&file->workload);
     if (reference != nullptr && overrides.settings.empty() && isWorkloadAlone(*file, path)) return gatherWorkload(path, reference->assume);

@@ -10,6 +10,7 @@
 #include "app/cli/sweep_report.h"
 #include "app/cli/watched.h"
 #include "core/scenario/scheduler_choice.h"
+#include "sim/study/spec_lists.h"
 
 namespace loom::cli {
 
@@ -24,7 +25,7 @@ int runAllNetworks(RunOptions options) {
     options.overrides.network.clear();
     const Result<ScenarioPtr> scenario = loadScenario(options.input, options.overrides);
     if (!scenario) return reportError(scenario.error());
-    Result<std::vector<Spec>> networks = networkList("--network", "all");
+    Result<std::vector<Spec>> networks = networkList({"all"}, kCommandLine);
     if (!networks) return reportError(networks.error());
     const SweepPlan plan{*scenario, {}, {}, std::move(*networks), 1};
     const Result<SweepResult> result = runSweep(plan, 0);

@@ -28,6 +28,6 @@ struct SweepOptions {
 void addSweepCommand(CLI::App& app, int& status);
 // The same without an action; parsing fills `options`.
 CLI::App& declareSweep(CLI::App& app, SweepOptions& options);
-int sweep(SweepOptions options);
+int sweep(const SweepOptions& options);
 
 }  // namespace loom::cli

@@ -10,8 +10,6 @@
 
 namespace loom::cli {
 
-inline constexpr const char* kComparedSchedulers = "fifo,round-robin,min-min,heft,peft";  // without --schedulers
-
 // What is kept of one run besides what is printed; empty = nothing.
 struct KeptFiles {
     std::string traceFile;    // Chrome trace
@@ -116,7 +114,6 @@ int run(const RunOptions& options);
 int runAllNetworks(RunOptions options);  // run with --network all
 int schedule(const RunOptions& options);
 int compare(const CompareOptions& options);
-int compareSystems(const CompareOptions& options);  // compare with --systems
 int explain(const ExplainOptions& options);
 int diverge(const DivergeOptions& options);
 int ties(const TiesOptions& options);

@@ -5,17 +5,13 @@
 #include <cstdio>
 #include <numeric>
 
-#include <nlohmann/json.hpp>
-
 #include "app/cli/output.h"
+#include "sim/study/contest_json.h"
 
 namespace loom::cli {
 
 namespace {
 
-using Json = nlohmann::ordered_json;
-
-constexpr double kFactors[] = {1, 1.01, 1.02, 1.05, 1.1, 1.2, 1.5, 2, 3, 5, 10};
 constexpr std::size_t kMostHeadToHead = 12;
 
 std::string percent(double share) { return std::isfinite(share) ? formatNumber(share * 100, 3) + " %" : kNoFigure; }
@@ -75,11 +71,11 @@ void printHeadToHead(const Contest& contest, const std::vector<std::size_t>& ord
 
 void printProfile(const Contest& contest, const std::vector<std::size_t>& order) {
     std::vector<std::string> heading{"cases within ... of the best"};
-    for (const double factor : kFactors) heading.push_back(formatNumber(factor, 3) + "x");
+    for (const double factor : kProfileFactors) heading.push_back(formatNumber(factor, 3) + "x");
     Table table(heading);
     for (const std::size_t c : order) {
         std::vector<std::string> cells{contest.contestants()[c]};
-        for (const double factor : kFactors) cells.push_back(percent(contest.profile(c, factor)));
+        for (const double factor : kProfileFactors) cells.push_back(percent(contest.profile(c, factor)));
         table.add(std::move(cells));
     }
     std::printf("\n");
@@ -87,39 +83,6 @@ void printProfile(const Contest& contest, const std::vector<std::size_t>& order)
 }
 
 }  // namespace
-
-Json contestJson(const Contest& contest) {
-    Json cases = Json::array(), standings = Json::array(), wins = Json::array(), differences = Json::array(), shares = Json::array();
-    for (const ContestCase& one : contest.cases())
-        cases.push_back(Json{{"name", one.name}, {"lowerBound", one.lowerBound}, {"makespans", one.makespans}, {"seeds", one.seeds}});
-    const std::vector<Standing> table = contest.standings();
-    for (std::size_t a = 0; a < table.size(); ++a) {
-        const Standing& s = table[a];
-        standings.push_back(Json{{"scheduler", contest.contestants()[a]}, {"meanRank", s.meanRank}, {"best", s.best}, {"ratioToBest", s.meanRatio},
-                                 {"ci95", s.ratio95}, {"worstRatio", s.worstRatio}, {"ratioToBound", s.boundRatio}});
-        Json won = Json::array(), differs = Json::array(), within = Json::array();
-        for (std::size_t b = 0; b < table.size(); ++b) {
-            won.push_back(contest.wins(a, b));
-            const PairedDifference d = contest.difference(a, b);
-            differs.push_back(Json{{"mean", d.mean}, {"ci95", d.half95}});
-        }
-        for (const double factor : kFactors) within.push_back(contest.profile(a, factor));
-        wins.push_back(std::move(won));
-        differences.push_back(std::move(differs));
-        shares.push_back(std::move(within));
-    }
-    const double apart = contest.criticalDifference();
-    Json json;
-    json["contestants"] = contest.contestants();
-    json["cases"] = std::move(cases);
-    json["standings"] = std::move(standings);
-    json["wins"] = std::move(wins);
-    json["differences"] = std::move(differences);
-    json["profile"]["factors"] = kFactors;
-    json["profile"]["shares"] = std::move(shares);
-    json["criticalDifference"] = std::isfinite(apart) ? Json(apart) : Json();
-    return json;
-}
 
 void printContest(const Contest& contest) {
     const std::vector<Standing> standings = contest.standings();

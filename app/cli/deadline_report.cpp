@@ -4,44 +4,9 @@
 #include <cmath>
 #include <vector>
 
-#include <nlohmann/json.hpp>
-
 #include "app/cli/output.h"
-#include "core/text/lines.h"
-#include "sim/sweep/deadline_figures.h"
 
 namespace loom::cli {
-
-namespace {
-
-DeadlineFigures deadlineFiguresOf(const SweepRow& row, const DeadlineTerms& terms) {
-    return deadlineFigures(row.everyMakespan, terms.deadline, row.nodes * terms.price.value_or(0));
-}
-
-}  // namespace
-
-Result<std::optional<DeadlineTerms>> readDeadlineTerms(const std::string& deadline, const std::string& price) {
-    if (deadline.empty()) return std::optional<DeadlineTerms>();
-    const Result<double> time = parseQuantity(deadline, Dimension::time);
-    if (!time) return time.error().in("--deadline");
-    if (finiteNumber(std::string_view(deadline)))
-        reportWarning("--deadline " + deadline + " has no unit and counts as seconds; write " + deadline + "s, " + deadline +
-                      "min or " + deadline + "h");
-    if (price.empty()) return std::optional(DeadlineTerms{*time});
-    const Result<double> money = parseQuantity(price, Dimension::number);
-    if (!money) return money.error().in("--price");
-    return std::optional(DeadlineTerms{*time, *money});
-}
-
-void addDeadlineColumns(nlohmann::ordered_json& rows, const SweepResult& result, const DeadlineTerms& terms) {
-    for (std::size_t i = 0; i < result.rows.size(); ++i) {
-        const DeadlineFigures figures = deadlineFiguresOf(result.rows[i], terms);
-        rows[i]["median"] = figures.median();
-        rows[i]["p95"] = figures.done.back();
-        rows[i]["inTime"] = figures.share();
-        if (terms.price) rows[i]["cost"] = figures.cost;
-    }
-}
 
 void printDeadlineRows(const SweepPlan& plan, const SweepResult& result, const DeadlineTerms& terms) {
     std::vector<std::string> heading;

@@ -28,6 +28,7 @@
 #include "app/cli/usage.h"
 #include "app/common/version.h"
 #include "sim/real/aligned_new.h"
+#include "sim/study/comparison.h"
 
 namespace {
 
@@ -86,7 +87,7 @@ void addRunCommands(CLI::App& app, int& status) {
 
 void addCompareCommand(CLI::App& app, int& status) {
     static CompareOptions compareOptions;
-    compareOptions.schedulers = kComparedSchedulers;
+    compareOptions.schedulers = loom::kComparedSchedulers;
     CLI::App* compareCommand = app.add_subcommand("compare", "Put schedulers or systems side by side, with all measures");
     compareCommand->add_option("INPUT", compareOptions.inputs, "scenarios, workload files or generators such as cholesky[tiles=7]")->required()->transform(inputFile());
     addGridOptions(*compareCommand, compareOptions);
@@ -205,7 +206,7 @@ void addReplayCommand(CLI::App& app, int& status) {
 
 void addFileCommands(CLI::App& app, int& status) {
     static std::string infoPath;
-    static Overrides overrides;
+    static loom::Overrides overrides;
     static bool infoJson = false, validateJson = false;
     static std::vector<std::string> validatePaths;
     CLI::App* infoCommand = app.add_subcommand("info", "Say what a workload, platform or scenario holds");

@@ -10,6 +10,7 @@
 #include "core/base/nearest.h"
 #include "core/base/result.h"
 #include "core/base/units.h"
+#include "sim/study/caller.h"
 
 namespace loom::cli {
 
@@ -22,6 +23,7 @@ std::string oneLine(const std::string& text);
 // `error: FILE:PLACE: what is wrong` on standard error; returns `status`.
 int reportError(const Error& error, int status = kBadInput);
 void reportWarning(const std::string& text);  // the same one once
+inline const Caller kCommandLine{true, reportWarning};
 // From now on nothing is printed: another process speaks for this one.
 void keepQuiet();
 std::optional<Error> unreportedError();  // the first since then

@@ -27,6 +27,7 @@
 #include "core/scenario/models_in_use.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/systems/system.h"
+#include "sim/study/scenario_json.h"
 
 namespace loom::cli {
 
@@ -35,10 +36,6 @@ namespace {
 constexpr std::size_t kMostIncumbents = 12;  // lines for people
 
 }  // namespace
-
-nlohmann::ordered_json informationJson(const ScenarioFile& file) {
-    return {{"taskTimes", file.information.text()}, {"viewDelay", file.viewDelay}};
-}
 
 nlohmann::ordered_json searchJson(const SearchReport& search) {
     nlohmann::ordered_json incumbents = nlohmann::ordered_json::array();

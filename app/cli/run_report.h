@@ -11,8 +11,6 @@ namespace loom::cli {
 
 // The keys of `run --json` (contract 7.2).
 nlohmann::ordered_json runJson(const RunMeasures& measures);
-// What schedulers are allowed to know: how exact task times are, and how old what they see of the nodes is (s).
-nlohmann::ordered_json informationJson(const ScenarioFile& file);
 // How a searching scheduler came to its plan: incumbents over evaluations, bound, gap.
 nlohmann::ordered_json searchJson(const SearchReport& search);
 void printSearch(const SearchReport& search);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
-#include <nlohmann/json.hpp>
 
 #include "app/cli/bill_report.h"
 #include "app/cli/output.h"
@@ -12,11 +11,6 @@
 namespace loom::cli {
 
 namespace {
-
-const SweptMeasure* sweptMeasure(const SweepRow& row, const std::string& name) {
-    const auto found = std::ranges::find(row.measures, name, &SweptMeasure::name);
-    return found == row.measures.end() ? nullptr : &*found;
-}
 
 template <class Test>
 bool anySweptRow(const std::vector<SweptCase>& cases, Test test) {
@@ -86,15 +80,6 @@ void printSweptOrigins(const std::vector<SweptCase>& cases) {
 
 }  // namespace
 
-void addSweptMeasures(const SweepRow& row, nlohmann::ordered_json& json) {
-    for (const SweptMeasure& measure : row.measures) {
-        json[measure.name] = measure.mean;
-        json[measure.name + ".ci95"] = std::isnan(measure.mean) ? measure.mean : measure.half95;
-    }
-    if (!row.currency.empty()) json["currency"] = row.currency;
-    if (!row.currency.empty() || sweptMeasure(row, "energy") != nullptr) json["example"] = row.example;
-}
-
 void printSweptMeasures(const std::vector<SweptCase>& cases) {
     const std::vector<std::string> names = sweptColumns(cases);
     if (names.empty()) return;
@@ -118,16 +103,7 @@ void printSweptMeasures(const std::vector<SweptCase>& cases) {
 
 int measuresStatus(const std::vector<SweptCase>& cases) {
     int status = kDone;
-    for (const std::string& name : cases.front().plan->measures) {
-        std::string lack;
-        const bool some = anySweptRow(cases, [&](const SweepRow& row) {
-            const SweptMeasure* measure = sweptMeasure(row, name);
-            if (measure == nullptr || row.makespans.empty()) return false;  // its failure is reported
-            lack = measure->lack;
-            return lack.empty();
-        });
-        if (!some && !lack.empty()) status = reportError(Error{"--measure", {}, lack});
-    }
+    for (const std::string& lack : lackingMeasures(cases)) status = reportError(Error{"--measure", {}, lack});
     return status;
 }
 

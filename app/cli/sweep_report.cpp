@@ -9,16 +9,12 @@
 
 #include <nlohmann/json.hpp>
 
-#include "app/cli/input.h"
 #include "app/cli/output.h"
-#include "app/cli/sweep_measures_report.h"
 #include "app/cli/watched.h"
 #include "core/measures/measures.h"
-#include "core/scenario/network_models.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload_sources.h"
 #include "core/measures/key_measures.h"
-#include "core/schedule/scheduler.h"
 #include "core/text/text_escape.h"
 #include "core/systems/system.h"
 #include "sim/farm/run_farm.h"
@@ -29,56 +25,6 @@ namespace loom::cli {
 namespace {
 
 using Json = nlohmann::ordered_json;
-
-// The last columns of CSV and of the table.
-struct TimeColumn {
-    const char* key;
-    const char* title;
-    double SweepRow::* value;
-};
-constexpr TimeColumn kTimeColumns[] = {{"meanResponse", "mean response", &SweepRow::meanResponse},
-                                       {"p99Response", "p99", &SweepRow::p99Response},
-                                       {"planned", "planned", &SweepRow::planned}};
-
-// A value as a number in its base unit. Units are unambiguous across dimensions, so the first that reads the text gives it; only "Gb"
-// of memory are bytes.
-Json valueJson(const std::string& path, const std::string& text) {
-    if (text == "true" || text == "false") return text == "true";
-    if (path.ends_with("memory"))
-        if (const Result<double> bytes = parseQuantity(text, Dimension::memory); bytes) return *bytes;
-    for (const Dimension dimension : {Dimension::number, Dimension::time, Dimension::bytes, Dimension::bandwidth, Dimension::speed, Dimension::work})
-        if (const Result<double> value = parseQuantity(text, dimension); value)
-            return *value < 9e15 && *value == static_cast<double>(static_cast<std::uint64_t>(*value)) ? Json(static_cast<std::uint64_t>(*value)) : Json(*value);
-    return text;
-}
-
-Json rowJson(const SweepRow& row, bool times) {
-    Json json;
-    for (const Setting& setting : row.settings) json[setting.path] = valueJson(setting.path, setting.value);
-    json["scheduler"] = row.schedulers;
-    json["network"] = row.network.text();
-    json["makespan"] = row.makespans.empty() ? Json() : Json(mean(row.makespans));
-    json["ci95"] = halfWidth95(row.makespans);
-    json["repeats"] = row.makespans.size();
-    json["speedup"] = row.metrics.speedup;
-    json["efficiency"] = row.metrics.efficiency;
-    json["slr"] = row.metrics.slr;
-    json["utilisation"] = row.metrics.utilisation;
-    json["throughput"] = row.metrics.throughput;
-    json["bytesMoved"] = row.metrics.bytesMoved;
-    json["tasks"] = row.metrics.tasks;
-    json["attempts"] = row.metrics.attempts;
-    json["failedAttempts"] = row.metrics.failedAttempts;
-    for (const ShapeFigure& each : row.shapes) json[each.key] = each.value;
-    for (const ProgramFigure& each : row.figures) json[each.program + "." + figureKey(each.figure.name)] = each.figure.value;
-    json["records"] = row.records;
-    json["fingerprint"] = row.fingerprint;
-    if (times) json["cpu"] = row.cpuSeconds;
-    if (!row.failure.empty()) json["failure"] = row.failure;
-    for (const TimeColumn& column : kTimeColumns) json[column.key] = row.*column.value;
-    addSweptMeasures(row, json);
-    return json;
-}
 
 std::string csvCell(const Json& value) {
     if (value.is_null() || (value.is_number_float() && !std::isfinite(value.get<double>()))) return "";
@@ -96,23 +42,6 @@ bool isAppendedColumn(const std::string& key, const Json& row) {
     return key.ends_with(".commandsCommitted") || key.ends_with(".ci95") || row.contains(key + ".ci95") || key == "currency" || key == "example";
 }
 
-// Specs as their registry spells them; scripts stand in none.
-Result<std::vector<Spec>> specList(const std::string& option, const std::string& text, const std::vector<RegistryEntry>& table, const char* noun) {
-    std::vector<Spec> specs;
-    for (const std::string& part : splitList(text)) {
-        Result<Spec> spec = parseOption(option, part);
-        if (spec && !namesScript(*spec)) spec = asRegistered(*spec, table, noun);
-        if (!spec) return Error{option, {}, spec.error().cause};
-        specs.push_back(std::move(*spec));
-    }
-    return specs;
-}
-
-std::string pointText(const SweepRow& row) {
-    const std::string settings = settingsText(row.settings);
-    return settings + (settings.empty() ? "" : ", ") + row.schedulers + ", " + row.network.text();
-}
-
 }  // namespace
 
 Result<std::vector<SweepResult>> runSweeps(std::span<const SweepPlan> plans, unsigned threads) {
@@ -123,26 +52,13 @@ Result<std::vector<SweepResult>> runSweeps(std::span<const SweepPlan> plans, uns
 Result<std::vector<SweepResult>> runSweeps(std::span<const SweepPlan> plans, RunFarm& farm) {
     Progress progress;
     const Watched watched(progress, "simulating");
-    Result<std::vector<SweepResult>> results = sweep(plans, farm, progress);
-    if (results) return results;
-    // What was listed on the command line is not the file's fault.
-    const Error& error = results.error();
-    if (!plans.front().schedulers.empty() && error.place == "scheduler") return Error{"--schedulers", {}, error.cause};
-    if (!plans.front().networks.empty() && error.place == "network") return Error{"--networks", {}, error.cause};
-    if (error.place == "measure") return Error{"--measure", {}, error.cause};
-    return error;
+    return sweepFor(kCommandLine, plans, farm, progress);
 }
 
 Result<SweepResult> runSweep(const SweepPlan& plan, unsigned threads) {
     Result<std::vector<SweepResult>> results = runSweeps(std::span(&plan, 1), threads);
     if (!results) return results.error();
     return std::move(results->front());
-}
-
-Json rowsJson(const SweepResult& result, bool times) {
-    Json rows = Json::array();
-    for (const SweepRow& row : result.rows) rows.push_back(rowJson(row, times));
-    return rows;
 }
 
 void printHeading(const Scenario& scenario, const SweepPlan& plan) {
@@ -292,20 +208,6 @@ int sweepStatus(const SweepResult& result, const std::string& path) {
         ? std::to_string(result.rows.size()) + " of " + std::to_string(result.points) + " points were run"
         : "some points lack seeds, so the figures rest on " + std::to_string(runs) + " runs, fewer than --repeat asks for";
     return reportError(Error{path, {}, "cancelled; " + done}, kRunFailed);
-}
-
-Result<std::vector<Spec>> schedulerList(const std::string& option, const std::string& text) {
-    for (const std::string& word : splitList(text))
-        if (const Result<Spec> spec = parseSpec(word))
-            if (const Status named = checkIsNoSystem(option, *spec); !named) return named.error();
-    if (text != "all") return specList(option, text, schedulerRegistry(), "scheduler");
-    std::vector<Spec> all;
-    for (const RegistryEntry& entry : schedulerRegistry()) all.push_back(Spec{entry.name, {}});
-    return all;
-}
-
-Result<std::vector<Spec>> networkList(const std::string& option, const std::string& text) {
-    return specList(option, text == "all" ? "unshared,fair-share,max-min,max-min[tcp=lv08]" : text, networkRegistry(), "network model");
 }
 
 }  // namespace loom::cli

@@ -1,4 +1,4 @@
-// The rows of a sweep as tables, CSV and JSON; `sweep`, `compare` and `run --network all` print alike.
+// The rows of a sweep as tables and CSV; `sweep`, `compare` and `run --network all` print alike.
 #pragma once
 
 #include <span>
@@ -7,6 +7,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include "sim/study/sweep_rows.h"
 #include "sim/sweep/sweep.h"
 
 namespace loom::cli {
@@ -16,9 +17,6 @@ Result<std::vector<SweepResult>> runSweeps(std::span<const SweepPlan> plans, uns
 Result<std::vector<SweepResult>> runSweeps(std::span<const SweepPlan> plans, RunFarm& farm);
 Result<SweepResult> runSweep(const SweepPlan& plan, unsigned threads);
 
-// One object a row. Varied values stand under their path, as numbers in SI base units where they are quantities. Only `times`,
-// the processor time of each row, differ from run to run.
-nlohmann::ordered_json rowsJson(const SweepResult& result, bool times);
 // What the plan is about, with the models that all its rows share.
 void printHeading(const Scenario& scenario, const SweepPlan& plan);
 // "3 seeds from 1"
@@ -30,10 +28,5 @@ std::string csvOfRows(const nlohmann::ordered_json& rows);
 void printCsv(const nlohmann::ordered_json& rows);
 // Errors for the rows that failed and for a cancelled sweep; the command's exit status.
 int sweepStatus(const SweepResult& result, const std::string& path);
-
-// "fifo,heft[insertion=false]", or "all"; errors name the option.
-Result<std::vector<Spec>> schedulerList(const std::string& option, const std::string& text);
-// "unshared,max-min[tcp=lv08]", or "all": the four that differ most.
-Result<std::vector<Spec>> networkList(const std::string& option, const std::string& text);
 
 }  // namespace loom::cli

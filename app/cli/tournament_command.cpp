@@ -19,9 +19,9 @@
 #include "core/base/file.h"
 #include "core/base/shell_text.h"
 #include "core/base/typed_text.h"
-#include "core/scenario/scenario_paths.h"
-#include "core/schedule/scheduler.h"
 #include "core/tournament/tournament_file.h"
+#include "sim/study/spec_lists.h"
+#include "sim/study/tournament_study.h"
 #include "sim/sweep/tournament_run.h"
 
 namespace loom::cli {
@@ -46,37 +46,17 @@ Result<Tournament> askedTournament(const TournamentOptions& options) {
     if (options.again || options.verify)
         return Error{
             options.inputs.front(), {}, "--again and --verify need a tournament file; --replace overwrites that of --out"};
-    if (const Overrides& set = options.overrides;
-        set.sets("scheduler") || set.sets("seed") || (options.platforms && set.sets("platform")))
-        return failure("--set: --schedulers, --seed and --platforms replace that; write it there");
-    TournamentQuestion question{options.name.value_or("")};
-    Result<std::vector<Spec>> schedulers = schedulerList("--schedulers", options.schedulers.value_or(kUsualSchedulers));
-    if (!schedulers) return schedulers.error();
-    question.schedulers = std::move(*schedulers);
-    for (Spec& scheduler : question.schedulers)
-        if (namesScript(scheduler)) scheduler.name = absolutePath(scheduler.name);
-    for (const std::string& input : options.inputs) {
-        Result<ScenarioFile> workflow = loadTournamentWorkflow(input);
-        if (!workflow) return workflow.error();
-        const Result<Spec> network = parseOption("--network", options.network.value_or(workflow->network.text()));
-        if (!network) return network.error();
-        workflow->network = *network;
-        const Result<Spec> compute = parseOption("--compute", options.compute.value_or(workflow->compute.text()));
-        if (!compute) return compute.error();
-        workflow->compute = *compute;
-        if (const Status assumed = applyAssumptions(options.overrides.assume, *workflow); !assumed)
-            return assumed.error().in(input);
-        if (const Status set = applySettings(options.overrides, *workflow); !set) return set.error();
-        question.workflows.push_back(asTournamentWorkflow(std::move(*workflow)));
-    }
-    for (const std::string& word : splitList(options.platforms.value_or(kOwnCluster))) {
-        Result<TournamentCluster> cluster = parseTournamentCluster(word, {});
-        if (!cluster) return failure("--platforms: " + cluster.error().cause);
-        question.clusters.push_back(std::move(*cluster));
-    }
-    question.seed = options.seed.value_or(question.seed);
-    question.seeds = options.repeat.value_or(question.seeds);
-    return Tournament{std::move(question)};
+    std::vector<ScenarioInput> inputs;
+    for (const std::string& input : options.inputs) inputs.push_back({input, input, loadTournamentWorkflow(input)});
+    const TournamentRequest request{options.name.value_or(""),
+                                    wordsOfList(options.schedulers.value_or("")),
+                                    wordsOfList(options.platforms.value_or("")),
+                                    options.network.value_or(""),
+                                    options.compute.value_or(""),
+                                    options.overrides,
+                                    options.seed,
+                                    options.repeat};
+    return askTournament(std::move(inputs), request, kCommandLine);
 }
 
 Result<Tournament> storedTournament(const TournamentOptions& options) {
@@ -200,7 +180,7 @@ int holdTournament(TournamentOptions options) {
             reportWarning("these are the recorded results; " + inputs.error().text() + kRunAnew);
     if (const Status done = computeTournament(*tournament, stored ? options.inputs.front() : "", options); !done)
         return reportError(done.error());
-    warnOfFailedRuns(*tournament);
+    warnOfFailedRuns(*tournament, kCommandLine);
     if (options.json) {
         printJson(tournamentJson(*tournament));
     } else if (options.csv) {

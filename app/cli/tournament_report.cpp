@@ -4,8 +4,6 @@
 #include <cstdio>
 #include <set>
 
-#include <nlohmann/json.hpp>
-
 #include "app/cli/output.h"
 #include "core/tournament/tournament_file.h"
 #include "sim/sweep/ranking.h"
@@ -13,8 +11,6 @@
 namespace loom::cli {
 
 namespace {
-
-using nlohmann::ordered_json;
 
 std::string schedulerNames(const TournamentQuestion& question, const std::vector<std::size_t>& schedulers) {
     std::string names;
@@ -33,30 +29,6 @@ std::string verdictOf(const TournamentQuestion& question, const Ranking& ranking
         return first + " wins; next is " + question.schedulerName(ranking.order[1]) + ", " + percentDifference(second.ratio, 1);
     if (ranking.seeds < kLeastRankedSeeds) return "no winner: fewer than " + std::to_string(kLeastRankedSeeds) + " seeds";
     return "no winner among " + schedulerNames(question, contenders);
-}
-
-ordered_json rankingJson(const TournamentQuestion& question, const Ranking& ranking) {
-    ordered_json ranks = ordered_json::array();
-    for (const std::size_t s : ranking.order) {
-        const SchedulerRank& rank = ranking.ranks[s];
-        ordered_json row{{"scheduler", question.schedulerName(s)}, {"failures", rank.failures}};
-        if (rank.ranked())
-            row.update({{"bestRank", rank.bestRank},
-                        {"worstRank", rank.worstRank},
-                        {"makespan", rank.makespan},
-                        {"ratio", rank.ratio},
-                        {"fastest", rank.fastest}});
-        if (rank.ranked() && ranking.seeds > 1) row.update({{"ratioLow", rank.ratioLow}, {"ratioHigh", rank.ratioHigh}});
-        row["aheadOf"] = ordered_json::array();
-        for (const std::size_t beaten : ranking.beatenBy(s)) row["aheadOf"].push_back(question.schedulerName(beaten));
-        ranks.push_back(std::move(row));
-    }
-    const std::optional<std::size_t> winner = ranking.winner();
-    return {{"winner", winner ? ordered_json(question.schedulerName(*winner)) : ordered_json()},
-            {"seeds", ranking.seeds},
-            {"trials", ranking.trials},
-            {"lostTrials", ranking.lostTrials},
-            {"ranks", std::move(ranks)}};
 }
 
 // Names whichever are fewer: those below it that it beats, or those that it does not.
@@ -129,49 +101,7 @@ void printSeedNotes(const TournamentRanking& ranking) {
     std::printf("a platform such as star[heterogeneity=uniform] draws other speeds under each seed\n");
 }
 
-// Every row begins as `start` and has all columns, also where a scheduler has no rank.
-void addRankRows(const TournamentQuestion& question, const Ranking& ranking, ordered_json start, ordered_json& rows) {
-    for (const char* key :
-         {"scheduler", "bestRank", "worstRank", "makespan", "ratio", "ratioLow", "ratioHigh", "fastest", "failures"})
-        start[key] = nullptr;
-    const ordered_json all = rankingJson(question, ranking);
-    for (const ordered_json& rank : all["ranks"]) {
-        rows.push_back(start);
-        rows.back().update(rank);
-        rows.back().erase("aheadOf");  // a list is no cell
-        if (!rank.contains("bestRank")) rows.back()["failure"] = "did not finish every run";
-    }
-}
-
 }  // namespace
-
-void warnOfFailedRuns(const Tournament& tournament) {
-    const TournamentQuestion& question = tournament.question;
-    std::vector<bool> told(question.schedulers.size());
-    for (std::size_t run = 0; run < tournament.results.size(); ++run) {
-        const TournamentCell cell = question.cellOf(run);
-        if (tournament.results[run].failure.empty() || told[cell.scheduler]) continue;
-        told[cell.scheduler] = true;
-        reportWarning(question.caseName(cell.caseIndex) + ", " + question.schedulerName(cell.scheduler) +
-                      ": the run failed: " + tournament.results[run].failure);
-    }
-}
-
-ordered_json rankRows(const Tournament& tournament) {
-    ordered_json rows = ordered_json::array();
-    addRankRows(tournament.question, rankTournament(tournament).overall, {}, rows);
-    return rows;
-}
-
-ordered_json caseRows(const Tournament& tournament) {
-    const TournamentQuestion& question = tournament.question;
-    const TournamentRanking ranking = rankTournament(tournament);
-    ordered_json rows = ordered_json::array();
-    for (std::size_t c = 0; c < question.cases(); ++c)
-        addRankRows(question, ranking.cases[c],
-                    {{"workflow", question.workflowOf(c).name}, {"cluster", clusterName(question.clusterOf(c))}}, rows);
-    return rows;
-}
 
 void printTournament(const Tournament& tournament) {
     const TournamentQuestion& question = tournament.question;
@@ -195,48 +125,6 @@ void printTournament(const Tournament& tournament) {
                     question.schedulerName(ranking.overall.order[0]).c_str(), percentDifference(reversal->ratio, 1).c_str(),
                     question.schedulerName(reversal->scheduler).c_str());
     std::printf("\n%s\n", tournamentCitation(tournament).c_str());
-}
-
-ordered_json tournamentJson(const Tournament& tournament) {
-    const TournamentQuestion& question = tournament.question;
-    const TournamentRanking ranking = rankTournament(tournament);
-    ordered_json json{{"name", question.name},
-                      {"version", tournament.version},
-                      {"digest", tournamentDigest(tournament)},
-                      {"citation", tournamentCitation(tournament)},
-                      {"runs", question.runs()},
-                      {"runsDone", tournament.runsDone()}};
-    json.update(rankingJson(question, ranking.overall));
-    for (std::size_t c = 0; c < question.cases(); ++c) {
-        ordered_json row{{"case", question.caseName(c)}};
-        row.update(rankingJson(question, ranking.cases[c]));
-        json["cases"].push_back(std::move(row));
-    }
-    json["reversal"] = nullptr;
-    if (const auto& reversal = ranking.reversal)
-        json["reversal"] = {{"case", question.caseName(reversal->caseIndex)},
-                            {"scheduler", question.schedulerName(reversal->scheduler)},
-                            {"ratio", reversal->ratio}};
-    return json;
-}
-
-ordered_json tournamentRows(const Tournament& tournament) {
-    const TournamentQuestion& question = tournament.question;
-    ordered_json rows = ordered_json::array();
-    for (std::size_t run = 0; run < tournament.results.size(); ++run) {
-        const TournamentResult& result = tournament.results[run];
-        if (!result.done) continue;
-        const TournamentCell cell = question.cellOf(run);
-        const std::string cluster = clusterName(question.clusterOf(cell.caseIndex));
-        rows.push_back({{"workflow", question.workflowOf(cell.caseIndex).name},
-                        {"cluster", cluster},
-                        {"scheduler", question.schedulerName(cell.scheduler)},
-                        {"seed", question.seed + cell.repetition},
-                        {"makespan", result.finished() ? ordered_json(result.makespan) : ordered_json()},
-                        {"fingerprint", result.fingerprint},
-                        {"failure", result.failure}});
-    }
-    return rows;
 }
 
 }  // namespace loom::cli

@@ -51,22 +51,23 @@ std::size_t countRuns(const SweepPlan& plan, std::size_t schedulers, std::size_t
 SweepGrid::SweepGrid(const SweepPlan& plan)
     : plan_(&plan), variation_(std::make_shared<const ScenarioVariation>(plan.base->file)), schedulers_(plan.schedulers), networks_(plan.networks) {}
 
-Result<SweepGrid> SweepGrid::of(const SweepPlan& plan) {
+Result<SweepGrid> SweepGrid::of(const SweepPlan& plan, const Progress& progress) {
     if (const Status paths = checkPaths(plan); !paths) return paths.error();
     const std::size_t runs = countRuns(plan, std::max<std::size_t>(plan.schedulers.size(), 1), std::max<std::size_t>(plan.networks.size(), 1));
     if (runs == 0) return failure("the sweep must have 1 to " + std::to_string(kMostSweepRuns) + " runs");
     SweepGrid grid(plan);
     grid.points_ = runs / plan.repeat;
-    if (const Status status = grid.check(); !status) return status.error();
+    if (const Status status = grid.check(progress); !status) return status.error();
     return grid;
 }
 
-Status SweepGrid::check() {
+Status SweepGrid::check(const Progress& progress) {
     // Behind the first values of the axes before it: "network=max-min" gives "network.tcp" its meaning.
     std::vector<Setting> settings;
     for (const Axis& axis : plan_->axes) {
         settings.push_back({axis.path, {}});
         for (const std::string& value : axis.values) {
+            if (progress.cancelled()) return Done{};  // nothing will be run
             settings.back().value = value;
             if (const Result<ScenarioFile> file = variation_->with(settings); !file) return file.error();
         }

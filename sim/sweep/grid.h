@@ -9,7 +9,7 @@ namespace loom {
 class SweepGrid {
 public:
     // Checks every axis value, scheduler and network by itself; an Error names the one that cannot be.
-    static Result<SweepGrid> of(const SweepPlan& plan);
+    static Result<SweepGrid> of(const SweepPlan& plan, const Progress& progress);
 
     [[nodiscard]] std::size_t points() const { return points_; }
     [[nodiscard]] std::size_t runs() const { return points_ * plan_->repeat; }
@@ -22,7 +22,7 @@ public:
 
 private:
     explicit SweepGrid(const SweepPlan& plan);
-    [[nodiscard]] Status check();
+    [[nodiscard]] Status check(const Progress& progress);
 
     const SweepPlan* plan_;
     std::shared_ptr<const ScenarioVariation> variation_;

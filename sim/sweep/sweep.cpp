@@ -299,7 +299,7 @@ Result<std::vector<SweepResult>> sweep(std::span<const SweepPlan> plans, RunFarm
     SharedWork work;
     for (const SweepPlan& plan : plans) {
         if (const Status known = checkSweptMeasures(plan); !known) return known.error();
-        Result<SweepGrid> grid = SweepGrid::of(plan);
+        Result<SweepGrid> grid = SweepGrid::of(plan, progress);
         if (!grid) return grid.error();
         const std::size_t runs = grid->runs(), points = grid->points();
         work.plans.push_back({&plan, std::move(*grid), work.runs, std::vector<RunSlot>(runs), std::vector<SweepRow>(points)});

@@ -51,7 +51,8 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
     Result<std::vector<TournamentInput>> inputs = hashInputs(question);
     if (!inputs) return inputs.error();
     for (const Spec& scheduler : question.schedulers)
-        if (const auto opened = openScheduler(scheduler, {}); !opened) return opened.error();
+        if (const auto opened = openScheduler(scheduler, {}, question.workflows.front().ownSchedulers.get()); !opened)
+            return opened.error();
     for (std::size_t c = 0; c < question.cases() && !progress.cancelled(); ++c) {
         const auto build = [&](std::size_t scheduler) -> Result<ScenarioPtr> {
             Result<ScenarioFile> file = question.scenarioOf({c, scheduler});

@@ -1,4 +1,4 @@
-#include "app/cli/named_platform.h"
+#include "sim/study/named_platform.h"
 
 #include <filesystem>
 #include <utility>
@@ -9,7 +9,7 @@
 #include "core/scenario/json_document.h"
 #include "core/scenario/own_system.h"
 
-namespace loom::cli {
+namespace loom {
 
 namespace {
 
@@ -32,4 +32,4 @@ void pinNamedPlatform(ScenarioFile& file, const std::string& input, bool namedBy
     if (const Result<GpuCluster> cluster = gpuClusterOf(*platform)) platform->set("gpus", std::to_string(cluster->gpus));
 }
 
-}  // namespace loom::cli
+}  // namespace loom

@@ -1,8 +1,7 @@
-#include "app/cli/sweep_warnings.h"
+#include "sim/study/sweep_warnings.h"
 
 #include <algorithm>
 
-#include "app/cli/output.h"
 #include "core/base/shell_text.h"
 #include "core/scenario/cluster_settings.h"
 #include "core/scenario/fault_targets.h"
@@ -10,7 +9,7 @@
 #include "core/scenario/workload_sources.h"
 #include "core/text/lines.h"
 
-namespace loom::cli {
+namespace loom {
 
 namespace {
 
@@ -20,17 +19,17 @@ bool sweepVaries(const SweepPlan& plan, const std::string& path) { return std::r
 
 bool isCoresAxis(const Axis& axis) { return axis.path == "cluster.cores" || axis.path == "platform.cores"; }
 
-void warnOfNarrowNodes(const ScenarioFile& base, const Axis& axis) {
+void warnOfNarrowNodes(const ScenarioFile& base, const Axis& axis, const Caller& caller) {
     if (!isCoresAxis(axis) || !hasWorkloadSource<FileReference>(base)) return;
     const auto cores = [](const std::string& value) { return finiteNumber(std::string_view(value)).value_or(0); };
     const Setting fewest{axis.path, *std::ranges::min_element(axis.values, {}, cores)};
     const Result<ScenarioFile> file = ScenarioVariation(base).with({&fewest, 1});
     if (const Result<ScenarioPtr> scenario = file ? resolveScenario(*file) : file.error())
         for (const std::string& warning : (*scenario)->warnings)
-            if (tellsOfNarrowNodes(warning)) reportWarning(settingsText({&fewest, 1}) + ": " + warning);
+            if (tellsOfNarrowNodes(warning)) caller.warn(settingsText({&fewest, 1}) + ": " + warning);
 }
 
-void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven) {
+void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven, const Caller& caller) {
     const ScenarioFile& file = plan.base->file;
     if (file.plan.empty()) return;
     const Result<ClusterMeasures> own = measureCluster(file);
@@ -45,7 +44,7 @@ void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven) {
         const std::string ofPlatform = "platform" + path.substr(path.find('.'));
         if (formatNumber(saved(key, dimension, used), 12) == formatNumber(used, 12)) return;
         if (!sweepVaries(plan, path) && !sweepVaries(plan, ofPlatform))
-            missing.insert(missing.end(), {"--vary", path + "=" + file.plan.at(key)});
+            missing.insert(missing.end(), {caller.option("vary"), path + "=" + file.plan.at(key)});
     };
     // As in the window, a number of the platform on an axis takes the place of size and links.
     if (std::ranges::none_of(plan.axes, [](const Axis& axis) { return axis.path.starts_with("platform."); })) {
@@ -59,13 +58,13 @@ void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven) {
         compare("mttr", kClusterMttr, Dimension::time, own->mttr);
     if (const auto scheduler = file.plan.find("scheduler");
         scheduler != file.plan.end() && !scheduler->second.empty() && !schedulerGiven && plan.schedulers.empty())
-        missing.insert(missing.end(), {"--schedulers", scheduler->second});
+        missing.insert(missing.end(), {caller.option("schedulers"), scheduler->second});
     if (!missing.empty())
-        reportWarning("the question saved under 'plan' is not applied; it has " + shellLine(missing) +
-                      "; 'clusterloom plan' asks it again");
+        caller.warn("the question saved under 'plan' is not applied; it has " + shellLine(missing) +
+                    "; 'clusterloom plan' asks it again");
 }
 
-void warnOfNodesThatStayDown(const SweepPlan& plan, const SweepResult& result) {
+void warnOfNodesThatStayDown(const SweepPlan& plan, const SweepResult& result, const Caller& caller) {
     if (result.rows.empty() || sweepVaries(plan, kClusterMttr)) return;
     const auto failed = std::ranges::find_if(result.rows, [](const SweepRow& row) { return !row.failure.empty(); });
     if (failed == result.rows.end() && !sweepVaries(plan, kClusterMttf)) return;
@@ -74,8 +73,8 @@ void warnOfNodesThatStayDown(const SweepPlan& plan, const SweepResult& result) {
     if (!file) return;
     const auto everyNode = std::ranges::find_if(file->failures.random, isOfEveryNode);
     if (everyNode != file->failures.random.end() && everyNode->meanTimeToRepair == 0)
-        reportWarning(
-            "nodes that fail never come back, because no time to repair is given; add one, as --vary cluster.mttr=30min");
+        caller.warn("nodes that fail never come back, because no time to repair is given; add one, as " + caller.option("vary") +
+                    " cluster.mttr=30min");
 }
 
-}  // namespace loom::cli
+}  // namespace loom

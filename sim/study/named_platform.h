@@ -6,10 +6,10 @@
 
 #include "core/scenario/scenario.h"
 
-namespace loom::cli {
+namespace loom {
 
 // If `input` or an option names the file's platform and it would be taken for a made one, spells out one of its defaults, which
 // a made one never does. The cluster is the same.
 void pinNamedPlatform(ScenarioFile& file, const std::string& input, bool namedByOption);
 
-}  // namespace loom::cli
+}  // namespace loom

@@ -1,0 +1,25 @@
+from typing import Callable, Mapping, Optional
+
+from .._study import Parts
+from .scenarios import Scenario
+
+
+class Tournament:
+    @staticmethod
+    def is_file(path: str) -> bool: ...
+    @staticmethod
+    def read(path: str, jobs: int, progress: Optional[Callable[[str, int, int], object]]) -> Tournament: ...
+    def parts(self) -> Parts: ...
+    def write(self, path: str) -> None: ...
+
+
+def compare(scenarios: list[Scenario], options: dict[str, object], schedulers: Mapping[str, Callable[[], object]],
+            progress: Optional[Callable[[str, int, int], object]]) -> Parts: ...
+
+
+def sweep(scenario: Scenario, options: dict[str, object], schedulers: Mapping[str, Callable[[], object]],
+          progress: Optional[Callable[[str, int, int], object]]) -> Parts: ...
+
+
+def tournament(scenarios: list[Scenario], options: dict[str, object], schedulers: Mapping[str, Callable[[], object]],
+               progress: Optional[Callable[[str, int, int], object]]) -> Tournament: ...

@@ -1,0 +1,163 @@
+"""Many runs on all cores."""
+import itertools
+import operator
+import os
+from typing import Any, Iterable, Mapping, NamedTuple, Optional, Union
+
+from ._errors import Error
+from ._native import scenarios as native_scenarios
+from ._native import studies
+from ._progress import Progress, watching
+from ._scenario import ScenarioLike, StrPath, checked_seed, prepare, setting_text
+from ._scheduler import OwnSchedulers, Scheduler, is_own_scheduler
+from ._study import Comparison, Study, Tournament
+
+# One, several, or a text with commas as on the command line.
+Schedulers = Union[None, Scheduler, Iterable[Scheduler]]
+Texts = Union[None, str, Iterable[str]]
+Platform = Union[StrPath, Mapping[str, Any]]
+Platforms = Union[None, Platform, Iterable[Platform]]
+
+_MOST_VALUES = 100_000
+
+
+def compare(scenarios: Union[ScenarioLike, Iterable[ScenarioLike]], schedulers: Schedulers = None, *, systems: Texts = None,
+            platforms: Platforms = None, networks: Texts = None, repeat: int = 1, measures: Texts = None,
+            jobs: Optional[int] = None, progress: Progress = None, **changes: Any) -> Comparison:
+    """Runs every scheduler on every scenario, platform and network, under `repeat` seeds from the scenario's on.
+
+    Schedulers are texts, "all", scripts in Lua and those in Python, in any mix; without any, five usual ones. Every run gets a
+    new instance of a class and a deep copy of an object. `systems` are compared on one scenario, platform and network.
+    `measures` are more columns, `jobs` the number of threads, and `changes` those of run(). Warns where runs fail.
+    """
+    asked = _Request(changes, repeat, jobs, schedulers=schedulers, systems=systems, platforms=platforms, networks=networks,
+                     measures=measures)
+    natives = [asked.scenario(each) for each in _listed(scenarios, "scenarios")]
+    with watching(progress) as watcher:
+        parts = studies.compare(natives, asked.options, asked.own.makers, watcher)
+    return Comparison(parts)
+
+
+def sweep(scenario: ScenarioLike, vary: Optional[Mapping[str, Any]] = None, *, schedulers: Schedulers = None,
+          networks: Texts = None, repeat: int = 1, measures: Texts = None, deadline: Union[None, float, str] = None,
+          price: Optional[float] = None, jobs: Optional[int] = None, progress: Progress = None, **changes: Any) -> Study:
+    """Runs every combination of the values in `vary`, the schedulers and the networks; the first path changes slowest.
+
+    vary={"platform.nodes": [2, 4, 8], "platform.bandwidth": "1Gbps..16Gbps*2"}: a path names any key of the scenario or parameter
+    of a text in it, and its values are a list, a range, an array or a text. With a `deadline`, in seconds or as "6 h", rows have
+    "median", "p95" and the share "inTime", and with the `price` of a node for an hour "cost". The rest is as in compare().
+    """
+    asked = _Request(changes, repeat, jobs, schedulers=schedulers, networks=networks, measures=measures)
+    options = {
+        **asked.options,
+        "vary": axes_of({} if vary is None else vary, asked.own),
+        "deadline": "" if deadline is None else setting_text(deadline, asked.own) + ("" if isinstance(deadline, str) else " s"),
+        "price": "" if price is None else setting_text(price, asked.own),
+    }
+    native = asked.scenario(scenario)
+    with watching(progress) as watcher:
+        parts = studies.sweep(native, options, asked.own.makers, watcher)
+    return Study(parts)
+
+
+def tournament(scenarios: Union[ScenarioLike, Iterable[ScenarioLike]], schedulers: Schedulers = None, *,
+               platforms: Platforms = None, repeat: int = 20, seed: int = 1, name: str = "", jobs: Optional[int] = None,
+               progress: Progress = None, **changes: Any) -> Tournament:
+    """Ranks schedulers, with intervals, over every scenario and platform under `repeat` seeds from `seed` on.
+
+    The platform "own" is each scenario's, and "own[nodesFactor=2,bandwidthFactor=0.1]" that scaled. `name` is a title for the
+    citation. The rest is as in compare(). The path of a saved tournament gives its results, and computes those that it lacks.
+    """
+    asked = _Request(changes, repeat, jobs, schedulers=schedulers, platforms=platforms)
+    if "system" in asked.changes:
+        raise Error("", "system", "a tournament ranks schedulers; compare() takes systems")
+    with watching(progress) as watcher:
+        if isinstance(scenarios, (str, os.PathLike)) and studies.Tournament.is_file(path := os.path.expanduser(scenarios)):
+            if (schedulers, platforms, repeat, seed, name, changes) != (None, None, 20, 1, "", {}):
+                raise Error(path, "", "holds the whole question; it takes no schedulers, platforms, changes, name or seeds")
+            held = studies.Tournament.read(path, asked.jobs, watcher)
+        else:
+            natives = [asked.scenario(each) for each in _listed(scenarios, "scenarios")]
+            options = {**asked.options, "seed": checked_seed(seed), "name": name}
+            held = studies.tournament(natives, options, asked.own.makers, watcher)
+    return Tournament(held)
+
+
+class Axis(NamedTuple):
+    path: str
+    values: list[str]
+    range: str  # in the place of `values`
+
+
+def axes_of(vary: Mapping[str, Any], own: OwnSchedulers) -> list[Axis]:
+    """The argument `vary` as the engine's texts."""
+    if not isinstance(vary, Mapping) or not all(isinstance(path, str) for path in vary):
+        raise TypeError(f"vary is a dictionary of paths and their values, as {{'platform.nodes': [2, 4]}}; got {vary!r}")
+
+    def text(path: str, value: object) -> str:
+        is_scheduler = path.rpartition(".")[2] == "scheduler" and isinstance(value, (str, os.PathLike))
+        return own.text(value) if is_scheduler else setting_text(value, own)  # type: ignore[arg-type]
+
+    return [Axis(path, [], values) if isinstance(values, str) and not os.path.isfile(values)
+            else Axis(path, [text(path, value) for value in _listed(values, f"vary[{path!r}]")], "")
+            for path, values in vary.items()]
+
+
+class _Request:
+    """The arguments that studies share, as the engine's options and the changes that are left for each scenario."""
+
+    def __init__(self, changes: Mapping[str, Any], repeat: int, jobs: Optional[int], **lists: Any) -> None:
+        self.own = OwnSchedulers(copies=True)
+        self.changes = {key: value for key, value in changes.items() if value is not None}
+        self.jobs = 0 if jobs is None else _whole(jobs, "jobs", 0, 1024)
+        self.options: dict[str, object] = {"repeat": _whole(repeat, "repeat", 1, 1_000_000), "jobs": self.jobs}
+        for name, given in lists.items():
+            single = name[:-1]  # as on the command line, scheduler="heft" is a list of one
+            if single in self.changes and (single == "platform" or not isinstance(self.changes[single], Mapping)):
+                if given is not None:
+                    raise TypeError(f"give {single} or {name}, not both")
+                given = self.changes.pop(single)
+            self.options[name] = [] if given is None else [self._word(name, each) for each in _listed(given, name)]
+        if "system" in self.changes and self.options["schedulers"]:
+            raise Error("", "system", "a system takes the place of the scheduler; give one of the two")
+        # The engine makes these last, when a row has its system and its platform.
+        settings = [f"{path}={setting_text(value, self.own)}" for path, value in dict(self.changes.pop("set", {})).items()]
+        failures = self.changes.pop("fail", ())
+        self.options["settings"] = settings + [f"fail={each}" for each in ([failures] if isinstance(failures, str) else failures)]
+
+    def scenario(self, scenario: ScenarioLike) -> native_scenarios.Scenario:
+        changes = self.changes
+        platform = scenario.get("platform") if isinstance(scenario, Mapping) else None
+        # The platform that was made for a job follows its size, unless it is known to have been named.
+        if isinstance(platform, str) and platform.endswith("]") and "workload" not in changes:
+            changes = {"platform": platform, **changes}
+        return prepare(scenario, changes, self.own, check=False)
+
+    def _word(self, option: str, value: Any) -> str:
+        if isinstance(value, (str, os.PathLike)):
+            return os.path.expanduser(value)
+        if option == "schedulers":
+            return self.own.text(value)
+        if option == "platforms" and isinstance(value, Mapping):
+            return setting_text(value, self.own)
+        raise TypeError(f"{option} are texts; got {value!r}")
+
+
+def _listed(given: Any, name: str) -> list[Any]:
+    """One thing or several as a list, which is neither empty nor endless."""
+    if getattr(given, "ndim", None) == 0:
+        given = given.item()
+    if isinstance(given, (str, bytes, os.PathLike, Mapping)) or is_own_scheduler(given) or not isinstance(given, Iterable):
+        return [given]
+    items = list(itertools.islice(given, _MOST_VALUES + 1))
+    if not 0 < len(items) <= _MOST_VALUES:
+        raise ValueError(f"{name} takes 1 to {_MOST_VALUES:,} values; got {'more' if items else 'none'}")
+    return items
+
+
+def _whole(value: Any, name: str, least: int, most: int) -> int:
+    if isinstance(value, bool) or not hasattr(value, "__index__"):
+        raise TypeError(f"{name} is a whole number, not {value!r}")
+    if not least <= operator.index(value) <= most:
+        raise ValueError(f"{name} is from {least} to {most:,}, not {value}")
+    return operator.index(value)

@@ -1,0 +1,19 @@
+// A Study of the library for the package.
+#pragma once
+
+#include "app/python/columns.h"
+#include "include/clusterloom/study.h"
+
+namespace clusterloom::python {
+
+// Its JSON, its warnings, and the columns of its tables by name, "rows" among them.
+inline py::tuple partsOf(Study&& study) {
+    py::list warnings;
+    for (const std::string& text : study.warnings) warnings.append(strOf(text));
+    py::dict tables;
+    tables["rows"] = columnsOf(std::move(study.rows));
+    for (auto& [name, table] : study.tables) tables[strOf(name)] = columnsOf(std::move(table));
+    return py::make_tuple(strOf(study.json), warnings, tables);
+}
+
+}  // namespace clusterloom::python

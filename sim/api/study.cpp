@@ -1,0 +1,113 @@
+// compare() and sweep() of study.h.
+#include "include/clusterloom/study.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "core/api/access.h"
+#include "core/scenario/json_document.h"
+#include "sim/api/json_table.h"
+#include "sim/api/study_tables.h"
+#include "sim/api/watched_threads.h"
+#include "sim/farm/run_farm.h"
+#include "sim/study/sweep_warnings.h"
+#include "sim/study/system_comparison.h"
+
+namespace clusterloom {
+
+namespace {
+
+template <class Options>
+loom::GridRequest gridRequestOf(const Options& options) {
+    loom::GridRequest request{
+        {}, wordsOfOption(options.schedulers), wordsOfOption(options.networks), options.repeat, wordsOfOption(options.measures)};
+    request.overrides.settings = options.settings;
+    return request;
+}
+
+// All of them, or an Error.
+Result<std::vector<loom::SweepResult>> sweptResults(std::span<const loom::SweepPlan> plans, unsigned jobs, const StudyCall& call,
+                                                    WatchedWork& watched) {
+    loom::RunFarm farm({.threads = jobs});
+    loom::Result<std::vector<loom::SweepResult>> results = loom::sweepFor(call.caller(), plans, farm, watched.progress);
+    if (!results) return errorOf(results.error());
+    if (std::ranges::any_of(*results, &loom::SweepResult::cancelled)) return stoppedError();
+    return std::move(*results);
+}
+
+Table standingsOf(const loom::Json& comparison) {
+    if (!comparison.contains("contest")) return {};
+    auto standings = comparison["contest"]["standings"].get<loom::Json::array_t>();
+    std::ranges::stable_sort(standings, {}, [](const loom::Json& row) { return row["meanRank"].get<double>(); });
+    return tableOfRows(standings);
+}
+
+Result<Study> studyOfSchedulers(const loom::ComparisonRequest& request, unsigned jobs, const StudyCall& call,
+                                WatchedWork& watched) {
+    const loom::Result<loom::ComparisonPlan> plan = loom::planComparison(call.inputs(), request, call.caller());
+    if (!plan) return call.refusal(plan.error());
+    const auto results = sweptResults(plan->sweeps, jobs, call, watched);
+    if (!results) return results.error();
+    const std::vector<loom::ComparedRound> rounds = loom::roundsOf(*plan, *results);
+    const loom::Json json = loom::comparisonJson(rounds, false);
+    Study study = studyOfSweeps(json, loom::sweptCases(rounds), call);
+    study.tables["standings"] = standingsOf(json);
+    return study;
+}
+
+Result<Study> studyOfSystems(const loom::ComparisonRequest& request, unsigned jobs, const StudyCall& call, WatchedWork& watched) {
+    const loom::Result<loom::SystemComparison> plan = loom::planSystemComparison(call.inputs(), request, call.caller());
+    if (!plan) return call.refusal(plan.error());
+    const auto results = sweptResults(plan->sweeps, jobs, call, watched);
+    if (!results) return results.error();
+    loom::warnOfRefused(*plan, call.caller());
+    std::vector<loom::SweptCase> cases;
+    for (std::size_t i = 0; i < results->size(); ++i) cases.push_back({{}, &plan->sweeps[i], &(*results)[i]});
+    Study study = studyOfSweeps(loom::systemComparisonJson(*plan, *results, false), cases, call);
+    study.tables["standings"] = {};
+    return study;
+}
+
+loom::Result<loom::Axis> checkedAxis(const Axis& axis) {
+    if (axis.path.empty()) return loom::failure("a path is missing");
+    if (axis.values.empty()) return loom::parseAxis(axis.path + "=" + axis.range);
+    if (!axis.range.empty()) return loom::failureAt(axis.path, "has values and a range; give one of the two");
+    return loom::Axis{axis.path, axis.values};
+}
+
+}  // namespace
+
+Result<Study> compare(const std::vector<Scenario>& scenarios, const CompareOptions& options) {
+    if (scenarios.empty()) return Error{{}, "scenarios", "there is none to compare on"};
+    return watchThreads(options.watcher, [&](WatchedWork& watched) {
+        const StudyCall call(scenarios);
+        const loom::ComparisonRequest request{gridRequestOf(options), wordsOfOption(options.platforms),
+                                              wordsOfOption(options.systems)};
+        return loom::comparesSystems(call.inputs().front(), request) ? studyOfSystems(request, options.jobs, call, watched)
+                                                                     : studyOfSchedulers(request, options.jobs, call, watched);
+    });
+}
+
+Result<Study> sweep(const Scenario& scenario, const SweepOptions& options) {
+    return watchThreads(options.watcher, [&](WatchedWork& watched) -> Result<Study> {
+        std::vector<loom::Axis> axes;
+        for (const Axis& given : options.vary) {
+            loom::Result<loom::Axis> axis = checkedAxis(given);
+            if (!axis) return Error{{}, "vary", axis.error().text()};
+            axes.push_back(std::move(*axis));
+        }
+        const StudyCall call({&scenario, 1});
+        const loom::Result<loom::SweepPlan> plan =
+            loom::planSweep(call.inputs().front(), gridRequestOf(options), std::move(axes), call.caller());
+        if (!plan) return call.refusal(plan.error());
+        const auto terms = loom::readDeadlineTerms(options.deadline, options.price, *plan->base, call.caller());
+        if (!terms) return errorOf(terms.error());
+        const auto results = sweptResults({&*plan, 1}, options.jobs, call, watched);
+        if (!results) return results.error();
+        const loom::SweepResult& result = results->front();
+        loom::warnOfNodesThatStayDown(*plan, result, call.caller());
+        return studyOfSweeps(loom::sweepJson(*plan, result, *terms, false), {{{}, &*plan, &result}}, call);
+    });
+}
+
+}  // namespace clusterloom

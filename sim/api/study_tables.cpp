@@ -1,0 +1,131 @@
+#include "sim/api/study_tables.h"
+
+#include <algorithm>
+#include <cmath>
+#include <nlohmann/json.hpp>
+#include <unordered_map>
+#include <utility>
+
+#include "core/scenario/json_document.h"
+#include "sim/api/json_table.h"
+
+namespace clusterloom {
+
+namespace {
+
+std::map<std::string, std::string> unitsOfSweeps(const std::vector<loom::SweptCase>& cases) {
+    std::map<std::string, std::string> units{{"bytesMoved", "B"}, {"throughput", "1/s"}};
+    for (const char* key : {"makespan", "ci95", "median", "p95"}) units[key] = "s";
+    for (const loom::TimeColumn& column : loom::kTimeColumns) units[column.key] = "s";
+    for (const loom::SweptCase& one : cases) {
+        for (const loom::Axis& axis : one.plan->axes) units[axis.path] = loom::unitOfSetting({axis.path, axis.values.back()});
+        for (const loom::SweepRow& row : one.result->rows) {
+            for (const loom::SweptMeasure& each : row.measures)
+                if (each.lack.empty() && !units.contains(each.name))
+                    units[each.name] = units[each.name + ".ci95"] = loom::unitSymbol(each.unit, *one.plan->base);
+            for (const loom::ShapeFigure& each : row.shapes)
+                if (each.isSeconds) units[each.key] = "s";
+        }
+    }
+    return units;
+}
+
+// Each value `times` in a row.
+template <class Value>
+std::vector<Value> repeatedValues(const std::vector<Value>& values, std::size_t times) {
+    std::vector<Value> all;
+    all.reserve(values.size() * times);
+    for (const Value& value : values) all.insert(all.end(), times, value);
+    return all;
+}
+
+Categories repeatedValues(const Categories& values, std::size_t times) {
+    return {values.words, repeatedValues(values.codes, times)};
+}
+
+Categories repeatedValues(const std::vector<std::string>& texts, std::size_t times) {
+    Categories coded;
+    std::unordered_map<std::string, std::int32_t> codes{{"", -1}};
+    for (const std::string& text : texts) {
+        const auto [code, isNew] = codes.try_emplace(text, static_cast<std::int32_t>(coded.words.size()));
+        if (isNew) coded.words.push_back(text);
+        coded.codes.push_back(code->second);
+    }
+    return repeatedValues(coded, times);
+}
+
+// `any` reads a varied seed as the sweep has read it.
+std::uint64_t firstSeedOf(const loom::SweepRow& row, const loom::SweepPlan& plan, const loom::ScenarioVariation& any) {
+    const auto varied = std::ranges::find(row.settings, "seed", &loom::Setting::path);
+    if (varied != row.settings.end())
+        if (const loom::Result<loom::ScenarioFile> file = any.with({&*varied, 1})) return file->seed;
+    return plan.base->file.seed;
+}
+
+// Texts where some exceed what the column holds, as in tableOfRows().
+Column columnOfSeeds(const std::vector<std::uint64_t>& seeds) {
+    if (std::ranges::all_of(seeds, [](std::uint64_t seed) { return std::in_range<std::int64_t>(seed); }))
+        return {"seed", {}, std::vector<std::int64_t>(seeds.begin(), seeds.end())};
+    std::vector<std::string> texts;
+    for (const std::uint64_t seed : seeds) texts.push_back(std::to_string(seed));
+    return {"seed", {}, std::move(texts)};
+}
+
+// The columns before "makespan" say what a row is about.
+Table tableOfSweptRuns(const Table& rows, const std::vector<loom::SweptCase>& cases) {
+    const std::size_t repeat = cases.front().plan->repeat;
+    Table runs{rows.rows * repeat, {}};
+    for (const Column& column : rows.columns) {
+        if (column.name == "makespan") break;
+        if (column.name == "seed") continue;
+        Column& repeated = runs.columns.emplace_back(Column{column.name, column.unit});
+        std::visit([&](const auto& values) { repeated.values = repeatedValues(values, repeat); }, column.values);
+    }
+    const loom::ScenarioVariation any{loom::ScenarioFile{}};
+    std::vector<std::uint64_t> seeds;
+    std::vector<double> makespans;
+    for (const loom::SweptCase& one : cases)
+        for (const loom::SweepRow& row : one.result->rows) {
+            const std::uint64_t first = firstSeedOf(row, *one.plan, any);
+            for (std::size_t i = 0; i < repeat; ++i) {
+                seeds.push_back(first + i);
+                makespans.push_back(std::isfinite(row.everyMakespan[i]) ? row.everyMakespan[i] : loom::SweepRow::kNone);
+            }
+        }
+    runs.columns.push_back(columnOfSeeds(seeds));
+    runs.columns.push_back({"makespan", "s", std::move(makespans)});
+    return runs;
+}
+
+void warnOfFailedRows(const std::vector<loom::SweptCase>& cases, const loom::Caller& caller) {
+    std::size_t rows = 0, failed = 0;
+    std::string first;
+    for (const loom::SweptCase& one : cases)
+        for (const loom::SweepRow& row : one.result->rows) {
+            ++rows;
+            if (!row.failure.empty() && failed++ == 0)
+                first = (one.name.empty() ? "" : one.name + ", ") + loom::pointText(row) + ": " + row.failure;
+        }
+    if (failed > 0)
+        caller.warn("a run failed in " + std::to_string(failed) + " of " + std::to_string(rows) + " rows; the first is " + first);
+}
+
+}  // namespace
+
+Study studyOfSweeps(const loom::Json& json, const std::vector<loom::SweptCase>& cases, const StudyCall& call) {
+    warnOfFailedRows(cases, call.caller());
+    for (const std::string& lack : loom::lackingMeasures(cases)) call.caller().warn("a measure has no value: " + lack);
+    std::map<std::string, std::string> units = unitsOfSweeps(cases);
+    Study study{tableOfRows(json["rows"], [&](const std::string& name) { return units[name]; }), textOfJson(json),
+                call.warnings()};
+    addFailureColumn(study.rows);
+    study.tables["runs"] = tableOfSweptRuns(study.rows, cases);
+    return study;
+}
+
+void addFailureColumn(Table& table) {
+    if (std::ranges::count(table.columns, "failure", &Column::name) == 0)
+        table.columns.push_back({"failure", {}, std::vector<std::string>(table.rows)});
+}
+
+}  // namespace clusterloom

@@ -1,0 +1,126 @@
+#include "sim/study/comparison.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "core/scenario/json_document.h"
+#include "sim/study/contest_json.h"
+#include "sim/study/scenario_json.h"
+#include "sim/study/spec_lists.h"
+
+namespace loom {
+
+namespace {
+
+// `alone`: it is the only input.
+Result<SweepPlan> planRound(const ScenarioInput& input, const GridRequest& request, bool alone, const Caller& caller) {
+    const std::vector<std::string> usual = splitList(kComparedSchedulers);
+    const std::vector<std::string>& words = request.schedulers.empty() ? usual : request.schedulers;
+    Result<std::vector<Spec>> schedulers = schedulerList(words, caller);
+    if (!schedulers) return schedulers.error();
+    const Result<ScenarioPtr> scenario = resolveInput(input, request.overrides, *schedulers, caller);
+    if (!scenario) return scenario.error();
+    // Most of the usual ones plan before the run, and cannot follow an autoscaler.
+    if (words == usual && alone && (*scenario)->file.autoscaling.rule)
+        schedulers = schedulerList({"fifo", "fcfs", "easy-count", "conservative-count", "sjf"}, caller);
+    Result<std::vector<Spec>> networks = networkList(request.networks, caller);
+    if (!networks) return networks.error();
+    return SweepPlan{*scenario, {}, std::move(*schedulers), std::move(*networks), request.repeat, request.measures};
+}
+
+// One case a network and seed that changes something; where a scheduler failed there is nothing to compare. The network varies
+// fastest in the rows.
+void addCases(const ComparedRound& round, const std::string& name, std::vector<ContestCase>& cases) {
+    const std::size_t networks = std::max<std::size_t>(1, round.plan.networks.size());
+    const std::size_t schedulers = round.plan.schedulers.size();
+    if (round.result.rows.size() != networks * schedulers) return;
+    for (std::size_t n = 0; n < networks; ++n) {
+        std::vector<ContestCase> bySeed;
+        for (std::uint32_t seed = 0; seed < round.plan.repeat; ++seed) {
+            ContestCase one{
+                name + ", " + round.result.rows[n].network.text() + ", seed " + std::to_string(round.plan.base->file.seed + seed),
+                0,
+                {}};
+            for (std::size_t s = 0; s < schedulers; ++s) {
+                const SweepRow& row = round.result.rows[s * networks + n];
+                if (seed >= row.makespans.size() || row.makespans[seed] <= 0) break;
+                one.makespans.push_back(row.makespans[seed]);
+                one.lowerBound = row.lowerBounds[seed];
+            }
+            if (one.makespans.size() == schedulers) bySeed.push_back(std::move(one));
+        }
+        for (ContestCase& one : independentCases(std::move(bySeed))) cases.push_back(std::move(one));
+    }
+}
+
+}  // namespace
+
+Result<ComparisonPlan> planComparison(const std::vector<ScenarioInput>& inputs, const ComparisonRequest& request,
+                                      const Caller& caller) {
+    ComparisonPlan plan;
+    GridRequest grid = request.grid;
+    for (const ScenarioInput& input : inputs)
+        for (const std::string& platform : request.platforms.empty() ? std::vector<std::string>(1) : request.platforms) {
+            grid.overrides.platform = platform;
+            Result<SweepPlan> round = planRound(input, grid, inputs.size() == 1, caller);
+            if (!round) return round.error();
+            plan.sweeps.push_back(std::move(*round));
+            plan.inputs.push_back(input.label);
+        }
+    return plan;
+}
+
+std::vector<ComparedRound> roundsOf(const ComparisonPlan& plan, const std::vector<SweepResult>& results) {
+    std::vector<ComparedRound> rounds;
+    for (std::size_t i = 0; i < results.size(); ++i) {
+        rounds.push_back({plan.inputs[i], plan.sweeps[i], results[i]});
+        if (results[i].cancelled) break;
+    }
+    return rounds;
+}
+
+Contest contestOf(const std::vector<ComparedRound>& rounds) {
+    std::vector<std::string> contestants;
+    for (const Spec& scheduler : rounds.front().plan.schedulers) contestants.push_back(scheduler.text());
+    std::vector<ContestCase> cases;
+    for (const ComparedRound& round : rounds)
+        addCases(round, round.input + " on " + round.plan.base->platform->description(), cases);
+    return {std::move(contestants), std::move(cases)};
+}
+
+std::vector<SweptCase> sweptCases(const std::vector<ComparedRound>& rounds) {
+    std::vector<SweptCase> cases;
+    cases.reserve(rounds.size());
+    for (const ComparedRound& round : rounds)
+        cases.push_back({rounds.size() > 1 ? round.input + " on " + round.plan.base->platform->description() : "", &round.plan,
+                         &round.result});
+    return cases;
+}
+
+Json comparedRowsJson(const std::vector<ComparedRound>& rounds, bool times) {
+    Json rows = Json::array();
+    for (const ComparedRound& round : rounds)
+        for (const Json& row : rowsJson(round.result, times)) {
+            Json named;
+            if (rounds.size() > 1) named = {{"input", round.input}, {"platform", round.plan.base->platform->description()}};
+            named.update(row);
+            rows.push_back(std::move(named));
+        }
+    return rows;
+}
+
+Json comparisonJson(const std::vector<ComparedRound>& rounds, bool times) {
+    const Scenario& first = *rounds.front().plan.base;
+    std::size_t points = 0;
+    for (const ComparedRound& round : rounds) points += round.result.points;
+    Json json{{"scenario", first.file.name},
+              {"seed", first.file.seed},
+              {"information", informationJson(first.file)},
+              {"points", points}};
+    if (rounds.size() == 1) addOriginsJson(first, json);
+    json["rows"] = comparedRowsJson(rounds, times);
+    if (const Contest contest = contestOf(rounds); !contest.cases().empty()) json["contest"] = contestJson(contest);
+    return json;
+}
+
+}  // namespace loom

@@ -1,0 +1,47 @@
+// Several schedulers on the same cases, from what was asked to its JSON.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+#include <vector>
+
+#include "sim/study/sweep_rows.h"
+#include "sim/study/sweep_study.h"
+#include "sim/sweep/contest.h"
+
+namespace loom {
+
+// Who takes part unless others are named.
+inline constexpr const char* kComparedSchedulers = "fifo,round-robin,min-min,heft,peft";
+
+struct ComparisonRequest {
+    GridRequest grid;
+    std::vector<std::string> platforms;  // empty: each input's own
+    std::vector<std::string> systems;    // see system_comparison.h
+};
+
+// A sweep for each input and platform.
+struct ComparisonPlan {
+    std::vector<SweepPlan> sweeps;
+    std::vector<std::string> inputs;  // the label of each one's
+};
+Result<ComparisonPlan> planComparison(const std::vector<ScenarioInput>& inputs, const ComparisonRequest& request,
+                                      const Caller& caller);
+
+// One scenario on one platform under every scheduler, network and seed.
+struct ComparedRound {
+    const std::string& input;
+    const SweepPlan& plan;
+    const SweepResult& result;
+};
+// Up to the first that was cancelled: what comes after it was hardly begun.
+std::vector<ComparedRound> roundsOf(const ComparisonPlan& plan, const std::vector<SweepResult>& results);
+
+Contest contestOf(const std::vector<ComparedRound>& rounds);
+std::vector<SweptCase> sweptCases(const std::vector<ComparedRound>& rounds);
+// As rowsJson(). They say what they are about where there are several rounds.
+nlohmann::ordered_json comparedRowsJson(const std::vector<ComparedRound>& rounds, bool times);
+// The object of `compare --json`.
+nlohmann::ordered_json comparisonJson(const std::vector<ComparedRound>& rounds, bool times);
+
+}  // namespace loom

@@ -1,0 +1,99 @@
+#include "sim/study/sweep_study.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "core/scenario/own_system.h"
+#include "core/text/lines.h"
+#include "sim/study/named_platform.h"
+#include "sim/study/scenario_json.h"
+#include "sim/study/spec_lists.h"
+#include "sim/study/sweep_rows.h"
+#include "sim/study/sweep_warnings.h"
+
+namespace loom {
+
+namespace {
+
+ScenarioPtr baseOfSweep(const ScenarioPtr& loaded, const std::string& path, bool namesPlatform) {
+    if (ownSystemOf(loaded->file.workload) == nullptr) return loaded;
+    auto base = std::make_shared<Scenario>(*loaded);
+    pinNamedPlatform(base->file, path, namesPlatform);
+    return base;
+}
+
+void addDeadlineColumns(nlohmann::ordered_json& rows, const SweepResult& result, const DeadlineTerms& terms) {
+    for (std::size_t i = 0; i < result.rows.size(); ++i) {
+        const DeadlineFigures figures = deadlineFiguresOf(result.rows[i], terms);
+        rows[i]["median"] = figures.median();
+        rows[i]["p95"] = figures.done.back();
+        rows[i]["inTime"] = figures.share();
+        if (terms.price) rows[i]["cost"] = figures.cost;
+    }
+}
+
+}  // namespace
+
+Result<SweepPlan> planSweep(ScenarioInput input, GridRequest request, std::vector<Axis> axes, const Caller& caller) {
+    Overrides& given = request.overrides;
+    // A single one takes the place of the scenario's, so that an axis reaches its parameters.
+    for (const auto& [list, own] : {std::pair(&request.schedulers, &given.scheduler), {&request.networks, &given.network}})
+        if (list->size() == 1 && list->front() != "all") *own = std::exchange(*list, {}).front();
+    Result<std::vector<Spec>> schedulers = schedulerList(request.schedulers, caller);
+    if (!schedulers) return schedulers.error();
+    given.variesCores = std::ranges::any_of(axes, isCoresAxis);
+    given.besideSystems = std::ranges::any_of(axes, [](const Axis& axis) { return axis.path == "system"; });
+    const std::string path = input.path;
+    const bool namesPlatform = input.namesPlatform || !given.platform.empty() || given.sets("platform") || given.sets("cluster");
+    const Result<ScenarioPtr> scenario = resolveInput(std::move(input), given, *schedulers, caller);
+    if (!scenario) return scenario.error();
+    for (const Axis& axis : axes) warnOfNarrowNodes((*scenario)->file, axis, caller);
+    Result<std::vector<Spec>> networks = networkList(request.networks, caller);
+    if (!networks) return networks.error();
+    SweepPlan plan{baseOfSweep(*scenario, path, namesPlatform),
+                   std::move(axes),
+                   std::move(*schedulers),
+                   std::move(*networks),
+                   request.repeat,
+                   std::move(request.measures)};
+    // A system that is set takes the default network for one that nobody chose.
+    if (given.besideSystems && plan.networks.empty() && plan.base->file.network == ScenarioFile{}.network &&
+        std::ranges::none_of(plan.axes, [](const Axis& axis) { return axis.path.starts_with("network"); }))
+        plan.networks = {plan.base->file.network};
+    warnOfSavedQuestion(plan, !given.scheduler.empty(), caller);
+    return plan;
+}
+
+Result<std::optional<DeadlineTerms>> readDeadlineTerms(const std::string& deadline, const std::string& price,
+                                                       const Scenario& scenario, const Caller& caller) {
+    if (deadline.empty() && !price.empty()) return caller.blame("price", "needs a deadline");
+    if (deadline.empty()) return std::optional<DeadlineTerms>();
+    const Result<double> time = parseQuantity(deadline, Dimension::time);
+    if (!time) return caller.blame("deadline", time.error().text());
+    if (finiteNumber(std::string_view(deadline)))
+        caller.warn(caller.option("deadline") + " " + deadline + " has no unit and counts as seconds; write " + deadline + "s, " +
+                    deadline + "min or " + deadline + "h");
+    if (price.empty()) return std::optional(DeadlineTerms{*time});
+    const Result<double> money = parseQuantity(price, Dimension::number);
+    if (!money) return caller.blame("price", money.error().text());
+    if (!currencyOf(scenario).empty())
+        return caller.blame("price", "the scenario has prices, which say what a run costs; leave it out, or add " +
+                                         caller.option("prices") + " none");
+    return std::optional(DeadlineTerms{*time, *money});
+}
+
+DeadlineFigures deadlineFiguresOf(const SweepRow& row, const DeadlineTerms& terms) {
+    return deadlineFigures(row.everyMakespan, terms.deadline, row.nodes * terms.price.value_or(0));
+}
+
+nlohmann::ordered_json sweepJson(const SweepPlan& plan, const SweepResult& result, const std::optional<DeadlineTerms>& terms,
+                                 bool times) {
+    nlohmann::ordered_json json{{"scenario", plan.base->file.name}, {"seed", plan.base->file.seed}, {"points", result.points}};
+    addOriginsJson(*plan.base, json);
+    json["rows"] = rowsJson(result, times);
+    if (terms) addDeadlineColumns(json["rows"], result, *terms);
+    return json;
+}
+
+}  // namespace loom

@@ -1,0 +1,133 @@
+#include "sim/study/system_comparison.h"
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+
+#include "core/measures/key_measures.h"
+#include "core/scenario/own_system.h"
+#include "core/systems/crowd/crowd_settings.h"
+#include "core/systems/system.h"
+#include "core/systems/system_figures.h"
+#include "sim/study/spec_lists.h"
+
+namespace loom {
+
+namespace {
+
+// Measures that rows without key measures have, with their headings. The parts of the path add up to the makespan.
+constexpr std::array<std::pair<const char*, const char*>, 6> kSystemColumns{{{"pathComputing", "computing"},
+                                                                             {"pathMoving", "moving"},
+                                                                             {"pathWaiting", "waiting"},
+                                                                             {"pathRecovering", "recovering"},
+                                                                             {"pathWasted", "wasted"},
+                                                                             {"bytesMoved", "over links"}}};
+
+// People have one system, whose ways of asking are compared instead.
+std::vector<std::string> everyRedundancy(Spec system) {
+    std::vector<std::string> systems;
+    const RegistryEntry entry = crowdEntry();
+    for (const std::string& choice : std::ranges::find(entry.params, "redundancy", &ParamDef::name)->choices) {
+        system.set("redundancy", choice);
+        systems.push_back(system.text());
+    }
+    return systems;
+}
+
+std::vector<std::string> everySystemFor(const Result<ScenarioFile>& file) {
+    const char* own = file ? ownSystemOf(file->workload) : nullptr;
+    if (file && isForPeople(file->workload)) return everyRedundancy(file->system.value_or(Spec{own, {}}));
+    std::vector<std::string> systems = systemsLike(own != nullptr ? own : "");
+    // The scenario's own keeps its parameters.
+    if (file && file->system) std::ranges::replace(systems, file->system->name, file->system->text());
+    return systems;
+}
+
+Result<std::vector<SystemEntrant>> systemEntrants(const ScenarioInput& input, const ComparisonRequest& request,
+                                                  const Caller& caller) {
+    const bool all = request.systems.empty() || request.systems == std::vector<std::string>{"all"};
+    std::vector<SystemEntrant> entrants;
+    for (const std::string& text : all ? everySystemFor(input.file) : request.systems) {
+        Result<Spec> spec = parseSpec(text);
+        if (spec) spec = asRegistered(*spec, systemEntries(), "system");
+        if (!spec) return caller.blame("systems", spec.error().cause);
+        entrants.push_back({spec->text(), spec->text(), {}});
+    }
+    const Result<std::vector<Spec>> schedulers = schedulerList(request.grid.schedulers, caller);
+    if (!schedulers) return schedulers.error();
+    for (const Spec& scheduler : *schedulers) entrants.push_back({"scheduler " + scheduler.text(), {}, scheduler.text()});
+    return entrants;
+}
+
+// The key measures of any entrant, or else the parts of the critical path; then those asked for.
+std::vector<ComparedMeasure> comparedMeasures(const std::vector<SweepPlan>& sweeps, const std::vector<std::string>& asked) {
+    std::vector<ComparedMeasure> all;
+    const auto add = [&](const std::string& name, const std::string& title) {
+        if (std::ranges::count(all, name, &ComparedMeasure::name) == 0) all.push_back({name, title});
+    };
+    for (const SweepPlan& each : sweeps)
+        for (const std::string& name : keyMeasures(*each.base))
+            add(name, systemFigureTitle(*each.base->system->system, name.substr(name.find('.') + 1), false));
+    if (all.empty())
+        for (const auto& [name, title] : kSystemColumns) add(name, title);
+    for (const std::string& name : asked) add(name, name);
+    return all;
+}
+
+}  // namespace
+
+bool comparesSystems(const ScenarioInput& first, const ComparisonRequest& request) {
+    if (!request.systems.empty()) return true;
+    return request.grid.schedulers.empty() && first.file && (first.file->system || isForPeople(first.file->workload));
+}
+
+Result<SystemComparison> planSystemComparison(const std::vector<ScenarioInput>& inputs, const ComparisonRequest& request,
+                                              const Caller& caller) {
+    if (inputs.size() > 1 || request.platforms.size() > 1 || request.grid.networks.size() > 1)
+        return failure("systems are compared on one input, platform and network; 'sweep " + caller.option("vary") +
+                       " system=a,b' takes more");
+    const Result<std::vector<SystemEntrant>> entrants = systemEntrants(inputs.front(), request, caller);
+    if (!entrants) return entrants.error();
+    Overrides overrides = request.grid.overrides;
+    if (!request.platforms.empty()) overrides.platform = request.platforms.front();
+    if (!request.grid.networks.empty()) overrides.network = request.grid.networks.front();
+    overrides.besideSystems = true;
+    SystemComparison plan;
+    Error firstRefusal;
+    for (const SystemEntrant& entrant : *entrants) {
+        overrides.system = entrant.system;
+        overrides.scheduler = entrant.scheduler;
+        std::vector<Spec> none;
+        if (const Result<ScenarioPtr> scenario = resolveInput(inputs.front(), overrides, none, caller)) {
+            plan.entrants.push_back(entrant);
+            plan.sweeps.push_back({*scenario, {}, {}, {}, request.grid.repeat});
+        } else {
+            if (plan.refused.empty()) firstRefusal = scenario.error();
+            plan.refused.emplace_back(entrant.name, scenario.error().cause);
+        }
+    }
+    if (plan.sweeps.empty()) return firstRefusal;
+    plan.measures = comparedMeasures(plan.sweeps, request.grid.measures);
+    for (SweepPlan& each : plan.sweeps)
+        for (const ComparedMeasure& measure : plan.measures) each.measures.push_back(measure.name);
+    return plan;
+}
+
+void warnOfRefused(const SystemComparison& plan, const Caller& caller) {
+    for (const auto& [name, cause] : plan.refused) caller.warn(name + " is left out: " + cause);
+}
+
+nlohmann::ordered_json systemComparisonJson(const SystemComparison& plan, const std::vector<SweepResult>& results, bool times) {
+    nlohmann::ordered_json rows = nlohmann::ordered_json::array(), refused = nlohmann::ordered_json::object();
+    for (std::size_t i = 0; i < results.size(); ++i)
+        for (const nlohmann::ordered_json& row : rowsJson(results[i], times)) {
+            nlohmann::ordered_json named{{"system", plan.entrants[i].system}};
+            named.update(row);
+            rows.push_back(std::move(named));
+        }
+    for (const auto& [name, cause] : plan.refused) refused[name] = cause;
+    const ScenarioFile& file = plan.sweeps.front().base->file;
+    return {{"scenario", file.name}, {"seed", file.seed}, {"rows", std::move(rows)}, {"refused", std::move(refused)}};
+}
+
+}  // namespace loom

@@ -1,0 +1,37 @@
+// A tournament, from what was asked to its JSON.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/tournament/tournament.h"
+#include "sim/study/overrides.h"
+
+namespace loom {
+
+// What is empty stays as a TournamentQuestion or the input has it.
+struct TournamentRequest {
+    std::string name;
+    std::vector<std::string> schedulers, platforms;
+    std::string network, compute;
+    Overrides overrides;  // only assumptions and settings
+    std::optional<std::uint64_t> seed;
+    std::optional<std::uint32_t> repeat;
+};
+
+// Without results. The inputs are as asTournamentWorkflow() makes them.
+Result<Tournament> askTournament(std::vector<ScenarioInput> inputs, const TournamentRequest& request, const Caller& caller);
+
+// The object of `tournament --json`.
+nlohmann::ordered_json tournamentJson(const Tournament& tournament);
+// One object for each run that is done.
+nlohmann::ordered_json tournamentRows(const Tournament& tournament);
+// One for each scheduler, best first; the same for each case.
+nlohmann::ordered_json rankRows(const Tournament& tournament);
+nlohmann::ordered_json caseRows(const Tournament& tournament);
+// A warning for the first failure of each scheduler.
+void warnOfFailedRuns(const Tournament& tournament, const Caller& caller);
+
+}  // namespace loom
