@@ -7,8 +7,8 @@ build=$(cd "$1" && pwd)
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 cd "$scratch"
-unset PYTHONPATH
-export PIP_NO_INDEX=1 PIP_NO_CACHE_DIR=1 PIP_DISABLE_PIP_VERSION_CHECK=1 CLUSTERLOOM_COMPRESS=no QT_QPA_PLATFORM=offscreen
+unset PYTHONPATH CLUSTERLOOM_GUI
+export PIP_NO_INDEX=1 PIP_NO_CACHE_DIR=1 PIP_DISABLE_PIP_VERSION_CHECK=1 CLUSTERLOOM_COMPRESS=no
 
 fail() { echo "error: $*" >&2; exit 1; }
 pip() { env/bin/python -m pip --quiet "$@"; }
@@ -22,8 +22,9 @@ package=$(echo "$scratch"/env/lib/python3.*/site-packages)/clusterloom
 cp "$root"/tests/packaging/{user,mistakes}.py .
 
 pip install "$root" --config-settings build="$build"
-env/bin/python user.py "$package"
-[ ! -x "$build/bin/clusterloom-gui" ] || "$package/bin/clusterloom-gui" --version >/dev/null || fail "the wheel cannot draw figures"
+figure=()
+[ ! -x "$build/bin/clusterloom-gui" ] || figure=(timeline.svg)
+PATH=$scratch env/bin/python user.py "$package" "${figure[@]}"  # no program but the wheel's own can draw it
 ! command -v mypy >/dev/null || mypy --strict --python-executable env/bin/python user.py mistakes.py
 pip uninstall --yes clusterloom
 [ ! -e "$package" ] || fail "uninstalling leaves $(ls -A "$package")"

@@ -52,7 +52,7 @@ def differences(place: str, body: list[ast.stmt], real: object) -> Iterator[str]
         declared.add(name)
         if not hasattr(real, name):
             # Types for the stub's own use have private names, and attributes of an instance are not seen in its class.
-            if not re.match("_[^_]", name) and not (isinstance(node, ast.AnnAssign) and getattr(real, "__dictoffset__", False)):
+            if not re.match("_[^_]", name) and not (isinstance(node, ast.AnnAssign) and "__dict__" in vars(real)):
                 yield f"{place}.{name} is not in the module"
         elif isinstance(node, ast.ClassDef):
             yield from differences(f"{place}.{name}", node.body, getattr(real, name))
