@@ -1,7 +1,6 @@
 """What came of a comparison, a sweep or a tournament."""
 import functools
 import html
-import itertools
 import json
 import os
 from typing import TYPE_CHECKING, Any, Optional
@@ -74,9 +73,13 @@ class Study:
 
     def _shown(self) -> list[tuple[Table, list[str]]]:
         """The tables that people see, each with its columns: what a row is about, and the figures that decide."""
-        about = list(itertools.takewhile(lambda name: name != "makespan", self.rows))
-        measures = [name for name in self.rows if f"{name}.ci95" in self.rows]
-        figures = ["makespan", *["ci95"] * (self.makespans.shape[1] > 1), *(measures[:8] or ["speedup", "efficiency", "slr"])]
+        names = list(self.rows)
+        about = names[:names.index("makespan")]
+        measures = [name for name in names if f"{name}.ci95" in self.rows]
+        if self["tasks"].any():
+            figures = ["makespan", *["ci95"] * (self.makespans.shape[1] > 1), *(measures[:8] or ["speedup", "efficiency", "slr"])]
+        else:  # the figures of programs stand after those of tasks
+            figures = [*measures, *names[names.index("failedAttempts") + 1:names.index("records")]][:8]
         return [(self.rows, list(dict.fromkeys([*about, *figures, "median", "p95", "inTime", "cost", "failure"])))]
 
 
