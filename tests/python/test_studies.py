@@ -142,8 +142,9 @@ class LongWork(unittest.TestCase):
             while True:
                 pass
 
-        works: list[Callable[[], object]] = [lambda: sweep(ENDLESS, {"seed": [1, 2]}), lambda: compare(GRAPH, [endless, "fifo"]),
-                                             lambda: sweep(GRAPH, {"seed": "1..100000"}), lambda: tournament(GRAPH, repeat=30_000)]
+        works: list[Callable[[], object]] = [
+            lambda: sweep(ENDLESS, {"seed": [1, 2]}), lambda: compare(GRAPH, [endless, "fifo"]),
+            lambda: sweep(GRAPH, {"seed": "1..100000"}), lambda: tournament(GRAPH, repeat=30_000)]
         for work in works:
             threading.Timer(0.1, _thread.interrupt_main).start()
             self.assertRaises(KeyboardInterrupt, work)
@@ -172,7 +173,8 @@ class Mistakes(unittest.TestCase):
         cases: list[tuple[str, Callable[..., object], dict[str, Any]]] = [
             ("schedulers", compare, {"schedulers": ["fifo", "hefft"]}), ("systems", compare, {"systems": "sparc"}),
             ("networks", compare, {"networks": "fast"}), ("set", compare, {"set": {"retry.atempts": 2}}),
-            ("vary", sweep, {"vary": {"seed": "1..x"}}), ("deadline", sweep, {"deadline": "soon"}), ("price", sweep, {"price": 1}),
+            ("vary", sweep, {"vary": {"seed": "1..x"}}), ("deadline", sweep, {"deadline": "soon"}),
+            ("price", sweep, {"price": 1}),
             ("schedulers", tournament, {"schedulers": "heft"}), ("set", tournament, {"set": {"seed": 1}})]
         for place, study, arguments in cases:
             with self.subTest(arguments), self.assertRaises(Error) as caught:
@@ -189,7 +191,7 @@ class Mistakes(unittest.TestCase):
 
     def test_a_wrong_file_is_named(self) -> None:
         path = scratch(self) / "wrong.json"
-        path.write_text(json.dumps({"clusterloom": 1, "workload": "missing.json"}))
+        path.write_text(json.dumps({"clusterloom": 1, "retry": {"attempts": 0}}))
         with self.assertRaises(Error) as caught:
             compare([GRAPH, path])
-        self.assertTrue(caught.exception.file.endswith(".json"))
+        self.assertEqual((caught.exception.file, caught.exception.place), (str(path), "retry.attempts"))

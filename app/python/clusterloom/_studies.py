@@ -48,7 +48,7 @@ def sweep(scenario: ScenarioLike, vary: Optional[Mapping[str, Any]] = None, *, s
     "median", "p95" and the share "inTime", and with the `price` of a node for an hour "cost". The rest is as in compare().
     """
     asked = _Request(changes, repeat, jobs, schedulers=schedulers, networks=networks, measures=measures)
-    options = {
+    options: dict[str, object] = {
         **asked.options,
         "vary": axes_of({} if vary is None else vary, asked.own),
         "deadline": "" if deadline is None else setting_text(deadline, asked.own) + ("" if isinstance(deadline, str) else " s"),
