@@ -1,24 +1,16 @@
 #include "app/cli/plan_report.h"
 
 #include <algorithm>
-#include <cmath>
 #include <cstdio>
 #include <set>
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
 #include "app/cli/output.h"
-#include "core/base/shell_text.h"
-#include "core/scenario/billing_tariff.h"
-#include "sim/plan/round_values.h"
 #include "sim/plan/sentence.h"
 
 namespace loom::cli {
 
 namespace {
-
-using PlanJson = nlohmann::ordered_json;
 
 constexpr std::size_t kMostPrintedCells = 40, kMostPrintedCauses = 3;
 
@@ -27,27 +19,6 @@ void printPlanLine(const std::string& text) {
 }
 
 std::string titleOfMeasure(const PlanMeasure& measure) { return measure.isEnd() ? "end" : measure.name; }
-
-std::string commandOfRun(const PlanPrintout& plan, const PlanSubject& subject, const PlanOutcome& cell, std::size_t run) {
-    const PlanPoint point = changedPoint(plan.fitted, cell.point);
-    std::vector<std::string> words{"clusterloom", "run", plan.input};
-    for (std::string& word : overrideWords(plan.overrides, point)) words.push_back(std::move(word));
-    for (const Setting& setting : point) {
-        const bool ofAll = setting.path == kPlanScheduler && !subject.file->workloads.empty();
-        words.insert(words.end(), {ofAll ? "--scheduler" : "--set", ofAll ? setting.value : setting.path + "=" + setting.value});
-    }
-    if (!cell.fixed) words.insert(words.end(), {"--seed", std::to_string(subject.file->seed + run)});
-    return shellLine(words);
-}
-
-const char* verdictOfCell(const PlanResult& result, std::size_t index) {
-    const PlanOutcome& cell = result.outcomes[index];
-    if (cell.runs == 0) return "not run";
-    if (cell.nodes == 0) return cell.tooSmall ? "too small" : "cannot run";
-    if (!cell.enough) return cell.unfinished == cell.runs ? "does not end" : "not enough";
-    if (index == result.chosen) return "the answer";
-    return cell.interval.low >= result.question.share ? "enough" : "enough so far";
-}
 
 std::string shareOfCell(const PlanOutcome& cell) {
     return cell.fixed ? (cell.enough ? "yes" : "no") : formatNumber(shownPercent(cell.share())) + " %";
@@ -116,72 +87,16 @@ void printFrontierOfPlan(const PlanResult& result) {
     table.print();
 }
 
-// What makes the answer less true than it looks.
-std::vector<std::string> notesOfPlan(const PlanPrintout& plan, const PlanResult& result) {
-    const PlanQuestion& question = result.question;
-    const PlanSubject& subject = *question.subject;
-    const PlanOutcome& answer = result.answer();
-    std::vector<std::string> notes;
-    if (plan.usualGoal) notes.push_back("No goal was given, so this is for --goal '" + usualGoal(subject) + "'.");
-    if (const auto cores = std::ranges::find(question.settings, kClusterCores, &Setting::path); cores != question.settings.end())
-        notes.push_back("A node has " + cores->value + " cores" +
-                        (settingNumber(cores->value) == subject.leastCores ? ", which the widest task needs." : "."));
-    const auto namesExample = [](const Setting& each) { return each.path == "prices" && each.value.starts_with("example:"); };
-    if (question.byPrices && (usesExamples(*subject.scenario) || std::ranges::any_of(answer.point, namesExample)))
-        notes.emplace_back("The prices are examples.");
-    if (result.settled && answer.enough && answer.interval.low < question.share)
-        notes.emplace_back(answer.runs == question.mostRuns && answer.runs < kMostRunsOfCell && question.share < 1
-                               ? "More --runs would narrow the interval; a larger cell is safer."
-                               : "A larger cell is safer.");
-    if (const Axis* size = question.sizeAxis(); size != nullptr && answer.enough && !result.rival && !question.growsSizes) {
-        const auto axis = static_cast<std::size_t>(size - question.axes.data());
-        if (result.along(result.chosen, axis, 0) == result.chosen && answer.nodes > leastNodesFor(subject, subject.cluster.cores))
-            notes.emplace_back("Fewer nodes were not tried.");
-    }
-    const auto kept = subject.file->plan.find("answer");
-    if (plan.keptGoals && result.settled && kept != subject.file->plan.end() && kept->second != planSentence(result))
-        notes.push_back("The scenario keeps: " + kept->second.substr(0, 300));
-    return notes;
-}
-
-PlanJson jsonOfAssumptions(const PlanPrintout& plan) {
-    PlanJson all = PlanJson::array();
-    for (const PlanAssumption& assumption : plan.assumptions) {
-        PlanJson cases = PlanJson::array();
-        for (const AssumptionCase& each : assumption.cases)
-            cases.push_back({{"factor", each.factor},
-                             {"share", each.outcome.share()},
-                             {"time", finiteOrNull(each.outcome.median())},
-                             {"nodes", each.nodes.value_or(0) > 0 ? PlanJson(std::lround(each.nodes.value_or(0))) : PlanJson()},
-                             {"cost", finiteOrNull(each.cost)}});
-        all.push_back({{"name", assumptionName(assumption.kind)}, {"cases", std::move(cases)}});
-    }
-    return all;
-}
-
 }  // namespace
 
-std::vector<std::string> overrideWords(const Overrides& overrides, const PlanPoint& point) {
-    std::vector<std::string> words;
-    for (const auto& [key, word] : {std::pair("platform", &overrides.platform),
-                                    {"scheduler", &overrides.scheduler},
-                                    {"network", &overrides.network},
-                                    {"compute", &overrides.compute}})
-        if (!word->empty() && std::ranges::count(point, key, &Setting::path) == 0)
-            words.insert(words.end(), {std::string("--") + key, *word});
-    for (const std::string& word : overrides.assume) words.insert(words.end(), {"--assume", word});
-    for (const std::string& word : overrides.settings) words.insert(words.end(), {"--set", word});
-    return words;
-}
-
-void printPlanAnswer(const PlanPrintout& plan) {
+void printPlanAnswer(const ClusterStudy& plan) {
     if (!plan.result) return;
     printPlanLine(planSentence(*plan.result));
     if (plan.limit) printPlanLine(limitSentence(*plan.result, *plan.limit));
-    for (const std::string& note : notesOfPlan(plan, *plan.result)) printPlanLine(note);
+    for (const std::string& note : notesOfPlan(plan)) printPlanLine(note);
 }
 
-void printPlanCells(const PlanPrintout& plan, bool all) {
+void printPlanCells(const ClusterStudy& plan, bool all) {
     if (!plan.result) return;
     const PlanResult& result = *plan.result;
     if (plan.check) printPlanLine(checkSentence(result, *plan.check));
@@ -205,16 +120,15 @@ void printPlanCells(const PlanPrintout& plan, bool all) {
     printFrontierOfPlan(result);
     const PlanOutcome& answer = result.answer();
     if (answer.nodes == 0) return;
-    const PlanSubject& subject = *result.question.subject;
     const std::string noun = runNoun(result.question, false);
     std::printf("\n%s (--csv has the command of every cell):\n",
                 (answer.fixed ? "This opens it as a run" : "A usual " + noun + " and the worst of " + std::to_string(answer.runs))
                     .c_str());
-    printPlanLine("  " + commandOfRun(plan, subject, answer, answer.usualRun));
-    if (!answer.fixed) printPlanLine("  " + commandOfRun(plan, subject, answer, answer.worstRun));
+    printPlanLine("  " + commandOfCell(plan, answer, answer.usualRun));
+    if (!answer.fixed) printPlanLine("  " + commandOfCell(plan, answer, answer.worstRun));
 }
 
-void printPlanAssumptions(const PlanPrintout& plan) {
+void printPlanAssumptions(const ClusterStudy& plan) {
     if (!plan.result || plan.assumptions.empty()) return;
     const PlanQuestion& question = plan.result->question;
     const PlanMeasure time = question.timeMeasure();
@@ -235,93 +149,6 @@ void printPlanAssumptions(const PlanPrintout& plan) {
             table.add(std::move(row));
         }
     table.print();
-}
-
-PlanJson finiteOrNull(double value) { return std::isfinite(value) ? PlanJson(value) : PlanJson(); }
-
-PlanJson planShareJson(const PlanOutcome& cell) {
-    return {{"runs", cell.runs},
-            {"met", cell.met},
-            {"share", cell.share()},
-            {"shareLow", cell.interval.low},
-            {"shareHigh", cell.interval.high}};
-}
-
-PlanJson planCheckJson(const PlanCheck& check) {
-    PlanJson json = planShareJson(check.fresh);
-    json.update({{"inside", check.inside}, {"holds", check.holds}});
-    return json;
-}
-
-PlanJson planCellsJson(const PlanPrintout& plan) {
-    PlanJson rows = PlanJson::array();
-    if (!plan.result) return rows;
-    const PlanResult& result = *plan.result;
-    const PlanQuestion& question = result.question;
-    const std::vector<std::size_t> frontier = result.frontier();
-    for (std::size_t index = 0; index < result.outcomes.size(); ++index) {
-        const PlanOutcome& cell = result.outcomes[index];
-        PlanJson row;
-        for (const Setting& setting : result.varied(index)) {
-            const double number = settingNumber(setting.value);
-            const bool whole = number == std::floor(number) && number < 1e15;
-            row[setting.path] = whole                ? PlanJson(std::llround(number))
-                                : std::isnan(number) ? PlanJson(setting.value)
-                                                     : PlanJson(number);
-        }
-        row["verdict"] = verdictOfCell(result, index);
-        row["enough"] = cell.enough;
-        row["frontier"] = std::ranges::count(frontier, index) > 0;
-        row["nodes"] = cell.nodes;
-        row.update(planShareJson(cell));
-        for (std::size_t i = 0; i < cell.goals.size(); ++i)
-            row[question.goals[i].measure.name] = finiteOrNull(cell.goals[i].median());
-        if (question.objective && cell.runs > 0) row["objective"] = finiteOrNull(cell.objective);
-        row["time"] = cell.runs > 0 ? finiteOrNull(cell.median()) : PlanJson();
-        row["time95"] = cell.runs > 0 ? finiteOrNull(cell.time.back()) : PlanJson();
-        row["cost"] = finiteOrNull(cell.cost);
-        row["command"] = commandOfRun(plan, *question.subject, cell, cell.usualRun);
-        if (!cell.failure.empty()) row["failure"] = cell.failure;
-        rows.push_back(std::move(row));
-    }
-    return rows;
-}
-
-PlanJson planHeadJson(const PlanResult& result, const std::string& sentence) {
-    const PlanQuestion& question = result.question;
-    PlanJson json{{"scenario", question.subject->file->name},
-                  {"sentence", sentence},
-                  {"met", result.answer().enough},
-                  {"settled", result.settled},
-                  {"random", !result.steady()},
-                  {"share", question.share},
-                  {"goals", PlanJson::array()}};
-    constexpr const char* kSigns[]{"<", "<=", "=", ">=", ">"};
-    for (const PlanGoal& goal : question.goals)
-        json["goals"].push_back({{"measure", goal.measure.name},
-                                 {"relation", kSigns[static_cast<std::size_t>(goal.relation)]},
-                                 {"limit", goal.limit}});
-    json["minimise"] = question.objective ? question.objective->name : question.axes.front().path;
-    json["time"] = question.timeMeasure().name;
-    json["currency"] = question.currency.empty() ? PlanJson() : PlanJson(question.currency);
-    json["runs"] = result.runs;
-    json["seeds"] = seedsOfAnswer(result);
-    return json;
-}
-
-PlanJson planJson(const PlanPrintout& plan) {
-    if (!plan.result) return PlanJson::object();
-    const PlanResult& result = *plan.result;
-    PlanJson json = planHeadJson(result, planSentence(result));
-    json["notes"] = notesOfPlan(plan, result);
-    PlanJson cells = planCellsJson(plan);
-    json["answer"] = cells[result.chosen];
-    if (plan.limit) json["limit"] = limitSentence(result, *plan.limit);
-    if (plan.check) json["check"] = planCheckJson(*plan.check);
-    json["cells"] = std::move(cells);
-    json["frontier"] = result.frontier();
-    json["assumptions"] = jsonOfAssumptions(plan);
-    return json;
 }
 
 }  // namespace loom::cli

@@ -1,10 +1,7 @@
-// A plan for training as text, JSON and rows of CSV.
+// A plan for training as text.
 #pragma once
 
-#include <optional>
 #include <string>
-
-#include <nlohmann/json_fwd.hpp>
 
 #include "sim/plan/training/training_check.h"
 #include "sim/plan/training/training_plan.h"
@@ -14,11 +11,5 @@ namespace loom::cli {
 // `command` simulates the answer. With `brief` the assumptions are left out.
 void printTrainingPlan(const TrainingPlan& plan, const std::string& command, bool brief);
 void printTrainingCheck(const TrainingPlan& plan, const TrainingCheck& check);
-
-// SI base units; costs in the currency.
-nlohmann::ordered_json trainingPlanJson(const TrainingPlan& plan, const std::string& command,
-                                        const std::optional<TrainingCheck>& check);
-// One flat object for each option of the frontier.
-nlohmann::ordered_json trainingFrontierJson(const TrainingPlan& plan);
 
 }  // namespace loom::cli

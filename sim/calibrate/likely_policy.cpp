@@ -6,12 +6,13 @@
 
 namespace loom {
 
-ScenarioPtr underPolicyOfLog(const ScenarioPtr& own) {
+ScenarioPtr underPolicyOfLog(const ScenarioPtr& own, const Progress* outer) {
     constexpr std::size_t kMostJobsReplayed = 10'000;
     const std::size_t jobs = own->recorded ? own->recorded->timedTasks() : 0;
     if (jobs == 0 || own->graph->taskCount() > kMostJobsReplayed) return own;
-    const auto startsGiven = [](const ScenarioPtr& scenario) {
+    const auto startsGiven = [outer](const ScenarioPtr& scenario) {
         Progress progress;
+        if (outer != nullptr) progress.isPartOf(*outer);
         const Result<PastReplay> past = replayPast(scenario, progress);
         return past ? past->all.startsAgree : 0;
     };

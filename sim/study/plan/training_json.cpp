@@ -1,9 +1,10 @@
+#include "sim/study/plan/training_json.h"
+
 #include <nlohmann/json.hpp>
 
-#include "app/cli/training_plan_report.h"
 #include "sim/plan/training/training_words.h"
 
-namespace loom::cli {
+namespace loom {
 
 namespace {
 
@@ -136,4 +137,4 @@ nlohmann::ordered_json trainingPlanJson(const TrainingPlan& plan, const std::str
     return json;
 }
 
-}  // namespace loom::cli
+}  // namespace loom

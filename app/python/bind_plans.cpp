@@ -1,0 +1,64 @@
+// Plans.
+#include "app/python/bindings.h"
+#include "app/python/call.h"
+#include "app/python/columns.h"
+#include "include/clusterloom/plan.h"
+
+namespace clusterloom::python {
+
+namespace {
+
+using namespace py::literals;
+
+// `given` is _native.plans.Options.
+PlanOptions planOptionsOf(const py::dict& given) {
+    const auto text = [&](const char* key) { return utf8Of(py::str(given[key])); };
+    const auto texts = [&](const char* key) {
+        std::vector<std::string> all;
+        for (const py::handle each : given[key]) all.push_back(utf8Of(py::str(each)));
+        return all;
+    };
+    std::map<std::string, std::string> training;
+    for (const auto& [name, value] : given["training"].cast<py::dict>()) training[utf8Of(py::str(name))] = utf8Of(py::str(value));
+    return {.goals = texts("goals"),
+            .deadline = text("deadline"),
+            .vary = texts("vary"),
+            .minimise = text("minimise"),
+            .price = text("price"),
+            .share = text("share"),
+            .accuracy = text("accuracy"),
+            .budget = text("budget"),
+            .training = std::move(training),
+            .runs = given["runs"].cast<unsigned>(),
+            .check = given["check"].cast<bool>(),
+            .assumptions = given["assumptions"].cast<bool>(),
+            .fit = given["fit"].cast<bool>(),
+            .fitShare = text("fit_share"),
+            .fitFixed = texts("fit_fixed"),
+            .input = text("input"),
+            .threads = given["jobs"].cast<unsigned>()};
+}
+
+py::dict planScenario(const Scenario& scenario, const py::dict& schedulers, const py::dict& given, py::object progress) {
+    Call call(std::move(progress));
+    const Scenario own = call.withSchedulers(scenario, schedulers);
+    PlanOptions options = planOptionsOf(given);
+    options.watcher = call.watcher();
+    PlanAnswer answer = call.work([&] { return plan(own, options); });
+    const auto listOf = [](const std::vector<std::string>& texts) {
+        py::list list;
+        for (const std::string& text : texts) list.append(strOf(text));
+        return list;
+    };
+    py::dict settings;
+    for (const auto& [path, value] : answer.settings) settings[strOf(path)] = strOf(value);
+    return py::dict("met"_a = answer.met, "notes"_a = listOf(answer.notes), "settings"_a = settings,
+                    "scenario"_a = std::move(answer.scenario), "cells"_a = columnsOf(std::move(answer.cells)),
+                    "json"_a = strOf(answer.json), "warnings"_a = listOf(answer.warnings));
+}
+
+}  // namespace
+
+void bindPlans(py::module_ module) { module.def("plan", planScenario, "scenario"_a, "schedulers"_a, "options"_a, "progress"_a); }
+
+}  // namespace clusterloom::python

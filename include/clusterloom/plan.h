@@ -1,0 +1,56 @@
+// The best cluster, way to ask people or number of GPUs for some goals, as `clusterloom plan` finds it. Link clusterloom::sim.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "progress.h"
+#include "result.h"
+#include "scenario.h"
+#include "table.h"
+
+namespace clusterloom {
+
+// The options of `clusterloom plan`; sim/plan/plan.md has their forms. What is empty or 0 comes from the question that the
+// scenario keeps, or else has its default.
+struct PlanOptions {
+    std::vector<std::string> goals = {};  // "p95(wait) < 10 min", "end before 06:00", "cost <= 50 EUR"
+    std::string deadline = {};            // "8h", "tomorrow 9:00"
+    std::vector<std::string> vary = {};   // "nodes=4..16", "scheduler=fifo,own:mine"
+    std::string minimise = {};            // "cost", any other measure, or a varied path
+    std::string price = {};               // of a node or a GPU for an hour: "0.48 EUR"
+    std::string share = {};               // of the runs that must meet all goals: "95 %"
+    std::string accuracy = {};            // of a crowd
+    std::string budget = {};              // of a crowd or of training: "10M USD"
+    // Of a transformer, by name: gpus, stops, save_time, save_every, restart, repair, spares, waiting, batch, measured.
+    std::map<std::string, std::string> training = {};
+    unsigned runs = 0;                       // of one cell, at most; up to 10,000
+    bool check = false;                      // runs the answer under 1000 fresh seeds; training is simulated once
+    bool assumptions = true;                 // weighs them, which may take longer than the answer
+    bool fit = false;                        // fits speed, overheads and policy to a log, and plans with them
+    std::string fitShare = {};               // of the jobs that the fit sees
+    std::vector<std::string> fitFixed = {};  // paths that it leaves as they are
+    // What the commands in the answer call the scenario before its changes. Empty: the file that it was read from, or SCENARIO.
+    std::string input = {};
+    unsigned threads = 0;  // 0: one a core. The answer does not depend on it.
+    Watcher watcher = {};
+};
+
+// Where the goals cannot be met, this is what comes nearest.
+struct PlanAnswer {
+    std::string sentence = {};
+    bool met = false;
+    std::vector<std::string> notes = {};               // what limits or qualifies the answer, a sentence each
+    std::map<std::string, std::string> settings = {};  // the values that the search chose, by path
+    Scenario scenario = {};                            // with them, under the seed of a usual run
+    Table cells = {};                                  // all that was tried; of training, the sizes
+    std::string json = {};                             // what the command prints with --json
+    std::vector<std::string> warnings = {};            // what was assumed or left out
+};
+
+// A log that was read by itself gets the cluster that it names and the policy that explains it, unless these were set. An
+// Error about an option has it as its place; messages call options as in `save_time` and `fit_share`.
+[[nodiscard]] Result<PlanAnswer> plan(const Scenario& scenario, const PlanOptions& options = {});
+
+}  // namespace clusterloom

@@ -1,0 +1,185 @@
+#include "include/clusterloom/plan.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include <nlohmann/json.hpp>
+
+#include "core/scenario/fold_cores.h"
+#include "core/scenario/input_kind.h"
+#include "sim/api/json_table.h"
+#include "sim/api/plan_terms.h"
+#include "sim/api/watched_threads.h"
+#include "sim/plan/sentence.h"
+#include "sim/plan/training/training_words.h"
+#include "sim/study/plan/cluster_json.h"
+#include "sim/study/plan/labelling_json.h"
+#include "sim/study/plan/training_json.h"
+#include "sim/study/plan/training_study.h"
+
+namespace clusterloom {
+
+namespace {
+
+using UnitsOfCells = std::map<std::string, std::string>;
+
+class LibraryPlanHost final : public loom::PlanHost {
+public:
+    LibraryPlanHost(WatchedWork& watched, unsigned threads) : watched_(watched), farm_({.threads = threads}) {}
+
+    [[nodiscard]] loom::Progress& progress() override { return watched_.progress; }
+    void doStep(const char* label, loom::Progress&, const std::function<void()>& work) override {
+        watched_.progress.begin(0);
+        watched_.step = label;
+        work();
+    }
+    [[nodiscard]] loom::Result<loom::RunFarm*> openFarm(const loom::Scenario&, std::span<const loom::Axis>) override {
+        return &farm_;
+    }
+    void warn(const std::string& text) override {
+        std::string warning = withoutPlanFlags(text);
+        if (!warning.empty() && std::ranges::count(warnings, warning) == 0) warnings.push_back(std::move(warning));
+    }
+
+    std::vector<std::string> warnings;
+
+private:
+    WatchedWork& watched_;
+    loom::RunFarm farm_;
+};
+
+void ignorePlanStage(loom::PlanStage) {}
+
+// Commands are for the command line, and keep their flags.
+void removePlanFlags(nlohmann::ordered_json& json) {
+    if (json.is_string()) json = withoutPlanFlags(json.get<std::string>());
+    if (!json.is_structured()) return;
+    for (const auto& member : json.items())
+        if (member.key() != "command") removePlanFlags(member.value());
+}
+
+// All that is read from the JSON, in which `cells` is the key of the table.
+PlanAnswer answerOfJson(nlohmann::ordered_json json, const char* cells, UnitsOfCells units) {
+    removePlanFlags(json);
+    return {.sentence = json["sentence"].get<std::string>(),
+            .notes = json.value("notes", std::vector<std::string>()),
+            .cells = tableOfRows(json[cells], [&](const std::string& name) { return units[name]; }),
+            .json = textOfJson(json)};
+}
+
+UnitsOfCells unitsOfCells(const loom::PlanQuestion& question) {
+    UnitsOfCells units{
+        {"time", "s"}, {"time95", "s"}, {loom::kPlanCost, question.currency.empty() ? "node-hours" : question.currency}};
+    const auto unitOf = [&](const loom::PlanMeasure& measure) {
+        return measure.isCost() ? units[loom::kPlanCost] : loom::unitSymbol(measure.unit, *question.subject->scenario);
+    };
+    for (const loom::PlanGoal& goal : question.goals) units[goal.measure.name] = unitOf(goal.measure);
+    if (question.objective) units["objective"] = unitOf(*question.objective);
+    return units;
+}
+
+// Adds what comes from the race of the cells. `cell` is the answer's, for which the search has `chosen` these values.
+Result<PlanAnswer> withWinningCell(PlanAnswer answer, const loom::PlanResult& race, const std::optional<loom::PlanCheck>& check,
+                                   const loom::PlanOutcome& cell, const loom::PlanPoint& chosen) {
+    loom::Result<loom::ScenarioFile> file =
+        loom::scenarioOfRun(*race.question.subject, cell.point, cell.fixed ? 0 : cell.usualRun);
+    if (!file) return withoutPlanFlags(file.error());
+    answer.met = race.answer().enough;
+    if (check) answer.notes.push_back(loom::checkSentence(race, *check));
+    for (const loom::Setting& setting : chosen) answer.settings[setting.path] = setting.value;
+    answer.scenario = ScenarioAccess::made(std::move(*file));
+    return answer;
+}
+
+Result<PlanAnswer> answerForCluster(const loom::PlanRequest& request, const loom::PlanInput& input,
+                                    const loom::ScenarioPtr& scenario, loom::PlanHost& host) {
+    loom::ClusterStudy study{.input = input};
+    const loom::Status status = loom::studyCluster(request, scenario, host, study, ignorePlanStage);
+    if (!status) return withoutPlanFlags(status.error());
+    if (!study.result || host.progress().cancelled()) return stoppedError();
+    const loom::PlanResult& result = *study.result;
+    PlanAnswer answer = answerOfJson(loom::planJson(study), "cells", unitsOfCells(result.question));
+    if (study.limit) answer.notes.insert(answer.notes.begin(), withoutPlanFlags(loom::limitSentence(result, *study.limit)));
+    return withWinningCell(std::move(answer), result, study.check, result.answer(), result.varied(result.chosen));
+}
+
+Result<PlanAnswer> answerForPeople(const loom::PlanRequest& request, const loom::ScenarioPtr& scenario, loom::PlanHost& host) {
+    loom::LabellingStudy study;
+    const loom::Status status = loom::studyLabelling(request, scenario, host, study, ignorePlanStage);
+    if (!status) return withoutPlanFlags(status.error());
+    const loom::PlanOutcome& way = study.plan.answer().outcome;
+    return withWinningCell(answerOfJson(loom::planJson(study), "cells", unitsOfCells(study.plan.question())), study.plan.race,
+                           study.check, way, way.point);
+}
+
+Result<PlanAnswer> answerForTraining(const loom::PlanRequest& request, loom::ScenarioFile file, loom::PlanHost& host) {
+    if (const loom::Status suited = loom::checkSuitsTraining(request); !suited) return withoutPlanFlags(suited.error());
+    const loom::Result<loom::TrainingPlan> made = host.step("planning", [&] { return loom::studyTraining(request, file, host); });
+    if (!made) return withoutPlanFlags(made.error());
+    std::optional<loom::TrainingCheck> check;
+    if (request.check) {
+        const loom::Result<loom::TrainingCheck> simulated = loom::checkTrainingPlan(*made, host);
+        if (!simulated) return withoutPlanFlags(simulated.error());
+        check = *simulated;
+    }
+    UnitsOfCells units{{"cost", made->question.currency}, {"energy", "J"}, {"memory", "B"}};
+    for (const char* name : {"time", "stepSeconds", "mtbf", "saveInterval"}) units[name] = "s";
+    for (const char* name : {"modelRate", "hardwareRate"}) units[name] = "flop/s";
+    PlanAnswer answer =
+        answerOfJson(loom::trainingPlanJson(*made, loom::commandOfTraining(request.input, *made), check), "frontier", units);
+    loom::ScenarioFile sized = loom::scenarioOfTraining(made->question, made->answer);
+    answer.met = made->meetsGoals();
+    answer.notes = {loom::trainingBandSentence(*made), loom::decidingTermSentence(*made)};
+    std::erase(answer.notes, "");
+    answer.settings = {{"workload", std::get<loom::Spec>(sized.workload).text()},
+                       {"platform", std::get<loom::Spec>(sized.platform).text()},
+                       {"system", sized.system.value_or(loom::Spec{}).text()}};
+    answer.scenario = ScenarioAccess::made(std::move(sized));
+    return answer;
+}
+
+// As on the command line, what was changed of the cluster holds for the one that is assumed.
+void takeAssumptionsOfLog(Scenario& scenario, const ScenarioHistory& history, const loom::Overrides& given,
+                          const loom::Overrides& assumed) {
+    if (assumed.scheduler != given.scheduler) scenario.setScheduler(assumed.scheduler);
+    if (assumed.platform == given.platform) return;
+    scenario.setPlatform(assumed.platform);
+    for (const loom::Setting& change : history.changes)
+        if (change.path.starts_with("cluster.")) scenario.setPath(change.path, change.value);
+}
+
+Result<PlanAnswer> answerForScenario(const Scenario& given, const PlanOptions& options, loom::PlanHost& host) {
+    const Result<ScenarioHistory> history = ScenarioAccess::history(given);
+    if (!history) return history.error();
+    const Result<loom::PlanRequest> request = planRequestOf(options, *history);
+    if (!request) return request.error();
+    if (loom::asksAboutTraining(history->file)) return answerForTraining(*request, history->file, host);
+    loom::PlanInput input = request->input;
+    Scenario scenario = given;
+    if (loom::isWorkloadAlone(history->file, input.name)) {
+        host.warn(host.step("replaying the past", [&] { return loom::assumeSurroundingsOfLog(input, host.progress()); }));
+        takeAssumptionsOfLog(scenario, *history, request->input.overrides, input.overrides);
+    }
+    if (history->file.name.empty() && !input.name.empty())
+        scenario.set("name", textOfJson(std::filesystem::path(input.name).stem().string()));
+    const Result<loom::ScenarioPtr> resolved = ScenarioAccess::resolved(scenario);
+    if (!resolved) return resolved.error();
+    for (const std::string& warning : (*resolved)->warnings)
+        if (!loom::tellsOfNarrowNodes(warning)) host.warn(warning);
+    return loom::asksPeople((*resolved)->file) ? answerForPeople(*request, *resolved, host)
+                                               : answerForCluster(*request, input, *resolved, host);
+}
+
+}  // namespace
+
+Result<PlanAnswer> plan(const Scenario& scenario, const PlanOptions& options) {
+    return watchThreads(options.watcher, [&](WatchedWork& watched) {
+        LibraryPlanHost host(watched, options.threads);
+        Result<PlanAnswer> answer = answerForScenario(scenario, options, host);
+        if (answer) answer->warnings = std::move(host.warnings);
+        return answer;
+    });
+}
+
+}  // namespace clusterloom

@@ -1,0 +1,113 @@
+#include "sim/api/plan_terms.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include <nlohmann/json.hpp>
+
+namespace clusterloom {
+
+namespace {
+
+// With the options of training, all that the planners' messages name.
+constexpr std::string_view kPlanFlags[]{"--goal",     "--deadline", "--vary",     "--minimise",  "--price",     "--share",
+                                        "--accuracy", "--runs",     "--check",    "--fit",       "--fit-share", "--begins",
+                                        "--prices",   "--power",    "--platform", "--scheduler", "--system"};
+
+bool isPlanFlag(std::string_view flag) {
+    return std::ranges::count(kPlanFlags, flag) > 0 ||
+           std::ranges::count(loom::kTrainingPlanOptions, flag, &loom::TrainingPlanOption::name) > 0;
+}
+
+std::string argumentOfFlag(std::string_view flag) {
+    std::string name(flag == "--goal" ? "goals" : flag.substr(2));
+    std::ranges::replace(name, '-', '_');
+    return name;
+}
+
+// Without the quotes of a text in JSON.
+std::string typedValueOf(const std::string& value) {
+    if (!value.starts_with('"')) return value;
+    const nlohmann::json text = nlohmann::json::parse(value, nullptr, false);
+    return text.is_string() ? text.get<std::string>() : value;
+}
+
+// The changes as the options that make them.
+loom::PlanInput planInputOf(std::string name, const ScenarioHistory& history) {
+    loom::PlanInput input{std::move(name)};
+    loom::Overrides& overrides = input.overrides;
+    const std::map<std::string, std::string*> words{{"platform", &overrides.platform},
+                                                    {"scheduler", &overrides.scheduler},
+                                                    {"system", &overrides.system},
+                                                    {"network", &overrides.network},
+                                                    {"compute", &overrides.compute}};
+    for (const loom::Setting& change : history.changes) {
+        const std::string value = typedValueOf(change.value);
+        if (value == input.name && (change.path == "name" || change.path == "workload")) continue;
+        if (change.path == "seed")
+            overrides.seed = history.file.seed;
+        else if (words.contains(change.path) && !value.starts_with('{') && value != "...")
+            *words.at(change.path) = value;
+        else
+            overrides.settings.push_back(change.path + "=" + value);
+    }
+    return input;
+}
+
+Result<loom::PlanKeys> trainingKeysOf(const PlanOptions& options) {
+    loom::PlanKeys keys;
+    for (const auto& given : options.training) {
+        const auto* option = std::ranges::find(loom::kTrainingPlanOptions, given.first,
+                                               [](const loom::TrainingPlanOption& each) { return argumentOfFlag(each.name); });
+        if (option == std::end(loom::kTrainingPlanOptions)) return Error{{}, given.first, "is no option of training"};
+        if (!given.second.empty()) keys[option->key] = given.second;
+    }
+    if (!options.budget.empty()) keys["budget"] = options.budget;
+    return keys;
+}
+
+}  // namespace
+
+Result<loom::PlanRequest> planRequestOf(const PlanOptions& options, const ScenarioHistory& history) {
+    if (options.runs > loom::kMostRunsOfCell) return Error{{}, "runs", "at most " + std::to_string(loom::kMostRunsOfCell)};
+    if (!options.fit && (!options.fitShare.empty() || !options.fitFixed.empty()))
+        return Error{{}, options.fitShare.empty() ? "fit_fixed" : "fit_share", "needs `fit`"};
+    for (const std::string& goal : options.goals)
+        if (loom::splitAtSemicolons(goal).empty()) return Error{{}, "goals", "one is empty"};
+    Result<loom::PlanKeys> training = trainingKeysOf(options);
+    if (!training) return training.error();
+    return loom::PlanRequest{.input = planInputOf(options.input.empty() ? history.source : options.input, history),
+                             .goals = options.goals,
+                             .vary = options.vary,
+                             .fitFixed = options.fitFixed,
+                             .accuracy = options.accuracy,
+                             .deadline = options.deadline,
+                             .share = options.share,
+                             .minimise = options.minimise,
+                             .price = options.price,
+                             .fitShare = options.fitShare,
+                             .training = std::move(*training),
+                             .runs = options.runs,
+                             .jobs = options.threads,
+                             .check = options.check,
+                             .fit = options.fit,
+                             .brief = !options.assumptions};
+}
+
+std::string withoutPlanFlags(std::string text) {
+    for (std::size_t at = text.find("--"); at != std::string::npos; at = text.find("--", at + 2)) {
+        const std::string flag = text.substr(at, text.find_first_not_of("-abcdefghijklmnopqrstuvwxyz", at) - at);
+        const bool beginsWord = at == 0 || text[at - 1] == ' ' || text[at - 1] == '(';
+        if (beginsWord && isPlanFlag(flag)) text.replace(at, flag.size(), "`" + argumentOfFlag(flag) + "`");
+    }
+    return text;
+}
+
+Error withoutPlanFlags(const loom::Error& error) {
+    if (error.file.starts_with("--") && isPlanFlag(error.file))
+        return {{}, argumentOfFlag(error.file), withoutPlanFlags(error.cause)};
+    return {error.file, error.place, withoutPlanFlags(error.cause)};
+}
+
+}  // namespace clusterloom

@@ -1,0 +1,20 @@
+// Between the library's terms for a plan and the command line's, in which the planners speak.
+#pragma once
+
+#include <string>
+
+#include "core/api/access.h"
+#include "include/clusterloom/plan.h"
+#include "sim/study/plan/plan_request.h"
+
+namespace clusterloom {
+
+// An Error for what the command line would refuse before it plans.
+Result<loom::PlanRequest> planRequestOf(const PlanOptions& options, const ScenarioHistory& history);
+
+// "give --save-time" becomes "give `save_time`".
+std::string withoutPlanFlags(std::string text);
+// An option that is its file becomes its place.
+Error withoutPlanFlags(const loom::Error& error);
+
+}  // namespace clusterloom

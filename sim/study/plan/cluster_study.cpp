@@ -1,0 +1,177 @@
+#include "sim/study/plan/cluster_study.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/shell_text.h"
+#include "core/scenario/billing_tariff.h"
+#include "core/scenario/workload_sources.h"
+#include "sim/plan/round_values.h"
+#include "sim/plan/sentence.h"
+
+namespace loom {
+
+namespace {
+
+constexpr std::size_t kCellsOfSmallGrid = 40, kRunsOfRow = 16;  // so that a row of the table rests on more than one run
+
+Status checkSuitsCluster(const PlanRequest& request, const Scenario& scenario) {
+    if (!request.accuracy.empty()) return Error{"--accuracy", {}, "is for items that people label, such as 'digits[items=1000]'"};
+    if (Status suited = checkAsksNoTraining(request); !suited) return suited;
+    if (hasNoTasks(scenario.file)) return failure("has no tasks to plan for").in(request.input.name);
+    if (request.fit && !hasPast(scenario)) return Error{"--fit", {}, "the workload is no log that says when its jobs ran"};
+    return Done{};
+}
+
+class ClusterSteps {
+public:
+    ClusterSteps(const PlanRequest& request, PlanHost& host, ClusterStudy& study, const PlanListener& listener)
+        : request_(request), host_(host), progress_(host.progress()), study_(study), listener_(listener) {}
+
+    Status run(const ScenarioPtr& given) {
+        Result<PlanQuestion> question = questionAbout(given);
+        if (!question) return question.error();
+        const Result<ScenarioPtr> scenario = replayAndFit(given);
+        if (!scenario) return scenario.error();
+        if (*scenario != given) question = questionAbout(*scenario);
+        if (!question) return question.error();
+        const Result<RunFarm*> farm = host_.openFarm(**scenario, question->axes);
+        if (!farm) return farm.error();
+        RunBook book(**farm);
+        const auto publish = [&](const PlanResult& better) {
+            study_.result = better;
+            listener_(PlanStage::improved);
+        };
+        if (const Status found = host_.step("planning", [&] { return searchPlan(*question, book, progress_, publish); }); !found)
+            return found.error().in(request_.input.name);
+        return study_.result ? qualify(*study_.result, book) : Done{};
+    }
+
+private:
+    Result<PlanQuestion> questionAbout(const ScenarioPtr& scenario) {
+        const std::shared_ptr<const ScenarioFile> file(scenario, &scenario->file);
+        Result<PlanSubject> subject = host_.step("simulating", [&] { return planSubjectOf(file, progress_); });
+        if (!subject) return subject.error().in(request_.input.name);
+        study_.keys = keysOfRequest(request_, *file);
+        study_.keptGoals = request_.goals.empty();
+        study_.usualGoal = !study_.keys.contains("goals") && !study_.keys.contains("deadline");
+        if (study_.usualGoal) study_.keys["goals"] = usualGoal(*subject);
+        if (subject->priced && !request_.price.empty()) host_.warn("--price is not used: the scenario has prices");
+        Result<PlanQuestion> question = planQuestionOf(study_.keys, std::make_shared<const PlanSubject>(std::move(*subject)));
+        if (!question) return errorOfQuestion(question.error(), request_);
+        question->leastRuns = question->cellCount() <= kCellsOfSmallGrid ? kRunsOfRow : 1;
+        return question;
+    }
+
+    // The scenario to plan with.
+    Result<ScenarioPtr> replayAndFit(const ScenarioPtr& scenario) {
+        if (!hasPast(*scenario) || (request_.cellsOnly && !request_.fit)) return scenario;
+        Result<PastReplay> replay = host_.step("replaying the past", [&] { return replayPast(scenario, progress_); });
+        if (!replay) return replay.error().in(request_.input.name);
+        replay->run.reset();  // its figures are enough
+        study_.past = std::move(*replay);
+        listener_(PlanStage::replayed);
+        if (!request_.fit) return scenario;
+        PastFitOptions terms{.fixed = request_.fitFixed, .threads = request_.jobs};
+        if (!request_.input.overrides.scheduler.empty()) terms.fixed.emplace_back("scheduler");
+        if (!request_.fitShare.empty()) {
+            const Result<double> share = parseQuantity(request_.fitShare, Dimension::number);
+            if (!share || *share <= 0 || *share >= 1)
+                return Error{"--fit-share", {}, "expected a share between 0 and 1, such as 50 %"};
+            terms.share = *share;
+        }
+        const Result<PastFit> fit = host_.step("fitting", [&] { return fitPast(scenario, terms, progress_); });
+        if (!fit) return fit.error().in(request_.input.name);
+        study_.fit = *fit;
+        listener_(PlanStage::fitted);
+        if (!fit->helps) return scenario;
+        for (const FittedSetting& each : fit->settings) study_.fitted.push_back(each.setting);
+        return fit->scenario;
+    }
+
+    Status qualify(const PlanResult& result, RunBook& book) {
+        PlanRunner runner(result.question, book, progress_);
+        if (result.settled && !result.answer().enough)
+            study_.limit = host_.step("looking for the limit", [&] { return findPlanLimit(result, runner); });
+        if (runner.stopped()) study_.limit.reset();
+        listener_(PlanStage::answered);
+        if (request_.check && result.settled)
+            study_.check = host_.step("checking", [&] { return checkPlan(result, kCheckingRuns, runner); });
+        listener_(PlanStage::checked);
+        if (!runner.status() || !result.settled || request_.brief || request_.cellsOnly) return runner.status();
+        Result<std::vector<PlanAssumption>> ranked =
+            host_.step("weighing the assumptions", [&] { return rankAssumptions(result, book, progress_); });
+        if (!ranked) return ranked.error();
+        study_.assumptions = std::move(*ranked);
+        listener_(PlanStage::weighed);
+        return Done{};
+    }
+
+    const PlanRequest& request_;
+    PlanHost& host_;
+    Progress& progress_;
+    ClusterStudy& study_;
+    const PlanListener& listener_;
+};
+
+}  // namespace
+
+Status studyCluster(const PlanRequest& request, const ScenarioPtr& scenario, PlanHost& host, ClusterStudy& study,
+                    const PlanListener& listener) {
+    if (Status suited = checkSuitsCluster(request, *scenario); !suited) return suited;
+    return ClusterSteps(request, host, study, listener).run(scenario);
+}
+
+std::vector<std::string> notesOfPlan(const ClusterStudy& study) {
+    if (!study.result) return {};
+    const PlanResult& result = *study.result;
+    const PlanQuestion& question = result.question;
+    const PlanSubject& subject = *question.subject;
+    const PlanOutcome& answer = result.answer();
+    std::vector<std::string> notes;
+    if (study.usualGoal) notes.push_back("No goal was given, so this is for --goal '" + usualGoal(subject) + "'.");
+    if (const auto cores = std::ranges::find(question.settings, kClusterCores, &Setting::path); cores != question.settings.end())
+        notes.push_back("A node has " + cores->value + " cores" +
+                        (settingNumber(cores->value) == subject.leastCores ? ", which the widest task needs." : "."));
+    const auto namesExample = [](const Setting& each) { return each.path == "prices" && each.value.starts_with("example:"); };
+    if (question.byPrices && (usesExamples(*subject.scenario) || std::ranges::any_of(answer.point, namesExample)))
+        notes.emplace_back("The prices are examples.");
+    if (result.settled && answer.enough && answer.interval.low < question.share)
+        notes.emplace_back(answer.runs == question.mostRuns && answer.runs < kMostRunsOfCell && question.share < 1
+                               ? "More --runs would narrow the interval; a larger cell is safer."
+                               : "A larger cell is safer.");
+    if (const Axis* size = question.sizeAxis(); size != nullptr && answer.enough && !result.rival && !question.growsSizes) {
+        const auto axis = static_cast<std::size_t>(size - question.axes.data());
+        if (result.along(result.chosen, axis, 0) == result.chosen && answer.nodes > leastNodesFor(subject, subject.cluster.cores))
+            notes.emplace_back("Fewer nodes were not tried.");
+    }
+    const auto kept = subject.file->plan.find("answer");
+    if (study.keptGoals && result.settled && kept != subject.file->plan.end() && kept->second != planSentence(result))
+        notes.push_back("The scenario keeps: " + kept->second.substr(0, 300));
+    return notes;
+}
+
+std::string commandOfCell(const ClusterStudy& study, const PlanOutcome& cell, std::size_t run) {
+    if (!study.result) return {};
+    const PlanSubject& subject = *study.result->question.subject;
+    const PlanPoint point = changedPoint(study.fitted, cell.point);
+    std::vector<std::string> words = study.input.runWords();
+    for (std::string& word : study.input.optionWords(point)) words.push_back(std::move(word));
+    for (const Setting& setting : point) {
+        const bool ofAll = setting.path == kPlanScheduler && !subject.file->workloads.empty();
+        words.insert(words.end(), {ofAll ? "--scheduler" : "--set", ofAll ? setting.value : setting.path + "=" + setting.value});
+    }
+    if (!cell.fixed) words.insert(words.end(), {"--seed", std::to_string(subject.file->seed + run)});
+    return shellLine(words);
+}
+
+const char* verdictOfCell(const PlanResult& result, std::size_t index) {
+    const PlanOutcome& cell = result.outcomes[index];
+    if (cell.runs == 0) return "not run";
+    if (cell.nodes == 0) return cell.tooSmall ? "too small" : "cannot run";
+    if (!cell.enough) return cell.unfinished == cell.runs ? "does not end" : "not enough";
+    if (index == result.chosen) return "the answer";
+    return cell.interval.low >= result.question.share ? "enough" : "enough so far";
+}
+
+}  // namespace loom

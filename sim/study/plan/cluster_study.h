@@ -1,0 +1,40 @@
+// The plan of a cluster from beginning to end: the past, the search, the check and the assumptions.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/calibrate/past_fit.h"
+#include "sim/plan/assumptions.h"
+#include "sim/study/plan/plan_request.h"
+
+namespace loom {
+
+struct ClusterStudy {
+    PlanInput input{};  // the request's, with what is assumed of a log
+    PlanKeys keys{};
+    bool usualGoal = false;  // nobody has named one
+    bool keptGoals = false;  // they are those that the scenario keeps
+    std::optional<PastReplay> past{};
+    std::optional<PastFit> fit{};
+    PlanPoint fitted{};  // made before the search
+    std::optional<PlanResult> result{};
+    std::optional<PlanLimit> limit{};
+    std::optional<PlanCheck> check{};
+    std::vector<PlanAssumption> assumptions{};
+};
+
+// Fills `study`, which has its input, and tells `listener` as it grows. After a cancel it holds what is known so far, and the
+// status may be an Error.
+Status studyCluster(const PlanRequest& request, const ScenarioPtr& scenario, PlanHost& host, ClusterStudy& study,
+                    const PlanListener& listener);
+
+// What makes the answer less true than it looks.
+std::vector<std::string> notesOfPlan(const ClusterStudy& study);
+// The command that opens one run of a cell.
+std::string commandOfCell(const ClusterStudy& study, const PlanOutcome& cell, std::size_t run);
+// "enough", "too small" ...
+const char* verdictOfCell(const PlanResult& result, std::size_t index);
+
+}  // namespace loom

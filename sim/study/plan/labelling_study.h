@@ -1,0 +1,28 @@
+// The plan of a job that people label, from beginning to end.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/plan/labelling/labelling_plan.h"
+#include "sim/study/plan/plan_request.h"
+
+namespace loom {
+
+struct LabellingStudy {
+    PlanInput input{};
+    PlanKeys keys{};
+    LabellingPlan plan{};  // without ways until there is an answer
+    std::optional<PlanCheck> check{};
+};
+
+// Fills `study` and tells `listener` as it grows. After a cancel it holds what is known so far, and the status may be an Error.
+Status studyLabelling(const PlanRequest& request, const ScenarioPtr& scenario, PlanHost& host, LabellingStudy& study,
+                      const PlanListener& listener);
+
+// Both are of a study with an answer.
+std::vector<std::string> notesOfPlan(const LabellingStudy& study);
+std::string commandOfWay(const LabellingStudy& study, const TriedWay& tried);
+
+}  // namespace loom

@@ -1,0 +1,62 @@
+#include "sim/study/plan/plan_input.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/shell_text.h"
+#include "core/import/logged_cluster.h"
+#include "core/runfile/load_scenario.h"
+#include "core/scenario/input_kind.h"
+#include "core/scenario/workload_sources.h"
+#include "sim/calibrate/likely_policy.h"
+
+namespace loom {
+
+namespace {
+
+std::string likelyPolicyOn(const std::string& cluster, ScenarioFile log, const Progress& progress) {
+    constexpr const char* kUsualPolicy = "easy-count";
+    log.scheduler = Spec{kUsualPolicy, {}};
+    if (const Result<PlatformSource> platform = parsePlatformSource(cluster)) log.platform = *platform;
+    const Result<ScenarioPtr> scenario = resolveScenario(std::move(log));
+    return scenario ? underPolicyOfLog(*scenario, &progress)->file.scheduler.text() : kUsualPolicy;
+}
+
+}  // namespace
+
+std::vector<std::string> PlanInput::runWords() const { return {"clusterloom", "run", name.empty() ? "SCENARIO" : name}; }
+
+std::vector<std::string> PlanInput::optionWords(const PlanPoint& point) const {
+    std::vector<std::string> words;
+    for (const auto& [key, word] : {std::pair("platform", &overrides.platform),
+                                    {"scheduler", &overrides.scheduler},
+                                    {"network", &overrides.network},
+                                    {"compute", &overrides.compute}})
+        if (!word->empty() && std::ranges::count(point, key, &Setting::path) == 0)
+            words.insert(words.end(), {std::string("--") + key, *word});
+    for (const std::string& word : overrides.assume) words.insert(words.end(), {"--assume", word});
+    for (const std::string& word : overrides.settings) words.insert(words.end(), {"--set", word});
+    return words;
+}
+
+std::string assumeSurroundingsOfLog(PlanInput& input, const Progress& progress) {
+    Overrides& overrides = input.overrides;
+    const bool needsPlatform = overrides.platform.empty() && !overrides.sets("platform");
+    const bool needsScheduler = overrides.scheduler.empty() && !overrides.sets("scheduler");
+    if (!needsPlatform && !needsScheduler) return {};
+    const Result<ScenarioFile> file = loadScenarioFile(input.name);
+    if (!file || !isWorkloadAlone(*file, input.name)) return {};
+    const Result<ImportedWorkload> log = importWorkload(input.name);
+    if (!log || !log->spansNodes) return {};
+    for (const std::string& line : log->report.read)
+        if (needsPlatform && !loggedClusterIn(line).empty()) overrides.platform = loggedClusterIn(line);
+    if (needsScheduler) overrides.scheduler = likelyPolicyOn(overrides.platform, *file, progress);
+    PlanInput assumed;
+    if (needsPlatform) assumed.overrides.platform = overrides.platform;
+    if (needsScheduler) assumed.overrides.scheduler = overrides.scheduler;
+    const std::vector<std::string> words = assumed.optionWords();
+    if (words.empty()) return {};
+    return input.name + ": the log is taken to have run with " + shellLine(words) + "; --fit looks for the policy";
+}
+
+}  // namespace loom

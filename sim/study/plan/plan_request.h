@@ -1,0 +1,82 @@
+// What was given to `plan`, and what its three planners do alike with it. An error about an option has it as its file.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/farm/run_farm.h"
+#include "sim/study/plan/plan_input.h"
+
+namespace loom {
+
+inline constexpr std::size_t kCheckingRuns = 1000;
+
+// An option of the planner for training, and the member of the key "plan" that it gives.
+struct TrainingPlanOption {
+    const char *name, *key, *help;
+};
+inline constexpr TrainingPlanOption kTrainingPlanOptions[]{
+    {"--budget", "budget",
+     "the most that it may cost, such as '10M USD'; of a crowd without --accuracy: the best accuracy for it"},
+    {"--gpus", "gpus", "how long do so many GPUs take?"},
+    {"--stops", "stops", "in 1000 server-days (default: 3.79, as Llama 3 had)"},
+    {"--save-time", "save", "for which a save point blocks (default: 30 s)"},
+    {"--save-every", "interval", "time of work between save points (default: the best, by Daly)"},
+    {"--restart", "restart", "time to find a fault and start again (default: 10 min)"},
+    {"--repair", "repair", "time for which a failed server is away (default: 24 h)"},
+    {"--spares", "spares", "servers held back (default: as many as cost least)"},
+    {"--waiting", "waiting", "name the spares that keep the waiting for a server below this share (default: 1 %)"},
+    {"--batch", "batch", "exact, or rough: it may move by 10 % so that it divides"},
+    {"--measured", "measured", "model flop/s of one GPU, such as 430Tf: fit the efficiency of products to it"},
+};
+
+// Empty texts and 0 are not given.
+struct PlanRequest {
+    PlanInput input{};
+    std::vector<std::string> goals{}, vary{}, fitFixed{};
+    std::string accuracy{}, deadline{}, share{}, minimise{}, price{}, fitShare{};
+    PlanKeys training{};  // by kTrainingPlanOptions
+    unsigned runs = 0, jobs = 0;
+    bool check = false, fit = false;
+    bool brief = false;      // the assumptions are not weighed
+    bool cellsOnly = false;  // nor is a log replayed, unless it is fitted
+};
+
+// What has just become known. A plan passes them in this order, and skips those that it does not have.
+enum class PlanStage : std::uint8_t { replayed, fitted, improved, answered, checked, weighed };
+
+// Who has asked: the command line or the library.
+class PlanHost {
+public:
+    virtual ~PlanHost() = default;
+
+    // Whoever cancels it stops the plan.
+    [[nodiscard]] virtual Progress& progress() = 0;
+    // Calls `work`, which counts in `counted`. `label` is a literal.
+    virtual void doStep(const char* label, Progress& counted, const std::function<void()>& work) = 0;
+    // Called once at most. The farm must live as long as the host.
+    [[nodiscard]] virtual Result<RunFarm*> openFarm(const Scenario& scenario, std::span<const Axis> axes) = 0;
+    virtual void warn(const std::string& text) = 0;
+
+    // What `work` returns; it counts in progress().
+    template <class Work>
+    auto step(const char* label, Work work) {
+        std::optional<decltype(work())> made;
+        doStep(label, progress(), [&] { made.emplace(work()); });
+        return std::move(*made);
+    }
+};
+using PlanListener = std::function<void(PlanStage)>;
+
+// The question that the scenario keeps, unless there are goals; then what the request says.
+PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file);
+// Under the name of the option, where one has given the member.
+Error errorOfQuestion(const Error& error, const PlanRequest& request);
+// Refuses the options for training, but for the one of that key.
+Status checkAsksNoTraining(const PlanRequest& request, std::string_view but = {});
+
+}  // namespace loom
