@@ -80,9 +80,8 @@ def plan(scenario: ScenarioLike, goals: Texts = None, *, deadline: Union[Duratio
 
     A goal compares any measure with a limit; `deadline` is one for the end. Without goals it asks the question that the scenario
     keeps, or a usual one. `vary` is as in sweep(), and by default the number of nodes. `minimise` names "cost", another measure
-    or a varied path; `price` is that of a node or GPU for an hour. A cell gets at most `runs` runs, and a single one where
-    nothing draws from the scenario's seed. `check` runs the answer under 1000 fresh seeds; `assumptions` are weighed unless that
-    is turned off. `changes` are those of run().
+    or a varied path; `price` is that of a node or GPU for an hour. A cell gets at most `runs` runs (1000). `check` runs the
+    answer under 1000 fresh seeds, and assumptions=False saves the time of weighing them. `changes` are those of run().
 
     A log of jobs gets the cluster that it names and the policy that explains it, unless these are given, and is replayed first.
     `fit` fits speed, overheads and policy to its first `fit_share` of jobs, but for the paths in `fit_fixed`.
@@ -94,6 +93,9 @@ def plan(scenario: ScenarioLike, goals: Texts = None, *, deadline: Union[Duratio
     `save_every` of work, and `spares`; it names the spares that keep the share of `waiting` for a server. A "rough" `batch` may
     move by 10 %, and the efficiency is fitted to the flop/s that were `measured` on one GPU.
     """
+    for other, name in (("goal", "goals"), ("minimize", "minimise"), ("repeat", "runs")):
+        if other in changes:
+            raise TypeError(f"plan() has no argument {other!r}; did you mean {name!r}?")
     own = OwnSchedulers(copies=True)
     native = prepare(scenario, changes, own, check=False)
     training = dict(gpus=gpus, stops=stops, save_time=save_time, save_every=save_every, restart=restart, repair=repair,
