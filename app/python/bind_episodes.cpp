@@ -1,5 +1,4 @@
 // What stands behind clusterloom.learning: episodes, one or many, and a policy as a scheduler.
-#include <pybind11/numpy.h>
 #include <pybind11/stl.h>
 
 #include <algorithm>
@@ -9,6 +8,7 @@
 #include "app/python/bindings.h"
 #include "app/python/call.h"
 #include "app/python/episode.h"
+#include "app/python/episode_arrays.h"
 #include "app/python/scheduler_view.h"
 
 namespace clusterloom::python {
@@ -25,27 +25,15 @@ struct EpisodeRules {
     bool replacesForbidden = false;  // by the first allowed action
 };
 
-// Strides are given because pybind11 2.10 cannot read the size of an item from NumPy 2.
-template <class Value>
-py::array_t<Value> newRow(std::size_t size) {
-    return py::array_t<Value>({size}, {sizeof(Value)});
-}
-template <class Value>
-py::array_t<Value> newRows(std::size_t rows, std::size_t size) {
-    return py::array_t<Value>({rows, size}, {size * sizeof(Value), sizeof(Value)});
-}
-
-py::array_t<float> featuresOf(const Observer& observer, Layout layout) {
-    py::array_t<float> features = newRow<float>(layout.features());
-    observer.writeFeatures(features.mutable_data());
-    return features;
+py::array_t<float> withFeatures(py::array_t<float> row, const Observer& observer) {
+    observer.writeFeatures(row.mutable_data());
+    return row;
 }
 
 template <class Flag>
-py::array_t<Flag> maskOf(const Observer& observer, Layout layout) {
-    py::array_t<Flag> mask = newRow<Flag>(layout.actions());
-    observer.writeMask(reinterpret_cast<std::int8_t*>(mask.mutable_data()));
-    return mask;
+py::array_t<Flag> withMask(py::array_t<Flag> row, const Observer& observer) {
+    observer.writeMask(reinterpret_cast<std::int8_t*>(row.mutable_data()));
+    return row;
 }
 
 std::int64_t actionNumber(py::handle action) {
@@ -73,7 +61,7 @@ std::size_t checkedAction(const Observer& observer, const EpisodeRules& rules, s
 }
 
 void runSignalHandlers() {
-    const py::gil_scoped_acquire locked;
+    const Locked locked;
     if (PyErr_CheckSignals() != 0) throw py::error_already_set();
 }
 
@@ -128,9 +116,10 @@ public:
         });
         const double reward = one.takeReward(rules_);
         py::dict info;
-        info[maskKey_] = maskOf<std::int8_t>(observer, rules_.layout);
+        info[maskKey_] = withMask(infoMasks_.take(), observer);
         info[timeKey_] = one.time();
-        return py::make_tuple(featuresOf(observer, rules_.layout), reward, one.terminated(), one.truncated(), std::move(info));
+        return py::make_tuple(withFeatures(observations_.take(), observer), reward, one.terminated(), one.truncated(),
+                              std::move(info));
     }
 
     // Begins the episodes of `starts`. The others take their actions, if there are any, unless they have ended.
@@ -161,7 +150,7 @@ public:
     // Raises what advance() would raise for these actions.
     void check(const Actions& given) { checkedActions(given, {}); }
 
-    py::array_t<bool> mask(std::size_t index) { return maskOf<bool>(at(index).episode.observer(), rules_.layout); }
+    py::array_t<bool> mask() { return withMask(masks_.take(), at(0).episode.observer()); }
 
     py::array_t<bool> masks() {
         py::array_t<bool> rows = newRows<bool>(all_.size(), rules_.layout.actions());
@@ -170,7 +159,7 @@ public:
         return rows;
     }
 
-    py::array_t<float> features(std::size_t index) { return featuresOf(at(index).episode.observer(), rules_.layout); }
+    py::array_t<float> features(std::size_t index) { return withFeatures(observations_.take(), at(index).episode.observer()); }
 
     py::array_t<std::int64_t> slots(std::size_t index) {
         py::array_t<std::int64_t> tasks = newRow<std::int64_t>(rules_.layout.window);
@@ -237,7 +226,7 @@ private:
         one.paid = 0;
         one.proceed();
         raiseIfBroken(one);
-        const py::gil_scoped_acquire locked;
+        const Locked locked;
         if (one.run() != nullptr) raiseError(noDecisionError(*one.run()));
         runSignalHandlers();
     }
@@ -250,15 +239,51 @@ private:
 
     static void raiseIfBroken(const RewardedEpisode& one) {
         if (one.episode.result() == nullptr || *one.episode.result()) return;
-        const py::gil_scoped_acquire locked;
+        const Locked locked;
         raiseError(one.episode.result()->error());
     }
 
     EpisodeRules rules_;
     std::deque<RewardedEpisode> all_;
     bool isWorking_ = false;
+    RecycledRows<float> observations_{rules_.layout.features()};
+    RecycledRows<bool> masks_{rules_.layout.actions()};
+    RecycledRows<std::int8_t> infoMasks_{rules_.layout.actions()};
     py::str maskKey_{"action_mask"}, timeKey_{"time"};
 };
+
+// The two methods that every decision calls bypass the dispatcher of pybind11, which would take a tenth of a step.
+template <class Method>
+PyObject* calledDirectly(PyObject* self, Method method) {
+    try {
+        auto* episodes = reinterpret_cast<py::detail::instance*>(self)->get_value_and_holder().value_ptr<Episodes>();
+        if (episodes == nullptr) throw py::type_error("the episodes were never initialised");
+        return method(*episodes).release().ptr();
+    } catch (py::error_already_set& raised) {
+        raised.restore();
+    } catch (const py::builtin_exception& thrown) {
+        thrown.set_error();
+    } catch (const std::exception& thrown) {
+        PyErr_SetString(PyExc_RuntimeError, thrown.what());
+    }
+    return nullptr;
+}
+
+PyObject* directStep(PyObject* self, PyObject* action) {
+    return calledDirectly(self, [action](Episodes& episodes) { return episodes.step(action); });
+}
+
+PyObject* directMask(PyObject* self, PyObject*) {
+    return calledDirectly(self, [](Episodes& episodes) { return episodes.mask(); });
+}
+
+void addDirectMethods(py::handle type) {
+    static std::array<PyMethodDef, 2> methods{
+        {{"step", directStep, METH_O, nullptr}, {"mask", directMask, METH_NOARGS, nullptr}}};
+    for (PyMethodDef& method : methods)
+        type.attr(method.ml_name) =
+            py::reinterpret_steal<py::object>(PyDescr_NewMethod(reinterpret_cast<PyTypeObject*>(type.ptr()), &method));
+}
 
 // Lets a policy make the decisions of one run, as it would in an episode.
 class PolicyScheduler {
@@ -270,7 +295,7 @@ public:
         Moment& now = scopeOf(view).present();
         if (now.nodes.size() > rules_.layout.nodes) raiseError(tooManyNodesError(now.nodes.size(), rules_.layout));
         for (observer_.open(now); observer_.isDue();) {
-            const py::object action = policy_(featuresOf(observer_, rules_.layout), maskOf<bool>(observer_, rules_.layout));
+            const py::object action = policy_(withFeatures(observations_.take(), observer_), withMask(masks_.take(), observer_));
             observer_.act(checkedAction(observer_, rules_, actionNumber(action)));
         }
     }
@@ -279,6 +304,8 @@ private:
     EpisodeRules rules_;
     py::object policy_;
     Observer observer_;
+    RecycledRows<float> observations_{rules_.layout.features()};
+    RecycledRows<bool> masks_{rules_.layout.actions()};
 };
 
 std::size_t countNodes(const Scenario& scenario) {
@@ -303,15 +330,14 @@ void bindEpisodes(py::module_ module) {
             "window"_a, "nodes"_a, "recording"_a, "rewards_waiting"_a, "failure_penalty"_a, "replaces_forbidden"_a);
     py::class_<Episodes>(module, "Episodes")
         .def(py::init<const EpisodeRules&, std::size_t>(), "rules"_a, "count"_a)
-        .def("step", &Episodes::step, "action"_a)
         .def("advance", &Episodes::advance, "actions"_a, "starts"_a)
         .def("check", &Episodes::check, "actions"_a)
-        .def("mask", &Episodes::mask, "index"_a)
         .def("masks", &Episodes::masks)
         .def("features", &Episodes::features, "index"_a)
         .def("slots", &Episodes::slots, "index"_a)
         .def("run", &Episodes::run, "index"_a)
         .def("abandon", &Episodes::abandon);
+    addDirectMethods(module.attr("Episodes"));
     py::class_<PolicyScheduler>(module, "PolicyScheduler")
         .def(py::init<const EpisodeRules&, py::object>(), "rules"_a, "policy"_a)
         .def("react", &PolicyScheduler::react, "view"_a);

@@ -185,17 +185,18 @@ void Observer::writeTasks(float* features) const {
     for (const Slot& slot : std::span(slots_).first(filled_)) {
         const KnownTask& task = tasks_[slot.task.index];
         scatter<kTaskFeatures.size()>(features++, layout_.window,
-                                      {1, task.rank, task.compute, feature(task.cores), memoryShare(task.memory), slot.children,
-                                       task.priority, feature(time_ - task.readySince)});
+                                      {1, task.rank, task.compute, static_cast<float>(task.cores), memoryShare(task.memory),
+                                       slot.children, task.priority, feature(time_ - task.readySince)});
     }
 }
 
 void Observer::writeNodes(float* features) const {
     for (const KnownNode& node : nodes_) {
         const double freeIn = node.freeCores > 0 || node.bookings.empty() ? 0 : std::max(node.bookings[0].finish - time_, 0.0);
-        scatter<kNodeFeatures.size()>(features++, layout_.nodes,
-                                      {node.speed, feature(node.cores), node.up ? 1.0F : 0.0F, feature(node.freeCores),
-                                       std::isinf(node.freeMemory) ? 1 : memoryShare(node.freeMemory), feature(freeIn)});
+        scatter<kNodeFeatures.size()>(
+            features++, layout_.nodes,
+            {node.speed, static_cast<float>(node.cores), node.up ? 1.0F : 0.0F, static_cast<float>(node.freeCores),
+             std::isinf(node.freeMemory) ? 1 : memoryShare(node.freeMemory), feature(freeIn)});
     }
 }
 

@@ -288,8 +288,9 @@ Time Estimator::stagingTime(TaskId task, NodeId node) const {
 double Estimator::meanCompute(TaskId task) const {
     double sum = 0;
     std::size_t count = 0;
+    const double work = plainWork_[task.index()];
     for (const NodeId node : workers_) {
-        const double truth = trueSeconds(task, node);
+        const double truth = work >= 0 ? work / speed_[node.index()] : trueSeconds(task, node);
         if (truth == kCannotRun) continue;
         sum += guess_.empty() ? truth : guessed(task, node);
         ++count;

@@ -98,6 +98,20 @@ class Episodes(unittest.TestCase):
         self.assertEqual(env.features(start)["task_rank"].tolist(), [4, 3])
         self.assertIn("2  task 2 on node 0, done in 3 s", env.render())
 
+    def test_what_is_kept_is_not_overwritten(self) -> None:
+        env = Env(RANDOM)
+        env.reset(seed=1)
+        kept, copies = [], []
+        for step in range(18):
+            observation, _, _, _, info = env.step(env.action_masks().argmax())
+            self.assertIn(observation, env.observation_space)
+            if step % 3:
+                kept += [observation[:9], info["action_mask"], env.action_masks()]
+                copies += [each.copy() for each in kept[-3:]]
+            else:
+                observation.resize((2, 2), refcheck=False)
+        np.testing.assert_equal(kept, copies)
+
     def test_waiting_is_summed_over_tasks(self) -> None:
         env = Env("layered[tasks=4,deps=0,min-work=1Gflop,max-work=1Gflop]", platform="star[nodes=1]", reward="waiting")
         self.assertEqual(play(env, first)[1], -(0 + 1 + 2 + 3))

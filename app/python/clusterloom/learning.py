@@ -66,7 +66,7 @@ class Env(Environment, _gym.Env):
 
     def action_masks(self) -> Mask:
         """Which actions are allowed. info["action_mask"] is the same as int8, which Gymnasium's sample() wants."""
-        return self._episodes.mask(0)
+        return self._episodes.mask()
 
     @property
     def slots(self) -> NDArray[np.int64]:
