@@ -17,7 +17,7 @@ Floats = NDArray[np.float64]
 SCENARIO = {"workload": "layered[tasks=48,width=8,deps=2,min-work=0.2Gflop,max-work=4Gflop]",
             "platform": "star[nodes=5,heterogeneity=uniform,spread=0.8,bandwidth=1Gbps]"}
 WEIGHTS = ("rank", "size", "children", "speed", "rank*speed", "size*speed", "fetch", "wait", "wait*gain", "wait*ready")
-NOISE, LEARNING_RATE = 0.3, 0.3
+WINDOW, NOISE, LEARNING_RATE = 8, 0.3, 0.3
 CURVE_SEEDS, TEST_SEEDS = range(1000, 2000), range(1000)  # training draws its seeds from 10,000 on
 
 
@@ -55,7 +55,7 @@ def train(generations: int, pairs: int, graphs: int, seed: int) -> Iterator[Floa
     random = np.random.default_rng(seed)
     weights = np.zeros(len(WEIGHTS))
     yield weights
-    with VectorEnv(SCENARIO, 2 * pairs * graphs, record="none", autoreset_mode="Disabled") as envs:
+    with VectorEnv(SCENARIO, 2 * pairs * graphs, window=WINDOW, record="none", autoreset_mode="Disabled") as envs:
         for generation in range(generations):
             changes = random.standard_normal((pairs, len(WEIGHTS)))
             tried = weights + NOISE * np.concatenate([changes, -changes])
@@ -75,7 +75,7 @@ def lead(one: Floats, other: Floats) -> str:
 
 
 def report(weights: Floats, seeds: Sequence[int]) -> None:
-    env = Env(SCENARIO)
+    env = Env(SCENARIO, window=WINDOW)
 
     def policy(observation: Observation, mask: Mask) -> int:
         return int(choose(weights[None], env.features(observation[None]), mask[None])[0])
@@ -100,7 +100,8 @@ def main() -> None:
     curve_seeds = CURVE_SEEDS[:watched]  # only watched: the last weights are taken, whatever the curve says
     fifo = np.mean([clusterloom.run(SCENARIO, "fifo", seed=seed).makespan for seed in curve_seeds])
     print("generation  episodes  makespan  of fifo's")
-    with open(given.csv, "w", newline="") as file, VectorEnv(SCENARIO, watched, autoreset_mode="Disabled") as envs:
+    envs = VectorEnv(SCENARIO, watched, window=WINDOW, autoreset_mode="Disabled")
+    with envs, open(given.csv, "w", newline="") as file:
         curve = csv.writer(file)
         curve.writerow(["generation", "episodes", "makespan", "fifo"])
         for generation, weights in enumerate(train(generations, pairs, graphs, given.seed)):

@@ -145,12 +145,12 @@ class Episodes(unittest.TestCase):
         env = Env(SMALL)
         self.assertRaisesRegex(RuntimeError, "reset", env.step, 0)
         env.reset()
-        for action, cause in ((env.wait, "nothing is under way"), (4, "slot 2 is empty"), (-1, "0 to 16"), (2**70, "0 to 16")):
+        for action, cause in ((env.wait, "nothing is under way"), (4, "slot 2 is empty"), (-1, "0 to 8"), (2**70, "0 to 8")):
             self.assertRaisesRegex(ValueError, cause, env.step, action)
         self.assertRaises(TypeError, env.step, 0.5)
         self.assertEqual(sum(env.step(action)[1] for action in (0, 1, 0)), -4)
         self.assertRaisesRegex(RuntimeError, "reset", env.step, 0)
-        self.assertEqual(play(Env(SMALL, forbidden="first"), lambda observation, mask: 15)[1], -4)
+        self.assertEqual(play(Env(SMALL, forbidden="first"), lambda observation, mask: 7)[1], -4)
 
     def test_what_has_no_decision_is_refused(self) -> None:
         self.assertRaisesRegex(clusterloom.Error, "system", Env, EXAMPLES / "28-mapreduce/scenario.json")

@@ -34,7 +34,7 @@ class Env(Environment, _gym.Env):
     forbidden="first" the first allowed one is taken instead.
     """
 
-    def __init__(self, scenario: Scenarios, *, window: int = 8, nodes: Optional[int] = None,
+    def __init__(self, scenario: Scenarios, *, window: int = 4, nodes: Optional[int] = None,
                  reward: Literal["makespan", "waiting"] = "makespan", failure_penalty: float = 1e9,
                  forbidden: Literal["raise", "first"] = "raise", record: Literal["full", "tasks", "none"] = "full",
                  render_mode: Optional[Literal["ansi"]] = None, **changes: Any) -> None:
@@ -87,7 +87,7 @@ class VectorEnv(Environment, _gym.VectorEnv):
 
     closed = True  # until it is made: Gymnasium closes also one whose constructor has raised
 
-    def __init__(self, scenario: Scenarios, num_envs: int = 1, *, window: int = 8, nodes: Optional[int] = None,
+    def __init__(self, scenario: Scenarios, num_envs: int = 1, *, window: int = 4, nodes: Optional[int] = None,
                  reward: Literal["makespan", "waiting"] = "makespan", failure_penalty: float = 1e9,
                  forbidden: Literal["raise", "first"] = "raise", record: Literal["full", "tasks", "none"] = "full",
                  render_mode: Optional[Literal["ansi"]] = None, autoreset_mode: object = "NextStep", **changes: Any) -> None:
