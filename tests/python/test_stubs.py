@@ -51,8 +51,9 @@ def differences(place: str, body: list[ast.stmt], real: object) -> Iterator[str]
             continue
         declared.add(name)
         if not hasattr(real, name):
-            # Types for the stub's own use have private names, and attributes of an instance are not seen in its class.
-            if not re.match("_[^_]", name) and not (isinstance(node, ast.AnnAssign) and "__dict__" in vars(real)):
+            is_type_only = re.match("_[^_]", name) or "type_check_only" in ast.dump(node)
+            is_of_instances = isinstance(node, ast.AnnAssign) and "__dict__" in vars(real)
+            if not is_type_only and not is_of_instances:
                 yield f"{place}.{name} is not in the module"
         elif isinstance(node, ast.ClassDef):
             yield from differences(f"{place}.{name}", node.body, getattr(real, name))
