@@ -31,7 +31,7 @@ py::object columnValues(std::vector<std::uint8_t>& values) { return lent(values,
 py::object columnValues(std::vector<std::string>& texts) {
     py::list out(texts.size());
     for (std::size_t i = 0; i < texts.size(); ++i) out[i] = strOf(texts[i]);
-    return std::move(out);
+    return out;
 }
 
 py::object columnValues(Categories& values) { return py::make_tuple(columnValues(values.words), lent(values.codes, "i")); }

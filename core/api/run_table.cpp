@@ -1,7 +1,11 @@
 // The tables of a run and of its system as columns.
+#include <sys/mman.h>
+
 #include <algorithm>
+#include <cstddef>
 #include <deque>
 #include <limits>
+#include <memory>
 #include <unordered_map>
 #include <utility>
 
@@ -17,6 +21,16 @@ namespace clusterloom {
 namespace {
 
 constexpr double kNoNumber = std::numeric_limits<double>::quiet_NaN();
+
+// Filling a long column costs less than the faults of its small pages would (madvise(2)).
+template <class T>
+void reserveCells(std::vector<T>& cells, std::size_t count) {
+    constexpr std::size_t kHugePage = std::size_t{2} << 20;
+    cells.reserve(count);
+    void* first = cells.data();
+    std::size_t bytes = count * sizeof(T);
+    if (std::align(kHugePage, kHugePage, first, bytes) != nullptr) ::madvise(first, bytes / kHugePage * kHugePage, MADV_HUGEPAGE);
+}
 
 // Gives each word its place among the words of a column.
 class WordCoder {
@@ -48,7 +62,7 @@ public:
                 column.values = std::vector<std::string>();
             else if (shape.type == loom::CellType::text)
                 column.values = Categories();
-            std::visit([&](auto& values) { cellsOf(values).reserve(expectedRows); }, column.values);
+            std::visit([&](auto& values) { reserveCells(cellsOf(values), expectedRows); }, column.values);
         }
     }
 

@@ -1,6 +1,7 @@
 // The tables about tasks: what became of each, every attempt, every placement.
 #include <algorithm>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "core/runfile/run_table_writers.h"
@@ -26,26 +27,45 @@ void timeOrNull(RowSink& sink, const std::optional<Time>& time) {
         sink.null();
 }
 
+// Of the last attempt; never(): it did not come to that. `finish` only if it committed.
 struct Span {
+    Time ready = Time::never(), begin = Time::never(), finish = Time::never();
     std::uint32_t attempts = 0;
-    std::optional<Time> ready, begin, finish;  // of the last attempt; finish only if it committed
+    bool runs = false;
 };
 
-std::vector<Span> spansOf(const Run& run) {
-    std::vector<Span> spans(run.scenario->graph->taskCount());
+// Where attempts of one task ran side by side, the bars tell which of them counts.
+void settleSpans(const Run& run, std::vector<Span>& spans) {
+    for (Span& span : spans) span.finish = Time::never();
     const Timeline timeline = attemptsOf(run);
     for (const Bar& bar : timeline.bars()) {
         if (!isAttempt(bar)) continue;
         Span& span = spans[bar.task.index()];
-        ++span.attempts;
-        if (span.finish && bar.begin < *span.finish) continue;  // another attempt was first
+        if (!span.finish.isNever() && bar.begin < span.finish) continue;  // another attempt was first
         span.begin = bar.begin;
-        span.finish = bar.kind == BarKind::compute ? std::optional(bar.end) : std::nullopt;
+        span.finish = bar.kind == BarKind::compute ? bar.end : Time::never();
     }
-    for (std::size_t i = 0; i < run.trace->size(); ++i) {
+}
+
+std::vector<Span> spansOf(const Run& run) {
+    std::vector<Span> spans(run.scenario->graph->taskCount());
+    bool inTurn = true;
+    for (std::size_t i = 0, count = run.trace->size(); i < count; ++i) {
         const Record& record = (*run.trace)[i];
-        if (record.kind == RecordKind::taskReady && record.subject < spans.size()) spans[record.subject].ready = record.time;
+        if (record.subject >= spans.size()) continue;
+        Span& span = spans[record.subject];
+        if (record.kind == RecordKind::taskReady) {
+            span.ready = record.time;
+        } else if (record.kind == RecordKind::computeBegin) {
+            inTurn = inTurn && !span.runs;
+            span = {span.ready, record.time, Time::never(), span.attempts + 1, true};
+        } else if (record.kind == RecordKind::computeEnd || record.kind == RecordKind::computeFailed) {
+            if (std::exchange(span.runs, false) && record.kind == RecordKind::computeEnd) span.finish = record.time;
+        } else if (record.kind == RecordKind::computeStopped) {
+            inTurn = false;
+        }
     }
+    if (!inTurn) settleSpans(run, spans);
     return spans;
 }
 
@@ -54,11 +74,10 @@ std::vector<Span> spansOf(const Run& run) {
 Status writeTaskRows(const Run& run, RowSink& sink) {
     const TaskGraph& graph = *run.scenario->graph;
     const std::vector<Span> spans = spansOf(run);
-    Replay replay(graph, *run.scenario->platform, *run.trace);
-    replay.seekRecord(run.trace->size());
+    const std::vector<TaskStatus> statuses = Replay::finalTasks(graph, *run.scenario->platform, *run.trace);
     for (std::size_t t = 0; t < graph.taskCount(); ++t) {
         const TaskId task(t);
-        const TaskStatus& status = replay.tasks()[t];
+        const TaskStatus& status = statuses[t];
         sink.integer(static_cast<std::int64_t>(t));
         sink.text(graph.name(task));
         sink.text(graph.kindName(graph.kind(task)));
@@ -66,7 +85,7 @@ Status writeTaskRows(const Run& run, RowSink& sink) {
         sink.integer(graph.cores(task));
         idOrNull(sink, status.node.value);
         sink.text(stateWord(status.state));
-        for (const std::optional<Time>& time : {spans[t].ready, spans[t].begin, spans[t].finish}) timeOrNull(sink, time);
+        for (const Time time : {spans[t].ready, spans[t].begin, spans[t].finish}) timeOrNull(sink, time.isNever() ? std::nullopt : std::optional(time));
         sink.integer(spans[t].attempts);
         sink.real(graph.release(task));
         for (const double stated : {graph.estimate(task), graph.deadline(task)})

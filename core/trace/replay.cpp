@@ -39,6 +39,16 @@ Replay::~Replay() = default;
 Replay::Replay(Replay&&) noexcept = default;
 Replay& Replay::operator=(Replay&&) noexcept = default;
 
+// Without checkpoints, and without transfers, which are most records and change no task.
+std::vector<TaskStatus> Replay::finalTasks(const TaskGraph& graph, const Platform& platform, const Trace& trace) {
+    Replay replay(graph, platform, trace);
+    for (const std::size_t count = trace.size(); replay.position_ < count; ++replay.position_) {
+        const Record& record = trace[replay.position_];
+        if (record.kind != RecordKind::transferBegin && record.kind != RecordKind::transferEnd) replay.fold(record);
+    }
+    return std::move(replay.state_.tasks);
+}
+
 void Replay::seekTime(Time time) {
     seekRecord(trace_->upperBound(time));
     time_ = time;

@@ -82,6 +82,9 @@ public:
     Replay(Replay&&) noexcept;
     Replay& operator=(Replay&&) noexcept;
 
+    // tasks() after all that is published, at a fraction of the cost of seeking there.
+    static std::vector<TaskStatus> finalTasks(const TaskGraph& graph, const Platform& platform, const Trace& trace);
+
     // The state after every record with time <= `time`; the cursor's time is then `time`.
     void seekTime(Time time);
     // The state after exactly the first `count` records (clamped to what is published); the cursor's time is then that
