@@ -6,13 +6,32 @@
 
 Times are seconds, sizes bytes. Schedulers learn in clusterloom.learning.
 """
+import importlib
+from typing import TYPE_CHECKING
+
+from ._catalog import catalog
 from ._errors import Error, ResultWarning, SchedulerError
+from ._figure import Figure
 from ._native import version as __version__
 from ._native.view import View
-from ._run import Run
+from ._plan import Plan, plan
+from ._run import Run, load
 from ._scenario import Scenario, ScenarioLike, read
 from ._scheduler import Scheduler, named, static
 from ._simulate import run
+from ._studies import compare, sweep, tournament
+from ._study import Comparison, Study, Tournament
+from ._table import Table
 
-__all__ = ["Error", "ResultWarning", "Run", "Scenario", "ScenarioLike", "Scheduler", "SchedulerError", "View", "__version__",
-           "named", "read", "run", "static"]
+__all__ = ["Comparison", "Error", "Figure", "Plan", "ResultWarning", "Run", "Scenario", "ScenarioLike", "Scheduler",
+           "SchedulerError", "Study", "Table", "Tournament", "View", "__version__", "catalog", "compare", "load", "named", "plan",
+           "read", "run", "static", "sweep", "tournament"]
+
+if TYPE_CHECKING:
+    from . import learning as learning
+else:
+    def __getattr__(name: str) -> object:
+        """`learning` is imported when it is first used, as it imports Gymnasium where that is installed."""
+        if name != "learning":
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        return importlib.import_module(".learning", __name__)

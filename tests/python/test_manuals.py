@@ -1,0 +1,51 @@
+"""The code of the manuals and of the example's notebook runs as it is written."""
+import contextlib
+import importlib.util
+import io
+import json
+import os
+import re
+import unittest
+import warnings
+from pathlib import Path
+from typing import Any
+
+import clusterloom
+from support import EXAMPLES, ROOT, scratch
+
+HAS_ALL = importlib.util.find_spec("pandas") is not None and bool(os.environ.get("CLUSTERLOOM_GUI"))
+
+
+class Manuals(unittest.TestCase):
+    def execute(self, blocks: list[str], folder: Path) -> dict[str, Any]:
+        self.addCleanup(os.chdir, os.getcwd())
+        os.chdir(folder)
+        names: dict[str, Any] = {}
+        with contextlib.redirect_stdout(io.StringIO()), warnings.catch_warnings():
+            warnings.simplefilter("error", clusterloom.ResultWarning)
+            for block in blocks:
+                exec(block, names)
+        return names
+
+    def execute_page(self, name: str) -> dict[str, Any]:
+        page = (ROOT / "app/python" / name).read_text()
+        return self.execute(re.findall(r"^```python\n(.*?)^```", page, re.S | re.M), scratch(self))
+
+    @unittest.skipUnless(HAS_ALL, "needs pandas and the desktop program")
+    def test_ten_minutes(self) -> None:
+        names = self.execute_page("python.md")
+        self.assertEqual(sorted(os.listdir()), ["ranks.json", "run.loom", "split.json", "timeline.pdf"])
+        self.assertIn("own:ByRank", names["comparison"]["scheduler"])
+
+    def test_learning(self) -> None:
+        self.assertEqual(self.execute_page("learning.md")["rewards"].shape, (16,))
+
+    @unittest.skipUnless(HAS_ALL, "needs pandas and the desktop program")
+    def test_notebook(self) -> None:
+        """Without the cells that only plot."""
+        folder = EXAMPLES / "42-from-python"
+        cells = json.loads((folder / "tour.ipynb").read_text())["cells"]
+        code = [cell for cell in cells if cell["cell_type"] == "code" and "matplotlib" not in cell["metadata"].get("tags", [])]
+        names = self.execute(["".join(cell["source"]) for cell in code], folder)
+        self.assertIn("<svg", names["run"]._repr_svg_())
+        self.assertEqual(names["makespans"].shape, (15, 3))
