@@ -11,7 +11,7 @@ if(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release)
   set(LOOM_HOT_LEVEL -O3)
   set(LOOM_COLD_LEVEL -O1 CACHE STRING "How far the folders without inner loops are optimised")
   set(LOOM_HOT_FOLDERS "^(core|sim)|^app/views/(canvas|cluster|dag|timecanvas|timeline|topology)$")
-  set(LOOM_COLD_FOLDERS core/api core/laws core/lua core/measures core/prediction core/remote core/runfile core/scenario
+  set(LOOM_COLD_FOLDERS core/laws core/lua core/measures core/prediction core/remote core/runfile core/scenario
                         core/systems/dask core/systems/data_parallel core/systems/mapreduce core/systems/megatron core/systems/ray
                         core/systems/spark core/tournament core/training
                         sim/adversary sim/api sim/calibrate sim/explain sim/farm sim/plan sim/plan/training sim/remedy sim/study)

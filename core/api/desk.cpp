@@ -4,20 +4,6 @@
 
 namespace clusterloom {
 
-namespace {
-
-template <class Ours, class Theirs>
-Ours checked(Desk& desk, Theirs id, std::size_t count, const char* asked, const char* what) {
-    if (id.index < count) return Ours(id.index);
-    const std::string which =
-        id.valid() ? std::string(what) + " " + std::to_string(id.index) + ", but there are only " + std::to_string(count)
-                   : std::string("no ") + what;
-    desk.mistake(std::string(asked) + " was given " + which);
-    return Ours::none();
-}
-
-}  // namespace
-
 void Desk::openPlan(const loom::View& view, loom::PartialSchedule& schedule) {
     view_ = &view;
     schedule_ = &schedule;
@@ -49,14 +35,11 @@ void Desk::place(loom::TaskId task, loom::NodeId node) {
     ready_[task.index()] = false;
 }
 
-loom::TaskId Desk::task(TaskId id, const char* asked) {
-    return checked<loom::TaskId>(*this, id, loom::knownTaskCount(view()), asked, "task");
-}
-loom::NodeId Desk::node(NodeId id, const char* asked) {
-    return checked<loom::NodeId>(*this, id, platform().nodeCount(), asked, "node");
-}
-loom::DataId Desk::data(DataId id, const char* asked) {
-    return checked<loom::DataId>(*this, id, loom::knownDataCount(view()), asked, "data object");
+void Desk::refuseId(std::uint32_t index, std::size_t count, const char* asked, const char* what) {
+    const std::string which =
+        index != TaskId::kNone ? std::string(what) + " " + std::to_string(index) + ", but there are only " + std::to_string(count)
+                               : std::string("no ") + what;
+    mistake(std::string(asked) + " was given " + which);
 }
 
 std::span<const double> Desk::ranks() {

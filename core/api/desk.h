@@ -33,9 +33,15 @@ public:
     void place(loom::TaskId task, loom::NodeId node);
 
     // The id as ours, or none() and a mistake where it names nothing. `asked` is the call, for the message.
-    [[nodiscard]] loom::TaskId task(TaskId id, const char* asked);
-    [[nodiscard]] loom::NodeId node(NodeId id, const char* asked);
-    [[nodiscard]] loom::DataId data(DataId id, const char* asked);
+    [[nodiscard]] loom::TaskId task(TaskId id, const char* asked) {
+        return checked<loom::TaskId>(id.index, loom::knownTaskCount(view()), asked, "task");
+    }
+    [[nodiscard]] loom::NodeId node(NodeId id, const char* asked) {
+        return checked<loom::NodeId>(id.index, platform().nodeCount(), asked, "node");
+    }
+    [[nodiscard]] loom::DataId data(DataId id, const char* asked) {
+        return checked<loom::DataId>(id.index, loom::knownDataCount(view()), asked, "data object");
+    }
 
     // "task t3", for messages; the id must be valid.
     [[nodiscard]] std::string named(loom::TaskId task) const { return "task " + std::string(graph().name(task)); }
@@ -53,6 +59,14 @@ public:
     std::vector<Option> options;
 
 private:
+    template <class Ours>
+    Ours checked(std::uint32_t index, std::size_t count, const char* asked, const char* what) {
+        if (index < count) return Ours(index);
+        refuseId(index, count, asked, what);
+        return Ours::none();
+    }
+    void refuseId(std::uint32_t index, std::size_t count, const char* asked, const char* what);
+
     const loom::View* view_ = nullptr;
     loom::PartialSchedule* schedule_ = nullptr;
     loom::PlacingRound round_;

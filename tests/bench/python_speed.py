@@ -74,7 +74,7 @@ def languages(programs: Path, path: Path, runs: int = 200) -> Contenders:
     return contenders | {"Lua": lambda: under(EXAMPLES / "10-write-your-own/locality.lua"), "Python": lambda: under(locality)}
 
 
-def decisions(runs: int = 100, side_by_side: int = 16) -> Contenders:
+def decisions(scenario: dict[str, Any], runs: int = 100, side_by_side: int = 16) -> Contenders:
     """Each decision places one task. Every run has a graph of its own, which is built within the time."""
     def first(view: clusterloom.View) -> None:
         for task in view.ready:
@@ -84,21 +84,20 @@ def decisions(runs: int = 100, side_by_side: int = 16) -> Contenders:
             view.place(task, options[0][0])
 
     def episodes() -> None:
-        env = Env(SCENARIO)
+        env = Env(scenario)
         for seed in range(runs):
-            observation, _ = env.reset(seed=seed)
-            ended = False
-            while not ended:
-                observation, _, ended, _, _ = env.step(observation["action_mask"].argmax())
+            env.reset(seed=seed)
+            while env.run is None:
+                env.step(env.action_masks().argmax())
 
     def vector() -> None:
-        envs = VectorEnv(SCENARIO, side_by_side)
-        observation, _ = envs.reset(seed=0)
+        envs = VectorEnv(scenario, side_by_side)
+        envs.reset(seed=0)
         for _ in range(runs * TASKS // side_by_side):
-            observation, *_ = envs.step(observation["action_mask"].argmax(axis=1))
+            envs.step(envs.action_masks().argmax(axis=1))
 
     return {
-        "a scheduler function": lambda: rate(runs * TASKS, lambda: [clusterloom.run(SCENARIO, first, seed=seed).makespan
+        "a scheduler function": lambda: rate(runs * TASKS, lambda: [clusterloom.run(scenario, first, seed=seed).makespan
                                                                     for seed in range(runs)]),
         "Env.step": lambda: rate(runs * TASKS, episodes),
         f"VectorEnv.step of {side_by_side}": lambda: rate(runs * TASKS, vector),
@@ -124,7 +123,8 @@ def main() -> None:
         for scheduler in ("heft", "fifo"):
             race(f"runs of {TASKS:,} tasks a second under {scheduler}", built_in(programs, path, scheduler), rounds)
         race("runs a second under the rule of locality.lua, with one fingerprint", languages(programs, path), rounds)
-    race("decisions a second of a policy that takes the first", decisions(), rounds)
+    for platform in ("star[nodes=8]", "star[nodes=64]"):
+        race(f"decisions a second on {platform}, always the first", decisions(SCENARIO | {"platform": platform}), rounds)
     print(f"a million tasks into pandas: {statistics.median(seconds_into_pandas() for _ in range(min(rounds, 5))):.2f} s")
 
 

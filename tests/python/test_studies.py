@@ -16,7 +16,7 @@ from support import EXAMPLES, command_json, scratch
 
 import clusterloom
 from clusterloom import Error, ResultWarning, View
-from clusterloom._studies import compare, sweep, tournament
+from clusterloom import compare, sweep, tournament
 
 GRAPH = "layered[tasks=24,width=6]"
 DRAWN = "star[nodes=3,heterogeneity=uniform]"
