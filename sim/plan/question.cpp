@@ -19,7 +19,8 @@ bool isPathOfSize(const std::string& path) { return path == kClusterNodes || pat
 
 class QuestionReader {
 public:
-    QuestionReader(const PlanKeys& keys, const PlanSubjectPtr& subject) : keys_(keys), subject_(*subject), question_{subject} {}
+    QuestionReader(const PlanKeys& keys, const PlanSubjectPtr& subject, const Progress* progress)
+        : keys_(keys), subject_(*subject), progress_(progress), question_{subject} {}
 
     Result<PlanQuestion> read() {
         for (const auto step :
@@ -210,6 +211,7 @@ private:
         for (const Axis& axis : question_.axes) {
             varied.push_back({axis.path, {}});
             for (const std::string& value : axis.values) {
+                if (Progress::cancelled(progress_)) return failure("interrupted");
                 varied.back().value = value;
                 const Result<ScenarioFile> file = scenarioOfRun(subject_, question_.pointWith(varied), 0);
                 if (!file) return failureAt("vary", file.error().text());
@@ -221,6 +223,7 @@ private:
 
     const PlanKeys& keys_;
     const PlanSubject& subject_;
+    const Progress* progress_;
     PlanQuestion question_;
 };
 
@@ -262,8 +265,8 @@ bool PlanQuestion::showsOnClock(const PlanMeasure& measure) const {
     return std::ranges::any_of(goals, [&](const PlanGoal& goal) { return goal.measure == measure && !goal.clock.empty(); });
 }
 
-Result<PlanQuestion> planQuestionOf(const PlanKeys& keys, const PlanSubjectPtr& subject) {
-    return QuestionReader(keys, subject).read();
+Result<PlanQuestion> planQuestionOf(const PlanKeys& keys, const PlanSubjectPtr& subject, const Progress* progress) {
+    return QuestionReader(keys, subject, progress).read();
 }
 
 std::string usualGoal(const PlanSubject& subject) {

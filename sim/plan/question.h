@@ -56,8 +56,8 @@ struct PlanQuestion {
 };
 
 // Reads the members that sim/plan/plan.md lists. An error's place is the member's name. A question about people has no axis
-// unless one is varied.
-Result<PlanQuestion> planQuestionOf(const PlanKeys& keys, const PlanSubjectPtr& subject);
+// unless one is varied. Trying each varied value may take long; cancelling `progress` ends it with an error.
+Result<PlanQuestion> planQuestionOf(const PlanKeys& keys, const PlanSubjectPtr& subject, const Progress* progress = nullptr);
 // What is asked where nobody has named a goal: of jobs that arrive half of today's wait, else about today's end.
 std::string usualGoal(const PlanSubject& subject);
 // Several goals or axes are one text with semicolons between them; those in brackets belong to a value.

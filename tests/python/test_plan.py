@@ -136,4 +136,4 @@ class Plans(unittest.TestCase):
                 _thread.interrupt_main()
 
         with self.assertRaises(KeyboardInterrupt):
-            plan(self.night, vary={"nodes": range(3, 1000)}, share=1, runs=10_000, set={"cluster.mttf": "9h"}, progress=watch)
+            plan(self.night, vary={"nodes": range(3, 40)}, share=1, runs=10_000, set={"cluster.mttf": "9h"}, progress=watch)

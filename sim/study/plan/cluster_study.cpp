@@ -57,7 +57,8 @@ private:
         study_.usualGoal = !study_.keys.contains("goals") && !study_.keys.contains("deadline");
         if (study_.usualGoal) study_.keys["goals"] = usualGoal(*subject);
         if (subject->priced && !request_.price.empty()) host_.warn("--price is not used: the scenario has prices");
-        Result<PlanQuestion> question = planQuestionOf(study_.keys, std::make_shared<const PlanSubject>(std::move(*subject)));
+        const auto shared = std::make_shared<const PlanSubject>(std::move(*subject));
+        Result<PlanQuestion> question = host_.step("planning", [&] { return planQuestionOf(study_.keys, shared, &progress_); });
         if (!question) return errorOfQuestion(question.error(), request_);
         question->leastRuns = question->cellCount() <= kCellsOfSmallGrid ? kRunsOfRow : 1;
         return question;
