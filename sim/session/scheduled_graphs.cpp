@@ -65,7 +65,8 @@ Result<ScheduledGraphs> ScheduledGraphs::open(const Scenario& scenario, Schedule
             graph.scheduler = own;
             continue;
         }
-        Result<std::unique_ptr<Scheduler>> opened = openScheduler(*graph.spec, scenario.file.baseFolder, scenario.file.ownSchedulers.get());
+        Result<std::unique_ptr<Scheduler>> opened =
+            openScheduler(*graph.spec, scenario.file.baseFolder, scenario.file.ownSchedulers.get());
         if (!opened) return opened.error();
         graph.opened = std::move(*opened);
         graph.scheduler = graph.opened.get();

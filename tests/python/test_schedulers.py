@@ -12,8 +12,8 @@ from support import EXAMPLES, ROOT, scratch
 
 EXAMPLE = runpy.run_path(str(EXAMPLES / "42-from-python/schedulers.py"))
 fifo, heft = EXAMPLE["fifo"], EXAMPLE["heft"]
-SMALL = {"workload": "cholesky[tiles=4]", "platform": "star[nodes=3,cores=2,speeds=2Gf;1Gf]"}
-GROWING = {**SMALL, "additions": [{"name": "more", "at": "1 s", "workload": "montage[images=4]"}]}
+SMALL: dict[str, Any] = {"workload": "cholesky[tiles=4]", "platform": "star[nodes=3,cores=2,speeds=2Gf;1Gf]"}
+GROWING: dict[str, Any] = {**SMALL, "additions": [{"name": "more", "at": "1 s", "workload": "montage[images=4]"}]}
 SLOW_NODE = {"workload": {"tasks": [{"id": "a", "work": 1e9}]}, "platform": "star[nodes=4]", "secondAttempts": {"after": 1.5},
              "failures": {"slowdowns": [{"node": "n0", "at": 0, "factor": 20}]}}
 
@@ -26,8 +26,9 @@ def in_lua(test: unittest.TestCase, scenario: Any, script: str) -> str:
 
 class EqualRules(unittest.TestCase):
     def test_the_examples_equal_their_twins_in_lua(self) -> None:
-        scenarios = [EXAMPLES / name / "scenario.json" for name in ("01-canonical-graph", "05-node-crash", "07-contended-uplink")]
-        for scenario in (*scenarios, SMALL, GROWING):
+        scenarios: list[clusterloom.ScenarioLike] = [SMALL, GROWING]
+        scenarios += [EXAMPLES / name / "scenario.json" for name in ("01-canonical-graph", "05-node-crash", "09-shared-cores")]
+        for scenario in scenarios:
             for script, scheduler in EXAMPLE["TWINS"].items():
                 with self.subTest(scenario=scenario, script=script):
                     self.assertEqual(clusterloom.run(scenario, scheduler).fingerprint,
@@ -148,7 +149,8 @@ class Forms(unittest.TestCase):
     def test_ready_tasks_are_a_sequence(self) -> None:
         def look(view: View) -> None:
             if view.now == 0:
-                self.assertEqual((len(view.ready), list(view.ready), view.ready[-1], view.ready[1::2]), (4, [0, 1, 2, 3], 3, [1, 3]))
+                self.assertEqual((len(view.ready), list(view.ready)), (4, [0, 1, 2, 3]))
+                self.assertEqual((view.ready[-1], view.ready[1::2]), (3, [1, 3]))
                 self.assertRaises(IndexError, lambda: view.ready[4])
                 self.assertRaises(IndexError, lambda: view.ready[-5])
             fifo(view)
@@ -168,7 +170,8 @@ class Mistakes(unittest.TestCase):
         def broken(view: View) -> None:
             raise KeyError("mine")
 
-        for scheduler in (broken, clusterloom.static(broken)):
+        schedulers: list[clusterloom.Scheduler] = [broken, clusterloom.static(broken)]
+        for scheduler in schedulers:
             try:
                 clusterloom.run(SMALL, scheduler)
                 self.fail("nothing was raised")
@@ -202,7 +205,12 @@ class Mistakes(unittest.TestCase):
 
     def test_a_view_that_was_kept_refuses(self) -> None:
         kept: list[View] = []
-        clusterloom.run(SMALL, lambda view: (kept.append(view), fifo(view)))
+
+        def keeps(view: View) -> None:
+            kept.append(view)
+            fifo(view)
+
+        clusterloom.run(SMALL, keeps)
         for use in (lambda: len(kept[0].tasks), lambda: list(kept[0].ready), lambda: kept[0].place(0, 0)):
             self.assertRaisesRegex(SchedulerError, "only while the scheduler is being asked", use)
 

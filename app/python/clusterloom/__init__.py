@@ -28,7 +28,7 @@ __all__ = ["Comparison", "Error", "Figure", "Plan", "ResultWarning", "Run", "Sce
            "read", "run", "static", "sweep", "tournament"]
 
 if TYPE_CHECKING:
-    from . import learning as learning
+    from . import learning as learning  # noqa: F401
 else:
     def __getattr__(name: str) -> object:
         """`learning` is imported when it is first used, as it imports Gymnasium where that is installed."""
