@@ -8211,6 +8211,10 @@
         <translation>只有仿真才能说明调度理由。</translation>
     </message>
     <message>
+        <source>%1 chose it. It is a part of another program, and cannot be asked here.</source>
+        <translation>这是 %1 的选择。它属于另一个程序，无法在这里询问。</translation>
+    </message>
+    <message>
         <source>No decision is recorded for this placement.</source>
         <translation>这次分配没有决策记录。</translation>
     </message>
@@ -15039,6 +15043,10 @@ every %2</source>
         <translation>正在询问调度器…</translation>
     </message>
     <message>
+        <source>Its scheduler is a part of another program, and cannot be asked here.</source>
+        <translation>它的调度器属于另一个程序，无法在这里询问。</translation>
+    </message>
+    <message>
         <source>The scheduler was not asked about this task in this run.</source>
         <translation>本次运行中，调度器没有为这个任务做过决定。</translation>
     </message>
@@ -16806,6 +16814,10 @@ every %2</source>
     <message>
         <source>The scenario runs this script.</source>
         <translation>场景用这个脚本调度。</translation>
+    </message>
+    <message>
+        <source>It is a part of a program in Python or C++, and runs only there.</source>
+        <translation>它属于一个 Python 或 C++ 程序，只能在该程序中运行。</translation>
     </message>
     <message>
         <source>There is no such scheduler.</source>

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/scenario/scheduler_choice.h"
+#include "core/schedule/own_schedulers.h"
 #include "sim/session/logged_run.h"
 
 namespace loom {
@@ -57,6 +59,8 @@ Result<TaskReasons> explainTask(const Run& run, TaskId task, RunControl& control
     reasons.steps = taskAccount(run, task);
     reasons.way = taskWay(run, task);
     if (run.world == WorldKind::real || run.scenario->system != nullptr) return reasons;  // a system records its reasons
+    // A program's own scheduler cannot be asked again.
+    if (std::ranges::any_of(schedulersInUse(run.scenario->file), namesOwnScheduler)) return reasons;
     const auto known = std::count_if(reasons.steps.begin(), reasons.steps.end(), [](const TaskStep& step) {
         return step.event == TaskEvent::placed || step.event == TaskEvent::refused;
     });

@@ -20,6 +20,7 @@
 #include "app/words/text.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/task_workload.h"
+#include "core/schedule/own_schedulers.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -178,6 +179,8 @@ void SchedulerPage::showDocument() {
                                              : QString()));
     else if (several)
         description_->setText(tr("The workloads have different schedulers. Choose a workload above, or one scheduler for all."));
+    else if (namesOwnScheduler(now))
+        description_->setText(tr("It is a part of a program in Python or C++, and runs only there."));
     else
         description_->setText(namesScript(now) ? tr("The scenario runs this script.") : tr("There is no such scheduler."));
     paper_->setVisible(listed && !(*entry)->reference.empty());

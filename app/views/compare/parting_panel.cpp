@@ -1,5 +1,7 @@
 #include "app/views/compare/parting_panel.h"
 
+#include <algorithm>
+
 #include <QBoxLayout>
 #include <QLabel>
 #include <QTableView>
@@ -11,6 +13,8 @@
 #include "app/words/run_words.h"
 #include "app/words/system_text.h"
 #include "app/words/text.h"
+#include "core/scenario/scheduler_choice.h"
+#include "core/schedule/own_schedulers.h"
 #include "core/systems/system_reasons.h"
 
 namespace loom {
@@ -133,6 +137,8 @@ void PartingPanel::showHalf(const Half& half, std::size_t place, NodeId node, co
     half.rule->setText(there                 ? half.model->reason()
                        : decision == nullptr ? tr("Asking the scheduler …")
                                              : tr("The scheduler was not asked about this task in this run."));
+    if (std::ranges::any_of(schedulersInUse(side.run->scenario->file), namesOwnScheduler))
+        half.rule->setText(tr("Its scheduler is a part of another program, and cannot be asked here."));
     if (side.run->scenario->system) {
         const RunDifference& runs = *comparison_->difference();
         const TaskId task = runs.partings[static_cast<std::size_t>(comparison_->parting())].task;

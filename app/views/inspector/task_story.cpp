@@ -13,6 +13,7 @@
 #include "app/words/text.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/decision_words.h"
+#include "core/schedule/own_schedulers.h"
 
 namespace loom {
 
@@ -109,6 +110,8 @@ TaskStory::Paragraph TaskStory::whyAgain() const {
 TaskStory::Paragraph TaskStory::whyThere() const {
     if (move_ == nullptr || scenario_.system) return {};
     const QString node = nodeName(move_->node), question = tr("Why %1?").arg(node);
+    if (const Spec& own = schedulerOf(scenario_, task_); namesOwnScheduler(own))
+        return {question, tr("%1 chose it. It is a part of another program, and cannot be asked here.").arg(toQString(own.name))};
     if (decision_ == nullptr)
         return {question, view_.run()->world == WorldKind::real ? tr("Only a simulated run can be asked.")
                                                                 : tr("No decision is recorded for this placement.")};

@@ -36,6 +36,19 @@ TaskReasons reasonsOf(const ScenarioPtr& scenario, const char* task) {
     return explained->reasons;
 }
 
+// As in a run that was saved from Python and opened in the window.
+TEST(Reasons, AnAbsentSchedulerLeavesTheWayOfATask) {
+    RunControl control;
+    loom::Run run = *simulate(withoutP3(), control).value();
+    Scenario saved = *run.scenario;
+    saved.file.scheduler = {"own:mine", {}};
+    run.scenario = std::make_shared<const Scenario>(std::move(saved));
+    const Result<TaskReasons> reasons = explainTask(run, *run.scenario->graph->find("t5"), control);
+    ASSERT_TRUE(reasons.ok()) << reasons.error().text();
+    EXPECT_NE(stepOf(*reasons, TaskEvent::placed), nullptr);
+    EXPECT_TRUE(reasons->decisions.empty());
+}
+
 // Which nodes a task asks for is the first reason for its place.
 TEST(Reasons, WishesForNodesAreNamed) {
     ScenarioFile file = canonical();
