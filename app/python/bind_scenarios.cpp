@@ -1,4 +1,6 @@
 // Scenarios, and their runs.
+#include <pybind11/stl.h>
+
 #include "app/python/bindings.h"
 #include "app/python/call.h"
 #include "include/clusterloom/simulate.h"
@@ -16,11 +18,14 @@ auto textSetter(Scenario& (Scenario::*set)(std::string_view)) {
     };
 }
 
-auto keySetter(Scenario& (Scenario::*set)(std::string_view, std::string_view)) {
-    return [set](Scenario& self, const py::str& key, const py::str& value) {
-        const std::string keyBytes = utf8Of(key), valueBytes = utf8Of(value);
-        unlocked([&] { (self.*set)(keyBytes, valueBytes); });
-    };
+void setKey(Scenario& self, const py::str& key, const py::str& json) {
+    unlocked([&self, name = utf8Of(key), value = utf8Of(json)] { self.set(name, value); });
+}
+
+void setPaths(Scenario& self, const std::vector<std::pair<py::str, py::str>>& given) {
+    std::vector<std::pair<std::string, std::string>> values;
+    for (const auto& [path, value] : given) values.emplace_back(utf8Of(path), utf8Of(value));
+    unlocked([&] { self.setPaths(values); });
 }
 
 Scenario readScenario(const py::str& path) {
@@ -56,8 +61,8 @@ void bindScenarios(py::module_ module) {
         .def("set_system", textSetter(&Scenario::setSystem), "text"_a)
         .def(
             "set_seed", [](Scenario& self, std::uint64_t seed) { self.setSeed(seed); }, "seed"_a)
-        .def("set", keySetter(&Scenario::set), "key"_a, "json"_a)
-        .def("set_path", keySetter(&Scenario::setPath), "path"_a, "value"_a)
+        .def("set", setKey, "key"_a, "json"_a)
+        .def("set_paths", setPaths, "values"_a)
         .def("json", [](const Scenario& self) { return strOf(unlocked([&] { return self.json(); })); })
         .def("folder", [](const Scenario& self) { return strOf(self.folder()); })
         .def("files",

@@ -17,6 +17,7 @@ struct ScenarioHistory {
     const std::string& source;       // path of the file that it was read from; empty: none
     // Since then, in their order and as `--set` would say them. A value without a short text is "...".
     const std::vector<loom::Setting>& changes;
+    bool namesPlatform;  // its text or a change does; whether `source` does is not looked into
 };
 
 struct ScenarioAccess {

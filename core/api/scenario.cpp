@@ -8,8 +8,10 @@
 #include "core/api/guarded.h"
 #include "core/api/own_scheduler.h"
 #include "core/runfile/load_scenario.h"
+#include "core/scenario/json_document.h"
 #include "core/scenario/label_workload.h"
 #include "core/scenario/named_files.h"
+#include "core/scenario/named_platform.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/replace_key.h"
 #include "core/scenario/scheduler_choice.h"
@@ -21,7 +23,12 @@ namespace clusterloom {
 
 struct Scenario::State {
     State() = default;
-    State(const State& other) : file(other.file), faults(other.faults), source(other.source), changes(other.changes) {
+    State(const State& other)
+        : file(other.file),
+          faults(other.faults),
+          source(other.source),
+          changes(other.changes),
+          textHasPlatform(other.textHasPlatform) {
         const std::lock_guard lock(other.mutex);
         resolved = other.resolved;
         isCurrent = other.isCurrent;
@@ -31,6 +38,7 @@ struct Scenario::State {
     std::map<std::string, Error, std::less<>> faults;  // by key: what it was given last, if that was wrong
     std::string source;                                // path of the file that it was read from; empty: none
     std::vector<loom::Setting> changes;                // see ScenarioHistory
+    bool textHasPlatform = false;                      // that of parse()
 
     // `path` is about to say `value`.
     void change(std::string_view path, std::string_view value) {
@@ -44,6 +52,7 @@ struct Scenario::State {
     [[nodiscard]] bool changed(std::string_view key) const {
         return std::ranges::any_of(changes, [&](const loom::Setting& each) { return loom::topKeyOf(each.path) == key; });
     }
+    [[nodiscard]] bool namesPlatform() const { return textHasPlatform || changed("platform") || changed("cluster"); }
     // The same error, naming the file where what is wrong stands in it.
     [[nodiscard]] Error placed(const loom::Error& error) const {
         const std::string key = error.place.substr(0, error.place.find_first_of(".[, "));
@@ -82,6 +91,7 @@ void takeWorkload(State& state, std::string_view text, loom::Result<Value> read)
     state.file.workloads.clear();
     if (!state.changed("platform")) before.platform = state.file.platform;
     loom::followWorkload(state.file, before);
+    state.textHasPlatform = state.textHasPlatform && state.file.platform == before.platform;
 }
 
 }  // namespace
@@ -114,6 +124,7 @@ Result<Scenario> Scenario::parse(std::string_view json, const std::string& folde
         Scenario scenario;
         scenario.state_->file = std::move(*file);
         scenario.state_->file.baseFolder = folder;
+        scenario.state_->textHasPlatform = loom::hasTopLevelKey(json, "platform");
         if (loom::recogniseLabelFile(scenario.state_->file)) loom::followWorkloadFile(scenario.state_->file, json);
         return scenario;
     });
@@ -185,14 +196,25 @@ Scenario& Scenario::set(std::string_view key, std::string_view json) {
     return *this;
 }
 
-Scenario& Scenario::setPath(std::string_view path, std::string_view value) {
-    const loom::Setting setting{std::string(path), std::string(value)};
-    state_->change(path, value);
-    loom::Result<loom::ScenarioFile> changed = loom::ScenarioVariation(state_->file).with(std::span(&setting, 1));
-    if (changed)
-        state_->file = std::move(*changed);
-    else
-        state_->faults.emplace(path, errorOf(changed.error()));
+Scenario& Scenario::setPaths(const std::vector<std::pair<std::string, std::string>>& values) {
+    std::vector<loom::Setting> settings;
+    for (const auto& [path, value] : values) settings.push_back({path, value});
+    const auto sets = [&](std::string_view key) {
+        return std::ranges::any_of(settings, [&](const loom::Setting& each) { return loom::topKeyOf(each.path) == key; });
+    };
+    loom::ScenarioFile before = state_->file;
+    loom::pinNamedPlatform(before, state_->source, state_->namesPlatform());
+    loom::Result<loom::ScenarioFile> changed = loom::ScenarioVariation(before).with(settings);
+    if (!changed) {
+        state_->faults.emplace(changed.error().text(), errorOf(changed.error()));
+        return *this;
+    }
+    // What was named stays, though a job and a system that are set bring their own.
+    const bool keepsPlatform = state_->changed("platform") || before.platform != state_->file.platform;
+    if (keepsPlatform && !sets("platform") && !sets("cluster")) changed->platform = state_->file.platform;
+    if (state_->changed("network") && !sets("network")) changed->network = state_->file.network;
+    state_->file = std::move(*changed);
+    for (const loom::Setting& each : settings) state_->change(each.path, each.value);
     return *this;
 }
 
@@ -229,7 +251,7 @@ Scenario ScenarioAccess::made(loom::ScenarioFile file) {
 Result<ScenarioHistory> ScenarioAccess::history(const Scenario& scenario) {
     const Scenario::State& state = *scenario.state_;
     if (!state.faults.empty()) return state.faults.begin()->second;
-    return ScenarioHistory{state.file, state.source, state.changes};
+    return ScenarioHistory{state.file, state.source, state.changes, state.namesPlatform()};
 }
 
 Result<loom::ScenarioPtr> ScenarioAccess::resolved(const Scenario& scenario) {

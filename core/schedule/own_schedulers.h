@@ -22,4 +22,7 @@ struct OwnSchedulers {
     std::map<std::string, std::function<Result<std::unique_ptr<Scheduler>>()>> makers;
 };
 
+// An Error where `own`, which may be null, does not have it.
+Result<std::unique_ptr<Scheduler>> makeOwnScheduler(const Spec& spec, const OwnSchedulers* own);
+
 }  // namespace loom

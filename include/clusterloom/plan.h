@@ -45,7 +45,7 @@ struct PlanAnswer {
     std::map<std::string, std::string> settings = {};  // the values that the search chose, by path
     Scenario scenario = {};                            // with them, under the seed of a usual run
     Table cells = {};                                  // all that was tried; of training, the sizes
-    std::string json = {};                             // what the command prints with --json
+    std::string json = {};                             // as the command prints with --json; notes name options without dashes
     std::vector<std::string> warnings = {};            // what was assumed or left out
 };
 

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "ids.h"
@@ -152,8 +153,8 @@ public:
     Scenario& setSeed(std::uint64_t seed);
     // Any key of a scenario file with its value as JSON: set("failures", R"({"crashes": [{"node": "n1", "at": "5 s"}]})").
     Scenario& set(std::string_view key, std::string_view json);
-    // One value inside a key, as `clusterloom run --set`: setPath("cluster.nodes", "12"), setPath("fail", "n1 crashes at 20 s").
-    Scenario& setPath(std::string_view path, std::string_view value);
+    // Values inside keys, as `clusterloom run --set`: setPaths({{"cluster.nodes", "12"}, {"fail", "n1 crashes at 20 s"}}).
+    Scenario& setPaths(const std::vector<std::pair<std::string, std::string>>& values);
 
     // The text of the scenario file that says the same. Scenarios with something wrong are written without it.
     [[nodiscard]] std::string json() const;

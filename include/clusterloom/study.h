@@ -32,7 +32,7 @@ struct CompareOptions {
     std::vector<std::string> platforms = {};   // none: each scenario's own
     std::vector<std::string> networks = {};    // or "all"; none: each scenario's own
     std::vector<std::string> measures = {};    // more columns
-    std::vector<std::string> settings = {};    // "PATH=VALUE" as of Scenario::setPath(), made after all the above
+    std::vector<std::string> settings = {};    // "PATH=VALUE" as of Scenario::setPaths(), made after all the above
     std::uint32_t repeat = 1;                  // seeds, from the scenario's on
     unsigned jobs = 0;                         // threads; 0: one a core
     Watcher watcher = {};                      // is called until the threads have ended
@@ -42,7 +42,7 @@ struct CompareOptions {
 // "failure". Its tables: "runs", a row for each row and seed, and "standings" of the schedulers, best first.
 [[nodiscard]] Result<Study> compare(const std::vector<Scenario>& scenarios, const CompareOptions& options = {});
 
-// A path as of Scenario::setPath(), and the values that it takes.
+// A path as of Scenario::setPaths(), and the values that it takes.
 struct Axis {
     std::string path = {};
     std::vector<std::string> values = {};

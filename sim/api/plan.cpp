@@ -146,7 +146,7 @@ void takeAssumptionsOfLog(Scenario& scenario, const ScenarioHistory& history, co
     if (assumed.platform == given.platform) return;
     scenario.setPlatform(assumed.platform);
     for (const loom::Setting& change : history.changes)
-        if (change.path.starts_with("cluster.")) scenario.setPath(change.path, change.value);
+        if (change.path.starts_with("cluster.")) scenario.setPaths({{change.path, change.value}});
 }
 
 Result<PlanAnswer> answerForScenario(const Scenario& given, const PlanOptions& options, loom::PlanHost& host) {

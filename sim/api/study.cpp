@@ -39,6 +39,8 @@ Table standingsOf(const loom::Json& comparison) {
     if (!comparison.contains("contest")) return {};
     auto standings = comparison["contest"]["standings"].get<loom::Json::array_t>();
     std::ranges::stable_sort(standings, {}, [](const loom::Json& row) { return row["meanRank"].get<double>(); });
+    if (comparison["contest"]["cases"].size() < 2)
+        for (loom::Json& row : standings) row["ci95"] = loom::SweepRow::kNone;
     return tableOfRows(standings);
 }
 

@@ -29,10 +29,8 @@ loom::ScenarioInput StudyCall::inputOf(const Scenario& scenario) {
     if (!history) return {{}, {}, loom::Error{history.error().file, history.error().place, history.error().cause}};
     loom::ScenarioInput input{history->source, history->source, history->file};
     if (input.file->name.empty()) input.file->name = std::filesystem::path(input.path).stem().string();
-    for (const loom::Setting& change : history->changes) {
-        const std::string& key = *changedKeys_.emplace(loom::topKeyOf(change.path)).first;
-        input.namesPlatform = input.namesPlatform || key == "platform" || key == "cluster";
-    }
+    input.namesPlatform = history->namesPlatform;
+    for (const loom::Setting& change : history->changes) changedKeys_.emplace(loom::topKeyOf(change.path));
     return input;
 }
 

@@ -97,6 +97,19 @@ Table tableOfSweptRuns(const Table& rows, const std::vector<loom::SweptCase>& ca
     return runs;
 }
 
+// The JSON has 0 where fewer than two runs finished.
+void dropEmptyIntervals(Table& rows, const std::vector<loom::SweptCase>& cases) {
+    const auto column = std::ranges::find(rows.columns, "ci95", &Column::name);
+    auto* halves = column != rows.columns.end() ? std::get_if<std::vector<double>>(&column->values) : nullptr;
+    if (halves == nullptr) return;
+    std::size_t at = 0;
+    for (const loom::SweptCase& one : cases)
+        for (const loom::SweepRow& row : one.result->rows) {
+            if (row.makespans.size() < 2) (*halves)[at] = loom::SweepRow::kNone;
+            ++at;
+        }
+}
+
 void warnOfFailedRows(const std::vector<loom::SweptCase>& cases, const loom::Caller& caller) {
     std::size_t rows = 0, failed = 0;
     std::string first;
@@ -119,6 +132,7 @@ Study studyOfSweeps(const loom::Json& json, const std::vector<loom::SweptCase>& 
     Study study{tableOfRows(json["rows"], [&](const std::string& name) { return units[name]; }), textOfJson(json),
                 call.warnings()};
     addFailureColumn(study.rows);
+    dropEmptyIntervals(study.rows, cases);
     study.tables["runs"] = tableOfSweptRuns(study.rows, cases);
     return study;
 }

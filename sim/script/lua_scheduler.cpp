@@ -189,12 +189,6 @@ private:
     std::optional<Error> failure_;
 };
 
-Result<std::unique_ptr<Scheduler>> makeOwnScheduler(const Spec& spec, const OwnSchedulers* own) {
-    if (own == nullptr || !own->makers.contains(spec.text()))
-        return failureAt("scheduler", spec.text() + " is a part of a program in Python or C++ and runs only there; choose another scheduler");
-    return own->makers.at(spec.text())();
-}
-
 }  // namespace
 
 Result<std::unique_ptr<Scheduler>> makeLuaScheduler(const std::string& name, std::string_view text) {

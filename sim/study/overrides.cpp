@@ -9,6 +9,7 @@
 #include "core/scenario/fold_cores.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/named_files.h"
+#include "core/scenario/named_platform.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/replace_key.h"
 #include "core/scenario/scheduler_choice.h"
@@ -16,7 +17,6 @@
 #include "core/scenario/system_file.h"
 #include "core/scenario/workload_sources.h"
 #include "sim/script/lua_scheduler.h"
-#include "sim/study/named_platform.h"
 #include "sim/study/spec_lists.h"
 
 namespace loom {

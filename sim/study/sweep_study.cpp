@@ -4,9 +4,9 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/scenario/named_platform.h"
 #include "core/scenario/own_system.h"
 #include "core/text/lines.h"
-#include "sim/study/named_platform.h"
 #include "sim/study/scenario_json.h"
 #include "sim/study/spec_lists.h"
 #include "sim/study/sweep_rows.h"

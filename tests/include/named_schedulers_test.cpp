@@ -19,7 +19,7 @@ std::string fingerprintOrError(const clusterloom::Scenario& scenario) {
 TEST(NamedSchedulers, StayThroughEveryChangeOfTheScenario) {
     clusterloom::Scenario scenario;
     scenario.addScheduler("mine", makeOwnHeft).setScheduler("own:mine").setWorkload("montage[images=4]");
-    scenario.set("retry", R"({"attempts": 2})").setPath("platform.nodes", "3");
+    scenario.set("retry", R"({"attempts": 2})").setPaths({{"platform.nodes", "3"}});
     const std::string own = fingerprintOrError(scenario);
     EXPECT_EQ(own.size(), 16U) << own;
     EXPECT_EQ(own, fingerprintOrError(scenario.setScheduler("heft")));

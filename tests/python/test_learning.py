@@ -132,6 +132,7 @@ class Episodes(unittest.TestCase):
         self.assertEqual(len(set(expected)), 3)
         self.assertEqual(starts(Env(RANDOM, seed=5)), expected)
         self.assertEqual(starts(Env(lambda seed: RANDOM), seed=5), expected)
+        self.assertEqual(starts(Env(lambda seed: clusterloom.read(RANDOM)), seed=5), expected)
 
     def test_lists_are_padded_to_the_most_nodes(self) -> None:
         env = Env([SMALL, RANDOM])

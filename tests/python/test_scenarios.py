@@ -33,6 +33,29 @@ class Dictionaries(unittest.TestCase):
                                                       "--network=max-min", "--seed=7", "--set=platform.cores=2",
                                                       "--fail=n1 crashes at 5 s"))
 
+    def test_a_setting_leaves_a_platform_that_was_named(self) -> None:
+        named = clusterloom.read("stencil")["platform"]
+        with self.assertRaisesRegex(clusterloom.Error, "do not fit"):
+            clusterloom.run("stencil", platform=named, set={"workload.ranks": 64})
+        with self.assertRaisesRegex(clusterloom.Error, "do not fit"):
+            clusterloom.run({"workload": "stencil", "platform": named}, set={"workload.ranks": 64})
+        self.assertEqual(clusterloom.run("stencil", set={"workload.ranks": 8}).fingerprint,
+                         fingerprint("stencil", "--set=workload.ranks=8"))
+
+    def test_a_seed_may_be_a_setting(self) -> None:
+        self.assertEqual(clusterloom.run(clusterloom.read("layered"), set={"seed": 5}).fingerprint,
+                         fingerprint("layered", "--seed=5"))
+
+    def test_none_removes_a_key(self) -> None:
+        whole = command_json("run", CRASH, "--set=failures=null")["fingerprint"]
+        self.assertEqual(clusterloom.run(CRASH, failures=None).fingerprint, whole)
+        self.assertEqual(list(clusterloom.sweep(CRASH, failures=None)["fingerprint"]), [whole])
+
+    def test_a_table_that_was_changed_is_not_the_runs(self) -> None:
+        run = clusterloom.run("chain")
+        run.tasks.pop("finish")
+        self.assertIn("finish", run.tasks)
+
     def test_a_job_brings_its_system(self) -> None:
         self.assertEqual(clusterloom.run("labelling[items=20]").fingerprint, fingerprint("labelling[items=20]"))
 
@@ -98,6 +121,8 @@ class Errors(unittest.TestCase):
             ("cholesky", {"platfrom": "star"}, "platform"),
             ({"retry": {"attempts": "many"}}, {}, "retry.attempts"),
             ({"until": float("nan")}, {}, "^until"),
+            ("cholesky", {"fail": ["n1 explodes now", "n2 crashes at 3 s"]}, "explodes"),
+            ("cholesky", {"nodes": 4}, "cluster.nodes"),
             ("cholesky", {"seed": -1}, "^seed"),
             ("cholesky", {"set": {"platform.nodez": 3}}, "nodes"),
             ("cholesky", {"scheduler": "own:gone"}, "runs only there"),

@@ -1,5 +1,7 @@
 """Schedulers in Python make the runs of their twins in Lua, and their mistakes are exceptions."""
 import functools
+import pickle
+import random
 import re
 import runpy
 import traceback
@@ -16,6 +18,22 @@ SMALL: dict[str, Any] = {"workload": "cholesky[tiles=4]", "platform": "star[node
 GROWING: dict[str, Any] = {**SMALL, "additions": [{"name": "more", "at": "1 s", "workload": "montage[images=4]"}]}
 SLOW_NODE = {"workload": {"tasks": [{"id": "a", "work": 1e9}]}, "platform": "star[nodes=4]", "secondAttempts": {"after": 1.5},
              "failures": {"slowdowns": [{"node": "n0", "at": 0, "factor": 20}]}}
+
+
+@clusterloom.static
+def all_on_the_first(view: View) -> None:
+    for task in view.tasks.topological():
+        view.schedule.place(task, 0)
+
+
+class Drawing:
+    """A policy with state, which keeps its environment."""
+
+    def __init__(self, env: Optional[clusterloom.learning.Env] = None) -> None:
+        self.env, self.random = env, random.Random(0)
+
+    def __call__(self, observation: object, mask: Any) -> int:
+        return int(self.random.choice(list(mask.nonzero()[0])))
 
 
 def in_lua(test: unittest.TestCase, scenario: Any, script: str) -> str:
@@ -145,6 +163,17 @@ class Forms(unittest.TestCase):
         self.assertEqual(made, ["made", "made"])
         workloads[2]["scheduler"] = "heft"
         self.assertEqual(own.fingerprint, clusterloom.run({"workloads": workloads, "scheduler": "fifo"}).fingerprint)
+
+    def test_they_can_be_sent_to_other_processes(self) -> None:
+        schedulers: list[clusterloom.Scheduler] = [all_on_the_first, clusterloom.learning.Env(SMALL).scheduler(Drawing())]
+        for scheduler in schedulers:
+            sent = pickle.loads(pickle.dumps(scheduler))
+            self.assertEqual(clusterloom.run(SMALL, sent).fingerprint, clusterloom.run(SMALL, scheduler).fingerprint)
+
+    def test_every_run_of_a_study_gets_a_policy_as_it_was(self) -> None:
+        env = clusterloom.learning.Env(SMALL)
+        makespans = clusterloom.compare(SMALL, [env.scheduler(Drawing(env))], repeat=3).makespans
+        self.assertEqual(makespans.tolist(), [[clusterloom.run(SMALL, env.scheduler(Drawing())).makespan] * 3])
 
     def test_ready_tasks_are_a_sequence(self) -> None:
         def look(view: View) -> None:

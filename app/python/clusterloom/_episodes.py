@@ -2,7 +2,7 @@
 import functools
 import math
 import operator
-from typing import Any, Callable, Literal, Mapping, Optional, Sequence, SupportsIndex, TypeVar, Union
+from typing import Any, Callable, Literal, Mapping, NamedTuple, Optional, Sequence, SupportsIndex, TypeVar, Union
 
 import numpy as np
 from numpy.typing import NDArray
@@ -11,8 +11,8 @@ from . import _gym
 from ._errors import Error, warn
 from ._native import episodes, scenarios
 from ._run import Run
-from ._scenario import ScenarioLike, checked_seed, prepare
-from ._scheduler import Named, OwnSchedulers, is_own_scheduler
+from ._scenario import ReadSeed, ScenarioLike, checked_seed, prepare
+from ._scheduler import COPYING_SCHEDULER, Named, OwnSchedulers, is_own_scheduler
 from ._simulate import _RECORDINGS
 
 # One scenario; a list, of which seed % len picks one; or a function that makes one of a seed.
@@ -39,6 +39,24 @@ def check_choice(name: str, value: object, *choices: object) -> None:
 def drawn_seed(random: np.random.Generator) -> int:
     """Never one of the small seeds that people keep for their tests, and exact as a float."""
     return int(random.integers(2**32, 2**53))
+
+
+class _Rules(NamedTuple):
+    window: int
+    nodes: int
+    record: str
+    rewards_waiting: bool
+    failure_penalty: float
+    replaces_forbidden: bool
+
+    def native(self) -> episodes.Rules:
+        return episodes.Rules(self.window, self.nodes, _RECORDINGS[self.record], self.rewards_waiting, self.failure_penalty,
+                              self.replaces_forbidden)
+
+
+class _PolicyScheduler:
+    def __init__(self, rules: _Rules, policy: Policy) -> None:
+        self.react = episodes.PolicyScheduler(rules.native(), policy).react
 
 
 class Environment:
@@ -71,9 +89,8 @@ class Environment:
             nodes = max(map(episodes.count_nodes, self._listed or [self._scenario(1, {})]))
         self.nodes = checked_count("nodes", nodes, _MOST_ACTIONS)
         self.window = checked_count("window", window, _MOST_ACTIONS // self.nodes)
-        self._rules = episodes.Rules(self.window, self.nodes, _RECORDINGS[record], reward == "waiting", failure_penalty,
-                                     forbidden == "first")
-        self._episodes = episodes.Episodes(self._rules, count)
+        self._rules = _Rules(self.window, self.nodes, record, reward == "waiting", failure_penalty, forbidden == "first")
+        self._episodes = episodes.Episodes(self._rules.native(), count)
         self._places: dict[str, tuple[slice, tuple[int, ...]]] = {}
         self._size = 0
         for names, shape in ((episodes.run_features, ()), (episodes.task_features, (self.window,)),
@@ -98,12 +115,18 @@ class Environment:
         """`policy(observation, mask) -> action` as a scheduler for run(), compare() and sweep(), on at most `nodes` nodes."""
         if not callable(policy):
             raise TypeError(f"a policy is a function of an observation and a mask; got {type(policy).__name__}")
-        maker: Any = functools.partial(episodes.PolicyScheduler, self._rules, policy)
+        maker: Any = functools.partial(_PolicyScheduler, self._rules, policy)
         return Named(name, maker)
 
     def close(self) -> None:
         """Abandons what is under way."""
         self._episodes.abandon()
+
+    def __deepcopy__(self: _Self, memo: dict[int, object]) -> _Self:
+        """The copies of a policy in a study share the environment that the policy keeps for features()."""
+        if COPYING_SCHEDULER not in memo:
+            raise TypeError("an environment cannot be copied")
+        return self
 
     def __enter__(self: _Self) -> _Self:
         return self
@@ -131,7 +154,7 @@ class Environment:
         else:
             made = self._make(seed)
             native = self._prepared(made)
-            if isinstance(made, Mapping) and made.get("seed") is not None:
+            if isinstance(made, Mapping) and not isinstance(made.get("seed"), (type(None), ReadSeed)):
                 return native
         native = native.copy()
         native.set_seed(seed)

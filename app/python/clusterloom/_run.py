@@ -86,10 +86,10 @@ class Run:
         return self._native.table_names()
 
     def table(self, name: str) -> Table:
-        """A table with the columns of its CSV file. It is made once."""
+        """A table with the columns of its CSV file. Its columns are made once."""
         if _text("name", name) not in self._tables:
             self._tables.setdefault(name, Table(self._native.table(name)))
-        return self._tables[name]
+        return self._tables[name].copy()
 
     @property
     def tasks(self) -> Table:
@@ -123,7 +123,7 @@ class Run:
         and a keyword names its column: series("node_utilisation", done="rate(tasks_completed_total[1m])"). Several series of one
         query get a column each. The interval is that of the scenario's "monitoring", or else gives 200 to 500 rows.
         """
-        if interval is not None and not interval > 0:
+        if interval is not None and (isinstance(interval, str) or not interval > 0):
             raise ValueError(f"interval is a number of seconds above 0, not {interval!r}")
         columns = {name: _text("a query", query) for name, query in (*zip(queries, queries), *named.items())}
         with watching(progress) as watcher:
@@ -134,7 +134,7 @@ class Run:
         """Writes it whole or not at all, and never in the place of one of its inputs.
 
         The format is one of catalog("formats"), or follows from the path: .loom for load() and the window, .html, .json for
-        Perfetto, .csv for one `table`, a folder for all tables, and .svg, .pdf or .png for figure(). Warns of what it leaves out.
+        Perfetto, .csv for one `table`, "folder/" for all tables, and .svg, .pdf or .png for figure(). Warns of what is left out.
         """
         path = _path(path)
         if format is None and table is None and path.lower().endswith(PICTURE_SUFFIXES):
@@ -200,10 +200,10 @@ class Run:
         return shown._repr_png_() if isinstance(shown, Figure) else None
 
     def _repr_html_(self) -> Optional[str]:
-        """The report's timeline, where there is no figure."""
+        """The figure, or the report's timeline where there is none."""
         shown = self._timeline()
         if isinstance(shown, Figure):
-            return None
+            return shown._repr_html_()
         try:
             picture = with_own_ids(printable(self._native.timeline_html()))
         except Error:

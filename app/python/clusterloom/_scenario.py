@@ -12,6 +12,14 @@ StrPath = Union[str, "os.PathLike[str]"]
 # A dictionary with the keys of a scenario file; any file that `clusterloom run` opens; a workload such as "cholesky[tiles=8]".
 ScenarioLike = Union[Mapping[str, Any], StrPath]
 
+# Changes of which None means that they are not given, in the order in which they are made.
+_OPTIONS = ("workload", "workloads", "scheduler", "system", "platform", "network", "seed", "set", "fail")
+_OF_CLUSTER = ("nodes", "cores", "memory", "speed", "bandwidth", "mttf", "mttr")
+
+
+class ReadSeed(int):
+    """The seed that read() has filled in, as opposed to one that the user has chosen since."""
+
 
 class Scenario(dict[str, Any]):
     """The keys of a scenario file. Files that they name are found from `folder`."""
@@ -57,6 +65,8 @@ def read(source: ScenarioLike, **changes: Any) -> Scenario:
 def scenario_of(native: scenarios.Scenario, schedulers: OwnSchedulers) -> Scenario:
     scenario = Scenario(schedulers.restored(json.loads(native.json())))
     scenario.folder = os.path.abspath(native.folder())
+    if "seed" in scenario:
+        scenario["seed"] = ReadSeed(scenario["seed"])
     return scenario
 
 
@@ -118,6 +128,8 @@ def _place_of_no_number(value: Any, place: str = "", depth: int = 0) -> str:
 def _described(scenario: ScenarioLike, schedulers: OwnSchedulers) -> tuple[_Origin, object]:
     """Where it comes from, and apart from that the seed of a dictionary."""
     if isinstance(scenario, Mapping):
+        if "tasks" in scenario:
+            raise Error("", "tasks", "tasks and edges stand under the key 'workload'")
         keys = {"clusterloom": 1, **scenario}
         seed = keys.pop("seed", None)
         return _Origin("json", _json(keys, schedulers), getattr(scenario, "folder", "")), seed
@@ -134,29 +146,40 @@ def setting_text(value: object, schedulers: OwnSchedulers) -> str:
     return str(json.loads(text)) if text.startswith('"') else text
 
 
-def _steps(changes: Mapping[str, Any], schedulers: OwnSchedulers) -> list[tuple[str, ...]]:
+def settings_of(changes: Mapping[str, Any], schedulers: OwnSchedulers) -> list[tuple[str, str]]:
+    """Paths and values of the arguments `set` and `fail`, and of the keys that None removes."""
+    given, failures = changes.get("set") or {}, changes.get("fail") or ()
+    if not isinstance(given, Mapping):
+        raise TypeError(f"set is a dictionary of paths and values, as {{'cluster.nodes': 12}}; got {given!r}")
+    removed = {key: None for key, value in changes.items() if value is None and key not in _OPTIONS}
+    settings = [(path, setting_text(value, schedulers)) for path, value in {**removed, **given}.items()]
+    return settings + [("fail", sentence) for sentence in ([failures] if isinstance(failures, str) else failures)]
+
+
+def _is_input(text: str) -> bool:
+    """A folder that is called like a generator, `montage`, does not hide it."""
+    return os.path.isfile(text) or (os.path.isdir(text) and not text.replace("-", "").isalpha())
+
+
+def _steps(changes: Mapping[str, Any], schedulers: OwnSchedulers) -> list[tuple[Any, ...]]:
     """The calls that make the changes, all but the seed, in the order of the command line's options."""
-    steps: list[tuple[str, ...]] = []
-    given = {key: value for key, value in changes.items() if value is not None}
+    steps: list[tuple[Any, ...]] = []
+    given = {key: value for key, value in changes.items() if value is not None and key not in ("seed", "set", "fail")}
     if "scheduler" in given and "system" in given:
         raise Error("", "system", "a system takes the place of the scheduler; give one of the two")
-    for key in sorted(given.keys() - {"seed"}, key=lambda key: (_ORDER.get(key, 3), key)):
+    for key in sorted(given, key=lambda key: (_OPTIONS.index(key) if key in _OPTIONS else len(_OPTIONS), key)):
         value = given[key]
-        if key == "set":
-            steps += [("set_path", path, setting_text(each, schedulers)) for path, each in value.items()]
-        elif key == "fail":
-            steps += [("set_path", "fail", sentence) for sentence in ([value] if isinstance(value, str) else value)]
-        elif key == "scheduler" and not isinstance(value, Mapping):
+        if key in _OF_CLUSTER:
+            raise Error("", key, f"is no key of a scenario; write set={{'cluster.{key}': {value!r}}}")
+        if key == "scheduler" and not isinstance(value, Mapping):
             steps.append(("set_scheduler", schedulers.text(value)))
         elif key in ("workload", "platform", "system") and isinstance(value, (str, os.PathLike)):
             text = os.path.expanduser(value)
-            steps.append((f"set_{key}", os.path.abspath(text) if key != "system" and os.path.isfile(text) else text))
+            steps.append((f"set_{key}", os.path.abspath(text) if key != "system" and _is_input(text) else text))
         else:
             steps.append(("set", key, _json(value, schedulers)))
-    return steps
-
-
-_ORDER = {"workload": 0, "workloads": 0, "scheduler": 1, "system": 1, "platform": 2, "set": 4, "fail": 5}
+    settings = settings_of(changes, schedulers)
+    return steps + [("set_paths", settings)] * bool(settings)
 
 
 def checked_seed(seed: Any) -> int:
@@ -171,17 +194,18 @@ def _seeded(native: scenarios.Scenario, seed: object) -> scenarios.Scenario:
     return native
 
 
-def _stamp(path: str) -> Optional[tuple[int, int, int]]:
+def _stamp(path: str) -> object:
+    """What changes with a file, or with the files of a folder such as a rolled log."""
     try:
-        status = os.stat(path)
+        paths = [path, *(entry.path for entry in os.scandir(path))] if os.path.isdir(path) else [path]
+        return [(status.st_ino, status.st_mtime_ns, status.st_size) for status in map(os.stat, paths)]
     except OSError:
         return None
-    return status.st_ino, status.st_mtime_ns, status.st_size
 
 
 class _Built(NamedTuple):
     key: object
-    stamps: dict[str, Optional[tuple[int, int, int]]]
+    stamps: dict[str, object]
     native: scenarios.Scenario
 
 
@@ -197,6 +221,10 @@ def prepare(scenario: ScenarioLike, changes: Mapping[str, Any], schedulers: OwnS
     if changes.get("seed") is not None:
         seed = changes["seed"]
     steps = _steps(changes, schedulers)
+    if "seed" in (changes.get("set") or ()):
+        if changes.get("seed") is not None:
+            raise Error("", "seed", "is given twice, as an argument and in set")
+        seed = None
     key = (origin, steps, seed is None, os.getcwd())
     last = _last
     if last is not None and last.key == key and all(_stamp(path) == stamp for path, stamp in last.stamps.items()):

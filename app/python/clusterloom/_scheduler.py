@@ -1,15 +1,19 @@
 """Functions, classes and objects of the user as schedulers."""
 import copy
 import functools
+import importlib
 import inspect
 import os
 import re
+import sys
 from dataclasses import dataclass
-from typing import Any, Callable, NamedTuple, Optional, Protocol, Union, overload
+from typing import Any, Callable, NamedTuple, Optional, Protocol, SupportsIndex, Union, overload
 
 from ._native.view import View
 
 _OWN = "own:"
+# Stands in the memo of copy.deepcopy, whose other keys are addresses, while a scheduler is copied.
+COPYING_SCHEDULER = -1
 
 Rule = Callable[[View], object]
 
@@ -42,6 +46,17 @@ class Static:
     def __deepcopy__(self, memo: dict[int, object]) -> "Static":
         return self
 
+    def __reduce_ex__(self, protocol: SupportsIndex) -> Union[str, tuple[Any, ...]]:
+        """As a decorator it has taken the name under which pickle would look for its function."""
+        module = getattr(self.plan, "__module__", "")
+        if getattr(sys.modules.get(module), self.name, None) is self:
+            return _attribute_of, (module, self.name)
+        return super().__reduce_ex__(protocol)
+
+
+def _attribute_of(module: str, name: str) -> object:
+    return getattr(importlib.import_module(module), name)
+
 
 @overload
 def static(plan: Rule, *, insertion: bool = True) -> Static: ...
@@ -55,6 +70,8 @@ def static(plan: Optional[Rule] = None, *, insertion: bool = True) -> Union[Stat
     """Marks a function that plans all tasks before the run. With `insertion` a task may go into an idle gap."""
     if plan is None:
         return functools.partial(static, insertion=insertion)
+    if inspect.isclass(plan) or next(iter(inspect.signature(plan).parameters), "") == "self":
+        raise TypeError("static marks a function; a class is static if it has plan(view) and no react(view)")
     return Static(plan, insertion, _name_of(plan))
 
 
@@ -88,17 +105,26 @@ def is_own_scheduler(value: object) -> bool:
     return isinstance(value, Named) or callable(value) or any(callable(getattr(value, name, None)) for name in ("plan", "react"))
 
 
+def _copy_for_run(scheduler: object) -> object:
+    try:
+        return copy.deepcopy(scheduler, {COPYING_SCHEDULER: None})
+    except TypeError as problem:
+        raise TypeError(f"a study copies its scheduler for every run, but {problem}; give a class or a function") from problem
+
+
 def _rules_of(scheduler: Any, copies: bool) -> Rules:
+    if copies and not inspect.ismodule(scheduler):
+        scheduler = _copy_for_run(scheduler)
     if _is_class(scheduler):
         scheduler = scheduler()
-    elif copies and not inspect.ismodule(scheduler):
-        scheduler = copy.deepcopy(scheduler)
     plan, react, grew, second_attempt = (
         method if callable(method := getattr(scheduler, name, None)) else None for name in Rules._fields[:4])
     if plan is None and react is None:
         if not callable(scheduler):
             raise TypeError(f"a scheduler has plan(view) or react(view); {type(scheduler).__name__} has neither")
         react = scheduler
+    if inspect.isgeneratorfunction(react or plan) or inspect.iscoroutinefunction(react or plan):
+        raise TypeError("a scheduler neither yields nor awaits: it calls view.place(task, node) and returns")
     return Rules(plan, react, grew, second_attempt, bool(getattr(scheduler, "insertion", True)))
 
 

@@ -8,7 +8,7 @@ from ._errors import Error
 from ._native import scenarios as native_scenarios
 from ._native import studies
 from ._progress import Progress, watching
-from ._scenario import ScenarioLike, StrPath, checked_seed, prepare, setting_text
+from ._scenario import ScenarioLike, StrPath, checked_seed, prepare, setting_text, settings_of
 from ._scheduler import OwnSchedulers, Scheduler, is_own_scheduler
 from ._study import Comparison, Study, Tournament
 
@@ -108,7 +108,7 @@ class _Request:
 
     def __init__(self, changes: Mapping[str, Any], repeat: int, jobs: Optional[int], **lists: Any) -> None:
         self.own = OwnSchedulers(copies=True)
-        self.changes = {key: value for key, value in changes.items() if value is not None}
+        self.changes = {key: value for key, value in changes.items() if value is not None and key not in ("set", "fail")}
         self.jobs = 0 if jobs is None else _whole(jobs, "jobs", 0, 1024)
         self.options: dict[str, object] = {"repeat": _whole(repeat, "repeat", 1, 1_000_000), "jobs": self.jobs}
         for name, given in lists.items():
@@ -121,17 +121,10 @@ class _Request:
         if "system" in self.changes and self.options["schedulers"]:
             raise Error("", "system", "a system takes the place of the scheduler; give one of the two")
         # The engine makes these last, when a row has its system and its platform.
-        settings = [f"{path}={setting_text(value, self.own)}" for path, value in dict(self.changes.pop("set", {})).items()]
-        failures = self.changes.pop("fail", ())
-        self.options["settings"] = settings + [f"fail={each}" for each in ([failures] if isinstance(failures, str) else failures)]
+        self.options["settings"] = [f"{path}={value}" for path, value in settings_of(changes, self.own)]
 
     def scenario(self, scenario: ScenarioLike) -> native_scenarios.Scenario:
-        changes = self.changes
-        platform = scenario.get("platform") if isinstance(scenario, Mapping) else None
-        # The platform that was made for a job follows its size, unless it is known to have been named.
-        if isinstance(platform, str) and platform.endswith("]") and "workload" not in changes:
-            changes = {"platform": platform, **changes}
-        return prepare(scenario, changes, self.own, check=False)
+        return prepare(scenario, self.changes, self.own, check=False)
 
     def _word(self, option: str, value: Any) -> str:
         if isinstance(value, (str, os.PathLike)):

@@ -62,6 +62,13 @@ class Table(dict[str, Column]):
         frame.attrs["units"] = dict(self.units)
         return frame
 
+    def copy(self) -> "Table":
+        """Another table of the same columns."""
+        other = Table((self.rows, []))
+        other.update(self)
+        other.units, other._coded = dict(self.units), self._coded
+        return other
+
     def __missing__(self, name: str) -> Column:
         raise KeyError(f"no column {name!r}; there are {', '.join(self) or 'none'}")
 

@@ -1,4 +1,4 @@
-#include "sim/study/named_platform.h"
+#include "core/scenario/named_platform.h"
 
 #include <filesystem>
 #include <utility>

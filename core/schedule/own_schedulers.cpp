@@ -1,0 +1,12 @@
+#include "core/schedule/own_schedulers.h"
+
+namespace loom {
+
+Result<std::unique_ptr<Scheduler>> makeOwnScheduler(const Spec& spec, const OwnSchedulers* own) {
+    if (own == nullptr || !own->makers.contains(spec.text()))
+        return failureAt("scheduler",
+                         spec.text() + " is a part of a program in Python or C++ and runs only there; choose another scheduler");
+    return own->makers.at(spec.text())();
+}
+
+}  // namespace loom
