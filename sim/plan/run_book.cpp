@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <set>
@@ -151,15 +150,6 @@ TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const s
     return tried;
 }
 
-// A program's own scheduler may have random numbers that no stream counts, so the next runs must come out as the first.
-bool staysAsFirstRun(const Scenario& scenario, TriedRun first, const std::function<TriedRun(std::size_t)>& tryAgain) {
-    constexpr std::size_t kFurtherRuns = 3;
-    if (std::ranges::none_of(schedulersInUse(scenario.file), namesOwnScheduler)) return true;
-    for (std::size_t run = 1; run <= kFurtherRuns; ++run)
-        if (TriedRun next = tryAgain(run); packFields(next) != packFields(first)) return false;
-    return true;
-}
-
 }  // namespace
 
 void RunBook::openFor(const PlanQuestion& question) {
@@ -207,15 +197,14 @@ Status RunBook::simulateAll(const PlanSubject& subject, std::span<const Missing>
         const auto control = std::make_shared<RunControl>();
         control->progress.isPartOf(progress);
         return [&, control, last = ScenarioPtr()](std::size_t index) mutable {
-            const auto attempt = [&](std::size_t run) {
-                const Result<ScenarioPtr> scenario = resolvedRun(subject, *missing[index].point, run, last);
-                return scenario ? tryRun(subject, *scenario, measures_, *control) : TriedRun{.failure = scenario.error().text()};
-            };
             const std::uint64_t drawsBefore = drawsOfThisThread();
-            TriedRun one = attempt(missing[index].run);
-            one.fixed = drawsOfThisThread() == drawsBefore &&
-                        (missing[index].run > 0 || one.nodes == 0 || staysAsFirstRun(*last, one, attempt));
+            const Result<ScenarioPtr> scenario = resolvedRun(subject, *missing[index].point, missing[index].run, last);
+            TriedRun one =
+                scenario ? tryRun(subject, *scenario, measures_, *control) : TriedRun{.failure = scenario.error().text()};
             if (progress.cancelled()) return false;  // it may have been cut short
+            // A program's own scheduler may have random numbers that no stream counts.
+            one.fixed = drawsOfThisThread() == drawsBefore &&
+                        (!scenario || std::ranges::none_of(schedulersInUse((*scenario)->file), namesOwnScheduler));
             tried[index] = std::move(one);
             return true;
         };

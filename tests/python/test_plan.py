@@ -102,8 +102,9 @@ class Plans(unittest.TestCase):
     def test_schedulers_in_python(self) -> None:
         made = plan(self.night, vary={"scheduler": [crowd_in, spread, "heft"], "nodes": [2, 3]}, assumptions=False)
         self.assertEqual(list(made.cells["time"] / 3600), [12, 12, 6, 4, 6, 4])
-        own = plan(self.night, scheduler=spread, vary={"nodes": [2, 3]})
-        self.assertEqual(own.sentence, plan(self.night, vary={"nodes": [2, 3]}).sentence)
+        own = plan(self.night, scheduler=spread, vary={"nodes": [2, 3]}, runs=20)
+        built_in = plan(self.night, vary={"nodes": [2, 3]})
+        self.assertEqual((own.settings, own.answer["time"]), (built_in.settings, built_in.answer["time"]))
         self.assertIs(own.scenario["scheduler"], spread)
         self.assertEqual(clusterloom.run(own.scenario).makespan, 4 * 3600)
 
