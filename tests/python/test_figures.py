@@ -1,4 +1,5 @@
 """A run shows itself as the figure that the window exports. CLUSTERLOOM_GUI names the desktop program of the same build."""
+import base64
 import os
 import re
 import runpy
@@ -55,7 +56,8 @@ class WithTheWindow(unittest.TestCase):
         svg = run._repr_svg_() or ""
         self.assertIn("own:fifo", "".join(ElementTree.fromstring(svg).itertext()))
         self.assertNotIn(tempfile.gettempdir() + os.sep, svg)
-        self.assertEqual((run._repr_html_(), run._repr_png_()), (None, None))
+        self.assertIn(base64.b64encode(svg.encode()).decode(), run._repr_html_() or "")
+        self.assertIsNone(run._repr_png_())
         self.assertEqual(list(settings.iterdir()), [])
 
     def test_a_mistake_names_its_argument(self) -> None:

@@ -1,4 +1,5 @@
 """The figures that the window exports."""
+import base64
 import hashlib
 import html
 import os
@@ -52,6 +53,14 @@ class Figure:
         # The browser may be on a machine without the font.
         text = re.sub(r'(\sfont-family="[^"]*)"', r'\1, sans-serif"', svg.decode())
         return with_own_ids(text[text.index("<svg"):])
+
+    def _repr_html_(self) -> Optional[str]:
+        """The SVG once more, as an image: nbconvert 6.5 empties SVG outputs, and untrusted notebooks hide them."""
+        svg = self._repr_svg_()
+        if svg is None:
+            return None
+        encoded = base64.b64encode(svg.encode()).decode()
+        return f'<img alt="{html.escape(repr(self)[1:-1])}" src="data:image/svg+xml;base64,{encoded}">'
 
     def _repr_png_(self) -> Optional[bytes]:
         return self._bytes(".png") if len(self._bytes(".svg")) > _LARGEST_SHOWN_SVG else None
