@@ -7,6 +7,7 @@
 
 #include "app/python/bindings.h"
 #include "app/python/call.h"
+#include "app/python/direct_call.h"
 #include "app/python/episode.h"
 #include "app/python/episode_arrays.h"
 #include "app/python/scheduler_view.h"
@@ -253,28 +254,13 @@ private:
 };
 
 // The two methods that every decision calls bypass the dispatcher of pybind11, which would take a tenth of a step.
-template <class Method>
-PyObject* calledDirectly(PyObject* self, Method method) {
-    try {
-        auto* episodes = reinterpret_cast<py::detail::instance*>(self)->get_value_and_holder().value_ptr<Episodes>();
-        if (episodes == nullptr) throw py::type_error("the episodes were never initialised");
-        return method(*episodes).release().ptr();
-    } catch (py::error_already_set& raised) {
-        raised.restore();
-    } catch (const py::builtin_exception& thrown) {
-        thrown.set_error();
-    } catch (const std::exception& thrown) {
-        PyErr_SetString(PyExc_RuntimeError, thrown.what());
-    }
-    return nullptr;
-}
-
 PyObject* directStep(PyObject* self, PyObject* action) {
-    return calledDirectly(self, [action](Episodes& episodes) { return episodes.step(action); });
+    return calledDirectly<Episodes, PyObject*>(self, nullptr,
+                                               [action](Episodes& all) { return all.step(action).release().ptr(); });
 }
 
 PyObject* directMask(PyObject* self, PyObject*) {
-    return calledDirectly(self, [](Episodes& episodes) { return episodes.mask(); });
+    return calledDirectly<Episodes, PyObject*>(self, nullptr, [](Episodes& all) { return all.mask().release().ptr(); });
 }
 
 void addDirectMethods(py::handle type) {

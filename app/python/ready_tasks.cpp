@@ -1,20 +1,15 @@
 #include "app/python/ready_tasks.h"
 
+#include "app/python/direct_call.h"
+
 namespace clusterloom::python {
 
 namespace {
 
-// The slots of a type let no C++ exception out.
 template <class Value, class Read>
 Value fromReady(PyObject* self, Value failed, Read read) {
-    try {
-        return read(py::handle(self).cast<const ReadyTasks&>().scope->present().ready());
-    } catch (py::error_already_set& raised) {
-        raised.restore();
-    } catch (const std::exception& thrown) {
-        PyErr_SetString(PyExc_RuntimeError, thrown.what());
-    }
-    return failed;
+    return calledDirectly<ReadyTasks>(self, failed,
+                                      [&](const ReadyTasks& tasks) { return read(tasks.scope->present().ready()); });
 }
 
 Py_ssize_t readyCount(PyObject* self) {

@@ -148,7 +148,10 @@ void bindNodes(py::module_& module) {
                  const std::optional<std::uint32_t> cores = self.part().allowance();
                  return cores ? *cores : std::numeric_limits<double>::infinity();
              })
-        .def("fitting", fittingNodes, "task"_a);
+        .def("fitting", fittingNodes, "task"_a)
+        .def(
+            "first_fitting", [](const Self& self, TaskId task) { return self.checked(self.scope->present().firstFitting(task)); },
+            "task"_a);
 }
 
 void bindCosts(py::module_& module) {

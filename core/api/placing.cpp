@@ -124,6 +124,12 @@ bool Moment::canPlace(TaskId task, NodeId node) const {
     return id.valid() && at.valid() && desk_->isReady(id) && desk_->round()->fits(id, at);
 }
 
+NodeId Moment::firstFitting(TaskId task) const {
+    const loom::TaskId id = desk_->task(task, "firstFitting");
+    const loom::NodeId node = id.valid() ? desk_->round()->nextFit(id, loom::NodeId(0)) : loom::NodeId::none();
+    return node.valid() ? NodeId{node.value} : NodeId{};
+}
+
 void Moment::place(TaskId task, NodeId node) {
     const loom::TaskId id = desk_->task(task, "place");
     const loom::NodeId at = desk_->node(node, "place");

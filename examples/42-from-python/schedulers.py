@@ -10,9 +10,8 @@ def fifo(view: View) -> None:
     for task in view.ready:
         if not view.nodes.any_free():
             return
-        for node, _, _ in view.nodes.fitting(task):
+        if (node := view.nodes.first_fitting(task)) is not None:
             view.place(task, node)
-            break
 
 
 def locality(view: View) -> None:

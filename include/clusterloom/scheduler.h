@@ -174,6 +174,8 @@ public:
     [[nodiscard]] IdList<TaskId> ready() const;
     // The node has room for the task now.
     [[nodiscard]] bool canPlace(TaskId task, NodeId node) const;
+    // The node of the first of options(), without their times. !valid(): none has room.
+    [[nodiscard]] NodeId firstFitting(TaskId task) const;
     // The task takes its cores at once, fetches its inputs and starts. It must be ready, and the node must have room.
     // A task that begins together with others has room only if all have, and places them all: name the nodes of the others in the
     // same moment, or they get the lowest with room.

@@ -78,10 +78,10 @@ def decisions(scenario: dict[str, Any], runs: int = 100, side_by_side: int = 16)
     """Each decision places one task. Every run has a graph of its own, which is built within the time."""
     def first(view: clusterloom.View) -> None:
         for task in view.ready:
-            options = view.nodes.fitting(task)
-            if not options:
+            node = view.nodes.first_fitting(task)
+            if node is None:
                 return
-            view.place(task, options[0][0])
+            view.place(task, node)
 
     def episodes() -> None:
         env = Env(scenario)
