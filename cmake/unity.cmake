@@ -14,11 +14,13 @@ if(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release)
   set(LOOM_COLD_FOLDERS core/laws core/lua core/measures core/prediction core/remote core/runfile core/scenario
                         core/systems/dask core/systems/data_parallel core/systems/mapreduce core/systems/megatron core/systems/ray
                         core/systems/spark core/tournament core/training
-                        sim/adversary sim/api sim/calibrate sim/explain sim/farm sim/plan sim/plan/training sim/remedy sim/study)
+                        sim/adversary sim/api sim/calibrate sim/explain sim/farm sim/plan sim/plan/training sim/remedy
+                        sim/study sim/study/plan)
   set(LOOM_LARGE_UNITS ON)
 elseif(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Debug)
   set(LOOM_HOT_LEVEL -O1)
   set(LOOM_COLD_LEVEL -O0)
+  set(LOOM_COLD_FOLDERS sim/api sim/study sim/study/plan)
   if(LOOM_SANITIZE)
     set(LOOM_LARGE_UNITS ON)
   endif()
