@@ -1,5 +1,6 @@
 #include "app/python/episode.h"
 
+#include <boost/context/fiber.hpp>
 #include <boost/context/protected_fixedsize_stack.hpp>
 #include <stdexcept>
 #include <string>
@@ -25,16 +26,27 @@ struct NodeCounter final : OnlineScheduler {
 
 }  // namespace
 
+struct Episode::Fibers {
+    boost::context::fiber caller;
+    boost::context::fiber own;  // one for all runs
+
+    void leave() { caller = std::move(caller).resume(); }
+};
+
 Episode::Episode(Layout layout, Recording recording)
     : layout_(layout),
       options_{recording, [this](const Progress&) { return suspend(); }},
       observer_(layout),
-      fiber_(std::allocator_arg, boost::context::protected_fixedsize_stack(kFiberStackBytes),
-             [this](boost::context::fiber&& caller) {
-                 caller_ = std::move(caller);
-                 serve();
-                 return std::move(caller_);
-             }) {}
+      fibers_(std::make_unique<Fibers>()) {
+    const auto body = [this](boost::context::fiber&& caller) {
+        fibers_->caller = std::move(caller);
+        serve();
+        return std::move(fibers_->caller);
+    };
+    fibers_->own = boost::context::fiber(std::allocator_arg, boost::context::protected_fixedsize_stack(kFiberStackBytes), body);
+}
+
+void Episode::resume() { fibers_->own = std::move(fibers_->own).resume(); }
 
 // Destroying a fiber that has not returned would unwind it by an exception, which the library's catch (...) would swallow.
 Episode::~Episode() {
@@ -49,12 +61,12 @@ void Episode::serve() {
         result_ = simulate(*scenario_, *this, options_);
         isRunning_ = false;
         scenario_.reset();
-        caller_ = std::move(caller_).resume();
+        fibers_->leave();
     }
 }
 
 bool Episode::suspend() {
-    if (!isAbandoned_) caller_ = std::move(caller_).resume();
+    if (!isAbandoned_) fibers_->leave();
     return !isAbandoned_;
 }
 

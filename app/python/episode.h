@@ -1,7 +1,7 @@
 // A run that stops at each decision: simulate() on a fiber, which hands every moment to an Observer outside it.
 #pragma once
 
-#include <boost/context/fiber.hpp>
+#include <memory>
 #include <optional>
 
 #include "app/python/observation.h"
@@ -31,11 +31,13 @@ public:
     [[nodiscard]] const Result<Run>* result() const { return result_ ? &*result_ : nullptr; }
 
 private:
+    struct Fibers;
+
     void react(Moment& now) override;
     void serve();
     // On the fiber. Returns whether the run is to go on.
     bool suspend();
-    void resume() { fiber_ = std::move(fiber_).resume(); }
+    void resume();
 
     Layout layout_;
     RunOptions options_;
@@ -45,8 +47,7 @@ private:
     Moment* moment_ = nullptr;  // while the fiber stands in react()
     bool isRunning_ = false;    // the fiber stands in simulate()
     bool isAbandoned_ = false;
-    boost::context::fiber caller_;
-    boost::context::fiber fiber_;  // one for all runs
+    std::unique_ptr<Fibers> fibers_;
 };
 
 // The number of nodes that a scenario's scheduler sees. An Error where it would never be asked.

@@ -2,11 +2,13 @@
 #pragma once
 
 #include <chrono>
+#include <limits>
 #include <string_view>
 
 #include "core/base/progress.h"
 #include "include/clusterloom/progress.h"
 #include "include/clusterloom/result.h"
+#include "sim/seam/clocks.h"
 
 namespace clusterloom {
 
@@ -16,12 +18,12 @@ inline Error stoppedError() { return {{}, {}, "the work was stopped"}; }
 
 // `watcher` and `step` must outlive the work.
 inline void watchHere(loom::Progress& progress, const Watcher& watcher, std::string_view step) {
-    using Clock = std::chrono::steady_clock;
+    constexpr double kPeriod = std::chrono::duration<double>(kWatchingPeriod).count();
     if (!watcher) return;
-    progress.whenPolled([&progress, &watcher, step, due = Clock::now() + kWatchingPeriod]() mutable {
-        if (Clock::now() < due) return;
+    progress.whenPolled([&progress, &watcher, step, due = loom::steadySeconds() + kPeriod]() mutable {
+        if (loom::steadySeconds() < due) return;
         const bool goesOn = watcher({step, progress.done(), progress.total()});
-        due = goesOn ? Clock::now() + kWatchingPeriod : Clock::time_point::max();
+        due = goesOn ? loom::steadySeconds() + kPeriod : std::numeric_limits<double>::infinity();
         if (!goesOn) progress.cancel();
     });
 }
