@@ -34,13 +34,14 @@ def rate(count: int, work: Callable[[], object]) -> float:
 
 def race(title: str, contenders: Contenders, rounds: int) -> None:
     rates = [[contender() for contender in contenders.values()] for _ in range(rounds)]
-    print(title)
+    print(f"{title}: median, best, and median share of the first row")
     for at, name in enumerate(contenders):
         share = statistics.median(each[at] / each[0] for each in rates)
-        print(f"  {name:44}{statistics.median(each[at] for each in rates):12,.0f}{share:8.0%}")
+        own = [each[at] for each in rates]
+        print(f"  {name:36}{statistics.median(own):10,.0f}{max(own):10,.0f}{share:8.0%}")
 
 
-def built_in(programs: Path, path: Path, scheduler: str, runs: int = 500) -> Contenders:
+def built_in(programs: Path, path: Path, scheduler: str, runs: int = 200) -> Contenders:
     """A sweep records totals alone for all seeds but the first."""
     command = [str(programs / "clusterloom"), "sweep", str(path), f"--scheduler={scheduler}", f"--repeat={runs}", "--jobs=1"]
 
@@ -55,7 +56,7 @@ def built_in(programs: Path, path: Path, scheduler: str, runs: int = 500) -> Con
     }
 
 
-def languages(programs: Path, path: Path, runs: int = 200) -> Contenders:
+def languages(programs: Path, path: Path, runs: int = 40) -> Contenders:
     fingerprints: set[str] = set()
 
     def under(scheduler: clusterloom.Scheduler) -> float:
@@ -74,7 +75,7 @@ def languages(programs: Path, path: Path, runs: int = 200) -> Contenders:
     return contenders | {"Lua": lambda: under(EXAMPLES / "10-write-your-own/locality.lua"), "Python": lambda: under(locality)}
 
 
-def decisions(scenario: dict[str, Any], runs: int = 100, side_by_side: int = 16) -> Contenders:
+def decisions(scenario: dict[str, Any], runs: int = 32, side_by_side: int = 16) -> Contenders:
     """Each decision places one task. Every run has a graph of its own, which is built within the time."""
     def first(view: clusterloom.View) -> None:
         for task in view.ready:
@@ -96,9 +97,12 @@ def decisions(scenario: dict[str, Any], runs: int = 100, side_by_side: int = 16)
         for _ in range(runs * TASKS // side_by_side):
             envs.step(envs.action_masks().argmax(axis=1))
 
+    def under(scheduler: clusterloom.Scheduler) -> float:
+        return rate(runs * TASKS, lambda: [clusterloom.run(scenario, scheduler, seed=seed).makespan for seed in range(runs)])
+
     return {
-        "a scheduler function": lambda: rate(runs * TASKS, lambda: [clusterloom.run(scenario, first, seed=seed).makespan
-                                                                    for seed in range(runs)]),
+        "fifo, built in": lambda: under("fifo"),
+        "a scheduler function": lambda: under(first),
         "Env.step": lambda: rate(runs * TASKS, episodes),
         f"VectorEnv.step of {side_by_side}": lambda: rate(runs * TASKS, vector),
     }
@@ -116,7 +120,7 @@ def seconds_into_pandas() -> float:
 def main() -> None:
     if not 2 <= len(sys.argv) <= 3:
         sys.exit(__doc__)
-    programs, rounds = Path(sys.argv[1]), int(sys.argv[2]) if sys.argv[2:] else 7
+    programs, rounds = Path(sys.argv[1]), int(sys.argv[2]) if sys.argv[2:] else 21
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "scenario.json"
         path.write_text(json.dumps(SCENARIO))
