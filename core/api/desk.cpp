@@ -17,7 +17,17 @@ void Desk::openMoment(const loom::View& view, std::vector<loom::Placement>& plac
     ready_.resize(graph().taskCount(), false);
     book_.sync(
         view, [this](loom::TaskId task) { ready_[task.index()] = true; },
-        [this](loom::TaskId task) { ready_[task.index()] = false; });
+        [this](loom::TaskId task) { ready_[task.index()] = false; }, false);
+    hasReadAll_ = false;
+}
+
+// The book may lack a task, which matters most when nothing is under way. Tasks of equal length end together, so that is the case
+// in every round of them; all ready tasks are therefore read only when a scheduler asks for one that the book lacks.
+bool Desk::isReadyUnnoticed(loom::TaskId task) {
+    if (round_.isPlaced(task) || std::exchange(hasReadAll_, true) || !loom::isStill(view())) return false;
+    for (const loom::TaskId& each : view().ready)
+        if (!round_.isPlaced(each)) book_.enter({&each, 1}, [this](loom::TaskId added) { ready_[added.index()] = true; });
+    return ready_[task.index()];
 }
 
 void Desk::close() {

@@ -28,7 +28,8 @@ public:
     [[nodiscard]] const loom::Platform& platform() const { return view_->estimate.platform(); }
     [[nodiscard]] loom::PartialSchedule* schedule() const { return schedule_; }                      // null in a moment
     [[nodiscard]] const loom::PlacingRound* round() const { return inMoment_ ? &round_ : nullptr; }  // null outside a moment
-    [[nodiscard]] bool isReady(loom::TaskId task) const { return ready_[task.index()]; }             // and not placed
+    // In a moment: it is ready and not placed.
+    [[nodiscard]] bool isReady(loom::TaskId task) { return ready_[task.index()] || isReadyUnnoticed(task); }
     // In a moment: the task must be ready and fit.
     void place(loom::TaskId task, loom::NodeId node);
 
@@ -65,6 +66,7 @@ private:
         refuseId(index, count, asked, what);
         return Ours::none();
     }
+    bool isReadyUnnoticed(loom::TaskId task);
     void refuseId(std::uint32_t index, std::size_t count, const char* asked, const char* what);
 
     const loom::View* view_ = nullptr;
@@ -73,6 +75,7 @@ private:
     bool inMoment_ = false;
     loom::ReadyBook book_;
     std::vector<bool> ready_;  // by task
+    bool hasReadAll_ = false;  // of the ready tasks of this moment
     loom::KnownRanks knownRanks_;
     std::span<const double> ranks_;  // empty: not asked for since it was opened
     std::optional<loom::RandomStream> stream_;

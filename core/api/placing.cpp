@@ -39,7 +39,7 @@ void findNow(Desk& desk, loom::TaskId task) {
 }
 
 // Why a task cannot be placed on a node at this moment.
-std::string refusal(const Desk& desk, loom::TaskId task, loom::NodeId node) {
+std::string refusal(Desk& desk, loom::TaskId task, loom::NodeId node) {
     const std::string what = desk.named(task) + " cannot be placed on " + desk.named(node) + ": ";
     if (desk.round()->isPlaced(task)) return what + "it is placed already";
     if (!desk.isReady(task)) return what + "it is not ready: a parent has not ended, or it was placed before";

@@ -56,6 +56,15 @@ class EqualRules(unittest.TestCase):
         for name, scheduler in (("fifo", fifo), ("heft", heft)):
             self.assertEqual(clusterloom.run(SMALL, scheduler).fingerprint, clusterloom.run(SMALL, name).fingerprint)
 
+    def test_a_long_queue_of_equal_tasks_with_a_crash(self) -> None:
+        def asks_beyond(view: View) -> None:
+            view.can_place(len(view.tasks) - 1, 0)
+            fifo(view)
+
+        workload = "layered[tasks=2600,width=1300,deps=1,min-work=1Gflop,max-work=1Gflop,min-bytes=0,max-bytes=0]"
+        scenario = clusterloom.read(workload, fail="n1 crashes at 330 s")
+        self.assertEqual(clusterloom.run(scenario, asks_beyond).fingerprint, clusterloom.run(scenario, "fifo").fingerprint)
+
     def test_draws_are_those_of_lua(self) -> None:
         def drawing(view: View) -> None:
             for task in view.ready:
