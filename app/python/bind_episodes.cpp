@@ -301,7 +301,7 @@ std::size_t countNodes(const Scenario& scenario) {
 
 }  // namespace
 
-void bindEpisodes(py::module_ module) {
+void bindEpisodes(py::module_& module) {
     module.attr("run_features") = kRunFeatures;
     module.attr("task_features") = kTaskFeatures;
     module.attr("node_features") = kNodeFeatures;

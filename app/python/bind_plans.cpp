@@ -59,6 +59,6 @@ py::dict planScenario(const Scenario& scenario, const py::dict& schedulers, cons
 
 }  // namespace
 
-void bindPlans(py::module_ module) { module.def("plan", planScenario, "scenario"_a, "schedulers"_a, "options"_a, "progress"_a); }
+void bindPlans(py::module_& module) { module.def("plan", planScenario, "scenario"_a, "schedulers"_a, "options"_a, "progress"_a); }
 
 }  // namespace clusterloom::python

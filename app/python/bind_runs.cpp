@@ -99,7 +99,7 @@ py::list entriesOfCatalog(const py::str& kind) {
 
 }  // namespace
 
-void bindRuns(py::module_ module) {
+void bindRuns(py::module_& module) {
     bindNumbers(module);
     py::class_<Run>(module, "Run")
         .def("makespan", &Run::makespan)

@@ -24,6 +24,7 @@ void setKey(Scenario& self, const py::str& key, const py::str& json) {
 
 void setPaths(Scenario& self, const std::vector<std::pair<py::str, py::str>>& given) {
     std::vector<std::pair<std::string, std::string>> values;
+    values.reserve(given.size());
     for (const auto& [path, value] : given) values.emplace_back(utf8Of(path), utf8Of(value));
     unlocked([&] { self.setPaths(values); });
 }
@@ -45,7 +46,7 @@ Run simulateScenario(const Scenario& scenario, const py::dict& schedulers, Recor
 
 }  // namespace
 
-void bindScenarios(py::module_ module) {
+void bindScenarios(py::module_& module) {
     py::enum_<Recording>(module, "Recording")
         .value("full", Recording::full)
         .value("tasks", Recording::tasks)

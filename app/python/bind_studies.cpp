@@ -79,7 +79,7 @@ Tournament readTournament(const py::str& path, unsigned jobs, py::object progres
 
 }  // namespace
 
-void bindStudies(py::module_ module) {
+void bindStudies(py::module_& module) {
     py::class_<Tournament>(module, "Tournament")
         .def_static(
             "is_file", [](const py::str& path) { return unlocked([file = utf8Of(path)] { return Tournament::isFile(file); }); },

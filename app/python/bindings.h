@@ -5,11 +5,11 @@
 
 namespace clusterloom::python {
 
-void bindScenarios(py::module_ module);
-void bindView(py::module_ module);
-void bindRuns(py::module_ module);
-void bindStudies(py::module_ module);
-void bindPlans(py::module_ module);
-void bindEpisodes(py::module_ module);
+void bindScenarios(py::module_& module);
+void bindView(py::module_& module);
+void bindRuns(py::module_& module);
+void bindStudies(py::module_& module);
+void bindPlans(py::module_& module);
+void bindEpisodes(py::module_& module);
 
 }  // namespace clusterloom::python

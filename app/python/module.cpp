@@ -4,10 +4,14 @@
 PYBIND11_MODULE(_native, module) {
     using namespace clusterloom::python;
     module.attr("version") = LOOM_VERSION;
-    bindScenarios(module.def_submodule("scenarios"));
-    bindView(module.def_submodule("view"));
-    bindRuns(module.def_submodule("runs"));
-    bindStudies(module.def_submodule("studies"));
-    bindPlans(module.def_submodule("plans"));
-    bindEpisodes(module.def_submodule("episodes"));
+    const auto add = [&module](const char* name, void (*bind)(py::module_&)) {
+        py::module_ part = module.def_submodule(name);
+        bind(part);
+    };
+    add("scenarios", bindScenarios);
+    add("view", bindView);
+    add("runs", bindRuns);
+    add("studies", bindStudies);
+    add("plans", bindPlans);
+    add("episodes", bindEpisodes);
 }

@@ -226,7 +226,7 @@ py::object viewObject(const std::shared_ptr<Scope>& scope) {
 
 const Scope& scopeOf(py::handle view) { return *view.cast<const Facet<View>&>().scope; }
 
-void bindView(py::module_ module) {
+void bindView(py::module_& module) {
     bindTasks(module);
     bindNodes(module);
     bindCosts(module);
