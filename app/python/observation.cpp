@@ -52,11 +52,10 @@ void Observer::meetNodes() {
 
 void Observer::meetTasks() {
     const Tasks& tasks = now_->tasks;
-    const std::vector<double> ranks = tasks_.empty() ? tasks.ranks() : std::vector<double>();
     TaskId task{static_cast<std::uint32_t>(tasks_.size())};
     unplaced_ += tasks.size() - task.index;
     for (tasks_.resize(tasks.size()); task.index < tasks_.size(); ++task.index)
-        tasks_[task.index] = {.rank = feature(ranks.empty() ? tasks.rank(task) : ranks[task.index]),
+        tasks_[task.index] = {.rank = feature(tasks.rank(task)),
                               .compute = feature(now_->estimate.meanCompute(task)),
                               .memory = static_cast<float>(tasks.memory(task)),
                               .priority = feature(tasks.priority(task)),
