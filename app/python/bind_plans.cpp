@@ -13,11 +13,7 @@ using namespace py::literals;
 // `given` is _native.plans.Options.
 PlanOptions planOptionsOf(const py::dict& given) {
     const auto text = [&](const char* key) { return utf8Of(py::str(given[key])); };
-    const auto texts = [&](const char* key) {
-        std::vector<std::string> all;
-        for (const py::handle each : given[key]) all.push_back(utf8Of(py::str(each)));
-        return all;
-    };
+    const auto texts = [&](const char* key) { return textsOfList(given[key]); };
     std::map<std::string, std::string> training;
     for (const auto& [name, value] : given["training"].cast<py::dict>()) training[utf8Of(py::str(name))] = utf8Of(py::str(value));
     return {.goals = texts("goals"),
@@ -45,16 +41,11 @@ py::dict planScenario(const Scenario& scenario, const py::dict& schedulers, cons
     PlanOptions options = planOptionsOf(given);
     options.watcher = call.watcher();
     PlanAnswer answer = call.work([&] { return plan(own, options); });
-    const auto listOf = [](const std::vector<std::string>& texts) {
-        py::list list;
-        for (const std::string& text : texts) list.append(strOf(text));
-        return list;
-    };
     py::dict settings;
     for (const auto& [path, value] : answer.settings) settings[strOf(path)] = strOf(value);
-    return py::dict("met"_a = answer.met, "notes"_a = listOf(answer.notes), "settings"_a = settings,
+    return py::dict("met"_a = answer.met, "notes"_a = listOfTexts(answer.notes), "settings"_a = settings,
                     "scenario"_a = std::move(answer.scenario), "cells"_a = columnsOf(std::move(answer.cells)),
-                    "json"_a = strOf(answer.json), "warnings"_a = listOf(answer.warnings));
+                    "json"_a = strOf(answer.json), "warnings"_a = listOfTexts(answer.warnings));
 }
 
 }  // namespace

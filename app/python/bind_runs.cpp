@@ -14,12 +14,6 @@ namespace {
 
 using namespace py::literals;
 
-py::list listOfTexts(const std::vector<std::string>& texts) {
-    py::list list;
-    for (const std::string& text : texts) list.append(strOf(text));
-    return list;
-}
-
 // As the command line prints it.
 const char* outcomeText(const Run& run) {
     switch (run.outcome()) {

@@ -66,12 +66,7 @@ void bindScenarios(py::module_& module) {
         .def("set_paths", setPaths, "values"_a)
         .def("json", [](const Scenario& self) { return strOf(unlocked([&] { return self.json(); })); })
         .def("folder", [](const Scenario& self) { return strOf(self.folder()); })
-        .def("files",
-             [](const Scenario& self) {
-                 py::list paths;
-                 for (const std::string& path : self.files()) paths.append(strOf(path));
-                 return paths;
-             })
+        .def("files", [](const Scenario& self) { return listOfTexts(self.files()); })
         .def("check", [](const Scenario& self) { raiseIfAny(unlocked([&] { return self.check(); })); })
         .def(
             "write",

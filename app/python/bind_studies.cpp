@@ -11,18 +11,12 @@ using namespace py::literals;
 
 std::string textOfOption(const py::handle& text) { return utf8Of(py::str(text)); }
 
-std::vector<std::string> textsOfOption(const py::handle& list) {
-    std::vector<std::string> texts;
-    for (const py::handle text : list) texts.push_back(textOfOption(text));
-    return texts;
-}
-
 // With the members that all studies have.
 template <class Options>
 Options studyOptions(const py::dict& given, Call& call) {
     Options options;
-    options.schedulers = textsOfOption(given["schedulers"]);
-    options.settings = textsOfOption(given["settings"]);
+    options.schedulers = textsOfList(given["schedulers"]);
+    options.settings = textsOfList(given["settings"]);
     options.repeat = given["repeat"].cast<std::uint32_t>();
     options.jobs = given["jobs"].cast<unsigned>();
     options.watcher = call.watcher();
@@ -39,10 +33,10 @@ py::tuple compareScenarios(const py::list& scenarios, const py::dict& given, con
     Call call(std::move(progress));
     const std::vector<Scenario> all = studiedScenarios(scenarios, schedulers, call);
     auto options = studyOptions<CompareOptions>(given, call);
-    options.systems = textsOfOption(given["systems"]);
-    options.platforms = textsOfOption(given["platforms"]);
-    options.networks = textsOfOption(given["networks"]);
-    options.measures = textsOfOption(given["measures"]);
+    options.systems = textsOfList(given["systems"]);
+    options.platforms = textsOfList(given["platforms"]);
+    options.networks = textsOfList(given["networks"]);
+    options.measures = textsOfList(given["measures"]);
     return partsOf(call.work([&] { return compare(all, options); }));
 }
 
@@ -52,9 +46,9 @@ py::tuple sweepScenario(const Scenario& scenario, const py::dict& given, const p
     auto options = studyOptions<SweepOptions>(given, call);
     for (const py::handle axis : given["vary"])
         options.vary.push_back(
-            {textOfOption(axis.attr("path")), textsOfOption(axis.attr("values")), textOfOption(axis.attr("range"))});
-    options.networks = textsOfOption(given["networks"]);
-    options.measures = textsOfOption(given["measures"]);
+            {textOfOption(axis.attr("path")), textsOfList(axis.attr("values")), textOfOption(axis.attr("range"))});
+    options.networks = textsOfList(given["networks"]);
+    options.measures = textsOfList(given["measures"]);
     options.deadline = textOfOption(given["deadline"]);
     options.price = textOfOption(given["price"]);
     return partsOf(call.work([&] { return sweep(own, options); }));
@@ -64,7 +58,7 @@ Tournament holdTournament(const py::list& scenarios, const py::dict& given, cons
     Call call(std::move(progress));
     const std::vector<Scenario> all = studiedScenarios(scenarios, schedulers, call);
     auto options = studyOptions<TournamentOptions>(given, call);
-    options.platforms = textsOfOption(given["platforms"]);
+    options.platforms = textsOfList(given["platforms"]);
     options.seed = given["seed"].cast<std::uint64_t>();
     options.name = textOfOption(given["name"]);
     options.version = LOOM_VERSION;

@@ -28,12 +28,7 @@ py::object columnValues(std::vector<double>& values) { return lent(values, "d");
 py::object columnValues(std::vector<std::int64_t>& values) { return lent(values, sizeof(long) == 8 ? "l" : "q"); }
 py::object columnValues(std::vector<std::uint8_t>& values) { return lent(values, "?"); }
 
-py::object columnValues(std::vector<std::string>& texts) {
-    py::list out(texts.size());
-    for (std::size_t i = 0; i < texts.size(); ++i) out[i] = strOf(texts[i]);
-    return out;
-}
-
+py::object columnValues(std::vector<std::string>& texts) { return listOfTexts(texts); }
 py::object columnValues(Categories& values) { return py::make_tuple(columnValues(values.words), lent(values.codes, "i")); }
 
 }  // namespace

@@ -52,11 +52,7 @@ py::list inPython(IdList<IdType> ids) {
     for (std::size_t i = 0; i < ids.size(); ++i) list[i] = ids[i].index;
     return list;
 }
-py::list inPython(std::span<const std::string> texts) {
-    py::list list;
-    for (const std::string& text : texts) list.append(strOf(text));
-    return list;
-}
+py::list inPython(std::span<const std::string> texts) { return listOfTexts(texts); }
 
 // A member of the library as a method of its facet.
 template <class Part, class Value, class... Arguments>

@@ -8,12 +8,10 @@ namespace clusterloom::python {
 
 // Its JSON, its warnings, and the columns of its tables by name, "rows" among them.
 inline py::tuple partsOf(Study&& study) {
-    py::list warnings;
-    for (const std::string& text : study.warnings) warnings.append(strOf(text));
     py::dict tables;
     tables["rows"] = columnsOf(std::move(study.rows));
     for (auto& [name, table] : study.tables) tables[strOf(name)] = columnsOf(std::move(table));
-    return py::make_tuple(strOf(study.json), warnings, tables);
+    return py::make_tuple(strOf(study.json), listOfTexts(study.warnings), tables);
 }
 
 }  // namespace clusterloom::python

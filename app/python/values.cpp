@@ -14,6 +14,18 @@ std::string utf8Of(const py::str& text) {
     return py::reinterpret_steal<py::bytes>(encoded);
 }
 
+py::list listOfTexts(std::span<const std::string> texts) {
+    py::list list(texts.size());
+    for (std::size_t i = 0; i < texts.size(); ++i) list[i] = strOf(texts[i]);
+    return list;
+}
+
+std::vector<std::string> textsOfList(const py::handle& list) {
+    std::vector<std::string> texts;
+    for (const py::handle text : list) texts.push_back(utf8Of(py::str(text)));
+    return texts;
+}
+
 void raiseError(const Error& error, const char* type) {
     const py::object raised = py::module_::import("clusterloom._errors").attr(type);
     PyErr_SetObject(raised.ptr(), raised(strOf(error.file), strOf(error.place), strOf(error.cause)).ptr());

@@ -4,9 +4,11 @@
 #include <pybind11/pybind11.h>
 
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "app/python/interpreter_lock.h"
 #include "include/clusterloom/result.h"
@@ -18,6 +20,8 @@ namespace py = pybind11;
 // Bytes that are no UTF-8, as files may hold in names, are kept as os.fsdecode keeps them.
 py::str strOf(std::string_view text);
 std::string utf8Of(const py::str& text);
+py::list listOfTexts(std::span<const std::string> texts);
+std::vector<std::string> textsOfList(const py::handle& list);
 
 // Throws the exception of that name in clusterloom._errors. These three need the interpreter lock.
 [[noreturn]] void raiseError(const Error& error, const char* type = "Error");
