@@ -11,20 +11,22 @@
 namespace loom::test {
 namespace {
 
-constexpr const char* kMonitoringCases = "reference/programs/18-monitoring.json";
+// The vectors of Prometheus's own tests are not in the repository.
+constexpr const char* kPrometheusCases = "reference/programs/18-monitoring.json";
 
-nlohmann::json monitoringReference(const char* file, const char* list, const std::string& id) {
-    const nlohmann::json all = nlohmann::json::parse(readFile(sharedFolder() / file));
+nlohmann::json monitoringReference(const std::filesystem::path& file, const char* list, const std::string& id) {
+    const nlohmann::json all = nlohmann::json::parse(readFile(file));
     for (const nlohmann::json& each : all.is_array() ? all : all.at(list))
         if (each.at("id") == id) return each;
     return {};
 }
-nlohmann::json monitoringCase(const std::string& id) { return monitoringReference(kMonitoringCases, "cases", id); }
-nlohmann::json monitoringVector(const std::string& id) { return monitoringReference("reference/laws.json", "vectors", id); }
+nlohmann::json monitoringCase(const std::string& id) {
+    return monitoringReference(referencePath("programs/monitoring.json"), "cases", id);
+}
+nlohmann::json monitoringVector(const std::string& id) { return monitoringReference(referencePath("laws.json"), "vectors", id); }
 nlohmann::json alertsAnswer(const std::string& arguments) { return jsonOf(clusterloom("alerts --json " + arguments)); }
 
 TEST(AlertsCommand, BurnRatesOfTheWorkbook) {
-    LOOM_NEEDS_SHARED(kMonitoringCases);
     const nlohmann::json expected = monitoringCase("MO-1")["expected"], burn = monitoringVector("BURN")["expected"];
     const nlohmann::json alerts = alertsAnswer("--goal 99.9%")["goals"][0]["alerts"];
     for (std::size_t i = 0; i < 3; ++i) {
@@ -40,8 +42,8 @@ TEST(AlertsCommand, BurnRatesOfTheWorkbook) {
 }
 
 TEST(AlertsCommand, SharesAndQuantilesOfBuckets) {
-    LOOM_NEEDS_SHARED(kMonitoringCases);
-    const nlohmann::json truth = monitoringCase("MO-3");
+    LOOM_NEEDS_SHARED(kPrometheusCases);
+    const nlohmann::json truth = monitoringReference(sharedFolder() / kPrometheusCases, "cases", "MO-3");
     std::string series;
     for (const nlohmann::json& bucket : truth["setup"]["buckets_le_cumulative"])
         series += " --series 'h{le=" + (bucket[0].is_string() ? bucket[0].dump() : '"' + bucket[0].dump() + '"') + "} " +
@@ -58,7 +60,6 @@ TEST(AlertsCommand, SharesAndQuantilesOfBuckets) {
 }
 
 TEST(AlertsCommand, ForFiveMinutes) {
-    LOOM_NEEDS_SHARED(kMonitoringCases);
     const nlohmann::json expected = monitoringCase("MO-5")["expected"];
     const nlohmann::json answer = alertsAnswer(
         R"(--series 'up{job="prometheus"} 0x14' --series 'up{job="node_exporter"} 1+0x6 0x7' --rule 'up == 0 for 5 minutes' --at 10m)");
@@ -70,7 +71,6 @@ TEST(AlertsCommand, ForFiveMinutes) {
 }
 
 TEST(AlertsCommand, TwoShapesOfTheSameHour) {
-    LOOM_NEEDS_SHARED(kMonitoringCases);
     const nlohmann::json expected = monitoringCase("MO-6")["expected"];
     for (const auto& [bad, hour] : {std::pair("0+1x60", 0), {"0x29 60x30", 1}, {"0 60x59", 1}}) {
         const nlohmann::json goal = alertsAnswer(
@@ -84,7 +84,6 @@ constexpr const char* kBreachAtSeven = R"({"clusterloom": 1, "scheduler": "fifo"
     "workload": {"tasks": [{"id": "t", "work": 100, "release": 7}]}, "monitoring": {"rules": ["Hot: when utilisation > 0.9 for 60 s"]}})";
 
 TEST(AlertsCommand, ABreachBetweenTwoScrapes) {
-    LOOM_NEEDS_SHARED(kMonitoringCases);
     const ScratchFolder folder;
     folder.write("s.json", kBreachAtSeven);
     const nlohmann::json expected = monitoringVector("ALERT_FOR")["expected"],

@@ -140,15 +140,14 @@ TEST(Cli, ARunThatCannotFinishEndsWithStatusOne) {
 }
 
 TEST(Cli, BadFilesAreRefusedInOneLine) {
-    LOOM_NEEDS_SHARED("data/bad");
-    for (const auto& entry : std::filesystem::directory_iterator(sharedFolder() / "data/bad")) {
+    for (const auto& entry : std::filesystem::directory_iterator(referencePath("bad"))) {
         const std::string name = entry.path().filename();
-        if (name == "EXPECT.md" || name == "07-utf8-bom.json") continue;
+        if (name == "07-utf8-bom.json") continue;
         const CommandResult result = clusterloom("info '" + entry.path().string() + "'");
         if (name == "08-unknown-schema-version.json" && result.status == 0) continue;  // importing with a warning is fine too
         expectRefusal(result, {name});
     }
-    EXPECT_EQ(jsonOf(clusterloom("info --json '" + (sharedFolder() / "data/bad/07-utf8-bom.json").string() + "'"))["tasks"], 4);
+    EXPECT_EQ(jsonOf(clusterloom("info --json '" + referencePath("bad/07-utf8-bom.json").string() + "'"))["tasks"], 4);
 }
 
 TEST(Cli, RealRecognisesEveryImageOnce) {

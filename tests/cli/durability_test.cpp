@@ -62,8 +62,7 @@ nlohmann::json printedJsonOf(const std::string& words) {
 }
 
 TEST(LawsByName, MeetTheVectorsOfStorageFailuresAndAlerts) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
-    const nlohmann::json file = nlohmann::json::parse(std::ifstream(sharedFolder() / "reference/laws.json"));
+    const nlohmann::json file = nlohmann::json::parse(std::ifstream(referencePath("laws.json")));
     nlohmann::json truths;
     for (const nlohmann::json& vector : file["vectors"]) truths[vector["id"].get<std::string>()] = vector["expected"];
     for (const auto& [words, figure, truth] : kAskedLaws) {

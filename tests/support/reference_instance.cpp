@@ -70,6 +70,11 @@ std::unique_ptr<Instance> readInstance(const nlohmann::json& json, double scaleW
     return related(work, speed, edges, bandwidth);
 }
 
+nlohmann::json readReference(const std::string& relative) {
+    std::ifstream file(referencePath(relative));
+    return nlohmann::json::parse(file);
+}
+
 nlohmann::json readShared(const std::string& relative) {
     std::ifstream file(sharedFolder() / relative);
     return nlohmann::json::parse(file);

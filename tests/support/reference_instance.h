@@ -38,6 +38,8 @@ std::unique_ptr<Instance> related(const std::vector<double>& work, const std::ve
 // bandwidths times `scaleRate`.
 std::unique_ptr<Instance> readInstance(const nlohmann::json& json, double scaleWork = 1, double scaleData = 1,
                                        double scaleRate = 1);
+// A JSON file of tests/reference, and one of the shared folder.
+nlohmann::json readReference(const std::string& relative);
 nlohmann::json readShared(const std::string& relative);
 
 // Keeps every decision.

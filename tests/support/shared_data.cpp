@@ -6,6 +6,10 @@ namespace loom::test {
 
 std::filesystem::path sourceFolder() { return LOOM_SOURCE_DIR; }
 
+std::filesystem::path referencePath(const std::filesystem::path& relative) {
+    return sourceFolder() / "tests/reference" / relative;
+}
+
 std::filesystem::path sharedFolder() {
     if (const char* folder = std::getenv("LOOM_SHARED")) return folder;
     return sourceFolder().parent_path() / "shared";

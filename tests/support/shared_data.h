@@ -1,4 +1,4 @@
-// Reference inputs that live beside the project and are never copied into it.
+// Where reference inputs are: the project's own in tests/reference, other people's files beside the project.
 #pragma once
 
 #include <filesystem>
@@ -8,7 +8,9 @@
 
 namespace loom::test {
 
-// The folder of reference data: $LOOM_SHARED, else ../shared seen from the project's root.
+// A file or folder of tests/reference, which every checkout has.
+std::filesystem::path referencePath(const std::filesystem::path& relative);
+// The folder of other people's files: $LOOM_SHARED, else ../shared seen from the project's root.
 std::filesystem::path sharedFolder();
 // The project's root.
 std::filesystem::path sourceFolder();

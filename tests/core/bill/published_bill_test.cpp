@@ -13,10 +13,10 @@
 namespace loom::test {
 namespace {
 
-const char* const kEnergyCases = "reference/programs/14-edge-energy-price.json";
+const char* const kEnergyCases = "programs/energy-price.json";
 const char* const kPublishedWatts = "watts at 0, 10 .. 100 % load";
 
-nlohmann::json energyCases() { return nlohmann::json::parse(std::ifstream(sharedFolder() / kEnergyCases))["cases"]; }
+nlohmann::json energyCases() { return nlohmann::json::parse(std::ifstream(referencePath(kEnergyCases)))["cases"]; }
 
 // A node of twenty cores, and a job for each stretch of load.
 std::string loadedNode(const nlohmann::json& load) {
@@ -35,7 +35,6 @@ std::string loadedNode(const nlohmann::json& load) {
 }
 
 TEST(PublishedBill, EnergyOfSpecPowerServers) {
-    LOOM_NEEDS_SHARED(kEnergyCases);
     int met = 0;
     for (const nlohmann::json& one : energyCases()) {
         if (!one["setup"].contains(kPublishedWatts)) continue;
@@ -64,7 +63,6 @@ TEST(PublishedBill, EnergyOfSpecPowerServers) {
 }
 
 TEST(PublishedBill, AGpuHourOfTheExamplesIsWithinThePublishedRanges) {
-    LOOM_NEEDS_SHARED(kEnergyCases);
     nlohmann::json ranges;
     for (const nlohmann::json& one : energyCases())
         if (one["id"] == "EP-4") ranges = one["setup"]["USD per GPU hour"];

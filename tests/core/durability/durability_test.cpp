@@ -37,15 +37,15 @@ LossTrials triedEvent(const DurabilityAnswer& answer) { return answer.events.fro
 
 // `expected` of the entry with this id.
 nlohmann::json truthIn(const char* file, const std::string& id) {
-    const nlohmann::json all = nlohmann::json::parse(std::ifstream(test::sharedFolder() / file));
+    const nlohmann::json all = nlohmann::json::parse(std::ifstream(test::referencePath(file)));
     for (const nlohmann::json& list : all)
         for (const nlohmann::json& entry : list)
             if (entry.is_object() && entry.value("id", "") == id) return entry["expected"];
     return {};
 }
 
-constexpr const char* kStorageCases = "reference/programs/11-dfs.json";
-constexpr const char* kLawVectors = "reference/laws.json";
+constexpr const char* kStorageCases = "programs/storage.json";
+constexpr const char* kLawVectors = "laws.json";
 
 // No three of `dead` nodes on a ring lie within window + 1 in a row: no two neighbouring gaps add up to `window` or less. The
 // ring is cut behind a gap that is longer than the window; of those there are many, and more than 14 short ones are too rare to
@@ -83,7 +83,6 @@ double exactWindowLoss(int nodes, int dead, int window) {
 }
 
 TEST(DurabilityTruth, APowerCutWithCopiesInAWindow) {
-    LOOM_NEEDS_SHARED(kStorageCases);
     const DurabilityAnswer answer = assessed("nodes=5000,lose-nodes=1%,trials=0", "3@window[size=11]");
     EXPECT_NEAR(answer.events[0].odds.chance, truthIn(kStorageCases, "FS-1")[0]["value"], 0.003);
     // The published formula takes overlapping groups as independent; the simulation is held against the exact count.
@@ -95,7 +94,6 @@ TEST(DurabilityTruth, APowerCutWithCopiesInAWindow) {
 }
 
 TEST(DurabilityTruth, APowerCutWithCopysets) {
-    LOOM_NEEDS_SHARED(kStorageCases);
     const double truth = truthIn(kStorageCases, "FS-2")[0]["value"];
     const DurabilityAnswer answer = assessed("nodes=5000,lose-nodes=50", "3@copysets[scatter=10]");
     EXPECT_NEAR(answer.events[0].odds.chance, truth, 0.03 * truth);
@@ -110,7 +108,6 @@ TEST(DurabilityShares, AHundredPerCentAreAllNodes) {
 }
 
 TEST(DurabilityTruth, ElevenNines) {
-    LOOM_NEEDS_SHARED(kStorageCases);
     const nlohmann::json truth = truthIn(kStorageCases, "FS-4");
     const DurabilityAnswer answer = assessed("nodes=20,blocks=17,afr=0.41%,repair=6.5d,period=365d", "17+3");
     EXPECT_NEAR(answer.blockWindows.failures / truth[0]["value"].get<double>(), 1, 1e-6);
@@ -120,7 +117,6 @@ TEST(DurabilityTruth, ElevenNines) {
 }
 
 TEST(DurabilityTruth, ARackAndOneMoreNode) {
-    LOOM_NEEDS_SHARED(kStorageCases);
     const double truth = truthIn(kStorageCases, "FS-6")[0]["value"];
     const DurabilityAnswer answer = assessed("nodes=100,racks=10,blocks=100k,lose-racks=1,lose-nodes=1,trials=1024", "3");
     EXPECT_NEAR(answer.events[0].odds.share, truth, 1e-12);
@@ -128,7 +124,6 @@ TEST(DurabilityTruth, ARackAndOneMoreNode) {
 }
 
 TEST(DurabilityTruth, MeanTimesToDataLoss) {
-    LOOM_NEEDS_SHARED(kLawVectors);
     const auto expect = [](const char* keys, const char* layout, double hours) {
         const DurabilityAnswer answer = assessed(std::string("blocks=1,mttf=1000h,repair=10h,") + keys, layout);
         EXPECT_NEAR(answer.meanTimeToLoss / kHour / hours, 1, 1e-9);
@@ -142,7 +137,6 @@ TEST(DurabilityTruth, MeanTimesToDataLoss) {
 }
 
 TEST(DurabilityTruth, UnavailabilityOfCopiesAndCodes) {
-    LOOM_NEEDS_SHARED(kLawVectors);
     const nlohmann::json truth = truthIn(kLawVectors, "EC_UNAVAIL");
     for (const auto& [key, layout] : {std::pair<std::string, const char*>{"rep3", "3x"}, {"rs63", "6+3"}, {"rs104", "10+4"}}) {
         const DurabilityAnswer answer = assessed("nodes=20,blocks=100,down=1%,trials=64", layout);
@@ -154,7 +148,6 @@ TEST(DurabilityTruth, UnavailabilityOfCopiesAndCodes) {
 }
 
 TEST(DurabilityTruth, WholeRacks) {
-    LOOM_NEEDS_SHARED(kLawVectors);
     const nlohmann::json truth = truthIn(kLawVectors, "RACK");
     for (const auto& [policy, layout] : {std::pair<std::string, const char*>{"random", "3@random"}, {"hdfs", "3@rack"}})
         for (const auto& [racks, word] : {std::pair{"1", "_one_rack"}, {"2", "_two_racks"}}) {
@@ -165,7 +158,6 @@ TEST(DurabilityTruth, WholeRacks) {
 }
 
 TEST(DurabilityTruth, TenOfAThousandWithCopiesAnywhere) {
-    LOOM_NEEDS_SHARED(kLawVectors);
     const nlohmann::json truth = truthIn(kLawVectors, "COPYSET")["P"];
     for (const auto& [place, blocks] : {std::pair{0, "10k"}, {1, "1M"}, {2, "10M"}})
         EXPECT_NEAR(assessed(std::string("nodes=1000,lose-nodes=10,trials=0,blocks=") + blocks, "3@random").events[0].odds.chance,
@@ -174,7 +166,6 @@ TEST(DurabilityTruth, TenOfAThousandWithCopiesAnywhere) {
 }
 
 TEST(DurabilityTruth, RepairOfAFullNode) {
-    LOOM_NEEDS_SHARED(kLawVectors);
     const nlohmann::json truth = truthIn(kLawVectors, "REREPL");
     EXPECT_NEAR(assessed("data=400TB,trials=0", "3").repairTime, truth["T"].get<double>() + truth["detect"].get<double>(), 0.01);
 }

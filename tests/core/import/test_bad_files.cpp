@@ -8,8 +8,7 @@
 namespace loom {
 namespace {
 
-std::string refusalOf(const std::string& relative) {
-    const std::string path = (test::sharedFolder() / "data" / relative).string();
+std::string refusalOfFile(const std::string& path) {
     const Result<ImportedWorkload> workload = importWorkload(path);
     if (workload.ok()) return "accepted";
     EXPECT_EQ(workload.error().file, path);
@@ -18,8 +17,9 @@ std::string refusalOf(const std::string& relative) {
     return text;
 }
 
+std::string refusalOf(const std::string& relative) { return refusalOfFile(test::referencePath(relative).string()); }
+
 TEST(BadFiles, AreRefusedNamingThePlace) {
-    LOOM_NEEDS_SHARED("data/bad");
     EXPECT_EQ(refusalOf("bad/01-truncated.json").rfind("97:16: unexpected end of JSON", 0), 0u);
     EXPECT_EQ(refusalOf("bad/02-cycle.json"), "a_1: not a DAG: a_1 -> b_2 -> d_4 -> a_1");
     EXPECT_EQ(refusalOf("bad/03-dangling-parent.json"), "c_3: task 'c_3' names parent 'ghost_99', which does not exist");
@@ -34,8 +34,7 @@ TEST(BadFiles, AreRefusedNamingThePlace) {
 }
 
 TEST(BadFiles, AByteOrderMarkIsFine) {
-    LOOM_NEEDS_SHARED("data/bad");
-    const Result<ImportedWorkload> workload = importWorkload((test::sharedFolder() / "data/bad/07-utf8-bom.json").string());
+    const Result<ImportedWorkload> workload = importWorkload(test::referencePath("bad/07-utf8-bom.json").string());
     ASSERT_TRUE(workload.ok()) << workload.error().text();
     const GraphSummary sum = summarise(*workload->graph);
     EXPECT_EQ(sum.tasks, 4u);
@@ -46,18 +45,20 @@ TEST(BadFiles, AByteOrderMarkIsFine) {
 }
 
 TEST(BadFiles, EntitiesAreNeverExpanded) {
-    LOOM_NEEDS_SHARED("data/bad");
     const std::string text = refusalOf("bad/09-billion-laughs.dax");
     EXPECT_EQ(text, "3:1: entity declarations are not allowed in XML (Pegasus DAX)");
 }
 
-TEST(BadFiles, APlatformIsNoWorkload) {
-    LOOM_NEEDS_SHARED("data");
+TEST(BadFiles, APublishedPlatformIsNoWorkload) {
+    LOOM_NEEDS_SHARED("data/platform");
     for (const auto& entry : std::filesystem::directory_iterator(test::sharedFolder() / "data/platform")) {
         if (!entry.is_regular_file()) continue;
-        const std::string text = refusalOf("platform/" + entry.path().filename().string());
+        const std::string text = refusalOfFile(entry.path().string());
         EXPECT_NE(text.find("a platform, not a workload"), std::string::npos) << entry.path() << ": " << text;
     }
+}
+
+TEST(BadFiles, APlatformIsNoWorkload) {
     EXPECT_NE(refusalOf("bad/10-platform-zero-bandwidth.xml").find("a platform, not a workload"), std::string::npos);
     EXPECT_NE(refusalOf("bad/11-platform-missing-route.xml").find("a platform, not a workload"), std::string::npos);
 }

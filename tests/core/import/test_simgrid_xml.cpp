@@ -382,10 +382,8 @@ TEST(SimgridXml, WarnsOfWhatIsAssumedAndLeftOut) {
 }
 
 TEST(SimgridXml, BadFilesAreRefusedByName) {
-    LOOM_NEEDS_SHARED("data/bad");
     const auto refusal = [](const char* name) {
-        const Result<Platform> platform =
-            resolvePlatform(FileReference{(test::sharedFolder() / "data/bad" / name).string()}, {}, 1);
+        const Result<Platform> platform = resolvePlatform(FileReference{(test::referencePath("bad") / name).string()}, {}, 1);
         return platform.ok() ? "accepted" : platform.error().text();
     };
     EXPECT_THAT(refusal("10-platform-zero-bandwidth.xml"), HasSubstr("6:6: link 'L': bandwidth must be positive"));

@@ -13,7 +13,7 @@
 namespace loom::laws::test {
 namespace {
 
-constexpr const char* kFile = "reference/laws.json";
+constexpr const char* kFile = "laws.json";
 
 // Vectors that are no closed forms: the rooms that own the engine test them.
 const std::map<std::string, std::string> kEngineVectors{
@@ -38,8 +38,8 @@ std::vector<LawVector> allVectors() {
 
 const Json& referenceFile() {
     static const Json file = [] {
-        std::ifstream in(loom::test::sharedFolder() / kFile);
-        return in ? Json::parse(in) : Json();
+        std::ifstream in(loom::test::referencePath(kFile));
+        return Json::parse(in);
     }();
     return file;
 }
@@ -72,7 +72,6 @@ void expectSame(const Json& expected, const Json& actual, double tolerance, cons
 class ReferenceLaw : public testing::TestWithParam<LawVector> {};
 
 TEST_P(ReferenceLaw, EqualsTheReference) {
-    LOOM_NEEDS_SHARED(kFile);
     const LawVector& law = GetParam();
     for (const Json& vector : referenceFile()["vectors"]) {
         if (vector["id"] != law.id) continue;
@@ -90,7 +89,6 @@ std::string testName(const testing::TestParamInfo<LawVector>& info) { return inf
 INSTANTIATE_TEST_SUITE_P(Vectors, ReferenceLaw, testing::ValuesIn(allVectors()), testName);
 
 TEST(ReferenceLaws, EveryVectorIsComputedOrNamedWithItsEngine) {
-    LOOM_NEEDS_SHARED(kFile);
     std::set<std::string> computed;
     for (const LawVector& law : allVectors()) EXPECT_TRUE(computed.insert(law.id).second) << law.id << " stands twice";
     std::size_t section17 = 0;

@@ -15,8 +15,11 @@ namespace {
 
 using Json = nlohmann::json;
 
-Json referenceCase(const std::string& id) {
-    std::ifstream file(test::sharedFolder() / "reference/programs/08-gossip.json");
+// The vectors of memberlist's own tests are not in the repository.
+constexpr const char* kMemberlistCases = "reference/programs/08-gossip.json";
+
+Json referenceCase(const std::filesystem::path& path, const std::string& id) {
+    std::ifstream file(path);
     const Json cases = Json::parse(file)["cases"];
     for (const Json& each : cases)
         if (each["id"] == id) return each;
@@ -24,8 +27,8 @@ Json referenceCase(const std::string& id) {
 }
 
 TEST(Membership, SuspicionsLastAsLongAsInMemberlist) {
-    LOOM_NEEDS_SHARED("reference/programs/08-gossip.json");
-    const Json all = referenceCase("GO-16");
+    LOOM_NEEDS_SHARED(kMemberlistCases);
+    const Json all = referenceCase(test::sharedFolder() / kMemberlistCases, "GO-16");
     const Json &sizes = all["setup"]["n"], &expected = all["expected"][0];
     ASSERT_EQ(sizes.size(), 6U);
     const int multiplier = all["setup"]["multiplier"];
@@ -36,8 +39,8 @@ TEST(Membership, SuspicionsLastAsLongAsInMemberlist) {
 }
 
 TEST(Membership, AccusersShortenASuspicionAsInMemberlist) {
-    LOOM_NEEDS_SHARED("reference/programs/08-gossip.json");
-    const Json all = referenceCase("GO-17");
+    LOOM_NEEDS_SHARED(kMemberlistCases);
+    const Json all = referenceCase(test::sharedFolder() / kMemberlistCases, "GO-17");
     const Json &setup = all["setup"], &expected = all["expected"][0];
     const laws::SuspicionTimer timer{setup["min_s"], setup["max_s"], setup["k"]};
     ASSERT_EQ(setup["confirmations"].size(), 6U);
@@ -48,8 +51,7 @@ TEST(Membership, AccusersShortenASuspicionAsInMemberlist) {
 }
 
 TEST(Membership, ChanceOfAFailedProbeIsThePublishedOne) {
-    LOOM_NEEDS_SHARED("reference/programs/08-gossip.json");
-    const Json all = referenceCase("GO-19");
+    const Json all = referenceCase(test::referencePath("programs/gossip.json"), "GO-19");
     const Json &losses = all["setup"]["message_loss"], &helpers = all["setup"]["indirect_probes_k"];
     ASSERT_EQ(losses.size() * helpers.size(), 6U);
     for (std::size_t k = 0; k < helpers.size(); ++k)

@@ -17,8 +17,8 @@ using nlohmann::json;
 constexpr const char* kKubernetesCases = "reference/programs/13-batch-autoscaling.json";
 constexpr const char* kSparkCases = "reference/programs/03-spark.json";
 
-json scalingCase(const char* file, const char* id) {
-    const json all = json::parse(std::ifstream(test::sharedFolder() / file));
+json scalingCase(const std::filesystem::path& file, const char* id) {
+    const json all = json::parse(std::ifstream(file));
     for (const json& each : all.is_array() ? all : all["cases"])
         if (each["id"] == id) return each;
     ADD_FAILURE() << "no case " << id;
@@ -38,7 +38,7 @@ std::vector<ReplicaMetric> replicasOf(const json& pods) {
 
 TEST(ScalingReference, HpaReplicasBA11) {
     LOOM_NEEDS_SHARED(kKubernetesCases);
-    const json truth = scalingCase(kKubernetesCases, "BA-11");
+    const json truth = scalingCase(test::sharedFolder() / kKubernetesCases, "BA-11");
     json wanted;
     for (const json& row : truth["setup"]["rows"])
         wanted.push_back(
@@ -47,8 +47,7 @@ TEST(ScalingReference, HpaReplicasBA11) {
 }
 
 TEST(ScalingReference, HpaWalksDownBA15) {
-    LOOM_NEEDS_SHARED(kKubernetesCases);
-    const json truth = scalingCase(kKubernetesCases, "BA-15");
+    const json truth = scalingCase(test::referencePath("programs/batch-autoscaling.json"), "BA-15");
     const json& setup = truth["setup"];
     const json& policies = setup["policies"];
     HpaBehaviour behaviour(HpaBehaviour::kUp,
@@ -65,7 +64,7 @@ TEST(ScalingReference, HpaWalksDownBA15) {
 
 TEST(ScalingReference, BinPackingBA16) {
     LOOM_NEEDS_SHARED(kKubernetesCases);
-    const json truth = scalingCase(kKubernetesCases, "BA-16");
+    const json truth = scalingCase(test::sharedFolder() / kKubernetesCases, "BA-16");
     const json& setup = truth["setup"];
     const PodGroup group{{setup["pod"]["cpu_m"], setup["pod"]["memory_MiB"]}, false, {kMostScaledNodes}};
     const PodBin fresh{0, {setup["node"]["cpu_m"], setup["node"]["memory_MiB"]}, setup["node"]["pods"]};
@@ -90,7 +89,7 @@ std::uint32_t executorsNeeded(std::uint64_t tasks, std::uint32_t cores, double r
 TEST(ScalingReference, SparkDoublesSP1SP2) {
     LOOM_NEEDS_SHARED(kSparkCases);
     for (const char* id : {"SP-1", "SP-2"}) {
-        const json truth = scalingCase(kSparkCases, id);
+        const json truth = scalingCase(test::sharedFolder() / kSparkCases, id);
         const json& setup = truth["setup"];
         ExecutorTarget executors(setup["min"], setup["max"], setup["initial"]);
         json targets, added, next;
@@ -107,7 +106,7 @@ TEST(ScalingReference, SparkDoublesSP1SP2) {
 
 TEST(ScalingReference, SparkRatioSP4) {
     LOOM_NEEDS_SHARED(kSparkCases);
-    const json truth = scalingCase(kSparkCases, "SP-4");
+    const json truth = scalingCase(test::sharedFolder() / kSparkCases, "SP-4");
     const json& setup = truth["setup"];
     json targets;
     for (const json& each : setup["cases_cores_ratio"]) {
@@ -121,7 +120,7 @@ TEST(ScalingReference, SparkRatioSP4) {
 
 TEST(ScalingReference, SparkKeepsItsMinimumSP5) {
     LOOM_NEEDS_SHARED(kSparkCases);
-    const json truth = scalingCase(kSparkCases, "SP-5");
+    const json truth = scalingCase(test::sharedFolder() / kSparkCases, "SP-5");
     const ExecutorTarget executors(truth["setup"]["min"], truth["setup"]["max"], 0);
     std::uint32_t alive = truth["setup"]["executors"];
     json accepted;

@@ -9,7 +9,6 @@
 #include "core/schedule/assignment_book.h"
 #include "core/schedule/dask_groups.h"
 #include "tests/core/schedule/conversation.h"
-#include "tests/support/shared_data.h"
 
 namespace loom::test {
 namespace {
@@ -59,8 +58,7 @@ const char* const kObjective =
     "file x 300000000 p -> t; file y 50000000 p -> t";
 
 TEST(Dask, GoesWhereItWouldStartFirstAmongTheHoldersOfAnInput) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
-    const nlohmann::json all = readShared("reference/laws.json")["vectors"];
+    const nlohmann::json all = readReference("laws.json")["vectors"];
     const nlohmann::json vector = *std::find_if(all.begin(), all.end(), [](const auto& v) { return v["id"] == "DASK_OBJ"; });
     Conversation talk("dask[stealing=false]", kObjective);
     EXPECT_EQ(talk.ready("l").decide(), "l>A");
@@ -87,8 +85,7 @@ TEST(Dask, LearnsDurationsFromWhatItHears) {
 }
 
 TEST(Dask, HoldsRootsBackWhileWorkersHaveEnough) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
-    const nlohmann::json all = readShared("reference/laws.json")["vectors"];
+    const nlohmann::json all = readReference("laws.json")["vectors"];
     const nlohmann::json vector = *std::find_if(all.begin(), all.end(), [](const auto& v) { return v["id"] == "DASK_SLOTS"; });
     Conversation talk("dask", "node A cores=1; node B cores=4; node C cores=10; " + tasks("r", 40));
     const std::map<std::string, int> count = countByNode(talk.ready(names("r", 40)).decide());

@@ -23,8 +23,7 @@ void printRow(const std::string& name, double optimum, const Searched& searched)
 }
 
 TEST(BranchAndBound, ReachesEveryOptimumOfTheSmallInstances) {
-    LOOM_NEEDS_SHARED("reference/optimal.json");
-    const nlohmann::json small = readShared("reference/optimal.json")["small"];
+    const nlohmann::json small = readReference("optimal.json")["small"];
     for (const nlohmann::json& one : small) {
         const auto problem = readInstance(one);
         const double optimum = one["optimal"].get<double>();

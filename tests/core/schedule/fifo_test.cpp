@@ -8,7 +8,6 @@
 #include "tests/core/schedule/online_run.h"
 #include "tests/core/schedule/plan_checker.h"
 #include "tests/core/schedule/random_problem.h"
-#include "tests/support/shared_data.h"
 
 namespace loom::test {
 
@@ -75,8 +74,7 @@ TEST(Fifo, OrHoldsThemBack) {
 }
 
 TEST(List, GrahamsAnomalies) {
-    LOOM_NEEDS_SHARED("reference/examples/graham1969.json");
-    const nlohmann::json cases = readShared("reference/examples/graham1969.json")["anomalies"];
+    const nlohmann::json cases = readReference("examples/graham1969.json")["anomalies"];
     for (const nlohmann::json& one : cases) {
         SCOPED_TRACE(one["case"].get<std::string>());
         // Tasks numbered by their place in the list: of tasks ready together the first of the list goes first.

@@ -5,14 +5,13 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/core/schedule/online_run.h"
-#include "tests/support/shared_data.h"
 
 namespace loom::test {
 
 namespace {
 
 nlohmann::json vectorOf(const std::string& id) {
-    const nlohmann::json all = readShared("reference/laws.json")["vectors"];
+    const nlohmann::json all = readReference("laws.json")["vectors"];
     return *std::find_if(all.begin(), all.end(), [&](const nlohmann::json& v) { return v["id"] == id; });
 }
 
@@ -25,7 +24,6 @@ std::vector<EdgeOf> edgesFromOne(const nlohmann::json& list) {
 }
 
 TEST(Laws, Heft) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     const nlohmann::json vector = vectorOf("HEFT");
     std::vector<std::vector<double>> seconds;
     for (int t = 1; t <= 10; ++t) seconds.push_back(vector["inputs"]["W"][std::to_string(t)].get<std::vector<double>>());
@@ -43,7 +41,6 @@ TEST(Laws, Heft) {
 }
 
 TEST(Laws, Mapping) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     const nlohmann::json vector = vectorOf("MAPPING");
     const auto problem = unrelated(vector["inputs"]["ETC"].get<std::vector<std::vector<double>>>(), {});
     const std::vector<std::pair<const char*, const char*>> forms = {
@@ -58,7 +55,6 @@ double grahamRun(const std::vector<double>& times, const std::vector<EdgeOf>& ed
 }
 
 TEST(Laws, GrahamAnomaly) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     const nlohmann::json vector = vectorOf("GRAHAM_ANOMALY");
     const nlohmann::json& expected = vector["expected"];
     const auto times = vector["inputs"]["times"].get<std::vector<double>>();
@@ -85,7 +81,6 @@ TEST(Laws, GrahamAnomaly) {
 }
 
 TEST(Laws, GrahamBound) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     const nlohmann::json vector = vectorOf("GRAHAM_BOUND");
     const auto m = vector["inputs"]["m"].get<std::size_t>();
     const auto jobs = vector["inputs"]["jobs"].get<std::vector<double>>();
@@ -97,8 +92,7 @@ TEST(Laws, GrahamBound) {
 
 // Longest processing time first: HEFT on independent tasks and equal nodes.
 TEST(Laws, LongestFirst) {
-    LOOM_NEEDS_SHARED("reference/examples/graham1969.json");
-    const nlohmann::json graham = readShared("reference/examples/graham1969.json");
+    const nlohmann::json graham = readReference("examples/graham1969.json");
     for (const nlohmann::json& one : graham["lpt_4_3_minus_1_3m"]) {
         const auto problem =
             related(one["cost"].get<std::vector<double>>(), std::vector<double>(one["processors"].get<std::size_t>(), 1), {});

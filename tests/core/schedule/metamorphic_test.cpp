@@ -9,7 +9,6 @@
 #include "tests/core/schedule/online_run.h"
 #include "tests/core/schedule/plan_checker.h"
 #include "tests/support/reference_instance.h"
-#include "tests/support/shared_data.h"
 
 namespace loom::test {
 
@@ -32,9 +31,8 @@ void expectScaled(const nlohmann::json& json, const Instance& scaled, double fac
 }
 
 TEST(Metamorphic, CostsAndDataTimesK) {
-    LOOM_NEEDS_SHARED("reference/schedules.json");
     std::printf("left out of scaling: pets, whose ranks are whole seconds; portfolio, which asks it\n");
-    const nlohmann::json all = readShared("reference/schedules.json")["instances"];
+    const nlohmann::json all = readReference("schedules.json")["instances"];
     for (const nlohmann::json& one : all) {
         if (one.contains("fragile") || one["n"].get<int>() > 60) continue;
         SCOPED_TRACE(one["id"].get<std::string>());
@@ -43,8 +41,7 @@ TEST(Metamorphic, CostsAndDataTimesK) {
 }
 
 TEST(Metamorphic, SpeedsAndBandwidthsTimesK) {
-    LOOM_NEEDS_SHARED("reference/schedules.json");
-    const nlohmann::json all = readShared("reference/schedules.json")["instances"];
+    const nlohmann::json all = readReference("schedules.json")["instances"];
     for (const nlohmann::json& one : all) {
         if (one.contains("fragile") || one["n"].get<int>() > 60) continue;
         SCOPED_TRACE(one["id"].get<std::string>());
@@ -65,10 +62,9 @@ std::string constantsOf(const std::string& form) {
 }
 
 TEST(Metamorphic, OnlinePoliciesScaleUnlessTheyHaveTimesOfTheirOwn) {
-    LOOM_NEEDS_SHARED("reference/schedules.json");
     for (const std::string& form : onlineForms())
         if (const std::string why = constantsOf(form); !why.empty()) std::printf("left out of scaling: %-32s %s\n", form.c_str(), why.c_str());
-    const nlohmann::json all = readShared("reference/schedules.json")["instances"];
+    const nlohmann::json all = readReference("schedules.json")["instances"];
     std::size_t compared = 0;
     for (const nlohmann::json& one : all) {
         if (one.contains("fragile") || one["n"].get<int>() > 60) continue;

@@ -12,8 +12,7 @@ namespace loom::test {
 namespace {
 
 TEST(Optimal, SmallInstances) {
-    LOOM_NEEDS_SHARED("reference/optimal.json");
-    const nlohmann::json small = readShared("reference/optimal.json")["small"];
+    const nlohmann::json small = readReference("optimal.json")["small"];
     for (const nlohmann::json& one : small) {
         SCOPED_TRACE(one["id"].get<std::string>());
         const auto problem = readInstance(one);

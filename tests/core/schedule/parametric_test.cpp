@@ -5,7 +5,6 @@
 
 #include "tests/core/schedule/plan_checker.h"
 #include "tests/core/schedule/random_problem.h"
-#include "tests/support/shared_data.h"
 
 namespace loom::test {
 
@@ -36,8 +35,7 @@ void expectSame(const char* named, const char* point, const Estimator& estimate)
 }
 
 TEST(Parametric, HoldsNamedSchedulersOnTheReferenceInstances) {
-    LOOM_NEEDS_SHARED("reference/schedules.json");
-    const nlohmann::json all = readShared("reference/schedules.json")["instances"];
+    const nlohmann::json all = readReference("schedules.json")["instances"];
     for (const nlohmann::json& one : all) {
         SCOPED_TRACE(one["id"].get<std::string>());
         const auto problem = readInstance(one);

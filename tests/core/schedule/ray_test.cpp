@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "tests/core/schedule/conversation.h"
-#include "tests/support/shared_data.h"
 
 namespace loom::test {
 namespace {
@@ -21,8 +20,7 @@ std::string hybridWorld(const std::vector<int>& used) {
 }
 
 TEST(Ray, PacksUpToTheThresholdThenSpreads) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
-    const nlohmann::json all = readShared("reference/laws.json")["vectors"];
+    const nlohmann::json all = readReference("laws.json")["vectors"];
     const nlohmann::json vector = *std::find_if(all.begin(), all.end(), [](const auto& v) { return v["id"] == "RAY_HYBRID"; });
     for (const auto& [input, choice] : {std::pair{"util", "choice1"}, {"util2", "choice2"}}) {
         std::vector<int> used;

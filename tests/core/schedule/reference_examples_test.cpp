@@ -8,7 +8,6 @@
 #include "tests/core/schedule/plan_checker.h"
 #include "tests/support/reference_instance.h"
 #include "tests/core/schedule/reference_names.h"
-#include "tests/support/shared_data.h"
 
 namespace loom::test {
 
@@ -55,13 +54,11 @@ void expectExample(const nlohmann::json& example) {
 }
 
 TEST(Topcuoglu2002, SchedulesEqualTheRecorded) {
-    LOOM_NEEDS_SHARED("reference/examples/topcuoglu2002.json");
-    expectExample(readShared("reference/examples/topcuoglu2002.json"));
+    expectExample(readReference("examples/topcuoglu2002.json"));
 }
 
 TEST(Topcuoglu2002, PublishedFigures) {
-    LOOM_NEEDS_SHARED("reference/examples/topcuoglu2002.json");
-    const nlohmann::json example = readShared("reference/examples/topcuoglu2002.json");
+    const nlohmann::json example = readReference("examples/topcuoglu2002.json");
     const std::unique_ptr<Instance> problem = readInstance(example);
     const nlohmann::json& published = example["published"];
     EXPECT_EQ(planWith("heft", problem->estimate).makespan, published["HEFT"].get<double>());
@@ -75,8 +72,7 @@ TEST(Topcuoglu2002, PublishedFigures) {
 }
 
 TEST(Topcuoglu2002, CandidatesOfEveryHeftDecision) {
-    LOOM_NEEDS_SHARED("reference/examples/topcuoglu2002.json");
-    const nlohmann::json example = readShared("reference/examples/topcuoglu2002.json");
+    const nlohmann::json example = readReference("examples/topcuoglu2002.json");
     const Plan plan = planWith("heft", readInstance(example)->estimate);
     const nlohmann::json& trace = example["computed_here"]["HEFT_trace"];
     ASSERT_EQ(plan.decisions.size(), trace.size());
@@ -96,13 +92,11 @@ TEST(Topcuoglu2002, CandidatesOfEveryHeftDecision) {
 }
 
 TEST(Peft2014, SchedulesEqualTheRecorded) {
-    LOOM_NEEDS_SHARED("reference/examples/peft2014.json");
-    expectExample(readShared("reference/examples/peft2014.json"));
+    expectExample(readReference("examples/peft2014.json"));
 }
 
 TEST(Peft2014, OptimisticCostsAndRanks) {
-    LOOM_NEEDS_SHARED("reference/examples/peft2014.json");
-    const nlohmann::json example = readShared("reference/examples/peft2014.json");
+    const nlohmann::json example = readReference("examples/peft2014.json");
     const std::unique_ptr<Instance> problem = readInstance(example);
     const std::vector<double> table = optimisticCosts(problem->estimate, false);
     for (std::size_t t = 0; t < 10; ++t)
@@ -117,13 +111,11 @@ TEST(Peft2014, OptimisticCostsAndRanks) {
 }
 
 TEST(KwokAhmad1999, SchedulesEqualTheRecorded) {
-    LOOM_NEEDS_SHARED("reference/examples/kwok_ahmad1999.json");
-    expectExample(readShared("reference/examples/kwok_ahmad1999.json"));
+    expectExample(readReference("examples/kwok_ahmad1999.json"));
 }
 
 TEST(KwokAhmad1999, PublishedLengths) {
-    LOOM_NEEDS_SHARED("reference/examples/kwok_ahmad1999.json");
-    const nlohmann::json example = readShared("reference/examples/kwok_ahmad1999.json");
+    const nlohmann::json example = readReference("examples/kwok_ahmad1999.json");
     const std::unique_ptr<Instance> problem = readInstance(example);
     for (const auto& [name, form] :
          {std::pair{"HLFET", "hlfet"}, std::pair{"ISH", "ish"}, std::pair{"ETF", "etf"}, std::pair{"DLS", "dls"}})
@@ -132,8 +124,7 @@ TEST(KwokAhmad1999, PublishedLengths) {
 
 // The survey prints 17; dominant_sequence.h says why this is 19.
 TEST(KwokAhmad1999, DscByItsOwnRules) {
-    LOOM_NEEDS_SHARED("reference/examples/kwok_ahmad1999.json");
-    const std::unique_ptr<Instance> problem = readInstance(readShared("reference/examples/kwok_ahmad1999.json"));
+    const std::unique_ptr<Instance> problem = readInstance(readReference("examples/kwok_ahmad1999.json"));
     const Clustering clustering = dominantSequenceClusters(problem->estimate);
     EXPECT_EQ(clustering.makespan, 19);
     std::vector<std::vector<std::size_t>> clusters;
@@ -145,14 +136,12 @@ TEST(KwokAhmad1999, DscByItsOwnRules) {
 }
 
 TEST(Maheswaran1999, SchedulesEqualTheRecorded) {
-    LOOM_NEEDS_SHARED("reference/examples/maheswaran1999.json");
-    expectExample(readShared("reference/examples/maheswaran1999.json"));
+    expectExample(readReference("examples/maheswaran1999.json"));
 }
 
 TEST(Tiny, SchedulesEqualTheRecorded) {
-    LOOM_NEEDS_SHARED("reference/examples/tiny.json");
     std::size_t compared = 0;
-    const nlohmann::json cases = readShared("reference/examples/tiny.json")["cases"];
+    const nlohmann::json cases = readReference("examples/tiny.json")["cases"];
     for (const nlohmann::json& one : cases)
         for (const auto& [name, form] : referenceNames()) {
             if (one["algorithm"] != name) continue;

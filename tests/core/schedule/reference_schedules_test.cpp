@@ -9,7 +9,6 @@
 
 #include "tests/support/reference_instance.h"
 #include "tests/core/schedule/reference_names.h"
-#include "tests/support/shared_data.h"
 
 namespace loom::test {
 
@@ -18,7 +17,7 @@ namespace {
 class ReferenceSchedules : public testing::TestWithParam<std::pair<std::string, std::string>> {};
 
 const nlohmann::json& instances() {
-    static const nlohmann::json all = readShared("reference/schedules.json")["instances"];
+    static const nlohmann::json all = readReference("schedules.json")["instances"];
     return all;
 }
 
@@ -49,7 +48,6 @@ double expectSame(const nlohmann::json& expected, const Plan& plan) {
 }
 
 TEST_P(ReferenceSchedules, EqualThePapersDefinition) {
-    LOOM_NEEDS_SHARED("reference/schedules.json");
     const auto& [name, form] = GetParam();
     std::size_t compared = 0;
     double largest = 0;
@@ -67,7 +65,6 @@ TEST_P(ReferenceSchedules, EqualThePapersDefinition) {
 
 // Nothing the reference records as a paper's definition is left out.
 TEST(ReferenceSchedulesList, NamesEveryRecordedAlgorithm) {
-    LOOM_NEEDS_SHARED("reference/schedules.json");
     std::set<std::string> missing;
     for (const nlohmann::json& instance : instances())
         for (const auto& [name, result] : instance["paper"].items()) missing.insert(name);

@@ -13,7 +13,6 @@
 #include "tests/core/schedule/plan_checker.h"
 #include "tests/core/schedule/random_problem.h"
 #include "tests/core/schedule/searched.h"
-#include "tests/support/shared_data.h"
 
 namespace loom::test {
 
@@ -82,8 +81,7 @@ RC_GTEST_PROP(Searches, AreNeverWorseThanHeftAndReportWhatTheyFound, ()) {
 }
 
 TEST(Searches, ShortenHeftsPlansOnTheReferenceInstances) {
-    LOOM_NEEDS_SHARED("reference/schedules.json");
-    const nlohmann::json all = readShared("reference/schedules.json")["instances"];
+    const nlohmann::json all = readReference("schedules.json")["instances"];
     for (const std::string& name : searches()) {
         double sum = 0;
         std::size_t shorter = 0;
@@ -106,8 +104,7 @@ TEST(Searches, ShortenHeftsPlansOnTheReferenceInstances) {
 }
 
 TEST(Searches, ReachOptimaOfSmallInstances) {
-    LOOM_NEEDS_SHARED("reference/optimal.json");
-    const nlohmann::json small = readShared("reference/optimal.json")["small"];
+    const nlohmann::json small = readReference("optimal.json")["small"];
     for (const std::string& name : searches()) {
         std::size_t reached = 0;
         for (const nlohmann::json& one : small) {
@@ -164,8 +161,7 @@ TEST(Portfolio, MayBeMadeOfNamedSchedulersWithParameters) {
 }
 
 TEST(BanditPolicy, Ucb1ChoosesAsTheReference) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
-    const nlohmann::json vectors = readShared("reference/laws.json")["vectors"];
+    const nlohmann::json vectors = readReference("laws.json")["vectors"];
     const nlohmann::json vector =
         *std::find_if(vectors.begin(), vectors.end(), [](const nlohmann::json& v) { return v["id"] == "UCB1"; });
     std::vector<Arm> arms;

@@ -19,7 +19,7 @@
 namespace loom::test {
 namespace {
 
-constexpr const char* kFailureCases = "reference/programs/12-failures.json";
+constexpr const char* kFailureCases = "programs/failures.json";
 
 RunPtr savingRun(const std::string& points, const std::string& crashes, const std::string& workload,
                  const char* scheduler = "'fifo'") {
@@ -143,7 +143,7 @@ void expectFormulaHolds(const ScenarioPtr& scenario, std::uint64_t runs) {
 }
 
 nlohmann::json failureCase(const std::string& id) {
-    std::ifstream file(sharedFolder() / kFailureCases);
+    std::ifstream file(referencePath(kFailureCases));
     const nlohmann::json cases = nlohmann::json::parse(file)["cases"];
     for (const nlohmann::json& each : cases)
         if (each["id"] == id) return each;
@@ -151,7 +151,6 @@ nlohmann::json failureCase(const std::string& id) {
 }
 
 TEST(SavingTruth, DalysOptimumAndRunTime) {
-    LOOM_NEEDS_SHARED(kFailureCases);
     for (const auto& [id, runs] : {std::pair("FT-1", 50), {"FT-3", 8}}) {
         const nlohmann::json truth = failureCase(id);
         const double interval = truth["expected"][0]["value"], hours = truth["expected"][1]["value"];
@@ -165,7 +164,6 @@ TEST(SavingTruth, DalysOptimumAndRunTime) {
 }
 
 TEST(SavingTruth, BurstsOfFailures) {
-    LOOM_NEEDS_SHARED(kFailureCases);
     const nlohmann::json expected = failureCase("FT-6")["expected"][0];
     const ScenarioPtr job = dalysJob(500, "'mttf': '24 h', 'uptime': 'weibull[shape=0.7]'", "'116.69 min'");
     const double hours = expected["value"], tolerance = expected["tolerance"]["abs"];
@@ -174,7 +172,6 @@ TEST(SavingTruth, BurstsOfFailures) {
 }
 
 TEST(SavingTruth, SixteenThousandGpusTrainNineTenthsOfTheTime) {
-    LOOM_NEEDS_SHARED(kFailureCases);
     const nlohmann::json expected = failureCase("FT-4")["expected"];
     const double years = expected[1]["value"], hours = expected[0]["value"], share = expected[2]["value"];
     const ScenarioPtr job = scenarioFromKeys(

@@ -10,7 +10,6 @@
 #include "tests/sim/faults/planned.h"
 #include "tests/support/any_failures.h"
 #include "tests/support/reference_instance.h"
-#include "tests/support/shared_data.h"
 
 namespace loom::test {
 namespace {
@@ -104,7 +103,7 @@ TEST(FailureKeys, TypicalFiguresAndYearlyRatesAreMeans) {
 }
 
 nlohmann::json lawVector(const std::string& id) {
-    const nlohmann::json laws = readShared("reference/laws.json");
+    const nlohmann::json laws = readReference("laws.json");
     for (const nlohmann::json& vector : laws.at("vectors"))
         if (vector.at("id") == id) return vector.at("expected");
     throw std::runtime_error("no vector " + id);
@@ -126,7 +125,6 @@ void expectDraws(const FaultDistribution& distribution, double mean, double vari
 }
 
 TEST(FaultDistributions, MeetTheWeibullAndLogNormalVectors) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     const RandomFailures rule =
         planned(R"("random": [{"mttf": "weibull[shape=0.7,scale=1000]", "mttr": "lognormal[mean=60,cv=1]"}])")
             ->file.failures.random[0];

@@ -43,8 +43,7 @@ double runsFactor() {
 }
 
 TEST(Gossip, RoundsUntilAllKnowAreThoseOfTheReference) {
-    LOOM_NEEDS_SHARED("reference/programs/08-gossip.json");
-    std::ifstream file(sharedFolder() / "reference/programs/08-gossip.json");
+    std::ifstream file(referencePath("programs/gossip.json"));
     const Json cases = Json::parse(file)["cases"];
     int checked = 0;
     for (const Json& each : cases) {

@@ -9,7 +9,6 @@
 #include "sim/explain/reasons.h"
 #include "tests/support/reference_instance.h"
 #include "tests/support/run_command.h"
-#include "tests/support/shared_data.h"
 
 namespace loom::test {
 namespace {
@@ -73,8 +72,7 @@ TEST(LuaScheduler, SeesTheTermsOfTasks) {
 class ReferenceScripts : public testing::TestWithParam<std::pair<const char*, const char*>> {};
 
 TEST_P(ReferenceScripts, PlanExactlyWhatTheBuiltInOnePlans) {
-    LOOM_NEEDS_SHARED("reference/schedules.json");
-    const nlohmann::json instances = readShared("reference/schedules.json")["instances"];
+    const nlohmann::json instances = readReference("schedules.json")["instances"];
     const std::string file = GetParam().first, name = GetParam().second;
     std::size_t compared = 0;
     for (const nlohmann::json& json : instances) {

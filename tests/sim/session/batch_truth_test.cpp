@@ -12,12 +12,11 @@
 namespace loom::test {
 namespace {
 
-constexpr const char* kBatchCases = "reference/programs/13-batch-autoscaling.json";
+constexpr const char* kBatchCases = "programs/batch-autoscaling.json";
 constexpr const char* kBatsimRun = "cases/batch/batsim-medium-late.csv";
 
 TEST(BatchTruth, EveryStartOfFourPoliciesOnRandomSets) {
-    LOOM_NEEDS_SHARED(kBatchCases);
-    const nlohmann::json cases = nlohmann::json::parse(std::ifstream(sharedFolder() / kBatchCases))["cases"];
+    const nlohmann::json cases = nlohmann::json::parse(std::ifstream(referencePath(kBatchCases)))["cases"];
     const std::vector<std::string> policies{"fcfs", "easy-count", "conservative-count", "sjf"};  // in the order of the results
     int compared = 0;
     for (const nlohmann::json& each : cases) {

@@ -55,8 +55,7 @@ RunPtr simulated(const ScenarioFile& file) {
 }
 
 TEST(Reference, SimulatedMakespansEqualThePlannedAndThePublishedOnes) {
-    LOOM_NEEDS_SHARED("reference/schedules.json");
-    const json reference = json::parse(std::ifstream(sharedFolder() / "reference/schedules.json"));
+    const json reference = json::parse(std::ifstream(referencePath("schedules.json")));
     const std::vector<std::pair<std::string, std::string>> algorithms{
         {"HEFT", "heft"}, {"CPOP", "cpop"}, {"PEFT", "peft"}, {"MinMin", "min-min"}, {"MaxMin", "max-min"}};
     std::size_t compared = 0, skipped = 0;

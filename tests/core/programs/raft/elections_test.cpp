@@ -24,7 +24,7 @@ double widened(double tolerance, double published) {
 }
 
 nlohmann::json referenceCase(const std::string& id) {
-    std::ifstream file(loom::test::sharedFolder() / "reference/programs/09-raft.json");
+    std::ifstream file(loom::test::referencePath("programs/raft.json"));
     const nlohmann::json all = nlohmann::json::parse(file);
     for (const nlohmann::json& each : all["cases"])
         if (each["id"] == id) return each;
@@ -56,7 +56,6 @@ Election elect(std::uint64_t seed, const std::string& spec, std::uint32_t server
 }
 
 TEST(RaftElections, FirstVotesAreSplitAsOftenAsTheFormulaSays) {
-    LOOM_NEEDS_SHARED("reference/programs/09-raft.json");
     const nlohmann::json reference = referenceCase("RF-1");
     const nlohmann::json& rows = reference["setup"]["rows"];
     ASSERT_EQ(rows.size(), 20U);
@@ -79,7 +78,6 @@ TEST(RaftElections, FirstVotesAreSplitAsOftenAsTheFormulaSays) {
 }
 
 TEST(RaftElections, TakeAsLongAcrossAContinentAsPublished) {
-    LOOM_NEEDS_SHARED("reference/programs/09-raft.json");
     const nlohmann::json expected = referenceCase("RF-3")["expected"];
     for (std::uint32_t failed = 0; failed < 3; ++failed) {
         std::vector<double> times;

@@ -43,17 +43,17 @@ DaskQueues balanced(const json& workers, int rounds, int seed) {
     return inAnyOrder(ran);
 }
 
-json daskReference(const std::string& path) { return json::parse(std::ifstream(sharedFolder() / path)); }
+json daskReference(const std::filesystem::path& path) { return json::parse(std::ifstream(path)); }
 
 json daskVector(const std::string& id) {
-    const json all = daskReference("reference/laws.json")["vectors"];
+    const json all = daskReference(referencePath("laws.json"))["vectors"];
     return *std::find_if(all.begin(), all.end(), [&](const json& each) { return each["id"] == id; });
 }
 
 // Which task is asked for first is a matter of hashes, so no outcome may depend on the seed.
 TEST(DaskStealing, MeetsTheReferenceCases) {
     LOOM_NEEDS_SHARED("reference/programs/04-dask.json");
-    const json cases = daskReference("reference/programs/04-dask.json")["cases"];
+    const json cases = daskReference(sharedFolder() / "reference/programs/04-dask.json")["cases"];
     for (const json& each : cases)
         for (int seed = 1; seed <= 4; ++seed)
             EXPECT_EQ(balanced(each["setup"]["workers"], each["setup"]["balance_rounds"], seed),
@@ -79,7 +79,6 @@ TEST(DaskStealing, GoesByMarksThatMayBeStale) {
 }
 
 TEST(DaskStealing, SaysTheLevelAndBothSidesOfItsTest) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     const json vector = daskVector("DASK_STEAL");
     const auto asked = [](const std::string& bytes, const std::string& duration) {
         std::string queue;
@@ -116,7 +115,6 @@ TEST(DaskStealing, LearnsFromTasksThatStillRun) {
 }
 
 TEST(DaskPlacement, GoesWhereItWouldStartFirst) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     const json expected = daskVector("DASK_OBJ")["expected"];
     // A has four tasks for two threads and both inputs, B none and lacks 300 MB, C one and lacks 50 MB.
     const RunPtr run = checkedRun(R"({"clusterloom": 1, "system": "dask[taskDurations=busy:1s,stealing=false,replicaInterval=0]",
@@ -137,7 +135,6 @@ TEST(DaskPlacement, GoesWhereItWouldStartFirst) {
 }
 
 TEST(DaskQueuing, GivesEachWorkerItsSlots) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     const json vector = daskVector("DASK_SLOTS");
     for (std::size_t i = 0; i < vector["inputs"]["nthreads"].size(); ++i) {
         const RunPtr run =

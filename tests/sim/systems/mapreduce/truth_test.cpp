@@ -19,18 +19,17 @@
 namespace loom::test {
 namespace {
 
-nlohmann::json mapReduceReference(const std::string& file) { return nlohmann::json::parse(std::ifstream(sharedFolder() / file)); }
+nlohmann::json mapReduceReference(const std::string& file) { return nlohmann::json::parse(std::ifstream(referencePath(file))); }
 
 nlohmann::json mapReduceVector(const std::string& id) {
-    const nlohmann::json all = mapReduceReference("reference/laws.json");
+    const nlohmann::json all = mapReduceReference("laws.json");
     for (const nlohmann::json& each : all.at("vectors"))
         if (each.at("id") == id) return each;
     throw std::invalid_argument(id);
 }
 
 TEST(MapReduceTruth, ShufflesAloneTakeWhatMaxMinSays) {
-    LOOM_NEEDS_SHARED("reference/programs/01-mapreduce.json");
-    const nlohmann::json reference = mapReduceReference("reference/programs/01-mapreduce.json");
+    const nlohmann::json reference = mapReduceReference("programs/mapreduce.json");
     int cases = 0;
     for (const nlohmann::json& each : reference.at("cases")) {
         const nlohmann::json& setup = each.at("setup");
@@ -56,7 +55,6 @@ TEST(MapReduceTruth, ShufflesAloneTakeWhatMaxMinSays) {
 }
 
 TEST(MapReduceTruth, ATerabyteIsMappedInNineWaves) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     const nlohmann::json vector = mapReduceVector("MR_SPLITS");
     const nlohmann::json &in = vector.at("inputs"), &right = vector.at("expected");
     const double maps = right.at("M"), seconds = in.at("t");
@@ -74,7 +72,6 @@ TEST(MapReduceTruth, ATerabyteIsMappedInNineWaves) {
 
 // A long job leaves k nodes free, and jobs of one map follow each other on them.
 TEST(MapReduceTruth, ASplitFindsAFreeNodeAsOftenAsTheFormulaSays) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     const nlohmann::json vector = mapReduceVector("LOCALITY");
     const int nodes = vector.at("inputs").at("N"), jobs = 300;
     for (const std::size_t which : {2U, 3U}) {
@@ -112,7 +109,6 @@ TEST(MapReduceTruth, ThePapersGrepHasItsLandmarks) {
 }
 
 TEST(MapReduceTruth, ThePapersSortTakesWhatItTookInAllThreeRuns) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     if (std::getenv("LOOM_MAPREDUCE_PAPER") == nullptr)
         GTEST_SKIP() << "27 sorts of a terabyte take minutes: set LOOM_MAPREDUCE_PAPER";
     const auto median = [](const std::string& file, const std::string& version) {

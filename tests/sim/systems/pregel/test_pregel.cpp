@@ -31,7 +31,7 @@ double pregelLaw(const loom::Run& run, const std::string& name) {
 }
 
 nlohmann::json pregelVector(const std::string& id) {
-    const nlohmann::json all = nlohmann::json::parse(std::ifstream(sharedFolder() / "reference/laws.json"));
+    const nlohmann::json all = nlohmann::json::parse(std::ifstream(referencePath("laws.json")));
     for (const nlohmann::json& each : all.is_array() ? all : all["vectors"])
         if (each["id"] == id) return each;
     return {};
@@ -74,7 +74,6 @@ TEST(Pregel, MeetsTheCasesOfGraphalytics) {
 }
 
 TEST(Pregel, SpreadsTheMaximumAsThePaperDoes) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     const nlohmann::json vector = pregelVector("PREGEL_MAX");
     const auto messages = [](const nlohmann::json& graph) {
         return pregelColumn(*checkedRun(R"({"clusterloom": 1, "platform": "star[nodes=2]", "system": "pregel",
@@ -95,7 +94,6 @@ TEST(Pregel, SpreadsTheMaximumAsThePaperDoes) {
 
 // The preset is fitted to the first two, so only the third is a prediction.
 TEST(Pregel, TakesTheTimesOfThePapersFitOnItsTrees) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     const nlohmann::json vector = pregelVector("PREGEL_FIT");
     const auto seconds = [](const std::string& vertices, const std::string& workers) {
         return pregelSeconds(pregelRun("sssp[graph=tree,vertices=" + vertices + "]", "version=2010,workers=" + workers, "{}",
@@ -119,7 +117,6 @@ TEST(Pregel, MeetsTheClosedFormOfBsp) {
 
 // A vertex takes 0.1 s and a message has 50 MB, so the workers have the vector's w, and h = 4, 2, 6 and 3 messages.
 TEST(Pregel, TakesTheTimeOfValiantsSuperstep) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     const nlohmann::json vector = pregelVector("BSP");
     nlohmann::json graph{{"edges", {{2, 0}, {2, 4}, {2, 8}, {2, 12}, {2, 1}, {2, 5}, {3, 2}, {3, 6}, {3, 10}}}};
     for (int worker = 0; worker < 4; ++worker)

@@ -20,7 +20,7 @@ const std::string kRayMachine = "star[nodes=1,cores=64]";
 double rayFigure(const std::string& workload, const char* name) { return systemFigure(*rayRun("", kRayMachine, workload), name); }
 
 void expectRayCase(const std::string& id, std::size_t which, double value) {
-    const json cases = json::parse(std::ifstream(sharedFolder() / "reference/programs/05-ray.json"))["cases"];
+    const json cases = json::parse(std::ifstream(referencePath("programs/ray.json")))["cases"];
     const json expected =
         (*std::find_if(cases.begin(), cases.end(), [&](const json& each) { return each["id"] == id; }))["expected"][which];
     const json& tolerance = expected["tolerance"];
@@ -33,7 +33,6 @@ void expectRayCase(const std::string& id, std::size_t which, double value) {
 }
 
 TEST(RayCases, MeetTheMeasurements) {
-    LOOM_NEEDS_SHARED("reference/programs/05-ray.json");
     const double task = rayFigure("remote-tasks[count=200,window=1]", "roundTrip");
     expectRayCase("RAY-1", 0, task * 1e3);
     expectRayCase("RAY-1", 1, rayFigure("remote-tasks", "timePerTask") * 1e3);

@@ -104,9 +104,8 @@ TEST(SparkRuns, TheOldResetKeepsShortTasksOnOneNode) {
 }
 
 TEST(SparkRuns, SpeculationFollowsItsVersion) {
-    LOOM_NEEDS_SHARED("reference/laws.json");
     nlohmann::json truth;
-    for (const nlohmann::json& list : nlohmann::json::parse(std::ifstream(sharedFolder() / "reference/laws.json")))
+    for (const nlohmann::json& list : nlohmann::json::parse(std::ifstream(referencePath("laws.json"))))
         for (const nlohmann::json& each : list)
             if (each.is_object() && each.value("id", "") == "SPARK_SPEC") truth = each["expected"];
     const std::string slow = R"("failures": {"slowdowns": [{"node": "n7", "at": 0, "duration": 1000, "factor": 20}]})";
