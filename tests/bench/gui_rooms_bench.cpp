@@ -69,6 +69,12 @@ int main(int argc, char** argv) {
     QString error;
     measure(window, "save", [&] { studio.document().save(folder.filePath("saved.json"), &error); });
     measure(window, "another document", [&] { studio.openFirstExample(); });
+    QFile endless(folder.filePath("endless.lua"));
+    if (!endless.open(QIODevice::WriteOnly)) return 2;
+    endless.write("function react() while true do end end");
+    endless.close();
+    measure(window, "a script that runs into its limit", [&] { studio.runScript(endless.fileName(), &error); });
+    studio.document().undoStack().undo();  // Otherwise closing would ask about the change.
     measure(window, "close", [&] { window.close(); });
     return error.isEmpty() ? 0 : 2;
 }

@@ -80,7 +80,9 @@ class WithoutIt(unittest.TestCase):
 
     def test_ctrl_c_ends_the_program(self) -> None:
         self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
-        folder = stand_in(self, 'echo $$ > "$HERE/id"; pwd > "$HERE/folder"; sleep 0.2; kill -INT $PPID; exec sleep 60')
+        # The stand-in writes more than a pipe holds, so it sends the signal only once Python is reading from it.
+        folder = stand_in(self, 'echo $$ > "$HERE/id"; pwd > "$HERE/folder"; head -c 2000000 /dev/zero >&2; '
+                                'kill -INT $PPID; exec sleep 60')
         with self.assertRaises(KeyboardInterrupt):
             clusterloom.run(CRASH).figure()
         self.assertFalse(os.path.exists((folder / "folder").read_text().strip()))

@@ -27,8 +27,8 @@ class LongWork(unittest.TestCase):
     def test_ctrl_c_stops_and_another_thread_runs_meanwhile(self) -> None:
         """The timer can only fire while the run holds no lock."""
         for interrupt in (lambda: os.kill(os.getpid(), signal.SIGINT), _thread.interrupt_main):
-            threading.Timer(0.2, interrupt).start()
             with contextlib.redirect_stderr(io.StringIO()) as line, self.assertRaises(KeyboardInterrupt):
+                threading.Timer(0.2, interrupt).start()  # It starts in here so that an early interrupt is caught too.
                 clusterloom.run(ENDLESS, record="none", progress=True)
         self.assertRegex(line.getvalue(), r"^(\rsimulating.*\r +\r)?$")
         self.assertGreater(clusterloom.run("chain").makespan, 0)
@@ -47,15 +47,17 @@ class LongWork(unittest.TestCase):
 
     def test_python_exits_while_daemon_threads_simulate(self) -> None:
         program = """if True:
-            import clusterloom, threading, time
+            import clusterloom, threading
             def first(view):
                 for node, _, _ in view.nodes.fitting(view.ready[0])[:1]:
                     view.place(view.ready[0], node)
-            def forever(scheduler):
+            def forever(scheduler, running):
                 while True:
                     clusterloom.run("chain", scheduler)
+                    running.set()
             for scheduler in ("heft", first):
-                threading.Thread(target=forever, args=[scheduler], daemon=True).start()
-            time.sleep(0.1)"""
+                running = threading.Event()
+                threading.Thread(target=forever, args=[scheduler, running], daemon=True).start()
+                assert running.wait(300)"""
         done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
         self.assertEqual((done.returncode, done.stderr), (0, ""))

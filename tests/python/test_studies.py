@@ -146,8 +146,10 @@ class LongWork(unittest.TestCase):
             lambda: sweep(ENDLESS, {"seed": [1, 2]}), lambda: compare(GRAPH, [endless, "fifo"]),
             lambda: sweep(GRAPH, {"seed": "1..100000"}), lambda: tournament(GRAPH, repeat=30_000)]
         for work in works:
-            threading.Timer(0.1, _thread.interrupt_main).start()
-            self.assertRaises(KeyboardInterrupt, work)
+            with self.assertRaises(KeyboardInterrupt):
+                # The timer starts in here so that an early interrupt is caught too.
+                threading.Timer(0.1, _thread.interrupt_main).start()
+                work()
         self.assertEqual(len(compare("chain")), 5)
 
     def test_progress_counts_runs(self) -> None:

@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <chrono>
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
@@ -43,17 +42,17 @@ TEST(RunFileKill, TheFileIsAlwaysTheOldOneOrTheNewOne) {
     const RunPtr a = troubledRun(7), b = troubledRun(8);
     const std::string first = fingerprint(*a->trace), second = fingerprint(*b->trace);
     ASSERT_NE(first, second);
-    const auto begun = std::chrono::steady_clock::now();
     ASSERT_TRUE(saveRun(*a, path.string()).ok());
-    const auto save = std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() - begun).count();
-    // us. Disks and builds differ, and what one save took says little of the next: the delay grows while no save comes through
-    // and shrinks when one does, so that kills keep meeting saves at every stage.
-    constexpr std::int64_t kShortest = 10'000, kLongest = 2'000'000;
-    std::int64_t longest = std::clamp<std::int64_t>(2 * save, kShortest, kLongest);
+    // The delay is in microseconds. Disks and builds differ, so it grows while no save comes through and shrinks when one does,
+    // and kills keep meeting saves at every stage.
+    constexpr std::int64_t kShortest = 1'000, kLongest = 60'000'000;
+    std::int64_t longest = 10'000;
     std::mt19937_64 random(5);
     std::size_t interrupted = 0, changed = 0;
     std::string last = first;
-    for (int i = 0; i < kills; ++i) {
+    // The kills go on until enough of them have met a save and enough saves have come through, however fast the machine is.
+    const auto enough = [&] { return interrupted > static_cast<std::size_t>(kills / 4) && changed > static_cast<std::size_t>(kills / 20); };
+    for (int i = 0; i < kills || (!enough() && i < 100 * kills); ++i) {
         const pid_t child = ::fork();
         ASSERT_GE(child, 0);
         if (child == 0) saveForever(last == first ? *b : *a, last == first ? *a : *b, path.string());
@@ -71,9 +70,7 @@ TEST(RunFileKill, TheFileIsAlwaysTheOldOneOrTheNewOne) {
         last = found;
         interrupted += removeLeftovers(folder.path(), path);
     }
-    // The kills met saves, and saves came through between them.
-    EXPECT_GT(interrupted, static_cast<std::size_t>(kills / 4));
-    EXPECT_GT(changed, static_cast<std::size_t>(kills / 20));
+    EXPECT_TRUE(enough()) << interrupted << " kills met a save, and " << changed << " found the file changed";
 }
 
 }  // namespace

@@ -4,9 +4,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
-#include <chrono>
 #include <set>
-#include <thread>
 
 #include "sim/session/session.h"
 #include "tests/support/run_command.h"
@@ -87,12 +85,11 @@ TEST(Adversary, StopsWithinTheInstanceAtHand) {
     AdversaryPlan plan = planFor("heft", "heft", 10);
     plan.loser = Spec{(folder.path() / "endless.lua").string(), {}};
     Progress progress;
-    std::thread hand([&progress] {
-        std::this_thread::sleep_for(std::chrono::milliseconds(20));
-        progress.cancel();
+    // So many calls come only from the polls inside the script.
+    progress.whenPolled([&progress, calls = 0]() mutable {
+        if (++calls == 16) progress.cancel();
     });
     const Result<AdversaryResult> result = findAdversary(plan, progress);
-    hand.join();
     ASSERT_TRUE(result) << result.error().text();
     EXPECT_EQ(result->evaluations, 0u);
     EXPECT_EQ(result->ratio, 0);

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/real/alone_time.h"
+#include "sim/seam/clocks.h"
 #include "tests/sim/real/real_support.h"
 
 namespace loom {
@@ -18,11 +19,14 @@ TEST(AloneTime, CalibratesWithWhatATaskTakesByItself) {
     const auto graph = test::inferenceGraph(4, 4, 1e7);  // 9 tasks of 10 ms at 1 Gf
     const auto kernel = test::kernelFrom("spin[limit=0]", test::setupFor(graph)).value();
     const Progress progress;
+    const double begun = steadySeconds();
     const std::optional<AloneTime> alone = aloneTime(*kernel, slowedAttempts(9), 4, 100, progress);
+    const double took = steadySeconds() - begun;
     ASSERT_TRUE(alone);
-    EXPECT_GT(alone->sample, 0U);
+    ASSERT_GT(alone->sample, 0U);
     EXPECT_GE(alone->seconds, 0.09);
-    EXPECT_LT(alone->seconds, 9) << "the slowed tasks needed 18 s";
+    // The sample ran within the call, so this bound holds at any speed.
+    EXPECT_LE(alone->seconds, 9 * took / static_cast<double>(alone->sample)) << "the slowed tasks needed 18 s";
 }
 
 TEST(AloneTime, OneWorkerWasAlone) {

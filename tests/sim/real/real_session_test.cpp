@@ -1,6 +1,5 @@
 #include <algorithm>
-#include <chrono>
-#include <thread>
+#include <utility>
 
 #include <gtest/gtest.h>
 
@@ -123,15 +122,19 @@ TEST(RunReal, CrashedWorkersChangeNoAnswer) {
     const RealReport whole = runOf(file);
     for (const char* scheduler : {"fifo", "heft"}) {
         file.scheduler = spec(scheduler);
-        const double span = whole.measuredMakespan;
-        file.failures.crashes = {{"n1", Time::fromSeconds(span * 0.3), Time::fromSeconds(span * 0.2)},
-                                 {"n2", Time::fromSeconds(span * 0.4), Time::never()}};
-        const RealReport crashed = runOf(file);
-        EXPECT_EQ(crashed.run->outcome, Outcome::finished) << crashed.run->failure;
-        EXPECT_EQ(crashed.results.answers, whole.results.answers) << scheduler;
-        EXPECT_EQ(crashed.results.labelCounts, whole.results.labelCounts);
-        EXPECT_EQ(countOf(*crashed.run->trace, RecordKind::nodeDown), 2u);
-        expectSound(*crashed.run);
+        // A run may be much faster than the first and end before a crash. Then the crashes come earlier in the next one.
+        std::size_t crashes = 0;
+        for (double span = whole.measuredMakespan; crashes < 2 && span > 1e-8; span /= 2) {
+            file.failures.crashes = {{"n1", Time::fromSeconds(span * 0.3), Time::fromSeconds(span * 0.2)},
+                                     {"n2", Time::fromSeconds(span * 0.4), Time::never()}};
+            const RealReport crashed = runOf(file);
+            EXPECT_EQ(crashed.run->outcome, Outcome::finished) << crashed.run->failure;
+            EXPECT_EQ(crashed.results.answers, whole.results.answers) << scheduler;
+            EXPECT_EQ(crashed.results.labelCounts, whole.results.labelCounts);
+            expectSound(*crashed.run);
+            crashes = countOf(*crashed.run->trace, RecordKind::nodeDown);
+        }
+        EXPECT_EQ(crashes, 2u);
     }
 }
 
@@ -139,19 +142,23 @@ TEST(RunReal, AKilledWorkerIsPredictedToo) {
     ScenarioFile file = imageScenario("fifo", 2);
     file.real.kernel = spec("inference[repeat=20]");
     RunControl control;
-    std::thread person([&] {
-        while (control.progress.done() < 6) std::this_thread::yield();
-        control.post({ControlKind::failNode, NodeId(1)});
+    // The run's own thread posts the kill, because another thread might get its turn only after the end.
+    control.progress.whenPolled([&control, posted = false]() mutable {
+        if (control.progress.done() >= 3 && !std::exchange(posted, true)) control.post({ControlKind::failNode, NodeId(1)});
     });
     const RealReport report = runOf(file, control);
-    person.join();
     EXPECT_EQ(report.run->outcome, Outcome::finished) << report.run->failure;
     EXPECT_EQ(countOf(*report.run->trace, RecordKind::control), 1u);
     EXPECT_EQ(countOf(*report.run->trace, RecordKind::nodeDown), 1u);
     EXPECT_EQ(report.results.answers.size(), 60u);
     expectSound(*report.run);
     ASSERT_NE(report.predicted, nullptr);
-    EXPECT_EQ(countOf(*report.predicted->trace, RecordKind::nodeDown), 1u);
+    // A stall of the real run is not predicted, so on a loaded machine the prediction may end before the moment of the kill.
+    const Trace& trace = *report.run->trace;
+    double killed = 0;
+    for (std::size_t i = 0; i < trace.size(); ++i)
+        if (trace[i].kind == RecordKind::nodeDown) killed = trace[i].time.seconds();
+    EXPECT_EQ(countOf(*report.predicted->trace, RecordKind::nodeDown), killed < report.predictedMakespan ? 1u : 0u);
     EXPECT_EQ(report.predicted->outcome, Outcome::finished);
 }
 
@@ -159,12 +166,9 @@ TEST(RunReal, CancelEndsItSoon) {
     ScenarioFile file = imageScenario("fifo", 2);
     file.real.kernel = spec("inference[repeat=10000]");
     RunControl control;
-    std::thread person([&] {
-        std::this_thread::sleep_for(std::chrono::milliseconds(30));
-        control.progress.cancel();
-    });
+    // The world polls while it waits for its workers, so this cancel comes in the middle of the run.
+    control.progress.whenPolled([&control] { control.progress.cancel(); });
     const RealReport report = runOf(file, control);
-    person.join();
     EXPECT_EQ(report.run->outcome, Outcome::cancelled);
     EXPECT_EQ(report.predicted, nullptr);
     EXPECT_EQ((*report.run->trace)[report.run->trace->size() - 1].kind, RecordKind::runEnd);

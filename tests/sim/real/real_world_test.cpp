@@ -77,13 +77,14 @@ TEST(RealWorld, AShapedTransferTakesTheModelledTime) {
 
 TEST(RealWorld, ACrashEndsTheAttemptAndDropsItsOutput) {
     const Platform platform = starOf(2);
-    const WaitingKernel kernel({10'000, 60});
+    const WaitingKernel kernel({600'000, 60});
     FailurePlan failures;
     failures.crashes.push_back({platform.node(NodeId(0)).name, Time::fromSeconds(0.02), Time::fromSeconds(0.02)});
     auto owned = std::make_unique<RealWorld>(platform, threadCrew(kernel), std::nullopt, failures, 1, nullptr);
     RealWorld& world = *owned;
     world.apply(kMe, computeOn(0, 0, 0));
     world.apply(kMe, computeOn(1, 1, 1));
+    kernel.waitUntilBegun(2);
     const std::vector<Heard> down = hearUntil<NodeChanged>(world);
     ASSERT_EQ(down.size(), 2u);
     EXPECT_EQ(down[0].time, Time::fromSeconds(0.02));
@@ -111,14 +112,13 @@ TEST(RealWorld, ACrashEndsTheAttemptAndDropsItsOutput) {
 
 TEST(RealWorld, APersonKillsAndRepairsANode) {
     const Platform platform = starOf(1);
-    const WaitingKernel kernel({10'000, 1});
+    const WaitingKernel kernel({600'000, 1});
     RunControl control;
     RealWorld world(platform, threadCrew(kernel), std::nullopt, {}, 1, &control);
     world.apply(kMe, computeOn(0, 0, 0));
-    std::thread person([&] {
-        std::this_thread::sleep_for(std::chrono::milliseconds(10));
-        control.post({ControlKind::failNode, NodeId(0)});
-    });
+    // The world reads its clock before it looks for a wish, so the time must have passed before it is asked.
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    std::thread person([&] { control.post({ControlKind::failNode, NodeId(0)}); });
     EXPECT_TRUE(world.next().empty()) << "returns because somebody wants something";
     person.join();
     EXPECT_GE(world.now(), Time::fromSeconds(0.01)) << "the kill happens now";
@@ -184,16 +184,17 @@ TEST(RealWorld, TimersFireInOrder) {
     EXPECT_EQ(heard[1].time, Time::fromSeconds(0.02));
 }
 
-// The kernels would take a minute; the test would run into its time limit if destruction waited for them.
+// The kernels would take ten minutes, so each of them ends because it is cancelled.
 TEST(RealWorld, DestructionStopsWhatRuns) {
     const Platform platform = starOf(4);
-    const WaitingKernel kernel({60'000});
+    const WaitingKernel kernel({600'000});
     {
         RealWorld world(platform, threadCrew(kernel), std::nullopt, {}, 1, nullptr);
         for (int i = 0; i < 4; ++i) world.apply(kMe, computeOn(i, i, i));
+        kernel.waitUntilBegun(4);
         world.control(ControlKind::failNode, NodeId(2));
-        std::this_thread::sleep_for(std::chrono::milliseconds(5));
     }
+    EXPECT_EQ(kernel.cancelledRuns(), 4);
     EXPECT_EQ(kernel.workersMade(), 4);
 }
 

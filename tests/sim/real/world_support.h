@@ -26,12 +26,17 @@ public:
     }
     [[nodiscard]] int workersMade() const { return made_.load(); }
     [[nodiscard]] int cancelledRuns() const { return cancelledRuns_.load(); }
+    // A job that is taken back before its thread has woken never reaches the kernel, so tests of running jobs wait for this.
+    void waitUntilBegun(int runs) const {
+        while (begunRuns_.load() < runs) std::this_thread::yield();
+    }
 
 private:
     class Waiter : public KernelWorker {
     public:
         explicit Waiter(const WaitingKernel& kernel) : kernel_(&kernel) {}
         KernelOutput run(TaskId task, const std::atomic<bool>& cancelled) override {
+            kernel_->begunRuns_.fetch_add(1);
             const int wait = kernel_->milliseconds_[std::min(task.index(), kernel_->milliseconds_.size() - 1)];
             const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(wait);
             while (std::chrono::steady_clock::now() < end && !cancelled.load()) {
@@ -51,6 +56,7 @@ private:
     std::vector<int> milliseconds_;
     TaskId failing_;
     mutable std::atomic<int> made_{0};
+    mutable std::atomic<int> begunRuns_{0};
     mutable std::atomic<int> cancelledRuns_{0};
 };
 

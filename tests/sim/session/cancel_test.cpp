@@ -1,7 +1,5 @@
-// A run that is cancelled while its scheduler still plans.
-#include <chrono>
-#include <cstdio>
-#include <thread>
+// A run that is cancelled while its scheduler still plans. How soon it ends is measured in tests/bench/cancel_bench.cpp.
+#include <utility>
 
 #include <gtest/gtest.h>
 
@@ -14,8 +12,6 @@ namespace loom::test {
 
 namespace {
 
-using Clock = std::chrono::steady_clock;
-
 ScenarioFile largeScenario(const Spec& scheduler, const char* tasks) {
     ScenarioFile file;
     file.workload = Spec{"layered", {{"tasks", tasks}, {"width", "200"}}};
@@ -26,23 +22,19 @@ ScenarioFile largeScenario(const Spec& scheduler, const char* tasks) {
 
 struct Ended {
     Result<RunPtr> run = failure("not run");
-    double secondsAfterCancel = 0;
+    bool wasCancelled = false;
 };
 
-// Cancels `wait` after the start.
-Ended runAndCancel(const ScenarioPtr& scenario, std::chrono::milliseconds wait) {
+// The run's own polls call the watcher, which cancels at its call number `call`. So the cancel meets the same work on any machine.
+Ended runAndCancel(const ScenarioPtr& scenario, int call) {
     RunControl control;
-    Clock::time_point cancelledAt;
-    std::thread hand([&] {
-        std::this_thread::sleep_for(wait);
-        cancelledAt = Clock::now();
-        control.progress.cancel();
-    });
     Ended ended;
+    control.progress.whenPolled([&] {
+        if (--call != 0) return;
+        control.progress.cancel();
+        ended.wasCancelled = true;
+    });
     ended.run = simulate(scenario, control);
-    const Clock::time_point end = Clock::now();
-    hand.join();
-    ended.secondsAfterCancel = std::max(0.0, std::chrono::duration<double>(end - cancelledAt).count());
     return ended;
 }
 
@@ -58,23 +50,20 @@ std::vector<Spec> everyScheduler() {
     return specs;
 }
 
+// The early cancel meets the first plan. The late one meets a search that improves on that plan, or a run that is over by then.
 TEST(Cancel, EndsEverySchedulerAtOnce) {
-    const ScenarioPtr base = *resolveScenario(largeScenario(Spec{"fifo", {}}, "5000"));
-    double longest = 0;
-    std::string slowest;
-    for (const Spec& scheduler : everyScheduler()) {
-        SCOPED_TRACE(scheduler.text());
-        const Result<ScenarioPtr> scenario = resolveScenario(largeScenario(scheduler, "5000"), *base);
-        ASSERT_TRUE(scenario.ok());
-        const Ended ended = runAndCancel(*scenario, std::chrono::milliseconds(20));
-        ASSERT_TRUE(ended.run.ok()) << ended.run.error().text();
-        EXPECT_TRUE((*ended.run)->outcome == Outcome::cancelled || (*ended.run)->outcome == Outcome::finished);
-        // Far above what it takes, as the machine may be busy with other things.
-        EXPECT_LT(ended.secondsAfterCancel, 1.0);
-        if (ended.secondsAfterCancel > 0.05) std::printf("  %s: %.0f ms after the cancel\n", scheduler.text().c_str(), 1e3 * ended.secondsAfterCancel);
-        if (ended.secondsAfterCancel > longest) longest = ended.secondsAfterCancel, slowest = scheduler.text();
+    for (const auto& [tasks, call] : {std::pair("5000", 1), std::pair("400", 100)}) {
+        const ScenarioPtr base = *resolveScenario(largeScenario(Spec{"fifo", {}}, tasks));
+        for (const Spec& scheduler : everyScheduler()) {
+            SCOPED_TRACE(scheduler.text() + " with " + tasks + " tasks");
+            const Result<ScenarioPtr> scenario = resolveScenario(largeScenario(scheduler, tasks), *base);
+            ASSERT_TRUE(scenario.ok());
+            const Ended ended = runAndCancel(*scenario, call);
+            ASSERT_TRUE(ended.run.ok()) << ended.run.error().text();
+            EXPECT_TRUE(ended.wasCancelled || call > 1);
+            EXPECT_EQ((*ended.run)->outcome, ended.wasCancelled ? Outcome::cancelled : Outcome::finished);
+        }
     }
-    std::printf("longest after a cancel: %.1f ms, %s\n", 1e3 * longest, slowest.c_str());
 }
 
 TEST(Cancel, BeforeTheFirstDecisionIsACancelledRunUnderEveryScheduler) {
@@ -99,11 +88,11 @@ TEST(Cancel, OfAScriptIsNoErrorOfTheScript) {
         folder.write("slow.lua", body);
         ScenarioFile file = largeScenario(Spec{"slow.lua", {}}, "40");
         file.baseFolder = folder.path().string();
-        const Ended ended = runAndCancel(*resolveScenario(file), std::chrono::milliseconds(20));
+        // Only polls from inside the script can lead to a fourth call.
+        const Ended ended = runAndCancel(*resolveScenario(file), 4);
         ASSERT_TRUE(ended.run.ok()) << ended.run.error().text();
         EXPECT_EQ((*ended.run)->outcome, Outcome::cancelled);
         EXPECT_EQ((*ended.run)->failure, "the run was cancelled");
-        EXPECT_LT(ended.secondsAfterCancel, 1.0);
     }
 }
 
