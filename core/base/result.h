@@ -1,58 +1,97 @@
 // Errors are values: where it happened and what is wrong, or the value asked for.
 #pragma once
 
-#include <cassert>
+#include <new>
 #include <string>
+#include <type_traits>
 #include <utility>
-#include <variant>
 
 namespace loom {
 
 // One sentence about what is wrong and where. `file` and `place` may be empty; `place` is "line:column",
-// a JSON path, or an element's id.
+// a JSON path, or an element's id. Thousands of places make or copy an Error, so none of its functions is inline.
 struct Error {
     std::string file;
     std::string place;
     std::string cause;
 
+    Error();
+    Error(std::string inFile, std::string atPlace, std::string withCause);
+    Error(const Error& other);
+    Error(Error&& other) noexcept;
+    Error& operator=(const Error& other);
+    Error& operator=(Error&& other) noexcept;
+    ~Error();
+
     // "FILE:PLACE: cause" with the empty parts left out.
-    [[nodiscard]] std::string text() const {
-        std::string out = file;
-        if (!place.empty()) out += (out.empty() ? "" : ":") + place;
-        return out.empty() ? cause : out + ": " + cause;
-    }
+    [[nodiscard]] std::string text() const;
     // The same error with the file named, if none was.
-    [[nodiscard]] Error in(const std::string& fileName) const& {
-        return Error{file.empty() ? fileName : file, place, cause};
-    }
+    [[nodiscard]] Error in(const std::string& fileName) const&;
 };
 
-inline Error failure(std::string cause) { return Error{{}, {}, std::move(cause)}; }
-inline Error failureAt(std::string place, std::string cause) { return Error{{}, std::move(place), std::move(cause)}; }
+// `cold` tells the compiler not to inline the code that builds the sentence.
+[[gnu::cold]] Error failure(std::string cause);
+[[gnu::cold]] Error failureAt(std::string place, std::string cause);
 
-// A value or an Error. Reading the value of a failed result is a programming error (asserted).
+// Throws std::logic_error: the caller read the value of a Result that holds `error`, or the error of one that has none (null).
+[[noreturn]] void misreadResult(const Error* error);
+
+// A value or an Error. Reading the one that it does not hold is a programming error. It is a plain union because there are
+// hundreds of Result types, and a std::variant instantiates dozens of templates for each.
 template <class T>
 class [[nodiscard]] Result {
 public:
-    Result(T value) : state_(std::in_place_index<0>, std::move(value)) {}
-    Result(Error error) : state_(std::in_place_index<1>, std::move(error)) {}
+    Result(T value) : value_(std::move(value)), ok_(true) {}
+    [[gnu::cold]] Result(const Error& error) : error_(error), ok_(false) {}
+    [[gnu::cold]] Result(Error&& error) : error_(std::move(error)), ok_(false) {}
+    Result(const Result& other) requires std::is_copy_constructible_v<T> : ok_(other.ok_) {
+        if (ok_) new (&value_) T(other.value_);
+        else new (&error_) Error(other.error_);
+    }
+    Result(Result&& other) noexcept { take(other); }
+    Result& operator=(Result other) noexcept {
+        destroy();
+        take(other);
+        return *this;
+    }
+    ~Result() { destroy(); }
 
-    [[nodiscard]] bool ok() const { return state_.index() == 0; }
-    explicit operator bool() const { return ok(); }
+    [[nodiscard]] bool ok() const { return ok_; }
+    explicit operator bool() const { return ok_; }
 
-    T& value() & { assert(ok()); return std::get<0>(state_); }
-    const T& value() const& { assert(ok()); return std::get<0>(state_); }
-    T&& value() && { assert(ok()); return std::get<0>(std::move(state_)); }
+    T& value() & { needValue(); return value_; }
+    const T& value() const& { needValue(); return value_; }
+    T&& value() && { needValue(); return std::move(value_); }
     T& operator*() & { return value(); }
     const T& operator*() const& { return value(); }
     T&& operator*() && { return std::move(*this).value(); }
     T* operator->() { return &value(); }
     const T* operator->() const { return &value(); }
 
-    [[nodiscard]] const Error& error() const { assert(!ok()); return std::get<1>(state_); }
+    [[nodiscard]] const Error& error() const {
+        if (ok_) misreadResult(nullptr);
+        return error_;
+    }
 
 private:
-    std::variant<T, Error> state_;
+    void needValue() const {
+        if (!ok_) misreadResult(&error_);
+    }
+    void take(Result& other) {
+        ok_ = other.ok_;
+        if (ok_) new (&value_) T(std::move(other.value_));
+        else new (&error_) Error(std::move(other.error_));
+    }
+    void destroy() {
+        if (ok_) value_.~T();
+        else error_.~Error();
+    }
+
+    union {
+        T value_;
+        Error error_;
+    };
+    bool ok_;
 };
 
 struct Done {};

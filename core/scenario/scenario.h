@@ -253,7 +253,15 @@ struct ScenarioFile {
     std::map<std::string, std::string> plan{};  // the capacity question (deadline, price ...) by key; no run depends on it
     std::string baseFolder;  // where file references start; not saved
     std::shared_ptr<const OwnSchedulers> ownSchedulers{};  // those that the calling program brings; may be null; not saved
-    friend bool operator==(const ScenarioFile&, const ScenarioFile&) = default;
+
+    // These functions reach some hundred members, so they are compiled once and not in every file that copies a scenario.
+    ScenarioFile();
+    ScenarioFile(const ScenarioFile& other);
+    ScenarioFile(ScenarioFile&& other) noexcept;
+    ScenarioFile& operator=(const ScenarioFile& other);
+    ScenarioFile& operator=(ScenarioFile&& other) noexcept;
+    ~ScenarioFile();
+    bool operator==(const ScenarioFile& other) const;
 };
 
 struct StorageLayout;

@@ -26,6 +26,14 @@ fs::path realFolder(const fs::path& folder) {
 
 }  // namespace
 
+ScenarioFile::ScenarioFile() = default;
+ScenarioFile::ScenarioFile(const ScenarioFile& other) = default;
+ScenarioFile::ScenarioFile(ScenarioFile&& other) noexcept = default;
+ScenarioFile& ScenarioFile::operator=(const ScenarioFile& other) = default;
+ScenarioFile& ScenarioFile::operator=(ScenarioFile&& other) noexcept = default;
+ScenarioFile::~ScenarioFile() = default;
+bool ScenarioFile::operator==(const ScenarioFile& other) const = default;
+
 ScenarioWords wordsIn(const ScenarioFile& file, const std::string& language) {
     ScenarioWords words{file.name, file.description};
     for (const std::string& code : {language.substr(0, language.find('_')), language}) {
