@@ -45,7 +45,7 @@ Status checkReplacesNoSource(const std::string& out, const Lesson& lesson) {
         if (!scenario) return scenario.error();
         const std::string input =
             block.file.empty() ? lesson.file : (std::filesystem::path(lesson.file).parent_path() / block.file).string();
-        if (const Status free = checkReplacesNone(out, filesRead(input, *scenario)); !free) return free;
+        if (Status free = checkReplacesNone(out, filesRead(input, *scenario)); !free) return free;
     }
     return Done{};
 }

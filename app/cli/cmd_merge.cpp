@@ -55,7 +55,7 @@ Result<SweepOptions> sweepOfStudy(const FarmStudy& study) {
     app.require_subcommand(1);
     joinRepeatedLists(app);
     std::vector<std::string> words = study.command;
-    const Error foreign = failure("is of a plan, which has no table of its own" + again);
+    Error foreign = failure("is of a plan, which has no table of its own" + again);
     if (!settleCommandWords(app, words)) return foreign;
     std::ranges::reverse(words);  // as the parser takes them
     try {
@@ -102,7 +102,7 @@ int mergeResults(const MergeOptions& options) {
     swept->csv = options.csv;
     swept->farm = {.results = options.results, .merges = true};
     if (const Status there = goToFolderOf(*study, *swept); !there) return reportError(there.error());
-    return sweep(std::move(*swept));
+    return sweep(*swept);
 }
 
 }  // namespace

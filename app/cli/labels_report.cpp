@@ -107,7 +107,8 @@ public:
         say("\nWorkers, the surely best first; judged by " + referenceWords());
         Cells heading{"worker", "answers", "accuracy", "95 % interval"};
         if (hasClassColumns())
-            for (Label label = 0; label < set_.classes.size(); ++label) heading.push_back("on " + className(label));
+            for (Label label = 0; label < static_cast<Label>(set_.classes.size()); ++label)
+                heading.push_back("on " + className(label));
         else
             heading.insert(heading.end(), {"best on", "worst on"});
         heading.insert(heading.end(), {"kappa", "Raykar-Yu", "note"});
@@ -131,7 +132,7 @@ public:
         Cells heading = dense ? Cells{"class"} : Cells{"class", "says", "share"};
         for (Label said = 0; dense && said < set_.classes.size(); ++said) heading.push_back("says " + className(said));
         Table table(heading);
-        for (Label truth = 0; truth < set_.classes.size(); ++truth) {
+        for (Label truth = 0; truth < static_cast<Label>(set_.classes.size()); ++truth) {
             Cells cells{className(truth)};
             for (Label said = 0; dense && said < set_.classes.size(); ++said)
                 cells.push_back(fixedDigits(confusion.chance(truth, said), 3));

@@ -46,7 +46,7 @@ void labelMethodRows(const StudiedLabels& labels, const LabelRowSink& add) {
 
 void labelClassRows(const StudiedLabels& labels, const LabelRowSink& add) {
     const Confusion& confusion = labels.study.confusion;
-    for (Label label = 0; label < labels.set.classes.size(); ++label)
+    for (Label label = 0; label < static_cast<Label>(labels.set.classes.size()); ++label)
         add({{"class", labels.set.classes[label]},
              {"share", labels.study.fit.shares[label]},
              {"accuracy", confusion.chance(label, label)},
@@ -184,8 +184,9 @@ std::string labelCellAsCsv(const LabelJson& cell) {
 // A row for each class, a column for each answer.
 LabelJson confusionMatrixJson(const Confusion& confusion, std::size_t classes, double smoothing) {
     LabelJson matrix = LabelJson::array();
-    for (Label truth = 0; truth < classes; ++truth)
-        for (Label said = 0; said < classes; ++said) matrix[truth][said] = confusion.chance(truth, said, classes, smoothing);
+    for (Label truth = 0; truth < static_cast<Label>(classes); ++truth)
+        for (Label said = 0; said < static_cast<Label>(classes); ++said)
+            matrix[truth][said] = confusion.chance(truth, said, classes, smoothing);
     return matrix;
 }
 

@@ -3,6 +3,7 @@
 
 namespace loom {
 
+// NOLINTNEXTLINE(readability-function-size): one case for each kind of record
 QString RecordText::kind(RecordKind kind) {
     switch (kind) {
         case RecordKind::taskReady:
@@ -171,6 +172,7 @@ QString RecordText::kind(RecordKind kind) {
     return tr("unknown");
 }
 
+// NOLINTNEXTLINE(readability-function-size): one case for each reason
 QString RecordText::reason(Reason reason) {
     switch (reason) {
         case Reason::none:

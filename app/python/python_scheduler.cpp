@@ -17,6 +17,7 @@ public:
             usesGaps_ = rules.attr("insertion").cast<bool>();
         });
     }
+    // NOLINTNEXTLINE(bugprone-exception-escape): taking the interpreter's lock fails only without memory
     ~Rules() {
         const Locked locked;
         objects_.reset();

@@ -46,7 +46,7 @@ bool MainWindow::saveTo(const QString& path) {
 // Where a scenario that has no place of its own is proposed to go: beside what it was made of, under a name that is free.
 QString MainWindow::proposedPlace() {
     const Document& document = studio_.document();
-    const QString source = document.source().isEmpty() ? document.path() : document.source();
+    QString source = document.source().isEmpty() ? document.path() : document.source();
     const QString ending = QStringLiteral("json");
     if (cameWithTheProgram(source))
         return freePlace({}, isExample(source) ? exampleName(source) : suggestedName(document.title()), ending);

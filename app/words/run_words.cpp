@@ -48,6 +48,7 @@ constexpr const char* kRunFailures[]{
     QT_TRANSLATE_NOOP("RunWords", "the process '%1' and those it speaks with have sent %2 messages without any time passing"),
     QT_TRANSLATE_NOOP("RunWords", "the scheduler on %1 and node %2 cannot reach each other"),
     QT_TRANSLATE_NOOP("RunWords",
+                      // NOLINTNEXTLINE(bugprone-suspicious-missing-comma): the sentence goes on in the next line
                       "processes such as '%1' have sent %2 messages while nothing that must be done got on; a time limit "
                       "(\"until\") ends such a run"),
     QT_TRANSLATE_NOOP("RunWords", "task %1 failed with a permanent error"),

@@ -27,6 +27,7 @@ struct TunedTable {
 constexpr std::uint32_t kAnyRanks = std::numeric_limits<std::uint32_t>::max();
 
 // In the order of CollectiveKind.
+// NOLINTNEXTLINE(readability-function-size): the function holds one table
 const std::array<TunedTable, 10>& tunedTables() {
     using enum CollectiveAlgorithm;
     static const std::array<TunedTable, 10> tables = {{

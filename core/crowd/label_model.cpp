@@ -33,7 +33,7 @@ Label drawErrorOfRow(std::span<const Confusion::Cell> row, double others, Random
 FittedAnswers::FittedAnswers(const LabelStudy& study, std::size_t classes, const VoteGroups& byItem,
                              std::span<const std::uint32_t> items)
     : study_(study), classes_(classes) {
-    for (Label label = 0; label < classes; ++label)
+    for (Label label = 0; label < static_cast<Label>(classes); ++label)
         pooled_.push_back((study.confusion.count(label, label) + 0.5) / (study.confusion.answers(label) + 1));
     for (std::size_t ease = 0; ease < kEases; ++ease)
         priors_[ease] = portable(std::exp(-std::pow(deviationsOfEase(ease), 2) / 2));

@@ -77,6 +77,7 @@ Result<PersonHours> personHoursOf(const Params& params) {
 const std::vector<RegistryEntry>& personRegistry() {
     static const std::vector<RegistryEntry> table = [] {
         std::vector<RegistryEntry> entries;
+        entries.reserve(std::size(kPersonKinds));
         for (const PersonKindRow& kind : kPersonKinds) entries.push_back({kind.name, kind.description, "", personParams(kind)});
         return entries;
     }();

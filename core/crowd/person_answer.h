@@ -29,7 +29,7 @@ public:
     // The accuracy that is lost on an item shown at that time.
     [[nodiscard]] double tiredness(const Person& person, Time shown) const;
 
-    static constexpr Time kBreak = Time::fromNanoseconds(15 * 60 * 1'000'000'000LL);
+    static constexpr Time kBreak = Time::fromNanoseconds(1'000'000'000LL * 15 * 60);
 
 private:
     std::uint32_t answers_ = 0, tiredAnswers_ = 0;

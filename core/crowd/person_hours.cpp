@@ -102,7 +102,7 @@ double PersonHours::share() const {
 
 Result<std::vector<WeeklyShift>> parseShifts(std::string_view hours, std::string_view days) {
     if (hours.empty() && days.empty()) return std::vector<WeeklyShift>();
-    const Result<std::vector<WeeklyShift>> daily = shiftsOfOneDay(hours);
+    Result<std::vector<WeeklyShift>> daily = shiftsOfOneDay(hours);
     if (!daily) return daily;
     const Result<std::array<bool, kDaysInWeek>> works = workingDays(days);
     if (!works) return works.error();

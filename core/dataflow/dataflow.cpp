@@ -25,9 +25,9 @@ public:
 
     // `room`: how many partitions it may have.
     Status run(double room) {
-        if (const Status linked = checkParents(); !linked) return linked;
+        if (Status linked = checkParents(); !linked) return linked;
         set_.source = !has(DependencyKind::narrow) && !has(DependencyKind::wide);
-        if (const Status sound = checkKeys(); !sound) return sound;
+        if (Status sound = checkKeys(); !sound) return sound;
         const double count = countPartitions();
         if (count > kMostDataflowTasks)
             return failureAt("partitions", "'" + set_.name + "' has " + formatNumber(count) + " partitions and " +
@@ -37,7 +37,7 @@ public:
                              "the datasets have more than " + formatNumber(kMostDataflowPartitions) + " partitions in all");
         bySplits_ = set_.source && set_.partitions == 0 && set_.skew == PartitionSkew{};
         set_.partitions = static_cast<std::uint32_t>(count);
-        if (const Status equal = checkCounts(); !equal) return equal;
+        if (Status equal = checkCounts(); !equal) return equal;
         spread(set_.source ? ownBytes() : inputBytes());
         if (!(set_.totalBytes <= kMostDatasetAmount && sumOfPartitions(set_.works) <= kMostDatasetAmount))
             return failureAt("bytes",

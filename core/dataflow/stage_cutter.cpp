@@ -48,7 +48,7 @@ public:
             open.pop_back();
             if (chains.contains(key)) continue;
             const std::vector<std::uint32_t>& chain = chains[key] = chainOf(key.dataset);
-            if (const Status fits = count(chain); !fits) return fits;
+            if (Status fits = count(chain); !fits) return fits;
             forEachInput(chain, [&](const StageKey& parent, std::uint32_t) {
                 if (!numbers_.contains(parent)) open.push_back(parent);
             });
@@ -136,7 +136,7 @@ private:
 Status cutIntoStages(Dataflow& flow) {
     StageCutter cutter(flow);
     for (std::uint32_t action = 0; action < flow.actions.size(); ++action)
-        if (const Status cut = cutter.cut(action); !cut) return cut;
+        if (Status cut = cutter.cut(action); !cut) return cut;
     return Done{};
 }
 

@@ -11,7 +11,7 @@ namespace loom {
 
 namespace {
 
-constexpr std::size_t kMostChain = 60, kMostLinkRows = 20, kMostAttempts = 500;
+constexpr std::size_t kMostChain = 60, kMostLinkRows = 20, kMostAttemptRows = 500;
 constexpr std::size_t kMostNames = 60;  // characters
 constexpr std::size_t kMostScenarioText = 65'536;
 
@@ -98,13 +98,13 @@ std::string attemptsSection(const ReportView& view) {
     std::size_t attempts = 0;
     for (std::size_t i = 0; i < view.bars.size(); ++i) {
         const Bar& bar = view.bars[i];
-        if (!isAttempt(bar) || ++attempts > kMostAttempts) continue;
+        if (!isAttempt(bar) || ++attempts > kMostAttemptRows) continue;
         table.add({std::string(view.graph.name(bar.task)), std::to_string(bar.attempt), nodesOf(view, i),
                    std::to_string(bar.lane), secondsText(bar.begin), secondsText(bar.end), secondsText(bar.end - bar.begin),
                    endText(view, i)});
     }
     return heading(view.say(Phrase::attemptTable)) +
-           folded(view.say(Phrase::show), table.html() + leftOut(view, std::min(attempts, kMostAttempts), attempts));
+           folded(view.say(Phrase::show), table.html() + leftOut(view, std::min(attempts, kMostAttemptRows), attempts));
 }
 
 std::string reproduceSection(const ReportView& view, const ReportOptions& options) {

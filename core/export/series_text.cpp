@@ -31,7 +31,8 @@ std::string exposedSeries(const promql::Labels& labels) {
 }
 
 std::string seriesStamp(double origin, Time time, bool inMilliseconds) {
-    const auto milliseconds = static_cast<double>(std::llround(origin * 1e3) + (time.nanoseconds() + 500'000) / 1'000'000);
+    const std::int64_t sinceOrigin = (time.nanoseconds() + 500'000) / 1'000'000;  // ms
+    const auto milliseconds = static_cast<double>(std::llround(origin * 1e3) + sinceOrigin);
     if (inMilliseconds || std::fmod(milliseconds, 1e3) == 0)
         return promql::sampleText(inMilliseconds ? milliseconds : milliseconds / 1e3);
     const auto whole = static_cast<std::int64_t>(std::abs(milliseconds));

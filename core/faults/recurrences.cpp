@@ -104,6 +104,7 @@ void Recurrences::addRandom(Fault fault, const Chance& chance, Result<std::vecto
 }
 
 template <class Spell>
+// NOLINTNEXTLINE(performance-unnecessary-value-param): `targets` is moved
 void Recurrences::addSpell(Fault fault, const Spell& spell, Result<std::vector<FaultTarget>> targets, std::vector<Fault>& out) {
     if (spell.every == 0) return addFixed(fault, spell.moment.repeat, std::move(targets), out);
     addRandom(fault, {{spell.distributions.up, spell.every}, {spell.distributions.down, secondsOf(spell.duration)}},

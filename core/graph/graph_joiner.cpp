@@ -211,7 +211,7 @@ Status GraphJoiner::append(const TaskGraph& piece, Joint joint) {
     if (std::max(draft_->targets.size() + piece.edgeCount(), draft_->reads.size() + from.inputs.items.size()) > kMostJoinedEdges)
         return failure("more than " + std::to_string(kMostJoinedEdges) + " dependencies in all");
     const TaskRange range{static_cast<std::uint32_t>(draft_->columns.work.size()), static_cast<std::uint32_t>(piece.taskCount())};
-    if (const Status named = draft_->addNames(from, joint); !named) return named;
+    if (Status named = draft_->addNames(from, joint); !named) return named;
     std::sort(joint.reads.begin(), joint.reads.end());
     draft_->addAdditions(from, joint, range);
     draft_->addNumbers(from, joint.at, range);

@@ -115,7 +115,7 @@ Status GraphMlReader::addNode(const XmlElement& node) {
     if (id.empty()) return failureAt(node.place(), "a node has no id");
     std::string name = id, kind, accelerator;
     DraftTask task;
-    const Status read = eachValue(node, false, [&](Value value, const std::string& text, double number) {
+    Status read = eachValue(node, false, [&](Value value, const std::string& text, double number) {
         if (value == Value::name) name = text;
         if (value == Value::kind) kind = text;
         if (value == Value::accelerator) accelerator = text;
@@ -138,7 +138,7 @@ Status GraphMlReader::addNode(const XmlElement& node) {
 Status GraphMlReader::addEdge(const XmlElement& edge) {
     double bytes = 0;
     if (edge.text("directed") == "false") return failureAt(edge.place(), "the edge is undirected: tasks need a direction");
-    const Status read = eachValue(edge, true, [&](Value, const std::string&, double number) { bytes = number; });
+    Status read = eachValue(edge, true, [&](Value, const std::string&, double number) { bytes = number; });
     if (!read) return read;
     if (edges_.size() >= draft_.limits().edges)
         return failureAt(edge.place(), "more than " + std::to_string(draft_.limits().edges) + " dependencies");

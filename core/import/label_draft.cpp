@@ -65,7 +65,7 @@ std::vector<Label> LabelDraft::joinSpellings() {
     std::vector<bool> said(spellings_.size());
     for (const Vote& vote : set_.votes) said[vote.label] = true;
     std::map<LabelClassKey, std::vector<Label>> classes;
-    for (Label spelling = 0; spelling < spellings_.size(); ++spelling)
+    for (Label spelling = 0; spelling < static_cast<Label>(spellings_.size()); ++spelling)
         classes[keyOfClass(spellings_.view(spelling))].push_back(spelling);
     if (!classes.contains(keyOfClass("+"))) classes.erase(keyOfClass("-"));
     for (const char* unknown : {"?", "-1", "unknown", "none"})

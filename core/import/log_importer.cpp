@@ -47,7 +47,7 @@ public:
         return log;
     }
     Result<std::size_t> read(char* to, std::size_t room) override {
-        const Result<std::size_t> count = pieces_->read(to, room);
+        Result<std::size_t> count = pieces_->read(to, room);
         if (count && *count > left_) return failure("unpacks to more than is accepted");
         if (count) left_ -= *count;
         return count;
@@ -73,7 +73,7 @@ public:
                 part_ = std::move(*part);
                 ++next_;
             }
-            const Result<std::size_t> count = part_->read(to, room);
+            Result<std::size_t> count = part_->read(to, room);
             if (!count) return count.error().in(paths_[next_ - 1]);
             if (*count > 0) return count;
             part_.reset();

@@ -17,6 +17,7 @@ constexpr std::size_t kMostTitleRows = 20, kHeadingBytes = 1 << 16, kLongestTitl
 // By field, in lower case without blanks and punctuation. Of two columns, the one whose word comes first here counts.
 constexpr std::string_view kHeadingWords[TaskHeading::kFields]{
     " taskid id stepid activityid jobid no nr # 任务编号 任务id 编号 序号 ",
+    // NOLINTNEXTLINE(bugprone-suspicious-missing-comma): the list goes on in the next line
     " task taskname tasks name step stepname activity activityname job jobname process 任务 任务名 任务名称 名称 步骤 工序 作业"
     " aufgabe vorgang vorgangsname schritt tâche tarea ",
     " kind type tasktype category 类别 类型 ",

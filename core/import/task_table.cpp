@@ -48,10 +48,10 @@ public:
     Status read() {
         if (!heading_.has(TaskHeading::duration) && !heading_.ignored.empty() && !draft_.assume().runtime)
             return wrong("no column holds the durations; call it 'duration'");
-        if (const Status done = forEachRow(&TaskTableReader::survey); !done) return done;
-        if (const Status done = findTotals(); !done) return done;
+        if (Status done = forEachRow(&TaskTableReader::survey); !done) return done;
+        if (Status done = findTotals(); !done) return done;
         for (const auto pass : {&TaskTableReader::addTask, &TaskTableReader::addParents})
-            if (const Status done = forEachRow(pass); !done) return done;
+            if (Status done = forEachRow(pass); !done) return done;
         if (draft_.taskCount() == 0) return failure("there is no task in the file");
         report();
         return Done{};
@@ -80,7 +80,7 @@ private:
         rows_ = heading_.rows;
         for (task_ = 0; rows_.next() && !draft_.failed();) {
             if (rows_.cells() == heading_.titles || std::ranges::binary_search(totalLines_, rows_.line()) || isRule()) continue;
-            if (const Status done = (this->*pass)(); !done) return done;
+            if (Status done = (this->*pass)(); !done) return done;
             ++task_;
         }
         return Done{};
@@ -203,7 +203,7 @@ private:
             names = std::move(finer);
         }
         for (const std::string_view name : names)
-            if (const Status added = addParent(name); !added) return added;
+            if (Status added = addParent(name); !added) return added;
         return Done{};
     }
 

@@ -12,7 +12,7 @@
 namespace loom {
 namespace {
 
-using Json = nlohmann::json;
+using WfJson = nlohmann::json;
 
 // What the object or array being read is.
 enum class Part {
@@ -78,7 +78,7 @@ public:
         return scalar(number);
     }
     bool string(std::string& text) { return scalar({Scalar::Kind::text, 0, {}, &text}); }
-    bool binary(Json::binary_t&) { return fail(path(), "binary values are not JSON"); }
+    bool binary(WfJson::binary_t&) { return fail(path(), "binary values are not JSON"); }
     bool key(std::string& name) {
         Frame& frame = frames_.back();
         frame.key = name;
@@ -94,7 +94,7 @@ public:
     bool start_array(std::size_t) { return open(true); }
     bool end_object() { return close(); }
     bool end_array() { return close(); }
-    bool parse_error(std::size_t position, const std::string&, const Json::exception& fault) {
+    bool parse_error(std::size_t position, const std::string&, const WfJson::exception& fault) {
         if (!error) error = jsonFault(content_, position, fault.what());
         return false;
     }
@@ -380,7 +380,7 @@ Result<WfDocument> readWfDocument(std::string_view content, const ImportLimits& 
     if (const Status blanks = checkBlanks(content); !blanks) return blanks.error();
     Reader reader(content, limits);
     try {
-        Json::sax_parse(content.begin(), content.end(), &reader);
+        WfJson::sax_parse(content.begin(), content.end(), &reader);
     } catch (const std::exception& fault) {
         return failure(std::string("the JSON parser failed: ") + fault.what());
     }

@@ -154,7 +154,7 @@ namespace {
 
 // A column that stays empty while nothing is known.
 template <class T>
-void put(std::vector<T>& column, std::uint32_t index, T value, T unknown, bool known) {
+void setCell(std::vector<T>& column, std::uint32_t index, T value, T unknown, bool known) {
     if (!known) return;
     if (column.size() <= index) column.resize(index + 1, unknown);
     column[index] = value;
@@ -164,9 +164,9 @@ void put(std::vector<T>& column, std::uint32_t index, T value, T unknown, bool k
 
 void WorkloadDraft::record(std::uint32_t task, const TaskRecord& record) {
     if (error_) return;
-    put(recorded_.machine, task, record.machine, RecordedRun::kNoMachine, record.machine != RecordedRun::kNoMachine);
+    setCell(recorded_.machine, task, record.machine, RecordedRun::kNoMachine, record.machine != RecordedRun::kNoMachine);
     const auto putTime = [&](std::vector<double>& column, double time) {
-        put(column, task, time, RecordedRun::kUnknown, std::abs(time) <= kLatest);
+        setCell(column, task, time, RecordedRun::kUnknown, std::abs(time) <= kLatest);
     };
     putTime(recorded_.submit, record.submit);
     putTime(recorded_.start, record.start);

@@ -152,11 +152,11 @@ private:
         if (!anchor.substr(2).starts_with("OTF2"))
             return failure("this is a part of an OTF2 archive; open its anchor, NAME.otf2");
         if (claimsAbsentOtf2Properties(anchor)) return failure("the anchor of the OTF2 archive is damaged");
-        if (const Status written = copy_.write(".otf2", anchor); !written) return written;
+        if (Status written = copy_.write(".otf2", anchor); !written) return written;
         reader_.reset(OTF2_Reader_Open(copy_.path(".otf2").c_str()));
         if (reader_ == nullptr)
             return failure("the OTF2 library cannot read it: it is damaged, of a later version, or in SION files");
-        if (const Status serial = otf2Status(OTF2_Reader_SetSerialCollectiveCallbacks(reader_.get())); !serial) return serial;
+        if (Status serial = otf2Status(OTF2_Reader_SetSerialCollectiveCallbacks(reader_.get())); !serial) return serial;
         return copy_.fetch(".def");
     }
 
@@ -230,8 +230,8 @@ private:
 
     Status readRanks() {
         for (const OTF2_LocationRef location : definitions_.ranks) OTF2_Reader_SelectLocation(reader_.get(), location);
-        if (const Status opened = otf2Status(OTF2_Reader_OpenDefFiles(reader_.get())); !opened) return opened;
-        if (const Status opened = otf2Status(OTF2_Reader_OpenEvtFiles(reader_.get())); !opened) return opened;
+        if (Status opened = otf2Status(OTF2_Reader_OpenDefFiles(reader_.get())); !opened) return opened;
+        if (Status opened = otf2Status(OTF2_Reader_OpenEvtFiles(reader_.get())); !opened) return opened;
         std::vector<Otf2Rank> ranks;
         auto callsLeft = static_cast<std::size_t>(kMostRankOperations);
         OTF2_TimeStamp begin = UINT64_MAX, end = 0;

@@ -322,7 +322,7 @@ private:
         } else if (action.kind == AlertAction::drain || action.kind == AlertAction::failOver) {
             action.lasts = time(action.kind == AlertAction::drain ? "for" : "back");
             action.node = params->text("node");
-            if (const Status found = checkNode(rule, action); !found) return found;
+            if (Status found = checkNode(rule, action); !found) return found;
         }
         rule.actions.push_back(std::move(action));
         return Done{};

@@ -257,7 +257,7 @@ Status checkAttempts(const Scenario& scenario) {
     for (const auto& [used, place] : {std::pair(file.copies.count > 1, "copies"),
                                       {file.retry.abandonedRuns && file.retry.timeout > 0, "retry.abandoned"},
                                       {checksums.cost + checksums.share + checksums.rate > 0, "checksums that take time"}})
-        if (const Status own = used ? checkOwnCores(*scenario.platform, place) : Status(Done{}); !own) return own;
+        if (Status own = used ? checkOwnCores(*scenario.platform, place) : Status(Done{}); !own) return own;
     const auto grouped = [](const TaskTerms& terms) { return !terms.together.empty(); };
     if (file.copies.agree > 1 && std::ranges::any_of(scenario.graph->distinctTerms(), grouped))
         return failureAt("copies.agree", "cannot be used with tasks that start together: they get no copies");

@@ -41,7 +41,7 @@ Result<double> readWatts(const Json& value, const std::string& path) {
     if (!value.is_string()) return readRate(value, path);
     const std::string_view text = value.get_ref<const std::string&>();
     if (text.ends_with('W'))
-        if (const Result<double> watts = parseQuantity(text.substr(0, text.size() - 1), Dimension::number);
+        if (Result<double> watts = parseQuantity(text.substr(0, text.size() - 1), Dimension::number);
             watts && *watts <= kGreatestRate)
             return watts;
     return failureAt(path, "expected watts, such as 350 or \"1.2 kW\", found " + kindOf(value));

@@ -76,7 +76,7 @@ private:
 Status checkGroups(const TaskGraph& graph, const Platform& platform) {
     if (!hasGangs(graph)) return Done{};
     const Gatherings points(graph);
-    if (const Status acyclic = points.check(); !acyclic) return acyclic;
+    if (Status acyclic = points.check(); !acyclic) return acyclic;
     const Estimator estimate(graph, platform);
     const std::vector<NodeView> idle = idleViews(platform);
     for (const std::vector<TaskId>& tasks : points.members()) {
@@ -85,6 +85,7 @@ Status checkGroups(const TaskGraph& graph, const Platform& platform) {
             return groupRefusal(graph, tasks.back(),
                                 "this one is added later than '" + std::string(graph.name(tasks.front())) + "'");
         std::vector<GroupMember> members;
+        members.reserve(tasks.size());
         for (const TaskId task : tasks) members.push_back({task});
         if (!packGroup(estimate, idle, members))
             return groupRefusal(graph, tasks.front(),

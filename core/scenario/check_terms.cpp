@@ -109,16 +109,16 @@ Status checkTerms(const TaskGraph& graph, const Platform& platform) {
         const std::uint32_t number = graph.termsNumber(task);
         if (number == 0) continue;
         if (!seen[number]) {
-            if (const Status sound = checkCombination(graph, platform, task); !sound) return sound;
+            if (Status sound = checkCombination(graph, platform, task); !sound) return sound;
             if (places.emplace(all[number].on, all[number].save.to, all[number].save.bytes > 0).second) {
-                if (const Status on = checkOn(graph, platform, task); !on) return on;
+                if (Status on = checkOn(graph, platform, task); !on) return on;
                 const std::string place = called(graph, task) + ", save.to";
-                if (const Status keeper = checkSaveKeeper(all[number].save, all[number], platform, place); !keeper) return keeper;
+                if (Status keeper = checkSaveKeeper(all[number].save, all[number], platform, place); !keeper) return keeper;
             }
         }
         seen[number] = true;
-        if (const Status data = checkNear(graph, task, near[number]); !data) return data;
-        if (const Status parts = checkParts(graph, platform, task); !parts) return parts;
+        if (Status data = checkNear(graph, task, near[number]); !data) return data;
+        if (Status parts = checkParts(graph, platform, task); !parts) return parts;
         if (const std::string wrong = whyTooManySaves(graph, platform, task, all[number].save.every); !wrong.empty())
             return failureAt(called(graph, task) + ", save.every", wrong);
     }
@@ -127,7 +127,7 @@ Status checkTerms(const TaskGraph& graph, const Platform& platform) {
 
 Status checkSaveKeeper(const SavePoints& save, const TaskTerms& terms, const Platform& platform, const std::string& place) {
     if (!save.to.empty())
-        if (const Status known = checkNodeName(save.to, platform, place); !known) return known;
+        if (Status known = checkNodeName(save.to, platform, place); !known) return known;
     const NodeId keeper = save.to.empty() ? platform.storage() : platform.find(save.to);
     return keeper.valid() && save.bytes > 0 ? checkReached(keeper, terms, platform, place) : Status(Done{});
 }

@@ -20,18 +20,18 @@ Status checkStandby(const SchedulerHost& host, const Platform& platform, const s
         return failureAt(place, "cannot be used with 'takeover', which is a standby whose times are one number");
     if (host.standby.on.empty()) return Done{};
     if (host.standby.on == host.on) return failureAt(place + ".on", "is the scheduler's own node, so both would die at once");
-    if (const Status known = checkNodeName(host.standby.on, platform, place + ".on"); !known) return known;
+    if (Status known = checkNodeName(host.standby.on, platform, place + ".on"); !known) return known;
     return checkReached(platform.find(host.standby.on), {}, platform, place + ".on");
 }
 
 Status checkHost(const SchedulerHost& host, const Platform& platform, const std::string& place) {
     if (host.start > 0)
-        if (const Status own = checkOwnCores(platform, place + ".start"); !own) return own;
+        if (Status own = checkOwnCores(platform, place + ".start"); !own) return own;
     if (host.on.empty() && host.takeover > 0)
         return failureAt(place + ".takeover", "needs 'on': only a scheduler that lives on a node can die");
-    if (const Status standby = checkStandby(host, platform, place + ".standby"); !standby) return standby;
+    if (Status standby = checkStandby(host, platform, place + ".standby"); !standby) return standby;
     if (host.on.empty()) return Done{};
-    if (const Status known = checkNodeName(host.on, platform, place + ".on"); !known) return known;
+    if (Status known = checkNodeName(host.on, platform, place + ".on"); !known) return known;
     return checkReached(platform.find(host.on), {}, platform, place + ".on");
 }
 

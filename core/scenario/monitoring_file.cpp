@@ -30,7 +30,7 @@ constexpr std::size_t kMostHistogramBuckets = 200;
 // "5m" is five minutes here, as in Prometheus.
 Result<double> readMonitorTime(const Json& value, const std::string& path) {
     if (value.is_string())
-        if (const Result<double> seconds = promql::parseDuration(value.get<std::string>())) return seconds;
+        if (Result<double> seconds = promql::parseDuration(value.get<std::string>())) return seconds;
     return readQuantity(value, path, Dimension::time);
 }
 

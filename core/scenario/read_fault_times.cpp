@@ -40,7 +40,7 @@ std::optional<std::string> takeFaultArgument(Spec& spec, const char* key) {
 Result<double> takeFaultMean(Spec& spec) {
     if (const std::optional<std::string> variation =
             sameWord(spec.name, "lognormal") ? takeFaultArgument(spec, "cv") : std::nullopt) {
-        const Result<double> cv = parseQuantity(*variation, Dimension::number);
+        Result<double> cv = parseQuantity(*variation, Dimension::number);
         if (!cv) return cv;
         spec.set("sigma", exactNumber(laws::LogNormal::fromMean(1, *cv).sigma));
     }

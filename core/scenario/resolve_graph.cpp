@@ -65,7 +65,7 @@ public:
             const WorkloadSpec& spec = file_.workloads[i];
             const std::string place = placeInList("workloads", i);
             if (const Status named = claimName(spec.name, place + "name", "workloads", names); !named) return named.error();
-            const Result<SharedGraph> graph =
+            Result<SharedGraph> graph =
                 grown(spec.workload, {.addition = spec.submit > 0 ? spec.name : "", .at = spec.submit}, spec.additions, place);
             if (!graph) return graph;
             if (const Status joined = join(joiner, graph, {.prefix = spec.name + "/"}, place); !joined) return joined.error();

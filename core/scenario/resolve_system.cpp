@@ -18,7 +18,7 @@ namespace {
 Status loadSystemJob(Scenario& scenario, ImportCache* imports) {
     if (const Result<std::uint32_t> loaded = resolveGraph(scenario, imports); !loaded) return loaded.error();
     if (scenario.job != nullptr) return Done{};
-    if (const Status terms = checkSystemTerms(*scenario.graph, *scenario.file.system); !terms) return terms;
+    if (Status terms = checkSystemTerms(*scenario.graph, *scenario.file.system); !terms) return terms;
     scenario.job =
         std::make_shared<const SystemJob>(SystemJob{.tasks = JobForm<TaskGraph>(scenario.graph), .warnings = scenario.warnings});
     return Done{};
@@ -85,7 +85,7 @@ Status resolveSystem(Scenario& scenario, const Scenario* like) {
                                                                            : plan.error();
         scenario.system = std::move(*plan);
     }
-    if (const Status stops = checkGangStops(scenario); !stops) return stops;
+    if (Status stops = checkGangStops(scenario); !stops) return stops;
     scenario.graph = scenario.system->graph;
     // A recording goes by the tasks of the imported graph.
     if (scenario.recorded != nullptr && *scenario.job->tasks.get() != scenario.graph) scenario.recorded = nullptr;

@@ -32,7 +32,7 @@ public:
         for (const auto step : {&StorageResolver::chooseStore, &StorageResolver::findNodes, &StorageResolver::checkAutoscaler,
                                 &StorageResolver::addListedFiles, &StorageResolver::addReads, &StorageResolver::addWorkflowFiles,
                                 &StorageResolver::layOut})
-            if (const Status status = (this->*step)(); !status) return status;
+            if (Status status = (this->*step)(); !status) return status;
         scenario_.storage = std::move(layout_);
         return Done{};
     }
@@ -96,8 +96,7 @@ private:
             return failureAt("storage.files", "lists " + formatNumber(count) + " files; at most " +
                                                   std::to_string(StorageLayout::kMostFiles) + " are accepted");
         for (std::size_t i = 0; i < stated_.files.size(); ++i)
-            if (const Status status = addBatch(stated_.files[i], "storage.files[" + std::to_string(i) + "]"); !status)
-                return status;
+            if (Status status = addBatch(stated_.files[i], "storage.files[" + std::to_string(i) + "]"); !status) return status;
         return Done{};
     }
 

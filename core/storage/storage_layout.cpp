@@ -143,14 +143,14 @@ Time StorageLayout::readTime(DataId data, NodeId node) const {
 }
 
 Status layOutBlocks(StorageLayout& layout) {
-    if (const Status status = cutIntoBlocks(layout); !status) return status;
-    if (const Status status = makeBlockPlacer(layout); !status) return status;
+    if (Status status = cutIntoBlocks(layout); !status) return status;
+    if (Status status = makeBlockPlacer(layout); !status) return status;
     layout.initialCopies.resize(layout.blockCount() * layout.fileSystem->width);
     std::vector<double> used(layout.dataNodes.size());
     BlockPlacer::Nodes places;
     for (std::uint32_t file = 0; file < layout.files.size(); ++file) {
         if (!layout.files[file].initial) continue;
-        if (const Status status = placeFirstCopies(layout, file, used, places); !status) return status;
+        if (Status status = placeFirstCopies(layout, file, used, places); !status) return status;
     }
     return Done{};
 }

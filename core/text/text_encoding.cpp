@@ -87,9 +87,9 @@ bool isPlainEncoding(std::string_view encoding) {
 
 Result<std::string> decodeText(std::string_view text, std::string_view encoding) {
     const std::string shownName(encoding.substr(0, 40)), converter = converterOf(lowered(encoding));
-    const iconv_t opened = converter.empty() ? reinterpret_cast<iconv_t>(-1) : iconv_open("UTF-8", converter.c_str());
-    if (opened == reinterpret_cast<iconv_t>(-1))
-        return failure("the text is in the encoding '" + shownName + "', which is not read; save it as UTF-8");
+    const auto failed = reinterpret_cast<iconv_t>(-1);  // NOLINT(performance-no-int-to-ptr): POSIX defines it so
+    const iconv_t opened = converter.empty() ? failed : iconv_open("UTF-8", converter.c_str());
+    if (opened == failed) return failure("the text is in the encoding '" + shownName + "', which is not read; save it as UTF-8");
     const std::unique_ptr<void, Close> open(opened);
     std::string out;
     out.reserve(text.size() + text.size() / 2);

@@ -61,14 +61,14 @@ Status XmlWalk::each(const Take& root, const Take& child) {
     Mark mark = next(0);
     while (mark.kind == other) mark = next(mark.behind);
     if (mark.kind == end) return mark.begin == text_.size() ? failure("no XML element in the file") : unended(mark);
-    if (const Status taken = takeStart(mark, root); !taken || mark.kind != opening) return taken;
+    if (Status taken = takeStart(mark, root); !taken || mark.kind != opening) return taken;
     std::size_t lists = 0;  // that are open
     for (mark = next(mark.behind); mark.kind != closing || lists > 0; mark = next(mark.behind)) {
         if (mark.kind == end) return unended(mark);
         if (mark.kind == closing) --lists;
         if (mark.kind == other || mark.kind == closing) continue;
         if (opensList(mark)) {
-            if (const Status taken = takeStart(mark, child); !taken) return taken;
+            if (Status taken = takeStart(mark, child); !taken) return taken;
             ++lists;
             continue;
         }
@@ -81,7 +81,7 @@ Status XmlWalk::each(const Take& root, const Take& child) {
             depth += mark.kind == opening ? 1 : 0;
             depth -= mark.kind == closing ? 1 : 0;
         }
-        if (const Status taken = takePart(text_.substr(begin, mark.behind - begin), begin, child); !taken) return taken;
+        if (Status taken = takePart(text_.substr(begin, mark.behind - begin), begin, child); !taken) return taken;
     }
     return Done{};
 }

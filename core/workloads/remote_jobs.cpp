@@ -136,6 +136,7 @@ Result<RemoteDescription> describePlacementGroups(const Params& params) {
 }
 
 template <Result<RemoteDescription> (*Describe)(const Params&)>
+// NOLINTNEXTLINE(performance-unnecessary-value-param): `entry` is moved
 Generator remoteGenerator(RegistryEntry entry) {
     const auto build = [](const std::string&, const Params& params, const JobSources& sources) -> Result<SystemJob> {
         Result<RemoteDescription> description = Describe(params);

@@ -67,6 +67,7 @@ Column columnOfSeeds(const std::vector<std::uint64_t>& seeds) {
     if (std::ranges::all_of(seeds, [](std::uint64_t seed) { return std::in_range<std::int64_t>(seed); }))
         return {"seed", {}, std::vector<std::int64_t>(seeds.begin(), seeds.end())};
     std::vector<std::string> texts;
+    texts.reserve(seeds.size());
     for (const std::uint64_t seed : seeds) texts.push_back(std::to_string(seed));
     return {"seed", {}, std::move(texts)};
 }

@@ -59,6 +59,7 @@ std::vector<std::string> valuesOver(const ValueRange& range, std::size_t most) {
     else
         values = spreadValues(from, to, most >= 13 ? 13 : 7, range.dimension);
     std::vector<std::string> texts;
+    texts.reserve(values.size());
     for (const double value : values)
         texts.push_back(settingText(step > 0 ? std::ceil(value / step - 1e-9) * step + 0.0 : value));
     texts.erase(std::unique(texts.begin(), texts.end()), texts.end());

@@ -39,7 +39,7 @@ public:
         std::string text(MpiCalls<Abi>::kVersionBytes, '\0');
         int length = 0;
         mpi_.getLibraryVersion(text.data(), &length);
-        return shortLibraryVersion(text.c_str());
+        return shortLibraryVersion(text.substr(0, text.find('\0')));
     }
     [[nodiscard]] std::uint32_t ranksHere() const override { return ranksHere_; }
     void abandon(const std::string& why) override {
@@ -48,6 +48,7 @@ public:
     }
 
     bool libraryAllReduce(std::span<std::int64_t> values) override {
+        // NOLINTNEXTLINE(performance-no-int-to-ptr): MPI defines MPI_IN_PLACE as such a pointer
         mpi_.allreduce(reinterpret_cast<const void*>(Abi::kInPlace), values.data(), countOf(values.size()), abi_.int64, abi_.sum,
                        abi_.world);
         return true;

@@ -69,6 +69,7 @@ public:
         }
     }
 
+    // NOLINTNEXTLINE(performance-unnecessary-value-param): `order` is moved
     void begin(FetchOrder order) {
         const AttemptId attempt = order.attempt;
         if (!ground_.runtime.isAlive(attempt)) return;

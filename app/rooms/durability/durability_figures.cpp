@@ -15,7 +15,7 @@ namespace loom {
 namespace {
 
 QString chanceWords(double chance, double greater = 0) {
-    const QString text = toQString(chanceTextBelow(chance, std::max(chance, greater)));
+    QString text = toQString(chanceTextBelow(chance, std::max(chance, greater)));
     if (!text.endsWith('%')) return text;
     const qsizetype point = text.indexOf('.');
     return percentText(chance * 100, point < 0 ? 0 : static_cast<int>(text.indexOf(' ') - point - 1));

@@ -82,7 +82,7 @@ QString LabelFigures::notice(const LabelReport& report) {
 }
 
 ForecastFigure LabelFigures::forecast(const LabelSheet& sheet) {
-    const std::shared_ptr<const LabelForecast> forecast = sheet.forecast();
+    const std::shared_ptr<const LabelForecast>& forecast = sheet.forecast();
     ForecastFigure figure{{tr("What more answers would bring"), tr("Working it out…")}, tr("answers an item"), tr("now")};
     if (!forecast) return figure;
     figure.heading.note = sheet.report()->study.judged > 0 ? tr("Dotted: forecast. Bands hold 90 % of the draws.")

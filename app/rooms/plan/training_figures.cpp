@@ -105,9 +105,9 @@ QString TrainingFigures::limitSentence(const TrainingPlan& plan) {
 
 QString TrainingFigures::bandSentence(const TrainingPlan& plan) {
     const TrainingBandEnd &low = plan.low, &high = plan.high;
-    const QString band = tr("Count on %1 to %2 and %3 to %4.")
-                             .arg(trainingDuration(low.time), trainingDuration(high.time), largeCountText(low.cost),
-                                  trainingMoney(plan, high.cost));
+    QString band = tr("Count on %1 to %2 and %3 to %4.")
+                       .arg(trainingDuration(low.time), trainingDuration(high.time), largeCountText(low.cost),
+                            trainingMoney(plan, high.cost));
     if (!low.gpus) return band;
     return joinedSentences({band, high.gpus
                                       ? tr("The deadline takes %1 to %2 GPUs.").arg(countText(*low.gpus), countText(*high.gpus))

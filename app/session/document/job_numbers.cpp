@@ -36,7 +36,7 @@ void walkJobValues(const NumberWalk& at, Job& job) {
             if (place.number({}, parameterTitle(value.key), range, number))
                 text = range.whole ? formatNumber(number) : exactNumber(number);
         } else if (const Result<Spec> written = parseSpec(text); written && value.key == "algorithm") {
-            std::conditional_t<std::is_const_v<Job>, const Spec, Spec> spec = *written;
+            std::conditional_t<std::is_const_v<Job>, const Spec&, Spec> spec = *written;
             place.parameters(spec, workloadRegistry());
             if (spec != *written) text = spec.text();
         }

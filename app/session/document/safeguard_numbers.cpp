@@ -118,7 +118,7 @@ private:
         at.parameters(*store.use, storageRegistry());
         if (const std::string* written = store.use->find("placement")) {
             if (const Result<Spec> read = parseSpec(*written)) {
-                std::conditional_t<std::is_const_v<Store>, const Spec, Spec> placement = *read;
+                std::conditional_t<std::is_const_v<Store>, const Spec&, Spec> placement = *read;
                 at.in("placement", tr("placement of blocks")).parameters(placement, blockPlacementRegistry());
                 if constexpr (!std::is_const_v<Store>)
                     if (placement != *read) store.use->set("placement", placement.text());

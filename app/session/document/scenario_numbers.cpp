@@ -108,7 +108,7 @@ class NumberNames {
     static void builtPlatform(const NumberWalk& at, SpecType& spec) {
         const Result<Spec> builder = withoutPreset(spec);
         if (!builder) return;
-        SpecType varied = *builder;
+        std::conditional_t<std::is_const_v<SpecType>, const Spec&, Spec> varied = *builder;
         at.parameters(varied, platformRegistry());
         if constexpr (!std::is_const_v<SpecType>) {
             if (varied != *builder) spec = varied;

@@ -22,6 +22,7 @@ LessonStage::LessonStage() {
     });
 }
 
+// NOLINTNEXTLINE(bugprone-exception-escape): without views, setViews() only disconnects
 LessonStage::~LessonStage() { link_.setViews({}); }
 
 void LessonStage::show(std::vector<StagedRun> runs, bool editable, std::optional<Time> at) {

@@ -19,6 +19,7 @@ class LessonStage : public QObject {
 
 public:
     LessonStage();
+    // NOLINTNEXTLINE(bugprone-exception-escape): without views, setViews() only disconnects
     ~LessonStage() override;
 
     [[nodiscard]] Studio& studio() { return studio_; }

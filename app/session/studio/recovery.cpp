@@ -148,7 +148,7 @@ QString Recovery::handOver(QString* error) {
     }
     pause_.stop();
     over_ = true;
-    const QString folder = kept_->folder;
+    QString folder = kept_->folder;
     kept_.reset();
     return folder;
 }

@@ -14,9 +14,9 @@
 namespace loom {
 
 // Both are sized in pixels, so that text measured for the screen also fits on paper.
-QFont detailFontOf(QFont font) { return pixelFont(font, 0.9, font.bold()); }
+QFont detailFontOf(const QFont& font) { return pixelFont(font, 0.9, font.bold()); }
 
-QFont headingFontOf(QFont font) { return pixelFont(font, 1, true); }
+QFont headingFontOf(const QFont& font) { return pixelFont(font, 1, true); }
 
 void paintTaskChip(QPainter& painter, const QRectF& box, TaskState state, std::uint8_t group, const QString& text) {
     constexpr double kGlyph = 11, kGap = 2;

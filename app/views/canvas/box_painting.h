@@ -13,8 +13,8 @@ class QPainter;
 namespace loom {
 
 // The smallest text a canvas may use, and its headings.
-QFont detailFontOf(QFont font);
-QFont headingFontOf(QFont font);
+QFont detailFontOf(const QFont& font);
+QFont headingFontOf(const QFont& font);
 
 // A task that runs for a second time keeps the look of a retry.
 inline TaskState shownState(const TaskStatus& task) {

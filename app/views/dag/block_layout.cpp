@@ -74,7 +74,7 @@ LayeredLayout layOutBlocks(const TaskGraph& graph, std::span<const TaskBlock> bl
     LayeredLayout out;
     out.nodeWidth = options.nodeWidth;
     for (const TaskBlock& block : blocks) {
-        const LayeredLayout own = layOut(graphOfBlock(graph, block), options, progress);
+        LayeredLayout own = layOut(graphOfBlock(graph, block), options, progress);
         if (own.cancelled) return own;
         out.x.insert(out.x.end(), own.x.begin(), own.x.end());
         out.y.insert(out.y.end(), own.y.begin(), own.y.end());

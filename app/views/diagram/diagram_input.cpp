@@ -97,7 +97,7 @@ bool DiagramCanvas::pressed(const CanvasPointer& pointer) {
     if (buttonAt(pointer.position) || mode_ == Mode::place) return false;
     pressedBox_ = boxAt(pointer.position);
     if (extendsSelection(pointer.modifiers))
-        gesture_ = Gesture::band;
+        gesture_ = Gesture::band;  // NOLINT(bugprone-branch-clone): the order of the conditions decides
     else if (startsLine(pressedBox_, pointer.position))
         gesture_ = Gesture::connect;
     else if (pressedBox_ != kNoBox && diagram_->movable)

@@ -10,7 +10,7 @@ namespace loom {
 namespace {
 
 constexpr std::size_t kMostLevels = 8;
-using Label = std::array<std::uint32_t, kMostLevels>;  // digits, the first varies fastest
+using TreeLabel = std::array<std::uint32_t, kMostLevels>;  // digits, the first varies fastest
 
 // The arithmetic of one tree. A member of level l has l digits that count parents and levels - l that count children;
 // two members of neighbouring levels are connected when they differ at most in the digit between them.
@@ -29,15 +29,15 @@ public:
     [[nodiscard]] std::uint32_t radix(std::size_t level, std::size_t digit) const {
         return digit < level ? shape_.parents[digit] : shape_.children[digit];
     }
-    [[nodiscard]] Label label(std::size_t level, std::uint64_t position) const {
-        Label label{};
+    [[nodiscard]] TreeLabel label(std::size_t level, std::uint64_t position) const {
+        TreeLabel label{};
         for (std::size_t i = 0; i < levels(); ++i) {
             label[i] = static_cast<std::uint32_t>(position % radix(level, i));
             position /= radix(level, i);
         }
         return label;
     }
-    [[nodiscard]] std::uint64_t position(std::size_t level, const Label& label) const {
+    [[nodiscard]] std::uint64_t position(std::size_t level, const TreeLabel& label) const {
         std::uint64_t position = 0;
         for (std::size_t i = levels(); i-- > 0;) position = position * radix(level, i) + label[i];
         return position;
@@ -75,8 +75,8 @@ public:
             loopbacks_.append(from, writer.links);
             return true;
         }
-        Label at = grid_.label(0, from);
-        const Label goal = grid_.label(0, to);
+        TreeLabel at = grid_.label(0, from);
+        const TreeLabel goal = grid_.label(0, to);
         std::size_t top = grid_.levels();
         while (top > 1 && at[top - 1] == goal[top - 1]) --top;
         std::size_t level = climb(at, top, from, to, writer.links);
@@ -85,13 +85,13 @@ public:
     }
 
 private:
-    void limit(std::size_t level, const Label& at, std::vector<LinkId>& out) const {
+    void limit(std::size_t level, const TreeLabel& at, std::vector<LinkId>& out) const {
         if (!limiters_.present) return;
         const std::uint64_t position = grid_.position(level, at);
         limiters_.append(level == 0 ? position : grid_.size(0) + grid_.switchNumber(level, position), out);
     }
 
-    std::size_t climb(Label& at, std::size_t top, std::uint32_t from, std::uint32_t to, std::vector<LinkId>& out) const {
+    std::size_t climb(TreeLabel& at, std::size_t top, std::uint32_t from, std::uint32_t to, std::vector<LinkId>& out) const {
         std::uint64_t spread = firstPosition_ + to;  // as in d-mod-k
         for (std::size_t level = 0; level < top; ++level) {
             const std::uint32_t parents = grid_.shape().parents[level];
@@ -108,7 +108,7 @@ private:
 
     // Parallel cables downwards are chosen by the source. SimGrid goes on with the next port where it found the last child,
     // and starts again where no port is left; its choice is kept here.
-    void descend(Label& at, const Label& goal, std::size_t level, std::uint32_t from, std::uint32_t to,
+    void descend(TreeLabel& at, const TreeLabel& goal, std::size_t level, std::uint32_t from, std::uint32_t to,
                  std::vector<LinkId>& out) const {
         bool fresh = true;
         std::uint64_t port = 0;
@@ -126,7 +126,7 @@ private:
             const std::uint64_t child = grid_.position(level - 1, at);
             const auto parallel = static_cast<std::uint32_t>(port / children);
             out.push_back(cables_.down(grid_.cable(level - 1, child, parent, parallel)));
-            Label above = at;
+            TreeLabel above = at;
             above[level - 1] = parent;
             limit(level, above, out);
             ++port;
@@ -215,7 +215,7 @@ std::unique_ptr<const Zone> addFatTree(PlatformDraft& draft, const ClusterHosts&
     for (std::size_t level = 0; level < grid.levels(); ++level)
         for (std::uint64_t child = 0; child < grid.size(level); ++child)
             for (std::uint32_t up = 0; up < shape.parents[level]; ++up) {
-                Label label = grid.label(level, child);
+                TreeLabel label = grid.label(level, child);
                 label[level] = up;
                 const std::uint64_t parent = grid.position(level + 1, label);
                 for (std::uint32_t parallel = 0; parallel < shape.cables[level]; ++parallel) {

@@ -14,7 +14,7 @@ namespace loom {
 
 namespace {
 
-constexpr std::uint32_t kNone = 0xffffffff;
+constexpr std::uint32_t kNoHop = 0xffffffff;
 constexpr std::uint32_t kMostCached = 4u << 20;  // entries of all trees of a zone, 16 MB
 constexpr double kFar = std::numeric_limits<double>::infinity();
 
@@ -59,11 +59,11 @@ private:
 
 // The order in which routes first name points.
 std::vector<std::uint32_t> orderOfMention(std::uint32_t points, const std::vector<DeclaredRoute>& routes) {
-    std::vector<std::uint32_t> order(points, kNone);
+    std::vector<std::uint32_t> order(points, kNoHop);
     std::uint32_t next = 0;
     for (const DeclaredRoute& route : routes)
         for (const std::uint32_t point : {route.from, route.to})
-            if (order[point] == kNone) order[point] = next++;
+            if (order[point] == kNoHop) order[point] = next++;
     return order;
 }
 
@@ -71,18 +71,18 @@ std::vector<std::uint32_t> orderOfMention(std::uint32_t points, const std::vecto
 class DijkstraTrees {
 public:
     DijkstraTrees(std::uint32_t points, std::vector<std::uint32_t> order, std::uint32_t kept)
-        : order_(std::move(order)), slots_(std::clamp(kMostCached / std::max(points, 1u), 1u, std::max(kept, 1u))), slotOf_(points, kNone) {}
+        : order_(std::move(order)), slots_(std::clamp(kMostCached / std::max(points, 1u), 1u, std::max(kept, 1u))), slotOf_(points, kNoHop) {}
 
     std::shared_ptr<const Tree> tree(const Edges& edges, std::uint32_t source) const {
         {
             const std::shared_lock lock(mutex_);
-            if (slotOf_[source] != kNone) return slots_[slotOf_[source]].tree;
+            if (slotOf_[source] != kNoHop) return slots_[slotOf_[source]].tree;
         }
         auto fresh = std::make_shared<const Tree>(search(edges, source));
         const std::unique_lock lock(mutex_);
-        if (slotOf_[source] != kNone) return slots_[slotOf_[source]].tree;  // another thread was faster
+        if (slotOf_[source] != kNoHop) return slots_[slotOf_[source]].tree;  // another thread was faster
         Slot& slot = slots_[oldest_];
-        if (slot.tree != nullptr) slotOf_[slot.source] = kNone;
+        if (slot.tree != nullptr) slotOf_[slot.source] = kNoHop;
         slot = Slot{fresh, source};
         slotOf_[source] = oldest_;
         oldest_ = (oldest_ + 1) % static_cast<std::uint32_t>(slots_.size());
@@ -103,7 +103,7 @@ private:
     };
 
     Tree search(const Edges& edges, std::uint32_t source) const {
-        Tree before(order_.size(), kNone);
+        Tree before(order_.size(), kNoHop);
         std::vector<double> cost(order_.size(), kFar);
         std::priority_queue<Entry, std::vector<Entry>, std::greater<>> queue;
         cost[source] = 0;
@@ -134,7 +134,7 @@ private:
 // The last edges of all pairs, row by source.
 Tree floydTable(std::uint32_t points, const Edges& edges) {
     const std::size_t n = points;
-    Tree before(n * n, kNone);
+    Tree before(n * n, kNoHop);
     std::vector<double> cost(n * n, kFar);
     for (std::uint32_t from = 0; from < points; ++from)
         for (std::uint32_t edge = edges.begin(from); edge < edges.end(from); ++edge) {
@@ -188,7 +188,7 @@ public:
         costs[from] = PathCost{0, kFar, true};
         std::vector<std::uint32_t> hops;
         for (std::uint32_t to = 0; to < points_; ++to) {
-            for (std::uint32_t at = to; !costs[at].reachable && before[at] != kNone; at = edges_.route(before[at]).from)
+            for (std::uint32_t at = to; !costs[at].reachable && before[at] != kNoHop; at = edges_.route(before[at]).from)
                 hops.push_back(at);
             for (; !hops.empty(); hops.pop_back()) {
                 const DeclaredRoute& hop = edges_.route(before[hops.back()]);
@@ -223,7 +223,7 @@ private:
                 Gateways& gateways) const {
         std::vector<const DeclaredRoute*> hops;
         for (std::uint32_t at = to; at != from; at = hops.back()->from) {
-            if (before[at] == kNone) return false;
+            if (before[at] == kNoHop) return false;
             hops.push_back(&edges_.route(before[at]));
         }
         gateways = {hops.back()->gateways.from, hops.front()->gateways.to};

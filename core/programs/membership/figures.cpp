@@ -82,7 +82,8 @@ private:
         } else if (!target.probed) {
             target.probed = true;
             const std::int64_t waited = (record.time - target.crashed).nanoseconds();
-            firstProbe_.add(static_cast<double>(waited / probe_.nanoseconds() + 1));
+            const std::int64_t wholePeriods = waited / probe_.nanoseconds();
+            firstProbe_.add(static_cast<double>(wholePeriods + 1));
         }
     }
     void crash(std::uint32_t index, Time now) {

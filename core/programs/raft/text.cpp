@@ -136,7 +136,7 @@ std::string messageText(std::uint16_t kind, Words words) {
     constexpr std::array<std::size_t, 11> kFewest{4, 2, 3, 2, 3, 2, 3, 2, 8, 3, 6};
     if (kind == kInput) return words.empty() ? "" : commandText(static_cast<std::uint32_t>(words[0]));
     if (kind >= kFewest.size() || words.size() < kFewest[kind]) return "";
-    const std::string term = "term " + number(words[0]);
+    std::string term = "term " + number(words[0]);
     switch (static_cast<Message>(kind)) {
         case append:
             return term + ", after " + number(words[1]) + ": " + entriesText(words.subspan(4)) + "; committed " +

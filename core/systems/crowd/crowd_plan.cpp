@@ -96,7 +96,7 @@ Status keepYourAnswers(CrowdPlan& plan, std::span<const GivenAnswer> answers) {
 Status keepAnswers(CrowdPlan& plan, const SystemInput& input) {
     plan.kept.resize(plan.items());
     if (plan.job->recorded != nullptr) keepRecordedAnswers(plan, input.platform);
-    if (const Status yours = keepYourAnswers(plan, input.setting.yourAnswers); !yours) return yours;
+    if (Status yours = keepYourAnswers(plan, input.setting.yourAnswers); !yours) return yours;
     std::size_t repeated = 0;
     for (std::vector<KeptAnswer>& answers : plan.kept) {
         std::ranges::stable_sort(answers, {}, &KeptAnswer::person);
@@ -165,7 +165,8 @@ void guardAgainstCheats(CrowdPlan& plan) {
 // Enough for one person who answers every item, and who lets half of the screening run out.
 Status chooseKnownItems(CrowdPlan& plan) {
     const CrowdSettings& settings = plan.settings;
-    auto count = static_cast<std::size_t>(std::ceil(plan.items() * settings.gold / (1 - settings.gold))) + 2 * settings.screening;
+    auto count = static_cast<std::size_t>(std::ceil(plan.items() * settings.gold / (1 - settings.gold))) +
+                 std::size_t{2} * settings.screening;
     if (count == 0) return Done{};
     std::vector<std::uint32_t> withTruth;
     for (std::uint32_t item = 0; item < plan.items(); ++item)

@@ -118,7 +118,7 @@ Status spreadDataParallelJob(DataParallelPlan& plan, const SystemInput& input) {
     Result<ShardLayout> layout = layOutShards(plan.settings, input.platform, usable, most + plan.settings.backups());
     if (!layout) return layout.error();
     plan.layout = std::move(*layout);
-    if (const Status checked = checkDataWorkers(plan); !checked) return checked;
+    if (Status checked = checkDataWorkers(plan); !checked) return checked;
     const Result<ReplicaCosts> costs = replicaCostsOf(*plan.job, plan.settings, input.platform, plan.gradientsOfStep());
     if (!costs) return costs.error();
     plan.costs = *costs;

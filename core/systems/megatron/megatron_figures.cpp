@@ -152,7 +152,8 @@ SystemTable megatronPipelineTable(const MegatronPlan& plan, const GangSample& sa
     for (std::uint32_t stage = 0; stage < plan.shape.stages; ++stage) {
         table.rows.push_back(std::to_string(stage));
         table.cells.push_back(mostHeld[stage]);
-        for (const AttemptPhase phase : kPhases) table.cells.push_back(secondsIn(sample.phases[stage * plan.stageSize()], phase));
+        for (const AttemptPhase phase : kPhases)
+            table.cells.push_back(secondsIn(sample.phases[std::size_t{stage} * plan.stageSize()], phase));
     }
     return table;
 }

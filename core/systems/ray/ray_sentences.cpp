@@ -3,6 +3,7 @@
 
 namespace loom {
 
+// NOLINTNEXTLINE(readability-function-size): the function holds one table
 std::vector<RuleWords> rayRuleWords() {
     constexpr Dimension number = Dimension::number, time = Dimension::time, bytes = Dimension::bytes;
     const FigureWords spillBacks{"spillBacks", {"spill-backs", "溢回次数"}};

@@ -39,6 +39,7 @@ ParamDef rayBytes(const char* name, const char* value, const char* help, double 
 
 RegistryEntry rayEntry() {
     std::vector<std::string> versions;
+    versions.reserve(std::size(kRayPresets));
     for (const RayPreset& preset : kRayPresets) versions.emplace_back(preset.version);
     return {
         "ray",

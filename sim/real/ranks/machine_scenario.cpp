@@ -74,7 +74,7 @@ Result<std::uint32_t> fitTraining(const Scenario& scenario, const ProcessGroup* 
                                   std::uint32_t oneIn, ScenarioFile& file, std::vector<std::string>& leftOut) {
     const DataParallelPlan& plan = *trainingPlanOf(scenario);
     const bool hasServer = plan.settings.servers.has_value();
-    const Result<std::uint32_t> count = realWorkers(file.real, plan.workers(), processes);
+    Result<std::uint32_t> count = realWorkers(file.real, plan.workers(), processes);
     if (!count) return count;
     const std::uint32_t workers = *count - (hasServer && processes != nullptr ? 1 : 0);
     if (workers == 0) return failure("the parameter server takes a rank of its own; start at least 2");
@@ -91,7 +91,8 @@ Result<std::uint32_t> fitTraining(const Scenario& scenario, const ProcessGroup* 
 
     Spec& job = std::get<Spec>(file.workload);
     std::erase_if(job.arguments, [](const auto& argument) { return argument.first == "throughput"; });
-    for (const auto& [key, value] : {std::pair("steps", static_cast<double>((plan.steps - 1) / oneIn + 1)),
+    const auto keptSteps = (plan.steps - 1) / oneIn + 1;
+    for (const auto& [key, value] : {std::pair("steps", static_cast<double>(keptSteps)),
                                      {"batch", static_cast<double>(plan.batch())},
                                      {"weights", static_cast<double>(learnerWeights(*plan.job->learning))},
                                      {"bytesPerWeight", sizeof(Gradient::value_type)},

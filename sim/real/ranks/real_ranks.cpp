@@ -126,8 +126,8 @@ std::vector<RealRepeat> repeatPart(RankPart& part, LoggedRank& rank, const Repea
 Status runRepeats(const MachineJob& machine, const RankTeam& team, const RepeatPlan& plan, Progress& progress, SameJob& job) {
     std::vector<RealRepeat> own, library;
     const bool hasReference = machine.work->hasLibraryForm() && team.hasLibrary();
-    progress.begin(plan.repeats * (hasReference ? 2 : 1));
-    const Status ran = team.together([&](ProcessGroup& group) {
+    progress.begin(std::uint64_t{plan.repeats} * (hasReference ? 2 : 1));
+    Status ran = team.together([&](ProcessGroup& group) {
         LoggedRank rank(group, progress, 60 + 50 * plan.expected);
         const std::unique_ptr<RankPart> part = machine.work->part(rank);
         std::vector<RealRepeat> repeats = repeatPart(*part, rank, plan, false, progress);
