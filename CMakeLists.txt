@@ -13,6 +13,7 @@ if(PROJECT_IS_TOP_LEVEL)
   option(LOOM_FUZZ "Build the fuzzers (clang)" OFF)
   option(LOOM_UNITY "Compile several files of a folder at a time" OFF)
   set(LOOM_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize=")
+  set(LOOM_SANITIZE_EXCEPT "" CACHE STRING "Checks of the sanitizers to leave out, as for -fno-sanitize=")
   set(LOOM_PYTHON AUTO CACHE STRING "Build the Python module: ON, OFF, or AUTO for where its packages are found")
   set_property(CACHE LOOM_PYTHON PROPERTY STRINGS AUTO ON OFF)
 
@@ -28,8 +29,10 @@ if(PROJECT_IS_TOP_LEVEL)
   find_program(LOOM_CCACHE ccache)
   if(LOOM_CCACHE)
     # Precompiled headers need the sloppiness; the base folder lets two checkouts share one cache.
-    # Depend mode saves a second pass of the preprocessor; huge pages save the compiler most of its page faults.
-    set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1
+    # Depend mode saves a second pass of the preprocessor. Huge pages save the compiler most of its page faults, and a larger
+    # cache of freed blocks much of its time in malloc.
+    set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1
+        GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=2000:glibc.malloc.mxfast=0
         CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
         CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${LOOM_CCACHE})
   endif()
@@ -58,7 +61,10 @@ endif()
 if(LOOM_WERROR)
   target_compile_options(loom_options INTERFACE -Werror)
 endif()
-# The tests are some seventy programs: lld links them in a fifth of the time.
+if(PROJECT_IS_TOP_LEVEL)
+  target_compile_definitions(loom_options INTERFACE $<$<CONFIG:Debug>:_GLIBCXX_ASSERTIONS>)
+endif()
+# lld links in a fifth of the time.
 if(PROJECT_IS_TOP_LEVEL)
   include(CheckLinkerFlag)
   check_linker_flag(CXX -fuse-ld=lld LOOM_LLD)
@@ -69,6 +75,9 @@ endif()
 if(LOOM_SANITIZE)
   target_compile_options(loom_options INTERFACE -fsanitize=${LOOM_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
   target_link_options(loom_options INTERFACE -fsanitize=${LOOM_SANITIZE})
+  if(LOOM_SANITIZE_EXCEPT)
+    target_compile_options(loom_options INTERFACE -fno-sanitize=${LOOM_SANITIZE_EXCEPT})
+  endif()
 endif()
 if(LOOM_FUZZ)
   target_compile_options(loom_options INTERFACE -fsanitize=fuzzer-no-link)
@@ -110,11 +119,15 @@ if(LOOM_TESTS)
   enable_testing()
   add_subdirectory(tests)
 endif()
+# With the tests, benchmarks and fuzzers are built on request; clang-tidy needs their compile commands.
+find_package(benchmark QUIET)
 if(LOOM_BENCH)
   add_subdirectory(tests/bench)
+elseif(LOOM_TESTS AND benchmark_FOUND)
+  add_subdirectory(tests/bench EXCLUDE_FROM_ALL)
 endif()
 if(LOOM_FUZZ OR (LOOM_TESTS AND LOOM_SANITIZE MATCHES address))
   add_subdirectory(tests/fuzz)
 elseif(LOOM_TESTS)
-  add_subdirectory(tests/fuzz EXCLUDE_FROM_ALL)  # for tests/ci/sanitize.py
+  add_subdirectory(tests/fuzz EXCLUDE_FROM_ALL)
 endif()

@@ -1,20 +1,36 @@
 # The desktop face. Everything but main.cpp is a library, so that the tests can click it.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets PrintSupport Svg Concurrent Test LinguistTools)
 find_package(QCustomPlotQt6 CONFIG REQUIRED)
-set(CMAKE_AUTOMOC ON)
 file(GLOB_RECURSE LOOM_GUI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
 list(FILTER LOOM_GUI_SOURCES EXCLUDE REGEX "/app/(window/main\\.cpp|cli/[^/]*|python/[^/]*)$")
 file(GLOB LOOM_RESOURCE_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
 
+# loom_moc(TARGET SOURCE OUTPUT [OPTION...]): runs moc without include paths. AUTOMOC has it read Qt's headers for each file, which
+# takes a minute in all, and our classes use no macro from them that moc does not know by itself.
+function(loom_moc target source output)
+  add_custom_command(OUTPUT ${output} COMMAND Qt6::moc --no-notes ${ARGN} ${source} -o ${output} DEPENDS ${source} VERBATIM)
+  target_sources(${target} PRIVATE ${output})
+endfunction()
+
 add_library(loom_gui STATIC ${LOOM_GUI_SOURCES})
+set(headers ${LOOM_GUI_SOURCES})
+list(FILTER headers INCLUDE REGEX "\\.h$")
+foreach(header ${headers})
+  file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR} ${header})
+  string(MAKE_C_IDENTIFIER ${path} name)
+  loom_moc(loom_gui ${header} ${CMAKE_CURRENT_BINARY_DIR}/${name}.moc -f ${path})
+  string(APPEND meta_objects "#include \"${name}.moc\"\n")
+endforeach()
+file(CONFIGURE OUTPUT meta_objects.cpp CONTENT "${meta_objects}" @ONLY)
 target_link_libraries(loom_gui PUBLIC loom_course loom_options Qt6::Widgets Qt6::Svg Qt6::Concurrent QCustomPlotQt6::QCustomPlotQt6)
 loom_unite(loom_gui)
-if(NOT LOOM_LARGE_UNITS)  # a few large units read the headers faster than they are precompiled
-  target_precompile_headers(loom_gui PRIVATE <QtWidgets>)
+target_sources(loom_gui PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/meta_objects.cpp)
+set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/meta_objects.cpp window/main.cpp PROPERTIES COMPILE_OPTIONS "${LOOM_COLD_LEVEL}")
+if(NOT LOOM_LARGE_UNITS)  # a few large units read Qt's headers faster than they are precompiled
+  target_precompile_headers(loom_gui PRIVATE <QtWidgets> <app/session/studio/studio.h>)
 endif()
-if(LOOM_UNITY AND NOT LOOM_LARGE_UNITS)
-  target_precompile_headers(loom_gui PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/session/studio/studio.h)
-endif()
+loom_link_hot_first(loom_gui INTERFACE loom_gui)
+set_target_properties(loom_gui PROPERTIES OPTIMIZE_DEPENDENCIES ON)  # moc, and so its units, need not wait for the engine
 
 qt_add_resources(loom_gui loom_icons PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources FILES ${LOOM_RESOURCE_FILES})
 # The first window is never empty, not even where only the program was copied to; scripts are what new ones start from.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs what is missing, builds a release, and runs the main job: the desktop on the first example, or, without a
-# display, the same example in text with a picture of the window.
+# display, a picture of the window and the same example in text. The window is built first, and the rest follows.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 cd "$root"
@@ -9,23 +9,25 @@ cd "$root"
 # shellcheck disable=SC2086
 ensure_packages $LOOM_BUILD_PACKAGES $LOOM_RUN_PACKAGES
 
-echo "Building Clusterloom (release) in build/release; the first time takes a few minutes."
-log=$(mktemp)
-trap 'rm -f "$log"' EXIT
-if ! { cmake --preset release && cmake --build --preset release; } >"$log" 2>&1; then
-  grep -E 'error|FAILED' "$log" | head -n 20 >&2
-  tail -n 5 "$log" >&2
-  echo "error: the build failed" >&2
-  exit 1
-fi
-sed -n 's/^-- \(Python module: \)/\1/p' "$log"
+echo "Building the window in build/release. If you interrupt this, the next start goes on where it stopped."
+cmake/build.sh release clusterloom-gui
+
+build_the_rest() {
+  cmake/build.sh release && sed -n 's/^-- \(Python module: \)/\1/p' build/release/configure.log
+}
 
 example=examples/01-canonical-graph/scenario.json
 if [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
-  echo "Opening the desktop on $example."
+  echo "Opening the desktop on $example. The command line and the Python module are built meanwhile."
+  (
+    renice -n 19 -p $BASHPID >/dev/null
+    build_the_rest | sed '/% built/d' && echo "The command line is ready: build/release/bin/clusterloom"
+  ) &
   exec build/release/bin/clusterloom-gui --play "$example"
 fi
-echo "There is no display, so here is $example in text."
-build/release/bin/clusterloom answers "$example"
 build/release/bin/clusterloom-gui --screenshot build/clusterloom.png --size 1600x960 "$example"
-echo "A picture of the desktop: build/clusterloom.png"
+echo "There is no display. A picture of the desktop: build/clusterloom.png"
+echo "Building the command line and the Python module."
+build_the_rest
+echo "Here is $example in text."
+build/release/bin/clusterloom answers "$example"

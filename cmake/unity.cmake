@@ -1,42 +1,75 @@
-# Unity builds (LOOM_UNITY). Most of a build's time goes into templates that every file instantiates and optimises again, so the
-# files of a folder are compiled together, and only folders with inner loops are optimised in full. CMake's UNITY_BUILD offers
-# neither options for single units nor an order of them.
+# Unity builds (LOOM_UNITY). Most of a build's time goes into templates that every file instantiates and optimises again, so files
+# are compiled together in units, and only those with inner loops are optimised in full. units.cmake says which. CMake's
+# UNITY_BUILD offers neither options for single units nor an order of them.
 
-# Large units, for releases and sanitizers: each of these with its subfolders, and all other folders of a target; optimised and cold
-# files stay apart. Other builds take at most 32 files of one folder, so that a change is rebuilt in under a minute.
-set(LOOM_UNIT_FOLDERS "^(app/(cli|rooms|session|views)|core/(export|import|lua|platform|programs|runfile|scenario|schedule|systems|trace)|sim/(real|systems))")
+set(LOOM_UNIT_FILES 32 CACHE STRING "A unit takes at most so many files of one folder; 0 takes the large units of cmake/units.cmake")
 
 # Inside another project, and in other build types, every file gets the flags of the build type.
 if(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release)
   set(LOOM_HOT_LEVEL -O3)
-  set(LOOM_COLD_LEVEL -O1 CACHE STRING "How far the folders without inner loops are optimised")
-  set(LOOM_HOT_FOLDERS "^(core|sim)|^app/views/(canvas|cluster|dag|timecanvas|timeline|topology)$")
-  set(LOOM_COLD_FOLDERS core/laws core/lua core/measures core/prediction core/remote core/runfile core/scenario
-                        core/systems/dask core/systems/data_parallel core/systems/mapreduce core/systems/megatron core/systems/ray
-                        core/systems/spark core/tournament core/training
-                        sim/adversary sim/api sim/calibrate sim/explain sim/farm sim/plan sim/plan/training sim/remedy
-                        sim/study sim/study/plan)
-  set(LOOM_LARGE_UNITS ON)
+  set(LOOM_COLD_LEVEL -O1)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    # g++ compiles -Og faster than -O0, because it inlines the smallest functions and never emits them. The limit of "smallest" is
+    # that of -O3, which costs no time and also covers std::min and the bits of a std::vector<bool>.
+    set(LOOM_COLD_LEVEL -Og --param=early-inlining-insns=14)
+    # These passes take a twentieth of the time and only polish single instructions.
+    list(APPEND LOOM_COLD_LEVEL -fno-forward-propagate -fno-cprop-registers -fno-shrink-wrap -fno-dce -fno-tree-fre -fno-tree-sink
+         -fno-tree-slsr -fno-tree-copy-prop -fno-ipa-reference -fno-reorder-blocks -fira-algorithm=priority)
+  endif()
 elseif(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Debug)
   set(LOOM_HOT_LEVEL -O1)
   set(LOOM_COLD_LEVEL -O0)
-  set(LOOM_COLD_FOLDERS sim/api sim/study sim/study/plan)
-  if(LOOM_SANITIZE)
-    set(LOOM_LARGE_UNITS ON)
-  endif()
   if(LOOM_SANITIZE STREQUAL thread)
-    set(LOOM_HOT_FOLDERS "^(sim/real|core/base|core/record)$")
-  elseif(LOOM_FUZZ)
-    set(LOOM_HOT_FOLDERS "^core/(base|graph|import|text)$")
-  else()
-    set(LOOM_HOT_FOLDERS "^sim|^core/(base|collectives|cost|crowd|durability|graph|learning|platform|programs.*|record|schedule|text|trace|vertex)$|^tests/(sim/flow|tidy)$")
+    set(LOOM_HOT_LEVEL -O0)  # its tests wait for threads more than they compute
   endif()
 endif()
 
-# A large unit takes about 2 GB to compile, so memory limits how many run at once.
-if(LOOM_LARGE_UNITS)
+# loom_unit(NAME [HOT] PATTERN...): the files of one large unit. A pattern is a folder, or a glob of files without ".cpp", and may
+# hold one {a,b}. The first unit that names a file gets it. A pattern that matches nothing is an error, so that a renamed file does
+# not lose its optimisation unnoticed.
+function(loom_unit name)
+  cmake_parse_arguments(PARSE_ARGV 1 unit HOT "" "")
+  if(unit_HOT)
+    string(APPEND name _hot)
+  endif()
+  foreach(argument ${unit_UNPARSED_ARGUMENTS})
+    set(expanded ${argument})
+    if(argument MATCHES "(.*){(.*)}(.*)")
+      string(REPLACE "," ";" expanded ${CMAKE_MATCH_2})
+      list(TRANSFORM expanded REPLACE ".+" "${CMAKE_MATCH_1}\\0${CMAKE_MATCH_3}")
+    endif()
+    list(APPEND patterns ${expanded})
+  endforeach()
+  foreach(pattern ${patterns})
+    if(IS_DIRECTORY ${PROJECT_SOURCE_DIR}/${pattern})
+      file(GLOB_RECURSE paths RELATIVE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/${pattern}/*.cpp)
+    else()
+      file(GLOB paths RELATIVE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/${pattern}.cpp)
+    endif()
+    if(NOT paths)
+      message(FATAL_ERROR "cmake/units.cmake names ${pattern}, which matches no file")
+    endif()
+    foreach(path ${paths})
+      if(NOT DEFINED LOOM_UNIT_OF_${path})
+        set(LOOM_UNIT_OF_${path} ${name} PARENT_SCOPE)
+      endif()
+    endforeach()
+  endforeach()
+endfunction()
+include(${CMAKE_CURRENT_LIST_DIR}/units.cmake)
+
+# A large unit takes up to 2 GB to compile, so the memory of the machine or of its container limits how many run at once.
+if(LOOM_UNITY AND LOOM_UNIT_FILES EQUAL 0)
+  set(LOOM_LARGE_UNITS ON)
   cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
-  math(EXPR jobs "(${megabytes} + 1500) / 3000")
+  if(EXISTS /sys/fs/cgroup/memory.max)
+    file(STRINGS /sys/fs/cgroup/memory.max limit REGEX "^[0-9]+$")
+    math(EXPR limit "0${limit} / 1048576")
+    if(limit GREATER 0 AND limit LESS megabytes)
+      set(megabytes ${limit})
+    endif()
+  endif()
+  math(EXPR jobs "(${megabytes} - 1000) / 2000")
   if(jobs LESS 1)
     set(jobs 1)
   endif()
@@ -44,15 +77,28 @@ if(LOOM_LARGE_UNITS)
   set(CMAKE_JOB_POOL_COMPILE large_units)
 endif()
 
-# loom_precompile(TARGET [HEADER...]): unoptimised units take the standard library precompiled. Optimised ones gain little.
+# loom_precompile(TARGET): its cold units take the standard library and the model's common headers precompiled. All such targets
+# share one copy, so they are compiled with the same options.
 function(loom_precompile target)
-  if(LOOM_COLD_LEVEL STREQUAL -O0)
-    target_precompile_headers(${target} PRIVATE <algorithm> <cmath> <filesystem> <functional> <map> <memory> <optional> <set> <span>
-                              <string> <unordered_map> <variant> <vector> ${ARGN})
+  loom_shareable(${target})
+  if(NOT LOOM_COLD_LEVEL)
+    return()
   endif()
+  if(NOT TARGET loom_headers)
+    file(CONFIGURE OUTPUT headers.cpp CONTENT "")
+    add_library(loom_headers OBJECT ${CMAKE_CURRENT_BINARY_DIR}/headers.cpp)
+    target_link_libraries(loom_headers PRIVATE loom_options)
+    target_compile_options(loom_headers PRIVATE ${LOOM_COLD_LEVEL})
+    loom_shareable(loom_headers)
+    target_precompile_headers(loom_headers PRIVATE <algorithm> <charconv> <cmath> <deque> <filesystem> <numeric> <set> <unordered_map>
+                              <core/trace/metrics.h> <core/trace/run.h> <core/schedule/scheduler.h> <core/systems/system.h>
+                              <core/dataflow/system_job.h> <core/graph/graph_builder.h>)
+  endif()
+  target_precompile_headers(${target} REUSE_FROM loom_headers)
 endfunction()
 
-# loom_unite(TARGET [REGEX...]): compiles the target's files in units. Files that match a REGEX stay apart.
+# loom_unite(TARGET [REGEX...]): compiles the target's files in units. Files that match a REGEX stay apart, and like generated
+# ones they get the flags of the build type.
 function(loom_unite target)
   if(NOT LOOM_UNITY)
     return()
@@ -60,55 +106,52 @@ function(loom_unite target)
   get_target_property(sources ${target} SOURCES)
   list(JOIN ARGN "|" apart)
   foreach(source ${sources})
-    get_source_file_property(generated ${source} GENERATED)
-    if(generated OR NOT source MATCHES "\\.cpp$")
+    if(source MATCHES "^\\$<")
       continue()
     endif()
+    get_source_file_property(generated ${source} GENERATED)
     file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR} ${source})
-    get_filename_component(folder ${path} DIRECTORY)
-    set(level cold)
-    if(LOOM_HOT_FOLDERS AND folder MATCHES "${LOOM_HOT_FOLDERS}" AND NOT folder IN_LIST LOOM_COLD_FOLDERS)
-      set(level optimised)
+    if(generated OR NOT path MATCHES "\\.cpp$" OR (apart AND path MATCHES "${apart}"))
+      set_source_files_properties(${source} PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+      continue()
     endif()
-    set(unit ${source})
-    if(NOT apart OR NOT path MATCHES "${apart}")
-      if(NOT LOOM_LARGE_UNITS)
-        string(MAKE_C_IDENTIFIER ${folder} name)
-        math(EXPR part "0${${name}_files} / 32")
-        math(EXPR ${name}_files "0${${name}_files} + 1")
-        string(APPEND name _${part})
-      elseif(folder MATCHES "${LOOM_UNIT_FOLDERS}")
-        string(MAKE_C_IDENTIFIER ${CMAKE_MATCH_0}_${level} name)
-      else()
-        set(name ${target}_${level})
-      endif()
-      list(APPEND names ${name})
-      string(APPEND ${name}_text "#include \"${path}\"\n")
-      set(unit ${CMAKE_CURRENT_BINARY_DIR}/Unity/${name}.cxx)
-      list(APPEND units ${unit})
-      set_source_files_properties(${source} PROPERTIES HEADER_FILE_ONLY ON)
+    set(name ${LOOM_UNIT_OF_${path}})
+    if(NOT LOOM_LARGE_UNITS)
+      string(REGEX MATCH "_hot$" hot "${name}")
+      get_filename_component(folder ${path} DIRECTORY)
+      string(MAKE_C_IDENTIFIER ${folder} name)
+      math(EXPR part "0${${name}${hot}_files} / ${LOOM_UNIT_FILES}")
+      math(EXPR ${name}${hot}_files "0${${name}${hot}_files} + 1")
+      string(APPEND name _${part}${hot})
+    elseif(NOT name)
+      set(name ${target})
     endif()
-    if(level STREQUAL "optimised")
-      list(APPEND hot ${unit})
-      # A precompiled header serves one optimisation level.
-      set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS ${LOOM_HOT_LEVEL} SKIP_PRECOMPILE_HEADERS ON)
-    endif()
+    list(APPEND names ${name})
+    string(APPEND ${name}_text "#include \"${path}\"\n")
+    set_source_files_properties(${source} PROPERTIES HEADER_FILE_ONLY ON)
   endforeach()
   list(REMOVE_DUPLICATES names)
   foreach(name ${names})
-    file(CONFIGURE OUTPUT Unity/${name}.cxx CONTENT "${${name}_text}" @ONLY)
+    set(unit ${CMAKE_CURRENT_BINARY_DIR}/Unity/${name}.cxx)
+    file(CONFIGURE OUTPUT ${unit} CONTENT "${${name}_text}" @ONLY)
+    if(name MATCHES "_hot$" AND LOOM_HOT_LEVEL)
+      # A precompiled header serves one optimisation level.
+      set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS ${LOOM_HOT_LEVEL} SKIP_PRECOMPILE_HEADERS ON)
+      list(APPEND hot_units ${unit})
+    else()
+      set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "${LOOM_COLD_LEVEL}")
+      list(APPEND cold_units ${unit})
+    endif()
   endforeach()
-  list(PREPEND sources ${hot} ${units})
-  list(REMOVE_DUPLICATES sources)
-  set_target_properties(${target} PROPERTIES SOURCES "${sources}")
-  target_compile_options(${target} PRIVATE ${LOOM_COLD_LEVEL})
+  set_target_properties(${target} PROPERTIES SOURCES "${hot_units};${cold_units};${sources}")
 endfunction()
 
-# loom_link_engine_first(TARGET PRIVATE|INTERFACE): the linker keeps the first copy of a template. TARGET, or what links it, reads
-# the engine first, and in it the optimised units first, so that the engine does not run the unoptimised copies of its callers.
-function(loom_link_engine_first target scope)
-  if(LOOM_COLD_LEVEL)
-    target_link_options(${target} ${scope}
-                        "LINKER:--whole-archive,$<TARGET_FILE:loom_sim>,$<TARGET_FILE:loom_core>,--no-whole-archive,--gc-sections")
+# loom_link_hot_first(TARGET PRIVATE|INTERFACE LIBRARY...): the linker keeps the first copy of a template. TARGET, or what links it,
+# reads the hot units of the libraries before anything else, so that inner loops do not call the copies of cold units.
+function(loom_link_hot_first target scope)
+  if(LOOM_HOT_LEVEL)
+    foreach(library ${ARGN})
+      target_link_options(${target} ${scope} "$<FILTER:$<TARGET_OBJECTS:${library}>,INCLUDE,_hot\\.cxx>")
+    endforeach()
   endif()
 endfunction()

@@ -1,5 +1,7 @@
 # Nouns, formulas, pure decisions, importers, the trace. No Qt, no threads, no clocks.
 file(GLOB LOOM_CORE_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*/*/*.cpp)
+file(GLOB LOOM_CORE_API_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/api/*.cpp)
+list(REMOVE_ITEM LOOM_CORE_SOURCES ${LOOM_CORE_API_SOURCES})
 include(embed.cmake)
 file(GLOB LOOM_PLATFORM_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/platforms/*.json ${PROJECT_SOURCE_DIR}/resources/platforms/*.xml)
 loom_embed(LOOM_CORE_SOURCES platformFiles ${LOOM_PLATFORM_FILES})
@@ -18,21 +20,25 @@ find_library(LOOM_YAML yaml REQUIRED)
 find_library(LOOM_OTF2 otf2 REQUIRED)
 find_package(Lua 5.4 REQUIRED)
 
+# The window needs all but the public library's functions, so they are compiled apart, and it does not wait for them.
+add_library(loom_core_objects OBJECT ${LOOM_CORE_SOURCES})
+
 # Who links it gets the public headers alone. What only we include, or find by a path of this machine, is not exported.
-add_library(loom_core STATIC ${LOOM_CORE_SOURCES})
+add_library(loom_core STATIC ${LOOM_CORE_API_SOURCES} $<TARGET_OBJECTS:loom_core_objects>)
 add_library(clusterloom::core ALIAS loom_core)
 set_target_properties(loom_core PROPERTIES EXPORT_NAME core OUTPUT_NAME clusterloom_core)
 target_compile_features(loom_core PUBLIC cxx_std_20)
 if(NOT PROJECT_IS_TOP_LEVEL)
   target_include_directories(loom_core INTERFACE ${PROJECT_SOURCE_DIR}/include)
 endif()
-target_include_directories(loom_core SYSTEM PRIVATE ${LUA_INCLUDE_DIR})
-target_link_libraries(loom_core PRIVATE $<BUILD_INTERFACE:loom_options> $<BUILD_INTERFACE:Boost::boost>
-                      $<BUILD_INTERFACE:nlohmann_json::nlohmann_json> SQLite::SQLite3 ZLIB::ZLIB pugixml::pugixml
-                      $<BUILD_INTERFACE:${LOOM_ZSTD}> $<INSTALL_INTERFACE:clusterloom::zstd>
-                      $<BUILD_INTERFACE:${LOOM_YAML}> $<INSTALL_INTERFACE:clusterloom::yaml>
-                      $<BUILD_INTERFACE:${LOOM_OTF2}> $<INSTALL_INTERFACE:clusterloom::otf2>
-                      "$<BUILD_INTERFACE:${LUA_LIBRARIES}>" $<INSTALL_INTERFACE:clusterloom::lua>)
-loom_shareable(loom_core)
-loom_precompile(loom_core <nlohmann/json.hpp>)
-loom_unite(loom_core)
+foreach(target loom_core_objects loom_core)
+  target_include_directories(${target} SYSTEM PRIVATE ${LUA_INCLUDE_DIR})
+  target_link_libraries(${target} PRIVATE $<BUILD_INTERFACE:loom_options> $<BUILD_INTERFACE:Boost::boost>
+                        $<BUILD_INTERFACE:nlohmann_json::nlohmann_json> SQLite::SQLite3 ZLIB::ZLIB pugixml::pugixml
+                        $<BUILD_INTERFACE:${LOOM_ZSTD}> $<INSTALL_INTERFACE:clusterloom::zstd>
+                        $<BUILD_INTERFACE:${LOOM_YAML}> $<INSTALL_INTERFACE:clusterloom::yaml>
+                        $<BUILD_INTERFACE:${LOOM_OTF2}> $<INSTALL_INTERFACE:clusterloom::otf2>
+                        "$<BUILD_INTERFACE:${LUA_LIBRARIES}>" $<INSTALL_INTERFACE:clusterloom::lua>)
+  loom_precompile(${target})
+  loom_unite(${target})
+endforeach()

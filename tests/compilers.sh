@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Compares the command line of the presets check (clang++, assertions) and release (g++, optimised), which must be built: the
+# Compares the command line of the presets asan (clang++, assertions) and release (g++, optimised), which must be built: the
 # fingerprints of every example under every network model, twelve schedulers (some: fewer, or their system) and three seeds, by one
-# thread and by two. An argument names another preset in place of release.
+# thread and by two. An argument names another preset in place of release, a second one in place of asan.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-release=${1:-release}
+release=${1:-release} debug=${2:-asan}
 
 prints() {  # FOLDER JOBS
     local scenario schedulers cases
@@ -21,10 +21,10 @@ prints() {  # FOLDER JOBS
     done
 }
 
-prints check 2 >build/prints-check
+prints "$debug" 2 >build/prints-debug
 for other in "$release 1" "$release 2"; do
     read -r folder jobs <<<"$other"
     prints "$folder" "$jobs" >build/prints-other
-    cmp build/prints-check build/prints-other || { echo "error: $folder with $jobs threads differs from check" >&2; exit 1; }
+    cmp build/prints-debug build/prints-other || { echo "error: $folder with $jobs threads differs from $debug" >&2; exit 1; }
 done
-echo "$(grep -c fingerprint build/prints-check) runs: the same makespans and fingerprints from clang++ Debug and g++ Release, by one thread and by two"
+echo "$(grep -c fingerprint build/prints-debug) runs: the same makespans and fingerprints from clang++ Debug and g++ Release, by one thread and by two"

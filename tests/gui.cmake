@@ -1,25 +1,22 @@
-# Real clicks, offscreen: every tests/app/*/test_*.cpp is a Qt Test program of its own. They are the longest tests, so they
-# have a COST and begin first.
+# Real clicks, offscreen. Every tests/app/*/test_*.cpp is one Qt Test class of the program test_app. They are the longest tests, so
+# they have a COST and begin first.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 file(GLOB LOOM_GUI_TESTS CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/app/*/test_*.cpp)
+add_executable(test_app ${CMAKE_CURRENT_SOURCE_DIR}/app/support/qt_test.cpp ${LOOM_GUI_TESTS})
+target_include_directories(test_app PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+target_link_libraries(test_app PRIVATE loom_gui loom_test_paths Qt6::Test)
+loom_unite(test_app)
+if(NOT LOOM_LARGE_UNITS)
+  target_precompile_headers(test_app PRIVATE <QtWidgets> <QtTest> <app/session/studio/studio.h>)
+endif()
+add_dependencies(test_app clusterloom clusterloom-gui)
+
 foreach(source ${LOOM_GUI_TESTS})
   get_filename_component(name ${source} NAME_WE)
-  # Not AUTOMOC, which compiles one more file for each program.
-  qt_generate_moc(${source} ${CMAKE_CURRENT_BINARY_DIR}/${name}.moc)
-  add_executable(${name} ${source} ${CMAKE_CURRENT_BINARY_DIR}/${name}.moc)
-  target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-  target_link_libraries(${name} PRIVATE loom_gui Qt6::Test)
-  target_compile_definitions(${name} PRIVATE LOOM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-  target_compile_options(${name} PRIVATE ${LOOM_TEST_OPTIONS})
-  if(LOOM_GUI_TEST_HEADERS)
-    target_precompile_headers(${name} REUSE_FROM ${LOOM_GUI_TEST_HEADERS})
-  else()
-    target_precompile_headers(${name} PRIVATE <QtWidgets> <QtTest> ${PROJECT_SOURCE_DIR}/app/session/studio/studio.h)
-    set(LOOM_GUI_TEST_HEADERS ${name})  # the others reuse what the first one compiled
-  endif()
-  add_test(NAME "app: ${name}" COMMAND ${name})
-  set_tests_properties("app: ${name}" PROPERTIES ENVIRONMENT "QT_QPA_PLATFORM=offscreen" TIMEOUT 300 COST 1)
+  loom_moc(test_app ${source} ${CMAKE_CURRENT_BINARY_DIR}/${name}.moc -i)
+  add_test(NAME "app: ${name}" COMMAND test_app ${name})
+  set_tests_properties("app: ${name}" PROPERTIES ENVIRONMENT "QT_QPA_PLATFORM=offscreen" COST 1)
 endforeach()
 
-add_test(NAME "app: test_readability at 150 %" COMMAND test_readability)
-set_tests_properties("app: test_readability at 150 %" PROPERTIES ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=1.5" TIMEOUT 300 COST 1)
+add_test(NAME "app: test_readability at 150 %" COMMAND test_app test_readability)
+set_tests_properties("app: test_readability at 150 %" PROPERTIES ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=1.5" COST 1)

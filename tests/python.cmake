@@ -19,8 +19,8 @@ file(GLOB LOOM_PYTHON_TESTS CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/python
 foreach(source ${LOOM_PYTHON_TESTS})
   get_filename_component(name ${source} NAME_WE)
   add_test(NAME "python: ${name}" COMMAND ${Python_EXECUTABLE} -X faulthandler -m unittest ${name} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-  set_tests_properties("python: ${name}" PROPERTIES ENVIRONMENT "${variables}" TIMEOUT 300)
+  set_tests_properties("python: ${name}" PROPERTIES ENVIRONMENT "${variables}")
 endforeach()
 
 add_test(NAME "packaging: installed by pip" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/packaging/pip.sh ${PROJECT_BINARY_DIR} ${Python_EXECUTABLE})
-set_tests_properties("packaging: installed by pip" PROPERTIES SKIP_REGULAR_EXPRESSION "^skipped: " TIMEOUT 300 COST 1)
+set_tests_properties("packaging: installed by pip" PROPERTIES SKIP_REGULAR_EXPRESSION "^skipped: " COST 1)

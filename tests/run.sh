@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds with warnings as errors and runs every test. No argument.
-#   LOOM_CI=1    also format and lint of what is new, the command line by g++ with its fingerprints, and the address sanitizer on what
-#                changed lately; then the window by g++ and the thread sanitizer, if they end within the 40 minutes that CI may take
-#   LOOM_ALL=1   the same without a limit, with all of the code under the sanitizers
+# Installs what is missing, adds the tests to the release that app/start.sh builds, and runs them all. No argument.
+#   LOOM_CI=1    also format and lint, the sanitizers on the engine and the command line, and the fingerprints of g++ beside clang's
+#   LOOM_ALL=1   the same, with the window under the address sanitizer too, and with the checks of every use of a pointer
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 cd "$root"
@@ -21,49 +20,29 @@ part() {  # NAME COMMAND...: runs it, keeps how long it took, and goes on when i
   [ $state = done ]
 }
 
-build() {  # PRESET [TARGET]
-  local log preset=$1
-  log=$(mktemp)
-  if ! { cmake --fresh --preset "$preset" && cmake --build --preset "$preset" --target "${2:-all}" -j "$(nproc)"; } >"$log" 2>&1; then
-    grep -E 'error|FAILED' "$log" | head -n 20 >&2
-    tail -n 5 "$log" >&2
-    rm -f "$log"
-    echo "error: building preset $preset failed" >&2
-    return 1
-  fi
-  rm -f "$log"
+# A test of CTest is a whole file, so the cases are counted from what GoogleTest and Qt Test printed.
+run_tests() {  # PRESET
+  local status=0
+  ctest --preset "$1" --progress -j $(($(nproc) + 1)) || status=$?  # one more than the cores, as some tests mostly wait
+  awk '/^\[ +OK \]/ { passed++ } /^\[  SKIPPED \].* ms\)$/ { skipped++ } /^\[  FAILED  \].* ms\)$/ { failed++ }
+       /^Totals: / { passed += $2; failed += $4; skipped += $6 }
+       END { printf "cases: %d passed, %d failed, %d skipped\n", passed, failed, skipped }' "build/$1/Testing/Temporary/LastTest.log"
+  return $status
 }
 
-sanitize() {  # PRESET
-  part "$1: build" build "$1" && part "$1: tests" ctest --preset "$1" --progress
-}
-
-has_time() {  # NAME PERCENT: whether a part that takes so much of the time of the first build ends within 38 minutes
-  [ -n "${LOOM_ALL:-}" ] || ((SECONDS + build_seconds * $2 / 100 < 2280)) && return
-  parts+=("    - s  $1: LEFT OUT for lack of time; LOOM_ALL=1 runs it")
-  return 1
+sanitize() {  # PRESET [-DNAME=VALUE...]
+  part "$1: build" cmake/build.sh "$@" && part "$1: tests" run_tests "$1"
 }
 
 # shellcheck disable=SC2086
 part "packages" ensure_packages $LOOM_BUILD_PACKAGES $LOOM_RUN_PACKAGES $LOOM_TEST_PACKAGES ${ci:+$LOOM_CI_PACKAGES} || exit 1
-began=$SECONDS
-part "check: build" build check || exit 1
-build_seconds=$((SECONDS - began))
+part "release: build" cmake/build.sh release -DLOOM_TESTS=ON || exit 1
+part "release: tests" run_tests release || true
 if [ -n "$ci" ]; then
-  (renice -n 19 -p $BASHPID >/dev/null; build quick-release clusterloom) &  # it takes the cores while tests wait
-  release=$!
-fi
-part "check: tests" ctest --preset check --progress || true
-if [ -n "$ci" ]; then
-  part "format, lint, files compiled alone" python3 tests/ci/lint.py build/check || true
-  if [ -n "${LOOM_ALL:-}" ]; then
-    sanitize asan || true
-  else
-    part "asan: what changed lately" python3 tests/ci/sanitize.py build/check || true
-  fi
-  part "release: rest of its build" wait $release && part "release: fingerprints" tests/compilers.sh quick-release
-  if has_time "release: the window" 35; then part "release: the window" build quick-release || true; fi
-  if has_time tsan 55; then sanitize tsan || true; fi
+  part "format and lint" python3 tests/ci/lint.py build/release || true
+  sanitize asan ${LOOM_ALL:+-DLOOM_GUI=ON -DLOOM_SANITIZE_EXCEPT=} || true
+  part "fingerprints of g++ and clang" tests/compilers.sh || true
+  sanitize tsan || true
 fi
 echo "== how long each part took"
 printf '%s\n' "${parts[@]}" "$(printf '%5d s  in all' "$SECONDS")"

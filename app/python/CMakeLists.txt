@@ -43,12 +43,12 @@ set_target_properties(loom_python PROPERTIES OUTPUT_NAME _native LIBRARY_OUTPUT_
 target_compile_definitions(loom_python PRIVATE LOOM_VERSION="${PROJECT_VERSION}")
 target_link_libraries(loom_python PRIVATE loom_sim loom_options pybind11::headers Boost::context)
 target_link_options(loom_python PRIVATE LINKER:--version-script=${CMAKE_CURRENT_SOURCE_DIR}/exports.map)
-if(LOOM_COLD_LEVEL STREQUAL -O1)
+if(LOOM_HOT_LEVEL STREQUAL -O3)
   set(LOOM_COLD_LEVEL -O2)  # every decision of a scheduler in Python passes through here
 endif()
 loom_shareable(loom_python)
 loom_unite(loom_python)
-loom_link_engine_first(loom_python PRIVATE)
+loom_link_hot_first(loom_python PRIVATE loom_sim_objects loom_core_objects loom_core)
 
 # Links, so that an edit shows without a build. Those to files that are gone must go.
 file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/clusterloom clusterloom/*.py clusterloom/*.pyi

@@ -12,7 +12,7 @@ target_link_libraries(simgrid_cases PRIVATE loom_core loom_options)
 
 # A scheduler on the public headers, beside its twins in Lua and Python; see python_speed.py.
 add_executable(own_locality ${CMAKE_CURRENT_SOURCE_DIR}/own_locality.cpp)
-target_link_libraries(own_locality PRIVATE loom_real loom_options)
+target_link_libraries(own_locality PRIVATE loom_real loom_sim loom_options)
 
 # The desktop's canvases and the whole window, by thread CPU: QT_QPA_PLATFORM=offscreen build/bench/bin/gui_frame_bench
 if(LOOM_GUI)

@@ -50,6 +50,7 @@ void measure(MainWindow& window, const QString& key, const QTemporaryDir& folder
 
 }  // namespace
 
+// NOLINTNEXTLINE(bugprone-exception-escape): an exception should end the benchmark
 int main(int argc, char** argv) {
     if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
     WatchedApplication app(argc, argv);

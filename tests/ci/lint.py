@@ -1,27 +1,29 @@
 #!/usr/bin/env python3
-"""Format, lint, types and single compiles of the files that changed.
+"""Checks format, lint and types of every file that is newer than STYLE_SINCE. Any finding fails the run.
 
-usage: lint.py BUILD [--since COMMIT] [--tidy-seconds N] [--alone-seconds N]
+usage: lint.py BUILD
 
-BUILD is a built folder with compile_commands.json. Files that are older than STYLE_SINCE, or were only moved since, keep their
-style. What time does not allow, the latest changes first, is named.
+BUILD is a built folder with the window, the Python module and the tests. Files that are older than STYLE_SINCE, or were only
+moved since, keep their style. A unit that was found clean is not read again until one of its files or the settings change; the
+record of that is in ~/.cache/clusterloom/lint.
 """
-import argparse
+import hashlib
 import os
 import re
 import subprocess
 import sys
-import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
-from changes import ROOT, added_since, changed_since, day_before, has_commit
-from units import units_of
+from changes import ROOT, added_since, changed_since, has_commit
+from units import Unit, files_read, units_of
 
-# Files added after this commit follow .clang-format, .clang-tidy, flake8 and mypy.
 STYLE_SINCE = "d013941"
-CPP = (".cpp", ".h")
+EXEMPT = ("tests/compat/", "tests/compat-1.7/")  # frozen copies of what was released
+COMPILED_ALONE = 12  # so many of the .cpp files that changed last
+CLEAN = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "clusterloom/lint")
+DIAGNOSTIC = re.compile(r"^(\S+?):\d+:\d+: (warning|error|fatal error): .*$", re.MULTILINE)
 
 
 @dataclass
@@ -30,89 +32,92 @@ class Outcome:
 
     summary: str
     findings: list[str]
-    fails: bool = True  # findings fail the run
 
 
-def in_time(files: list[str], seconds: float, check: str, command: dict[str, list[str]]) -> Outcome:
-    """Runs one command a file on all cores and begins none after `seconds`.
-
-    How many files it looks at differs from machine to machine; so that a run does not pass here and fail there, what it finds is
-    shown and fails nothing.
-    """
-    end = time.monotonic() + seconds
-
-    def one(path: str) -> str | None:
-        if time.monotonic() > end:
-            return None
-        done = subprocess.run(command[path], cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-        return done.stdout or f"{path}: {check} failed" if done.returncode else ""
-
-    with ThreadPoolExecutor(os.cpu_count()) as pool:
-        said = list(pool.map(one, files))
-    skipped = [path for path, text in zip(files, said) if text is None]
-    summary = f"{check}: {len(files) - len(skipped)} of {len(files)} files"
-    if skipped:
-        summary += f"; no time for {' '.join(skipped[:10])}{' ...' if skipped[10:] else ''}"
-    return Outcome(summary, [text for text in said if text], fails=False)
+def run(words: list[str]) -> subprocess.CompletedProcess[str]:
+    return subprocess.run(words, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace")
 
 
-def check_format(added: list[str]) -> Outcome:
-    files = [path for path in added if path.endswith(CPP)]
-    if not files:
-        return Outcome("clang-format: no new files", [])
-    done = subprocess.run(["clang-format", "--dry-run", "--Werror", *files], cwd=ROOT, capture_output=True, text=True)
-    return Outcome(f"clang-format: {len(files)} new files", [done.stderr] if done.returncode else [])
+def check_with(tool: list[str], files: list[str]) -> Outcome:
+    done = run([*tool, *files])
+    return Outcome(f"{tool[0]}: {len(files)} files", [done.stdout or f"{tool[0]} failed"] if done.returncode else [])
 
 
-def check_alone(changed: list[str], options: dict[str, list[str]], seconds: float) -> Outcome:
-    """Each changed file compiles by itself: a united build hides a missing include."""
-    files = [path for path in changed if path in options]
-    words = {path: ["clang++", *options[path], "-fsyntax-only", path] for path in files}
-    return in_time(files, seconds, "compiled alone", words)
+def findings_of(done: subprocess.CompletedProcess[str], new: set[str]) -> list[str]:
+    """What clang-tidy found in new files, and what the compiler says of any file that we wrote."""
+    findings = [match[0].removeprefix(f"{ROOT}/") for match in DIAGNOSTIC.finditer(done.stdout)
+                if os.path.relpath(ROOT / match[1], ROOT) in new or match[2] != "warning"
+                or ("[clang-diagnostic-" in match[0] and not match[1].endswith(".moc"))]
+    return findings or ([f"{done.args[0]} failed: {done.stdout[-2000:]}"] if done.returncode else [])
 
 
-def check_tidy(added: list[str], options: dict[str, list[str]], seconds: float) -> Outcome:
-    files = [path for path in added if path in options]
-    headers = "|".join(re.escape(path) for path in added if path.endswith(".h")) or "none"
-    words = {path: ["clang-tidy", "--quiet", "--warnings-as-errors=*", f"--header-filter=({headers})$", path, "--",
-                    *options[path]] for path in files}
-    return in_time(files, seconds, "clang-tidy", words)
+def check_units(name: str, commands: list[tuple[Unit, list[str]]], new: set[str]) -> Outcome:
+    """Runs the command of each unit on all cores, unless the same command has passed on the same content before."""
+    settings = run(["clang-tidy", "--version"]).stdout.partition("Host CPU")[0] + "".join(
+        (ROOT / path).read_text(encoding="utf-8") for path in (".clang-tidy", "tests/ci/lint.py"))
+
+    def record(unit: Unit, words: list[str]) -> Path:
+        key = hashlib.sha256((settings + " ".join(words + unit.sources)).replace(str(ROOT), "").encode())
+        for path in sorted(files_read(unit.sources)):
+            key.update(f"{path} {path in new}".encode() + (ROOT / path).read_bytes())
+        return CLEAN / key.hexdigest()
+
+    def check(job: tuple[Path, list[str]]) -> list[str]:
+        findings = findings_of(run(job[1]), new)
+        if not findings:
+            job[0].touch()
+        return findings
+
+    CLEAN.mkdir(parents=True, exist_ok=True)
+    jobs = [(record(unit, words), words) for unit, words in sorted(commands, key=lambda command: -len(command[0].sources))]
+    todo = [job for job in jobs if not job[0].exists()]
+    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        findings = {finding for found in pool.map(check, todo) for finding in found}
+    return Outcome(f"{name}: {len(jobs)} units, of which {len(jobs) - len(todo)} were known to be clean", sorted(findings))
 
 
-def check_python(added: list[str]) -> list[Outcome]:
-    files = [path for path in added if path.endswith((".py", ".pyi"))]
-    if not files:
-        return [Outcome("flake8, mypy: no new files", [])]
-    outcomes = []
-    # A stub may use a name before its definition, and has a body on its line.
-    flake8 = ["flake8", "--max-line-length=130", "--per-file-ignores=*.pyi:F821,E701,E704"]
-    for tool in (flake8, ["mypy", "--strict", "--ignore-missing-imports"]):
-        done = subprocess.run([*tool, *files], cwd=ROOT, capture_output=True, text=True)
-        outcomes.append(Outcome(f"{tool[0]}: {len(files)} new files", [done.stdout + done.stderr] if done.returncode else []))
-    return outcomes
+def check_tidy(units: list[Unit], new: set[str]) -> Outcome:
+    """A new file that is in no unit of the build, such as the example of the library, is a unit by itself."""
+    units = [unit for unit in units if len(unit.sources) > 1 or unit.sources[0] in new]
+    read = files_read([source for unit in units for source in unit.sources])
+    units = units + [Unit(path, [path], ["-xc++", "-std=c++20", "-I.", "-Iinclude"]) for path in sorted(new - read)]
+    tidy = ["clang-tidy", "--quiet", "--config-file=.clang-tidy"]
+    return check_units("clang-tidy", [(unit, [*tidy, unit.file, "--", *unit.words]) for unit in units], new)
+
+
+def check_alone(units: list[Unit]) -> Outcome:
+    """A unit hides a missing include, and is compiled without -Wshadow, so the files that changed last are compiled alone."""
+    words = {source: unit.words for unit in units for source in unit.sources}
+    latest = [path for path in changed_since(STYLE_SINCE) if path in words][:COMPILED_ALONE]
+    commands = [(Unit(path, [path], words[path]), ["clang++", *words[path], "-Wshadow", "-Werror", "-fsyntax-only", path])
+                for path in latest]
+    return check_units("compiled alone", commands, set())
+
+
+def report(outcome: Outcome) -> bool:
+    print(outcome.summary + ("; it FAILED" if outcome.findings else ""), *outcome.findings, sep="\n", flush=True)
+    return not outcome.findings
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("build", type=Path)
-    parser.add_argument("--since", default=day_before() or STYLE_SINCE, help="files changed after this commit are compiled alone")
-    parser.add_argument("--tidy-seconds", type=float, default=60)
-    parser.add_argument("--alone-seconds", type=float, default=15)
-    options = parser.parse_args()
-
+    if len(sys.argv) != 2:
+        sys.exit(__doc__)
     if not has_commit(STYLE_SINCE):
-        print(f"skipped: this clone has no commit {STYLE_SINCE}, so nothing tells new files from old ones")
-        return 0
-    added = added_since(STYLE_SINCE)
-    words = {source: unit.words for unit in units_of(options.build) for source in unit.sources}
-    outcomes = [check_format(added), *check_python(added),
-                check_alone(changed_since(options.since), words, options.alone_seconds),
-                check_tidy(added, words, options.tidy_seconds)]
-    for outcome in outcomes:
-        print(f"{outcome.summary}{f'; findings in {len(outcome.findings)}' if outcome.findings else ''}")
-        for finding in outcome.findings:
-            print(finding.rstrip(), file=sys.stderr)
-    return int(any(outcome.findings and outcome.fails for outcome in outcomes))
+        sys.exit(f"error: this clone lacks the commit {STYLE_SINCE}, which tells new files from old; try git fetch --unshallow")
+    new = [path for path in added_since(STYLE_SINCE) if not path.startswith(EXEMPT)]
+    cpp = [path for path in new if path.endswith((".cpp", ".h"))]
+    python = [path for path in new if path.endswith((".py", ".pyi"))]
+    source = [path for path in python if not path.startswith("tests/")]
+    units = units_of(Path(sys.argv[1]))
+    passed = [
+        report(check_with(["clang-format", "--dry-run", "--Werror"], cpp)),
+        # A stub may use a name before its definition, and has a body on its line.
+        report(check_with(["flake8", "--max-line-length=130", "--per-file-ignores=*.pyi:F821,E701,E704"], python)),
+        report(check_with(["mypy", "--strict", "--ignore-missing-imports"], source)),
+        report(check_alone(units)),
+        report(check_tidy(units, set(cpp))),
+    ]
+    return int(not all(passed))
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@ import os
 import re
 import shlex
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 
 from changes import ROOT
@@ -11,32 +12,43 @@ from changes import ROOT
 
 @dataclass
 class Unit:
-    """One call of the compiler: a file, or several of one folder."""
+    """One call of the compiler: a file, or several that a generated file includes."""
 
     file: str
-    output: str  # relative to the build
-    sources: list[str]  # none of a generated file
-    words: list[str]  # its options, without warnings and without a precompiled header
-
-    @property
-    def target(self) -> str:
-        return self.output.partition("CMakeFiles/")[2].partition(".dir/")[0]
-
-    @property
-    def folder(self) -> str:
-        return os.path.dirname(self.sources[0])
+    sources: list[str]
+    words: list[str]  # its options for clang, with assertions and without a precompiled header
 
 
 def units_of(build: Path) -> list[Unit]:
-    units = []
+    """A file that several programs compile stands once. Generated code is left out."""
+    units = {}
     for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8")):
         file = Path(entry["directory"], entry["file"])
-        words = shlex.split(entry["command"])
-        end = words.index("-o")
-        sources = [] if file.is_relative_to(build.resolve()) else [os.path.relpath(file, ROOT)]
         if file.parent.name == "Unity":
             sources = re.findall(r'#include "(.*\.cpp)"', file.read_text(encoding="utf-8"))
-        own = [word for word in words[1:end]
-               if "cmake_pch" not in word and not word.startswith(("-W", "-Xclang", "-include", "-fno-pch-timestamp"))]
-        units.append(Unit(str(file), words[end + 1], sources, own))
-    return units
+        elif file.is_relative_to(build.resolve()):
+            continue
+        else:
+            sources = [os.path.relpath(file, ROOT)]
+        words = shlex.split(entry["command"])
+        own = [word for word in words[1:words.index("-o")] if "cmake_pch" not in word
+               and not word.startswith(("-Xclang", "-include", "--param", "-Wno-restrict", "-DNDEBUG", "-O", "-fno-", "-fira-"))]
+        units[file] = Unit(str(file), sources, own)
+    return list(units.values())
+
+
+@cache
+def includes(path: str) -> list[str]:
+    named = re.findall(r'^\s*#\s*include ["<](.+?)[">]', (ROOT / path).read_text(encoding="utf-8"), re.MULTILINE)
+    places = [os.path.normpath(os.path.join(folder, name)) for name in named for folder in ("", "include", os.path.dirname(path))]
+    return [place for place in places if (ROOT / place).is_file()]
+
+
+def files_read(sources: list[str]) -> set[str]:
+    """The sources and all files of the project that they include, directly or not."""
+    found, todo = set(sources), list(sources)
+    while todo:
+        more = set(includes(todo.pop())) - found
+        found |= more
+        todo += more
+    return found

@@ -4,6 +4,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "tests/support/paths.h"
 #include "tests/support/run_command.h"
 #include "tests/support/shared_data.h"
 
@@ -56,7 +57,7 @@ TEST(Info, ReadsPipes) {
     const ScratchFolder folder;
     folder.write("list.txt", "2\n10 0\n10 1 0 5\n");
     for (const std::string command : {"info", "run"}) {
-        const CommandResult piped = clusterloom("--version | cat list.txt | '" LOOM_BINARY_DIR "/bin/clusterloom' " + command + " --json /dev/stdin", folder.path());
+        const CommandResult piped = clusterloom("--version | cat list.txt | '" + programPath() + "' " + command + " --json /dev/stdin", folder.path());
         ASSERT_EQ(piped.status, 0) << piped.errors;
         EXPECT_EQ(json::parse(piped.output)["tasks"], 2);
     }

@@ -4,10 +4,9 @@
 
 #include "tests/support/run_command.h"
 
-namespace loom {
+namespace loom::test {
 namespace {
 
-using namespace test;
 using nlohmann::json;
 
 constexpr const char* kDax = R"(<adag jobCount="3"><job id="a" name="x" runtime="4"/><job id="b" name="x"><uses file="f" link="output"/></job>
@@ -102,4 +101,4 @@ TEST(ImportCli, ARolledSparkLogIsAFolder) {
 }
 
 }  // namespace
-}  // namespace loom
+}  // namespace loom::test

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/course/play/small_lesson.h"
+#include "tests/support/paths.h"
 #include "tests/support/run_command.h"
 
 namespace loom::test {
@@ -77,7 +78,7 @@ TEST_F(LessonCommand, ResultsJudgeAnewAndNameWhatTheyLeaveOut) {
 }
 
 TEST_F(LessonCommand, ResultsKnowTheShippedLessons) {
-    folder_.write("a.json", readFile(LOOM_SOURCE_DIR "/tests/fuzz/corpus/lesson/answers.json"));
+    folder_.write("a.json", readFile(sourcePath("tests/fuzz/corpus/lesson/answers.json")));
     const std::string output = lesson("results .").output;
     for (const char* part : {"The fifth computer", "0 of 2", "sure, wrong: A", "wrong: 4.1 s", "not judged", "not for an exam"})
         EXPECT_THAT(output, testing::HasSubstr(part));
@@ -106,7 +107,7 @@ TEST_F(LessonCommand, AnswersGivenAsAWorkloadPointToResults) {
 }
 
 TEST_F(LessonCommand, EveryLanguageOptionTakesTheWindowsCode) {
-    folder_.write("a.json", readFile(LOOM_SOURCE_DIR "/tests/fuzz/corpus/lesson/answers.json"));
+    folder_.write("a.json", readFile(sourcePath("tests/fuzz/corpus/lesson/answers.json")));
     for (const std::string command : {"list", "print 1", "export 1 --no-real", "results ."})
         EXPECT_THAT(lesson(command + " --lang zh_CN").output, testing::HasSubstr("第五台电脑")) << command;
     EXPECT_THAT(lesson("new a --lang zh_CN").output, testing::HasSubstr("wrote a.zh.md"));

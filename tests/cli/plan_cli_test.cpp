@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "tests/support/paths.h"
 #include "tests/support/run_command.h"
 #include "tests/support/shared_data.h"
 
@@ -56,7 +57,7 @@ TEST_F(PlanCli, AKeptQuestionIsAskedAgain) {
     EXPECT_EQ(nlohmann::json::parse(readFile(folder_.path() / "s.json"))["plan"]["answer"], sentence);
     EXPECT_THAT(call("plan s.json").output, testing::StartsWith(sentence + "\n\n"));
     EXPECT_THAT(call("plan s.json --keep --network max-min").errors, HasSubstr("--keep-as"));
-    EXPECT_THAT(call("plan '" LOOM_SOURCE_DIR "/tests/cli/saved-question.json' --runs 5 --csv").output,
+    EXPECT_THAT(call("plan '" + sourcePath("tests/cli/saved-question.json") + "' --runs 5 --csv").output,
                 HasSubstr("cluster.cores=16"));
 }
 

@@ -9,6 +9,7 @@
 #include <csignal>
 #include <string>
 
+#include "tests/support/paths.h"
 #include "tests/support/run_command.h"
 
 namespace loom::test {
@@ -77,9 +78,8 @@ TEST_F(Shards, AChangeInOneFileOfATraceIsNoticed) {
 
 TEST_F(Shards, AKilledSweepKeepsItsFinishedRuns) {
     std::string shell = "sh", option = "-c";
-    std::string line = "cd '" + folder_.path().string() +
-                       "' && exec '" LOOM_BINARY_DIR
-                       "/bin/clusterloom' sweep s.json --jobs 1"
+    std::string line = "cd '" + folder_.path().string() + "' && exec '" + programPath() +
+                       "' sweep s.json --jobs 1"
                        " --vary platform.nodes=2..4 --results r --repeat 20000 > /dev/null 2>&1";
     const std::array<char*, 4> words{shell.data(), option.data(), line.data(), nullptr};
     pid_t process = 0;

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "tests/support/paths.h"
 #include "tests/support/run_command.h"
 #include "tests/support/shared_data.h"
 
@@ -39,7 +40,7 @@ TEST(SweepCli, OnlyAPlatformThatNobodyNamedGrowsWithTheRanks) {
 
 // 30 min, six tasks of 2 h and 8 cores, 30 min: 7, 5 and 3 h on 1, 2 and 3 nodes of 16 cores, and seconds for data.
 TEST(SweepCli, SaysWhichSizesMeetADeadline) {
-    const json rows = rowsOf(clusterloom("sweep --json '" LOOM_SOURCE_DIR "/tests/core/import/nightly.xlsx' --vary cluster.cores=16 --vary cluster.nodes=1..3 --deadline 6h --price 2"));
+    const json rows = rowsOf(clusterloom("sweep --json '" + sourcePath("tests/core/import/nightly.xlsx") + "' --vary cluster.cores=16 --vary cluster.nodes=1..3 --deadline 6h --price 2"));
     ASSERT_EQ(rows.size(), 3u);
     EXPECT_EQ(rows[0]["inTime"], 0);
     EXPECT_EQ(rows[1]["inTime"], 1);
@@ -47,7 +48,7 @@ TEST(SweepCli, SaysWhichSizesMeetADeadline) {
 }
 
 TEST(SweepCli, SaysWhatItsOptionsLeaveOpen) {
-    const std::string nightly = "sweep '" LOOM_SOURCE_DIR "/tests/core/import/nightly.xlsx' --vary cluster.cores=16 ";
+    const std::string nightly = "sweep '" + sourcePath("tests/core/import/nightly.xlsx") + "' --vary cluster.cores=16 ";
     const CommandResult down = clusterloom(nightly + "--vary cluster.mttf=1min --deadline 4");
     EXPECT_EQ(down.status, 1);
     for (const char* said : {"--deadline 4 has no unit and counts as seconds", "--vary cluster.mttr=30min"})
@@ -58,13 +59,13 @@ TEST(SweepCli, SaysWhatItsOptionsLeaveOpen) {
 // 3 h on cores of 1 Gflop/s, and 1 h on those of 3.
 TEST(SweepCli, AColumnOfTimesHasOneUnit) {
     for (const char* options : {"", " --deadline 4h"}) {
-        const std::string table = clusterloom("sweep '" LOOM_SOURCE_DIR "/tests/core/import/nightly.xlsx' --platform 'star[cores=64]' --vary platform.speed=1Gf,3Gf" + std::string(options)).output;
+        const std::string table = clusterloom("sweep '" + sourcePath("tests/core/import/nightly.xlsx") + "' --platform 'star[cores=64]' --vary platform.speed=1Gf,3Gf" + std::string(options)).output;
         EXPECT_TRUE(table.find(" 3 h ") != std::string::npos && table.find(" 1 h ") != std::string::npos) << table;
     }
 }
 
 TEST(SweepCli, ASavedQuestionIsNamedUntilItsOptionsAreGiven) {
-    const std::string command = "sweep '" LOOM_SOURCE_DIR "/tests/cli/saved-question.json' --vary cluster.nodes=1..2 --deadline 4h";
+    const std::string command = "sweep '" + sourcePath("tests/cli/saved-question.json") + "' --vary cluster.nodes=1..2 --deadline 4h";
     const std::string options = "--vary cluster.cores=16 --vary cluster.mttf=172800 --vary cluster.mttr=1800";
     const CommandResult bare = clusterloom(command);
     EXPECT_EQ(bare.status, 0);
@@ -244,7 +245,7 @@ TEST(Search, SaysHowItCameToItsPlan) {
 }
 
 TEST(SweepCli, WarnsOfNarrowNodesByTheVariedCores) {
-    const std::string command = "sweep '" LOOM_SOURCE_DIR "/tests/core/import/nightly.xlsx' --vary cluster.cores=";
+    const std::string command = "sweep '" + sourcePath("tests/core/import/nightly.xlsx") + "' --vary cluster.cores=";
     EXPECT_EQ(clusterloom(command + "16").errors.find("more cores"), std::string::npos);
     EXPECT_NE(clusterloom(command + "16,4").errors.find("cluster.cores=4: 6 tasks ask for more cores"), std::string::npos);
 }

@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/support/paths.h"
 #include "tests/support/run_command.h"
 
 namespace loom::test {
@@ -11,7 +12,7 @@ namespace {
 
 TEST(TournamentCommand, WritesOneFileThatMovesVerifiesAndKeepsItsInputs) {
     const ScratchFolder folder, elsewhere;
-    const std::string script = readFile(LOOM_SOURCE_DIR "/examples/10-write-your-own/fifo.lua");
+    const std::string script = readFile(sourcePath("examples/10-write-your-own/fifo.lua"));
     folder.write("my.lua", script);
     const std::string ask =
         "tournament 'cholesky[tiles=3]' --platforms 'own,star[nodes=2]' --schedulers heft,random,my.lua --repeat 5 --json ";
@@ -138,11 +139,11 @@ TEST(AllCommands, ShareHelpSpellingsAndWarnings) {
 
 TEST(DivergeCommand, SeesSecondAttemptsAndOtherStarts) {
     const ScratchFolder folder;
-    const std::string fifo = readFile(LOOM_SOURCE_DIR "/examples/10-write-your-own/fifo.lua");
+    const std::string fifo = readFile(sourcePath("examples/10-write-your-own/fifo.lua"));
     folder.write("a.lua", fifo);
     folder.write("b.lua", fifo + "function second_attempt() end");
     EXPECT_THAT(
-        clusterloom("diverge '" LOOM_SOURCE_DIR "/examples/16-backup-copies/scenario.json' a.lua b.lua", folder.path()).output,
+        clusterloom("diverge '" + sourcePath("examples/16-backup-copies/scenario.json") + "' a.lua b.lua", folder.path()).output,
         HasSubstr("a.lua: a second attempt at"));
     // c fits into the gap before b, or is appended.
     folder.write("w.dot", "digraph { a -> b; c }");

@@ -14,7 +14,7 @@
 #include "tests/support/shared_data.h"
 
 namespace loom::test {
-namespace {
+namespace examples_test {
 
 namespace fs = std::filesystem;
 
@@ -98,5 +98,5 @@ INSTANTIATE_TEST_SUITE_P(All, Example, testing::ValuesIn(exampleNames()),
 
 TEST(Examples, ThereAreAtLeastSix) { EXPECT_GE(exampleNames().size(), 6u); }
 
-}  // namespace
+}  // namespace examples_test
 }  // namespace loom::test

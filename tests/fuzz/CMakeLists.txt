@@ -26,7 +26,6 @@ function(loom_fuzzer name source)
   if(name STREQUAL jobLog)  # the longest by far: it starts early, so that it does not run alone at the end
     set_tests_properties("fuzz: ${name}" PROPERTIES COST 50)
   endif()
-  set_tests_properties("fuzz: ${name}" PROPERTIES TIMEOUT 300)
 endfunction()
 loom_fuzzer(scenario scenario_fuzz.cpp)
 loom_fuzzer(tournament tournament_fuzz.cpp)

@@ -8,7 +8,7 @@
 #include "tests/support/shared_data.h"
 
 namespace loom::test {
-namespace {
+namespace scenario_test {
 
 using clusterloom::NodeId;
 using clusterloom::Platform;
@@ -169,5 +169,5 @@ TEST(PublicScenario, MistakesInDescriptionsHaveAPlace) {
     EXPECT_EQ(faultWith(platform), "platform.ways[0]: joins a node that does not exist");
 }
 
-}  // namespace
+}  // namespace scenario_test
 }  // namespace loom::test

@@ -9,7 +9,7 @@ from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
 EXAMPLES = ROOT / "examples"
-PROGRAM = Path(os.environ.get("CLUSTERLOOM", ROOT / "build/check/bin/clusterloom")).resolve()
+PROGRAM = Path(os.environ.get("CLUSTERLOOM", ROOT / "build/release/bin/clusterloom")).resolve()
 
 
 def command_json(*words: object) -> Any:

@@ -59,9 +59,9 @@ private:
     Time moment(double high) { return Time::fromSeconds(time(0, high)); }
     const NodeInfo& anyNode() { return platform_.node(NodeId(upTo(platform_.nodeCount() - 1))); }
 
-    InlineTask task(std::string id) {
+    InlineTask task(const std::string& id) {
         InlineTask task;
-        task.id = std::move(id);
+        task.id = id;
         task.work = chance(8) ? 0 : 1e9 * time(0.1, 5);
         task.cores = chance(20) ? 2 : 1;
         task.memory = chance(20) ? 3e9 : 0;

@@ -6,6 +6,7 @@
 
 #include "core/graph/graph_builder.h"
 #include "sim/script/lua_scheduler.h"
+#include "tests/support/paths.h"
 #include "tests/support/shared_data.h"
 
 namespace loom::test {
@@ -82,7 +83,7 @@ nlohmann::json readShared(const std::string& relative) {
 
 Plan planWith(const std::string& scheduler, const Estimator& estimate, std::uint64_t seed) {
     const Result<Spec> spec = parseSpec(scheduler);
-    Result<std::unique_ptr<Scheduler>> made = openScheduler(*spec, LOOM_SOURCE_DIR);
+    Result<std::unique_ptr<Scheduler>> made = openScheduler(*spec, sourcePath());
     if (!made) throw std::runtime_error(made.error().text());
     const View view{estimate, Time::zero(), {}, {}, nullptr, seed};
     AllDecisions log;

@@ -7,6 +7,8 @@
 #include <sstream>
 #include <vector>
 
+#include "tests/support/paths.h"
+
 namespace loom::test {
 
 namespace fs = std::filesystem;
@@ -37,11 +39,8 @@ fs::path ScratchFolder::write(const std::string& name, const std::string& conten
 
 namespace {
 
-// Quoted for the shell. LOOM_PROGRAM names another than that of this build.
-std::string programUnderTest() {
-    const char* named = std::getenv("LOOM_PROGRAM");
-    return std::string("'") + (named != nullptr ? named : LOOM_BINARY_DIR "/bin/clusterloom") + "'";
-}
+// Quoted for the shell.
+std::string programUnderTest() { return "'" + programPath() + "'"; }
 
 CommandResult runInShell(const std::string& program, const std::string& arguments, const fs::path& folder) {
     const ScratchFolder scratch;

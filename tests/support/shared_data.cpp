@@ -2,9 +2,11 @@
 
 #include <cstdlib>
 
+#include "tests/support/paths.h"
+
 namespace loom::test {
 
-std::filesystem::path sourceFolder() { return LOOM_SOURCE_DIR; }
+std::filesystem::path sourceFolder() { return sourcePath(); }
 
 std::filesystem::path referencePath(const std::filesystem::path& relative) {
     return sourceFolder() / "tests/reference" / relative;

@@ -15,7 +15,7 @@ struct Line {
     std::string text;
 };
 
-std::vector<Line> linesOf(const std::string& text) {
+std::vector<Line> numberedLines(const std::string& text) {
     std::vector<Line> lines;
     std::istringstream stream(text);
     for (std::string line; std::getline(stream, line);) lines.push_back(Line{lines.size() + 1, line});
@@ -111,7 +111,7 @@ const std::vector<Ban>& generalBans() {
 Findings checkIncludes(const std::string& path, const std::string& text) {
     static const std::regex include("^\\s*#\\s*include\\s*[<\"]([^>\"]+)[>\"]");
     Findings out;
-    for (const Line& line : linesOf(text)) {
+    for (const Line& line : numberedLines(text)) {
         std::smatch match;
         if (!std::regex_search(line.text, match, include)) continue;
         const std::string name = match[1];
@@ -126,7 +126,7 @@ Findings checkIncludes(const std::string& path, const std::string& text) {
 }
 
 Findings checkLength(const std::string& path, const std::string& text) {
-    const std::size_t lines = linesOf(text).size();
+    const std::size_t lines = numberedLines(text).size();
     if (lines <= kLongestFile) return {};
     return {finding(path, lines, "the file has " + std::to_string(lines) + " lines; at most " + std::to_string(kLongestFile))};
 }
@@ -134,7 +134,7 @@ Findings checkLength(const std::string& path, const std::string& text) {
 Findings checkBans(const std::string& path, const std::string& text) {
     Findings out;
     const bool pure = startsWithAny(path, {"core/", "sim/", "course/"});
-    for (const Line& line : linesOf(text)) {
+    for (const Line& line : numberedLines(text)) {
         const auto report = [&](const std::vector<Ban>& bans) {
             for (const Ban& ban : bans)
                 if (std::regex_search(line.text, ban.pattern) && !startsWithAny(path, ban.exceptions))
@@ -152,7 +152,7 @@ Findings checkUnorderedIteration(const std::string& path, const std::string& tex
     std::vector<std::string> names;
     for (std::sregex_iterator it(text.begin(), text.end(), declaration), end; it != end; ++it) names.push_back((*it)[2]);
     Findings out;
-    for (const Line& line : linesOf(text))
+    for (const Line& line : numberedLines(text))
         for (const std::string& name : names)
             if (std::regex_search(line.text, std::regex("for \\(.*: *" + name + "\\)|\\b" + name + "\\.begin\\(")))
                 out.push_back(finding(path, line.number, "iteration over the unordered container " + name));
@@ -162,7 +162,7 @@ Findings checkUnorderedIteration(const std::string& path, const std::string& tex
 void addRoomUses(const std::string& path, const std::string& text, RoomUses& uses) {
     const std::string directive = "#include \"";
     if (startsWith(path, "tests/")) return;
-    for (const Line& line : linesOf(text)) {
+    for (const Line& line : numberedLines(text)) {
         if (!startsWith(line.text, directive)) continue;
         const std::string name = line.text.substr(directive.size(), line.text.find('"', directive.size()) - directive.size());
         const auto common = static_cast<std::size_t>(std::ranges::mismatch(path, name).in1 - path.begin());
@@ -188,7 +188,7 @@ std::vector<std::string> typesDefined(const std::string& header) {
     static const std::regex type(R"(^(?:class|struct|enum class|enum|union) (\w+)(?: |$))");  // those of the namespace begin a line
     std::string within;
     std::vector<std::string> names;
-    for (const Line& line : linesOf(header)) {
+    for (const Line& line : numberedLines(header)) {
         std::smatch match;
         if (std::regex_search(line.text, match, space)) within = match[1].str() + "::";
         if (std::regex_search(line.text, match, type)) names.push_back(within + match[1].str());
@@ -199,7 +199,7 @@ std::vector<std::string> typesDefined(const std::string& header) {
 std::vector<std::string> linkedPaths(const std::string& page) {
     static const std::regex codeOrLink(R"(`[^`]*`|\]\(([^)#:]+)[)#])");
     std::vector<std::string> paths;
-    for (const Line& line : linesOf(page)) {
+    for (const Line& line : numberedLines(page)) {
         if (startsWith(line.text, "    ")) continue;
         for (std::sregex_iterator it(line.text.begin(), line.text.end(), codeOrLink), end; it != end; ++it)
             if ((*it)[1].matched) paths.push_back((*it)[1]);
@@ -211,7 +211,7 @@ std::vector<std::string> ownNames(const std::string& source) {
     static const std::regex constant(R"(^(?:constexpr|const) [^=({]*?\b(k[A-Z]\w*)\b)");
     static const std::regex type(R"(^(?:class|struct|enum class) (\w+)(?: |$))");
     std::vector<std::string> names;
-    for (const Line& line : linesOf(source)) {
+    for (const Line& line : numberedLines(source)) {
         std::smatch match;
         if (std::regex_search(line.text, match, constant) || std::regex_search(line.text, match, type)) names.push_back(match[1]);
     }

@@ -1,10 +1,12 @@
 #include <algorithm>
 #include <filesystem>
+#include <iomanip>
 #include <map>
-#include <regex>
+#include <sstream>
 
 #include <gtest/gtest.h>
 
+#include "tests/support/paths.h"
 #include "tests/support/run_command.h"
 #include "tests/support/shared_data.h"
 #include "tests/tidy/rules.h"
@@ -19,6 +21,7 @@ std::vector<fs::path> sources() {
     for (const char* room : {"include", "core", "sim", "course", "app", "tests", "resources"})
         for (const auto& entry : fs::recursive_directory_iterator(sourceFolder() / room)) {
             const std::string extension = entry.path().extension();
+            if (entry.path().string().starts_with(sourcePath("tests/compat"))) continue;  // frozen as they were released
             if (extension == ".cpp" || extension == ".h" || extension == ".py" || extension == ".sh") out.push_back(entry.path());
         }
     return out;
@@ -78,22 +81,23 @@ TEST(Tidy, EveryTypeIsDefinedOnce) {
     EXPECT_GT(headerOf.size(), 300u);
 }
 
-// The release compiles the largest units, and only CI builds it.
+// The compiler accepts equal names in nested namespaces of a unit, and a file may then silently use the constant of another.
 TEST(Tidy, FilesOfAUnitUseNamesOfTheirOwn) {
-    const std::string settings = readFile(sourceFolder() / "cmake/unity.cmake");
-    std::smatch match;
-    ASSERT_TRUE(std::regex_search(settings, match, std::regex(R"re(set\(LOOM_UNIT_FOLDERS "(.*)"\))re")));
-    const std::regex unitOrHouse(match[1].str() + "|^\\w+");
     std::map<std::string, std::string> fileOf;
-    for (const fs::path& file : sources()) {
-        const std::string path = fs::relative(file, sourceFolder()).generic_string();
-        if (file.extension() != ".cpp" || path.starts_with("tests/")) continue;
-        ASSERT_TRUE(std::regex_search(path, match, unitOrHouse)) << path;
-        for (const std::string& name : ownNames(readFile(file))) {
-            const auto [first, isNew] = fileOf.emplace(match[0].str() + "/" + name, path);
-            EXPECT_TRUE(isNew || first->second == path) << name << " is defined in " << first->second << " and in " << path;
+    for (const char* folder : {"core", "sim", "course", "app", "app/cli"}) {
+        const fs::path units = fs::path(buildPath()) / folder / "Unity";
+        if (!fs::exists(units)) continue;
+        for (const auto& unit : fs::directory_iterator(units)) {
+            std::istringstream includes(readFile(unit.path()));
+            for (std::string directive, path; includes >> directive >> std::quoted(path);) {
+                for (const std::string& name : ownNames(readFile(sourceFolder() / path))) {
+                    const auto [first, isNew] = fileOf.emplace(unit.path() / name, path);
+                    EXPECT_TRUE(isNew || first->second == path) << name << " is defined in " << first->second << " and in " << path;
+                }
+            }
         }
     }
+    if (!fs::exists(buildPath() + "/core/Unity")) GTEST_SKIP() << "this build has no units";
     EXPECT_GT(fileOf.size(), 300u);
 }
 

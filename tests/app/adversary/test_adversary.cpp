@@ -8,6 +8,7 @@
 #include "app/views/adversary/adversary_dialog.h"
 #include "app/views/charts/climb_chart.h"
 #include "tests/app/support/network_studio.h"
+#include "tests/app/support/qt_test.h"
 
 namespace loom {
 
@@ -118,7 +119,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestAdversary)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestAdversary)
 #include "test_adversary.moc"

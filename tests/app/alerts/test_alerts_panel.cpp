@@ -9,6 +9,7 @@
 #include "app/views/alerts/alert_list.h"
 #include "app/views/alerts/alerts_panel.h"
 #include "tests/app/support/network_studio.h"
+#include "tests/app/support/qt_test.h"
 
 using namespace loom;
 
@@ -90,5 +91,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestAlertsPanel)
+LOOM_QT_TEST(TestAlertsPanel)
 #include "test_alerts_panel.moc"

@@ -22,6 +22,7 @@
 #include "app/words/language.h"
 #include "core/runfile/run_file.h"
 #include "tests/app/support/network_studio.h"
+#include "tests/app/support/qt_test.h"
 
 namespace loom {
 
@@ -276,7 +277,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestAnswersPage)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestAnswersPage)
 #include "test_answers_page.moc"

@@ -11,6 +11,8 @@
 #include "core/scenario/alert_sentence.h"
 #include "tests/app/build/build_room.h"
 #include "tests/app/support/answer_dialogs.h"
+#include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
 
 namespace loom {
 
@@ -76,7 +78,7 @@ private slots:
     }
 
     void everyKindOfFailureCanBeAdded() {
-        studio().open({LOOM_SOURCE_DIR "/examples/13-raft-partition/scenario.json"});
+        studio().open({test::sourceFile("examples/13-raft-partition/scenario.json")});
         show("failures");
         child<QAction>("removeFailures")->trigger();
         for (int round = 0; round < 2; ++round)
@@ -243,7 +245,7 @@ private slots:
     }
 
     void oneWorkloadGetsItsOwnScheduler() {
-        studio().open({LOOM_SOURCE_DIR "/examples/18-shared-cluster/scenario.json"});
+        studio().open({test::sourceFile("examples/18-shared-cluster/scenario.json")});
         show("scheduler");
         const WorkloadSpec second = file().workloads[1];
         QTest::keyClick(child<QComboBox>("schedulerWorkload"), Qt::Key_Down);
@@ -394,7 +396,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestBuildPages)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestBuildPages)
 #include "test_build_pages.moc"

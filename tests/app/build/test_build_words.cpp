@@ -14,6 +14,7 @@
 #include "core/runfile/load_scenario.h"
 #include "core/scenario/variation.h"
 #include "tests/app/build/every_failure_key.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/core/scenario/said_failures.h"
 
 namespace loom {
@@ -182,7 +183,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestBuildWords)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestBuildWords)
 #include "test_build_words.moc"

@@ -1,6 +1,7 @@
 // What all canvases share, tried on each of them as a screen reader and a keyboard meet it.
 #include <QAccessible>
 #include <QMenu>
+#include <QPainter>
 #include <QTableView>
 #include <QtTest>
 
@@ -13,6 +14,7 @@
 #include "app/views/programs/role_ring.h"
 #include "app/views/topology/topology_view.h"
 #include "sim/session/session.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/raft_story.h"
 #include "tests/app/support/sample_run.h"
 
@@ -220,7 +222,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestCanvases)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestCanvases)
 #include "test_canvases.moc"

@@ -7,6 +7,7 @@
 #include "app/views/canvas/task_groups.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/timeline/schedule_canvas.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/sample_run.h"
 #include "tests/app/support/shaped_window.h"
 
@@ -171,5 +172,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestTaskGroups)
+LOOM_QT_TEST(TestTaskGroups)
 #include "test_task_groups.moc"

@@ -7,6 +7,7 @@
 #include "app/style/theme.h"
 #include "app/views/cluster/cluster_view.h"
 #include "app/views/export/export_widget.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/sample_run.h"
 
 namespace loom {
@@ -150,7 +151,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestClusterView)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestClusterView)
 #include "test_cluster_view.moc"

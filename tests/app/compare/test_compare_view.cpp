@@ -20,6 +20,7 @@
 #include "app/views/timeline/timeline_view.h"
 #include "app/window/main_window.h"
 #include "tests/app/support/contended_window.h"
+#include "tests/app/support/qt_test.h"
 
 using namespace loom;
 
@@ -384,5 +385,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestCompareView)
+LOOM_QT_TEST(TestCompareView)
 #include "test_compare_view.moc"

@@ -9,6 +9,7 @@
 #include "core/runfile/run_file.h"
 #include "sim/session/session.h"
 #include "tests/app/support/network_studio.h"
+#include "tests/app/support/qt_test.h"
 
 namespace loom {
 
@@ -383,7 +384,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestComparison)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestComparison)
 #include "test_comparison.moc"

@@ -12,6 +12,7 @@
 #include "app/words/marks.h"
 #include "tests/app/support/drawn_text.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
 
 using namespace loom;
 
@@ -203,5 +204,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestCrowdScene)
+LOOM_QT_TEST(TestCrowdScene)
 #include "test_crowd_scene.moc"

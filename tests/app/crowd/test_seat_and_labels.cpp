@@ -9,6 +9,7 @@
 #include "app/views/study/heat_map.h"
 #include "tests/app/support/drawn_text.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/reference_files.h"
 
 using namespace loom;
@@ -225,5 +226,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestSeatAndLabels)
+LOOM_QT_TEST(TestSeatAndLabels)
 #include "test_seat_and_labels.moc"

@@ -10,6 +10,7 @@
 #include "app/views/dag/dag_view.h"
 #include "app/views/dag/group_text.h"
 #include "app/views/export/export_widget.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/sample_run.h"
 #include "tests/app/support/shaped_window.h"
 
@@ -344,7 +345,8 @@ void hoverIsShared() {
     }
 };
 
+LOOM_QT_TEST(TestDagView)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestDagView)
 #include "test_dag_view.moc"

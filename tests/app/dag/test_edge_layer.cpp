@@ -4,6 +4,7 @@
 
 #include "app/views/canvas/pixels.h"
 #include "app/views/dag/edge_layer.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/sample_run.h"
 
 namespace loom {
@@ -175,7 +176,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestEdgeLayer)
+
 }  // namespace loom
 
-QTEST_APPLESS_MAIN(loom::TestEdgeLayer)
 #include "test_edge_layer.moc"

@@ -3,6 +3,7 @@
 
 #include "app/views/dag/dag_scene.h"
 #include "app/views/dag/edge_layer.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/sample_run.h"
 
 namespace loom {
@@ -153,7 +154,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestLayeredLayout)
+
 }  // namespace loom
 
-QTEST_APPLESS_MAIN(loom::TestLayeredLayout)
 #include "test_layered_layout.moc"

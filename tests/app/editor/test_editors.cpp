@@ -11,6 +11,7 @@
 #include "app/views/form/spec_editor.h"
 #include "core/scenario/compute_models.h"
 #include "core/scenario/network_models.h"
+#include "tests/app/support/qt_test.h"
 
 namespace loom {
 
@@ -357,7 +358,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestEditors)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestEditors)
 #include "test_editors.moc"

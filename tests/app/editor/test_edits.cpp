@@ -9,6 +9,8 @@
 #include "core/runfile/load_scenario.h"
 #include "core/scenario/failure_lists.h"
 #include "sim/session/session.h"
+#include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
 
 namespace loom {
 
@@ -85,8 +87,8 @@ private slots:
     }
 
     void drawnExamplesAndImportsKeepTheMakespan() {
-        QStringList paths{LOOM_SOURCE_DIR "/tests/fuzz/corpus/dax/two.dax", LOOM_SOURCE_DIR "/tests/fuzz/corpus/dot/all.dot"};
-        for (const QFileInfo& folder : QDir(LOOM_SOURCE_DIR "/examples").entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot))
+        QStringList paths{test::sourceFile("tests/fuzz/corpus/dax/two.dax"), test::sourceFile("tests/fuzz/corpus/dot/all.dot")};
+        for (const QFileInfo& folder : QDir(test::sourceFile("examples")).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot))
             if (const QString path = folder.filePath() + "/scenario.json"; QFile::exists(path)) paths << path;
         for (const QString& path : paths) {
             const ScenarioFile file = loadScenarioFile(path.toStdString()).value(),
@@ -215,7 +217,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestEdits)
+
 }  // namespace loom
 
-QTEST_GUILESS_MAIN(loom::TestEdits)
 #include "test_edits.moc"

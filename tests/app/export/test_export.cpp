@@ -19,6 +19,7 @@
 #include "core/export/exporter.h"
 #include "core/runfile/run_file.h"
 #include "tests/app/export/export_test_base.h"
+#include "tests/app/support/qt_test.h"
 
 using namespace loom;
 using namespace loom::test;
@@ -377,5 +378,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestExport)
+LOOM_QT_TEST(TestExport)
 #include "test_export.moc"

@@ -12,6 +12,7 @@
 #include "app/views/canvas/canvas.h"
 #include "app/words/text.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
 
 using namespace loom;
 using namespace loom::test;
@@ -246,5 +247,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestImport)
+LOOM_QT_TEST(TestImport)
 #include "test_import.moc"

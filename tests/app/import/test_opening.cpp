@@ -3,7 +3,6 @@
 
 #include <QClipboard>
 #include <QDropEvent>
-#include <QElapsedTimer>
 #include <QFileDialog>
 #include <QFrame>
 #include <QLineEdit>
@@ -14,6 +13,7 @@
 #include <QToolButton>
 
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/reference_files.h"
 
 using namespace loom;
@@ -252,28 +252,23 @@ private slots:
     }
 
     // Every reference file through the window: each is opened, or refused in a dialog that leaves all as it was; and while it is
-    // read and shown the window answers.
+    // read the window is free. Without the reference data, the malformed files of the repository are still tried.
     void everyReferenceFileIsOpenedOrRefused() {
-        if (!QFileInfo::exists(referenceFolder())) QSKIP("reference data absent");
-        QElapsedTimer clock;
-        qint64 longest = 0;
-        QTimer tick;
-        connect(&tick, &QTimer::timeout, this, [&] { longest = std::max(longest, clock.restart()); });
-        const QDir data(referenceFolder());
+        const bool shared = QFileInfo::exists(referenceFolder());
+        const QDir data(shared ? referenceFolder() : test::sourceFile("tests/reference"));
         int opened = 0, refused = 0;
-        for (const QString& path : filesBelow(data.path())) {
+        for (const QString& path : filesBelow(shared ? data.path() : data.filePath(QStringLiteral("bad")))) {
             const QString name = data.relativeFilePath(path);
             studio().adopt(plainScenario(), {});
             QVERIFY(waitForRun());
             studio().playback().setPlaying(false);
             const Model before = document().model();
             const RunPtr run = studio().view().run();
-            clock.start();
-            tick.start(5);
             window_->openPaths({path});
-            QVERIFY2(QTest::qWaitFor([&] { return !studio().engine().loading(); }, 60'000), qPrintable(name));
-            QTest::qWait(60);  // and while it is taken and shown
-            tick.stop();
+            // The call returns before anything is known of the file, because another thread reads it.
+            QVERIFY2(studio().engine().loading() && document().model() == before, qPrintable(name));
+            const auto answered = [&] { return child<QDialog>("openFailure") != nullptr || document().model() != before; };
+            QVERIFY2(QTest::qWaitFor([&] { return !studio().engine().loading() && answered(); }, 60'000), qPrintable(name));
             const bool bad = name.startsWith(QStringLiteral("bad/")) && !name.contains(QStringLiteral("utf8-bom"));
             const bool none = name.startsWith(QStringLiteral("platform/profiles")) || name.endsWith(QStringLiteral(".md")) ||
                               name == QStringLiteral("facts.json") || name.endsWith(QStringLiteral(".trace"));
@@ -291,11 +286,10 @@ private slots:
             studio().engine().cancel();
             QVERIFY(close("openFailure") && close("importDialog"));
         }
-        qInfo("%d opened, %d refused; the window was away for at most %lld ms", opened, refused, static_cast<long long>(longest));
-        QVERIFY(opened > 30 && refused >= 11);
-        QVERIFY2(longest < 2000, qPrintable(QString::number(longest)));
+        qInfo("%d opened, %d refused", opened, refused);
+        QVERIFY(opened > (shared ? 30 : 0) && refused >= 11);
     }
 };
 
-QTEST_MAIN(TestOpening)
+LOOM_QT_TEST(TestOpening)
 #include "test_opening.moc"

@@ -17,6 +17,7 @@
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/fault_marks.h"
 #include "app/words/job_words.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/reference_files.h"
 #include "tests/app/support/shaped_window.h"
 
@@ -54,7 +55,7 @@ class TestJobs : public QObject {
         window_->showView("timeline");
         return window_->settle();
     }
-    [[nodiscard]] bool openMorning() { return open(LOOM_SOURCE_DIR "/examples/19-backfilling/scenario.json"); }
+    [[nodiscard]] bool openMorning() { return open(test::sourceFile("examples/19-backfilling/scenario.json")); }
     [[nodiscard]] bool rerun() {
         return QTest::qWaitFor([&] { return studio().simulated() != nullptr; }, 20'000) && window_->settle();
     }
@@ -263,7 +264,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestJobs)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestJobs)
 #include "test_jobs.moc"

@@ -8,6 +8,7 @@
 #include "app/views/inspector/inspector_panel.h"
 #include "app/words/text.h"
 #include "tests/app/support/network_studio.h"
+#include "tests/app/support/qt_test.h"
 
 namespace loom {
 
@@ -108,7 +109,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestNetworkSection)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestNetworkSection)
 #include "test_network_section.moc"

@@ -14,6 +14,8 @@
 #include "app/words/language.h"
 #include "core/runfile/load_scenario.h"
 #include "tests/app/support/network_studio.h"
+#include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
 #include "tests/app/support/shaped_window.h"
 
 namespace loom {
@@ -53,7 +55,7 @@ private:
     }
     bool openCrashExample() {
         studio_->adopt(std::make_shared<const ScenarioFile>(
-                           loadScenarioFile(LOOM_SOURCE_DIR "/examples/05-node-crash/scenario.json").value()),
+                           loadScenarioFile(test::sourcePath("examples/05-node-crash/scenario.json")).value()),
                        {});
         return settle();
     }
@@ -73,7 +75,7 @@ private slots:
         panel_->resize(366, 700);
         panel_->show();
         QVERIFY(QTest::qWaitForWindowExposed(panel_.get()));
-        const Result<ScenarioFile> file = loadScenarioFile(LOOM_SOURCE_DIR "/examples/01-canonical-graph/scenario.json");
+        const Result<ScenarioFile> file = loadScenarioFile(test::sourcePath("examples/01-canonical-graph/scenario.json"));
         QVERIFY(file.ok());
         studio_->adopt(std::make_shared<const ScenarioFile>(*file), {});
         QVERIFY(test::waitForRun(*studio_));
@@ -242,7 +244,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestTaskReasons)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestTaskReasons)
 #include "test_task_reasons.moc"

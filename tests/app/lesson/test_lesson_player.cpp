@@ -4,6 +4,7 @@
 #include "tests/app/lesson/lesson_student.h"
 #include "tests/app/lesson/shop_lesson.h"
 #include "tests/app/support/answer_dialogs.h"
+#include "tests/app/support/qt_test.h"
 
 using namespace loom;
 using namespace loom::test;
@@ -393,5 +394,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestLessonPlayer)
+LOOM_QT_TEST(TestLessonPlayer)
 #include "test_lesson_player.moc"

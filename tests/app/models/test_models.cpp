@@ -8,6 +8,7 @@
 #include "app/models/laws_model.h"
 #include "app/models/record_text.h"
 #include "sim/session/session.h"
+#include "tests/app/support/qt_test.h"
 
 using namespace loom;
 
@@ -173,5 +174,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestModels)
+LOOM_QT_TEST(TestModels)
 #include "test_models.moc"

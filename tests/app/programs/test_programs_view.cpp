@@ -11,6 +11,8 @@
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/window/main_window.h"
 #include "app/words/language.h"
+#include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
 
 namespace loom {
 
@@ -146,7 +148,7 @@ private slots:
 
     // n1 leads term 1 and is cut off; n3 wins term 2.
     void aLeaderIsStaleOnceALaterTermHasOne() {
-        studio().open({LOOM_SOURCE_DIR "/examples/13-raft-partition/scenario.json"});
+        studio().open({test::sourceFile("examples/13-raft-partition/scenario.json")});
         settle();
         ProgramRecords records(&studio().view());
         records.finishReading();
@@ -199,8 +201,7 @@ private slots:
         QVERIFY(again.lost);
         QCOMPARE(again.sent, path.sent);
         // And back: it had arrived.
-        QTest::qWait(1);
-        QCOMPARE(lose->text(), QStringLiteral("this message had arrived"));
+        QTRY_COMPARE_WITH_TIMEOUT(lose->text(), QStringLiteral("this message had arrived"), 20'000);
         QTest::keyClick(window_.get(), Qt::Key_Z, Qt::ControlModifier);
         QVERIFY(studio().document().model() == before);
     }
@@ -275,7 +276,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestProgramsView)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestProgramsView)
 #include "test_programs_view.moc"

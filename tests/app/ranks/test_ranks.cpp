@@ -13,6 +13,7 @@
 #include "core/systems/system_figures.h"
 #include "tests/app/support/drawn_text.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
 
 using namespace loom;
 
@@ -209,5 +210,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestRanks)
+LOOM_QT_TEST(TestRanks)
 #include "test_ranks.moc"

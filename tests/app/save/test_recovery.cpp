@@ -8,6 +8,7 @@
 
 #include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
 
 using namespace loom;
 using namespace loom::test;
@@ -57,7 +58,7 @@ class TestRecovery : public OpeningTest {
     QStringList left() { return QDir(Recovery::root()).entryList(QDir::Dirs | QDir::NoDotAndDotDot); }
     bool startOther(const QString& scenario) {
         other_ = std::make_unique<QProcess>();
-        other_->start(QCoreApplication::applicationFilePath(), {QStringLiteral("--work"), scenario});
+        other_->start(QCoreApplication::applicationFilePath(), {QStringLiteral("recovery_worker"), scenario});
         return QTest::qWaitFor([&] { return other_->readAllStandardOutput().contains("written"); }, 60'000);
     }
     bool killOther() {
@@ -276,11 +277,9 @@ private slots:
     }
 };
 
-int main(int argc, char** argv) {
-    QApplication application(argc, argv);
-    const QStringList arguments = QApplication::arguments();
-    if (arguments.value(1) == QLatin1String("--work")) return work(arguments.value(2));
-    TestRecovery test;
-    return QTest::qExec(&test, argc, argv);
-}
+LOOM_QT_TEST(TestRecovery)
+[[maybe_unused]] const bool kWorkerRegistered = registerQtTest("recovery_worker", [](int argc, char** argv) {
+    const QApplication application(argc, argv);
+    return work(QApplication::arguments().value(1));
+});
 #include "test_recovery.moc"

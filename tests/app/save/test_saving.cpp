@@ -6,6 +6,8 @@
 #include "app/views/script/script_panel.h"
 #include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
 
 using namespace loom;
 using namespace loom::test;
@@ -194,7 +196,7 @@ private slots:
         QCOMPARE(bytesOf(studio().script().path()), QByteArray("-- theirs\n"));
         // An example opened in the editor is saved elsewhere.
         QVERIFY(panel->isVisible());
-        const QString example = QStringLiteral(LOOM_SOURCE_DIR "/examples/10-write-your-own/fifo.lua");
+        const QString example = test::sourceFile("examples/10-write-your-own/fifo.lua");
         const QByteArray before = bytesOf(example);
         QString error;
         QVERIFY(studio().script().open(example, &error));
@@ -244,5 +246,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestSaving)
+LOOM_QT_TEST(TestSaving)
 #include "test_saving.moc"

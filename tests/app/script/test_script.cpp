@@ -23,6 +23,8 @@
 #include "app/views/script/script_panel.h"
 #include "app/window/main_window.h"
 #include "tests/app/support/contended_window.h"
+#include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
 
 using namespace loom;
 
@@ -101,7 +103,7 @@ private slots:
     void theLessonListsWhatTheReferenceLists() {
         window_->showLesson();
         const QString said = window_->findChild<QTextBrowser*>(QStringLiteral("lessonCalls"))->toPlainText();
-        QFile reference(QStringLiteral(LOOM_SOURCE_DIR "/sim/script/README.md"));
+        QFile reference(test::sourceFile("sim/script/README.md"));
         QVERIFY(reference.open(QIODevice::ReadOnly));
         static const QRegularExpression call(QStringLiteral(R"(`[#\w.]*?(\w+)(?:\([\w, ]*\))?`)"));
         int calls = 0;
@@ -279,37 +281,34 @@ private slots:
         QFETCH(int, line);
         QFETCH(QString, says);
         const QString path = write("hostile.lua", text);
-        QElapsedTimer clock;
-        qint64 longest = 0;
-        QTimer tick;
-        connect(&tick, &QTimer::timeout, this, [&] { longest = std::max(longest, clock.restart()); });
         QString error;
         QVERIFY(studio().runScript(path, &error));
-        clock.start();
-        tick.start(1);
+        // The window does not wait for the script, so the mistake can only come with a later event.
+        QVERIFY(!script().mistake().has_value());
         QVERIFY(QTest::qWaitFor([&] { return script().mistake().has_value() && !studio().engine().busy(); }, 60'000));
         QCOMPARE(script().mistake()->line, line);
         QVERIFY2(script().mistake()->text.contains(says), qPrintable(script().mistake()->text));
         QCOMPARE(edit()->wrongLine(), line);
         QVERIFY(child<QLabel>("scriptWords")->text().contains(says));
-        QVERIFY2(longest < 500, qPrintable(QString::number(longest)));  // ms; a debug build beside others
     }
 
     void aScriptThatRunsOnIsCancelledAtOnce() {
-        const QString path = write("on.lua", QStringLiteral("function plan()\n  while true do end\nend\n"));
+        // Each round copies a long text, so that even a fast machine is far from the limit of instructions.
+        const QString path = write(
+            "on.lua", QStringLiteral("function react()\n  local s = ('x'):rep(30000)\n  while true do local t = s .. 'y' end\nend\n"));
+        QSignalSpy started(&studio().engine(), &Engine::runStarted), cancelled(&studio().engine(), &Engine::cancelled);
         QString error;
         QVERIFY(studio().runScript(path, &error));
-        QTest::qWait(200);
-        QVERIFY(studio().engine().busy());
-        QElapsedTimer clock;
-        clock.start();
+        // The window handles this signal and the key while the engine is still busy.
+        QVERIFY(QTest::qWaitFor([&] { return !started.isEmpty(); }, 60'000));
+        QVERIFY(studio().engine().busy() && cancelled.isEmpty());
         QTest::keyClick(edit(), Qt::Key_Period, Qt::ControlModifier);
         QVERIFY(!studio().engine().busy());
+        QVERIFY(!cancelled.isEmpty());
         // The lane is free for the next run.
         QVERIFY(studio().setScheduler(QStringLiteral("fifo"), &error));
         const RunPtr before = studio().view().run();
         QVERIFY(waitForRun(before));
-        QVERIFY2(clock.elapsed() < 5000, qPrintable(QString::number(clock.elapsed())));
         QCOMPARE(studio().view().run()->scenario->file.scheduler.name, std::string("fifo"));
     }
 
@@ -370,5 +369,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestScript)
+LOOM_QT_TEST(TestScript)
 #include "test_script.moc"

@@ -9,6 +9,7 @@
 #include "app/views/search/search_popup.h"
 #include "app/words/text.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/sample_run.h"
 
 using namespace loom;
@@ -159,5 +160,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestSearch)
+LOOM_QT_TEST(TestSearch)
 #include "test_search.moc"

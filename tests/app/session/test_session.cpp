@@ -5,6 +5,7 @@
 #include "app/session/studio/studio.h"
 #include "core/runfile/load_scenario.h"
 #include "core/runfile/run_file.h"
+#include "tests/app/support/qt_test.h"
 
 using namespace loom;
 
@@ -18,7 +19,7 @@ FilePtr scenario(const char* tiles = "6") {
     return std::make_shared<const ScenarioFile>(file);
 }
 
-bool waitForRun(Studio& studio) {
+bool waitForFirstRun(Studio& studio) {
     return QTest::qWaitFor([&] { return studio.runs().byRun(studio.view().run()) != nullptr && !studio.engine().busy(); },
                            20'000);
 }
@@ -119,7 +120,7 @@ private slots:
         {
             Studio studio;
             studio.adopt(scenario(), {});
-            QVERIFY(waitForRun(studio));
+            QVERIFY(waitForFirstRun(studio));
             const Status saved = saveRun(*studio.view().run(), path.toStdString());
             QVERIFY2(saved.ok(), saved ? "" : saved.error().text().c_str());
         }
@@ -129,7 +130,7 @@ private slots:
         studio.open({path});
         QVERIFY(opened.wait());
         QCOMPARE(opened.first().first().toString(), path);
-        QVERIFY(waitForRun(studio));
+        QVERIFY(waitForFirstRun(studio));
         QCOMPARE(made.count(), 0);
         QCOMPARE(studio.runs().entries().size(), std::size_t{1});
         QVERIFY(studio.simulated() != nullptr);
@@ -137,7 +138,7 @@ private slots:
         QVERIFY(!studio.document().canSaveInPlace());  // a scenario is not written over a run
         // What is edited is simulated as ever.
         studio.document().editFile(QStringLiteral("seed"), [](ScenarioFile& file) { file.seed = 9; });
-        QVERIFY(waitForRun(studio));
+        QVERIFY(waitForFirstRun(studio));
         QCOMPARE(made.count(), 1);
     }
 
@@ -146,7 +147,7 @@ private slots:
         const QString path = folder.filePath(QStringLiteral("run.loom"));
         Studio studio;
         studio.adopt(scenario(), {});
-        QVERIFY(waitForRun(studio));
+        QVERIFY(waitForFirstRun(studio));
         const RunPtr before = studio.view().run();
         QVERIFY(saveRun(*before, path.toStdString()).ok());
         QFile file(path);
@@ -248,11 +249,11 @@ private slots:
     void aModelSeenBeforeShowsItsRun() {
         Studio studio;
         studio.adopt(scenario(), {});
-        QVERIFY(waitForRun(studio));
+        QVERIFY(waitForFirstRun(studio));
         const RunPtr first = studio.view().run();
         QString error;
         QVERIFY2(studio.setScheduler(QStringLiteral("fifo"), &error), qPrintable(error));
-        QVERIFY(waitForRun(studio));
+        QVERIFY(waitForFirstRun(studio));
         QVERIFY(QTest::qWaitFor([&] { return studio.view().run() != first; }, 20'000));
         QCOMPARE(studio.view().ghost(), first);
         studio.document().undoStack().undo();
@@ -263,7 +264,7 @@ private slots:
     void anUnknownSchedulerIsRefusedWithANearName() {
         Studio studio;
         studio.adopt(scenario(), {});
-        QVERIFY(waitForRun(studio));
+        QVERIFY(waitForFirstRun(studio));
         QString error;
         QVERIFY(!studio.setScheduler(QStringLiteral("hefd"), &error));
         QVERIFY2(error.contains(QStringLiteral("heft")), qPrintable(error));
@@ -325,5 +326,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestSession)
+LOOM_QT_TEST(TestSession)
 #include "test_session.moc"

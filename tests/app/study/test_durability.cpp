@@ -10,6 +10,7 @@
 #include "app/session/study/durability_sheet.h"
 #include "app/views/form/field_edit.h"
 #include "app/views/study/nines_chart.h"
+#include "tests/app/support/qt_test.h"
 
 using namespace loom;
 
@@ -88,5 +89,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestDurability)
+LOOM_QT_TEST(TestDurability)
 #include "test_durability.moc"

@@ -16,6 +16,7 @@
 #include "app/views/canvas/canvas.h"
 #include "app/words/language.h"
 #include "core/base/file.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/twelve_hours.h"
 
 using namespace loom;
@@ -167,5 +168,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestPlanGoals)
+LOOM_QT_TEST(TestPlanGoals)
 #include "test_plan_goals.moc"

@@ -25,6 +25,8 @@
 #include "core/scenario/workload_sources.h"
 #include "core/tournament/tournament_file.h"
 #include "sim/sweep/sweep.h"
+#include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
 #include "tests/app/support/twelve_hours.h"
 
 using namespace loom;
@@ -161,7 +163,7 @@ private slots:
     // 30 min, six tasks of 2 h with 8 cores and 24 GB, 30 min: within 4 h all six must run at once.
     void nodesHoldWhatTheirCoresAndMemoryAllow() {
         open<PlanPage>(
-            std::make_shared<const ScenarioFile>(*loadScenarioFile(LOOM_SOURCE_DIR "/tests/core/import/nightly.xlsx")));
+            std::make_shared<const ScenarioFile>(*loadScenarioFile(test::sourcePath("tests/core/import/nightly.xlsx"))));
         type("planNights", "2");
         type("planDeadline", "4 h");
         type("planAxisTo", "100");  // tries 5 and 10 first
@@ -226,7 +228,10 @@ private slots:
         open<PlanPage>(twelveHours());
         type("planMttr", "1 ms");
         type("planMttf", "1 ms");
-        QTest::qWait(30);
+        const auto stops = [](const QToolButton* each) {
+            return each->isVisible() && each->defaultAction() != nullptr && each->defaultAction()->objectName() == "stopPlan";
+        };
+        QVERIFY(QTest::qWaitFor([&] { return std::ranges::any_of(page_->findChildren<QToolButton*>(), stops); }, 120'000));
         press("stopPlan");
         QVERIFY(said().startsWith("Stopped") || said().startsWith("So far"));
         open<PlanPage>(nullptr);
@@ -234,9 +239,9 @@ private slots:
     }
 
     void everyExampleWithTasksHasASizeThatIsEnough() {
-        for (const QString& name : QDir(LOOM_SOURCE_DIR "/examples").entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        for (const QString& name : QDir(test::sourceFile("examples")).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
             const Result<ScenarioFile> file =
-                loadScenarioFile(LOOM_SOURCE_DIR "/examples/" + name.toStdString() + "/scenario.json");
+                loadScenarioFile(test::sourcePath("examples/") + name.toStdString() + "/scenario.json");
             if (!file || hasNoTasks(*file)) continue;
             Progress progress;
             RunBook book;
@@ -357,7 +362,7 @@ private slots:
     }
 
     void aStoppedTournamentGoesOnAndAFailedSaveIsSaid() {
-        qputenv("XDG_STATE_HOME", LOOM_SOURCE_DIR "/VERSION");  // no folder can be made in a file
+        qputenv("XDG_STATE_HOME", test::sourcePath("VERSION").c_str());  // no folder can be made in a file
         open<TournamentPage>(twelveHours());
         QSignalSpy failed(studio_.get(), &Studio::failed);
         TournamentStudy& study = studio_->part<TournamentStudy>();
@@ -391,5 +396,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestStudy)
+LOOM_QT_TEST(TestStudy)
 #include "test_study.moc"

@@ -13,6 +13,7 @@
 #include "app/words/language.h"
 #include "core/base/file.h"
 #include "core/tournament/tournament_file.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/twelve_hours.h"
 
 using namespace loom;
@@ -158,5 +159,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestTournament)
+LOOM_QT_TEST(TestTournament)
 #include "test_tournament.moc"

@@ -7,6 +7,7 @@
 #include "app/style/theme.h"
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/canvas/task_groups.h"
+#include "tests/app/support/qt_test.h"
 
 namespace loom {
 
@@ -165,7 +166,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestTheme)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestTheme)
 #include "test_theme.moc"

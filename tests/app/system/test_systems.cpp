@@ -17,6 +17,7 @@
 #include "core/systems/system_reasons.h"
 #include "tests/app/support/drawn_text.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/reference_files.h"
 
 using namespace loom;
@@ -341,5 +342,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestSystems)
+LOOM_QT_TEST(TestSystems)
 #include "test_systems.moc"

@@ -11,6 +11,7 @@
 #include "app/state/view_state.h"
 #include "app/views/charts/bill_panel.h"
 #include "app/views/tables/tables_panel.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/sample_run.h"
 #include "tests/app/support/twelve_hours.h"
 
@@ -134,5 +135,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestRunTables)
+LOOM_QT_TEST(TestRunTables)
 #include "test_run_tables.moc"

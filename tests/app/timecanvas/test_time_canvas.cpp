@@ -5,6 +5,7 @@
 #include "app/views/programs/process_rows.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timecanvas/time_scene.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/raft_story.h"
 
 namespace loom {
@@ -147,7 +148,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestTimeCanvas)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestTimeCanvas)
 #include "test_time_canvas.moc"

@@ -5,6 +5,7 @@
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/gantt_model.h"
 #include "app/views/timeline/timeline_view.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/sample_run.h"
 
 namespace loom {
@@ -195,7 +196,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestLongRun)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestLongRun)
 #include "test_long_run.moc"

@@ -12,6 +12,7 @@
 #include "app/views/timeline/recorded_pane.h"
 #include "app/views/timeline/timeline_view.h"
 #include "app/window/main_window.h"
+#include "tests/app/support/qt_test.h"
 
 namespace loom {
 
@@ -147,7 +148,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestRecordedRun)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestRecordedRun)
 #include "test_recorded_run.moc"

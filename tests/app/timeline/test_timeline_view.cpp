@@ -12,6 +12,7 @@
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/schedule_index.h"
 #include "app/views/timeline/timeline_view.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/sample_run.h"
 
 namespace loom {
@@ -377,7 +378,8 @@ QCOMPARE(intervalText(Time::fromSeconds(12.72), moment), "12.72 s to 12.75 s (29
     }
 };
 
+LOOM_QT_TEST(TestTimelineView)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestTimelineView)
 #include "test_timeline_view.moc"

@@ -11,6 +11,8 @@
 #include "app/views/timeline/timeline_view.h"
 #include "core/runfile/load_scenario.h"
 #include "sim/session/session.h"
+#include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
 #include "tests/app/support/sample_run.h"
 
 namespace loom {
@@ -95,7 +97,7 @@ private slots:
     void cleanup() { view_.reset(); }
 
     void noThinBarCrossesAWideJob() {
-        ScenarioFile file = *loadScenarioFile(LOOM_SOURCE_DIR "/examples/15-wide-jobs/scenario.json");
+        ScenarioFile file = *loadScenarioFile(test::sourcePath("examples/15-wide-jobs/scenario.json"));
         RunControl control;
         state_->setRun(*simulate(*resolveScenario(file), control));
         file.failures = {};
@@ -109,7 +111,7 @@ private slots:
     }
 
     void flagsOfNearCrashesMakeRoomForEachOther() {
-        ScenarioFile file = *loadScenarioFile(LOOM_SOURCE_DIR "/examples/05-node-crash/scenario.json");
+        ScenarioFile file = *loadScenarioFile(test::sourcePath("examples/05-node-crash/scenario.json"));
         file.failures.crashes.push_back({"n5", s(33)});
         RunControl control;
         state_->setGhost(*simulate(*resolveScenario(file), control));
@@ -240,7 +242,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestTwoRuns)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestTwoRuns)
 #include "test_two_runs.moc"

@@ -7,6 +7,7 @@
 #include "app/views/topology/topology_view.h"
 #include "core/platform/platform.h"
 #include "tests/app/support/network_studio.h"
+#include "tests/app/support/qt_test.h"
 
 namespace loom {
 
@@ -178,7 +179,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestTopologyView)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestTopologyView)
 #include "test_topology_view.moc"

@@ -15,6 +15,7 @@
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/topology/topology_view.h"
 #include "tests/app/support/drawn_text.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/shaped_window.h"
 
 using namespace loom;
@@ -358,5 +359,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestBreaking)
+LOOM_QT_TEST(TestBreaking)
 #include "test_breaking.moc"

@@ -18,12 +18,14 @@
 #include "app/views/timeline/timeline_view.h"
 #include "app/window/main_window.h"
 #include "app/window/picture.h"
+#include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
 
 using namespace loom;
 
 namespace {
 
-FilePtr scenario() {
+FilePtr windowScenario() {
     ScenarioFile file;
     file.name = "test";
     file.workload = Spec{"cholesky", {{"tiles", "6"}}};
@@ -62,7 +64,7 @@ private slots:
         window_ = std::make_unique<MainWindow>(Remember::no);
         window_->resize(1400, 900);
         window_->show();
-        studio().adopt(scenario(), {});
+        studio().adopt(windowScenario(), {});
         QVERIFY(waitForRun());
         window_->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(window_.get()));
@@ -151,7 +153,7 @@ private slots:
     void aScriptRunsAsAScheduler() {
         const RunPtr first = view().run();
         auto* combo = child<QComboBox>("schedulerCombo");
-        const QString script = QStringLiteral(LOOM_SOURCE_DIR "/examples/10-write-your-own/fifo.lua");
+        const QString script = test::sourceFile("examples/10-write-your-own/fifo.lua");
         combo->lineEdit()->setText(script);
         QTest::keyClick(combo->lineEdit(), Qt::Key_Return);
         QVERIFY(waitForAnotherRun(first));
@@ -306,7 +308,7 @@ private slots:
     void aDroppedFileIsOpened() {
         QTemporaryDir folder;
         const QString path = folder.filePath(QStringLiteral("dropped.json"));
-        ScenarioFile file = *scenario();
+        ScenarioFile file = *windowScenario();
         file.name = "dropped";
         QVERIFY(saveScenarioFile(file, path.toStdString()).ok());
         QMimeData mime;
@@ -363,5 +365,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestMainWindow)
+LOOM_QT_TEST(TestMainWindow)
 #include "test_main_window.moc"

@@ -5,6 +5,9 @@
 #include <QXmlStreamReader>
 #include <QtTest>
 
+#include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
+
 class TestProgram : public QObject {
     Q_OBJECT
 
@@ -24,7 +27,7 @@ class TestProgram : public QObject {
         return {process.exitCode(), QString::fromUtf8(process.readAllStandardOutput()),
                 QString::fromUtf8(process.readAllStandardError())};
     }
-    static QString example(const QString& name) { return QStringLiteral(LOOM_SOURCE_DIR "/examples/%1/scenario.json").arg(name); }
+    static QString example(const QString& name) { return loom::test::sourceFile("examples/%1/scenario.json").arg(name); }
     static bool hasError(const Ended& ended, const QString& words) {
         for (const QString& line : ended.error.split('\n')) {
             if (line.startsWith(QStringLiteral("error: ")) && line.contains(words)) return true;
@@ -85,7 +88,7 @@ private slots:
     void everyExampleOpens() {
         QTemporaryDir folder;
         for (const QString& name :
-             QDir(QStringLiteral(LOOM_SOURCE_DIR "/examples")).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+             QDir(loom::test::sourceFile("examples")).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
             if (!QFile::exists(example(name))) continue;  // a program, not a scenario
             const QString file = folder.filePath(name + QStringLiteral(".png"));
             const Ended ended = run({QStringLiteral("--screenshot"), file, example(name)});
@@ -124,7 +127,7 @@ private slots:
     }
 
     void translationsAreComplete() {
-        const QDir folder(QStringLiteral(LOOM_SOURCE_DIR "/resources/translations"));
+        const QDir folder(loom::test::sourceFile("resources/translations"));
         const QStringList files = folder.entryList({QStringLiteral("*.ts")});
         QVERIFY(files.contains(QStringLiteral("clusterloom_zh_CN.ts")));
         for (const QString& file : files) QCOMPARE(unfinished(folder.filePath(file)), QStringList());
@@ -138,9 +141,9 @@ private slots:
         if (!QFile::exists(lupdate)) QSKIP("lupdate (qt6-l10n-tools) is not installed");
         QTemporaryDir folder;
         const QString copy = folder.filePath(QStringLiteral("clusterloom_zh_CN.ts"));
-        QVERIFY(QFile::copy(QStringLiteral(LOOM_SOURCE_DIR "/resources/translations/clusterloom_zh_CN.ts"), copy));
+        QVERIFY(QFile::copy(loom::test::sourceFile("resources/translations/clusterloom_zh_CN.ts"), copy));
         QProcess process;
-        process.setWorkingDirectory(QStringLiteral(LOOM_SOURCE_DIR));
+        process.setWorkingDirectory(loom::test::sourceFile(""));
         process.start(lupdate, {QStringLiteral("-silent"), QStringLiteral("-I"), QStringLiteral("."), QStringLiteral("app"),
                                 QStringLiteral("-ts"), copy});
         QVERIFY(process.waitForFinished(120'000));
@@ -149,5 +152,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestProgram)
+LOOM_QT_TEST(TestProgram)
 #include "test_program.moc"

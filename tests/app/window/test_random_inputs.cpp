@@ -4,6 +4,8 @@
 #include "app/style/theme.h"
 #include "app/views/canvas/canvas.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
 
 using namespace loom;
 using namespace loom::test;
@@ -162,7 +164,7 @@ private slots:
         for (const char* variable : {"HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME", "XDG_DATA_HOME"})
             qputenv(variable, folder_->path().toUtf8());
         QDir::setCurrent(folder_->path());
-        for (const QFileInfo& example : QDir(LOOM_SOURCE_DIR "/examples").entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        for (const QFileInfo& example : QDir(test::sourceFile("examples")).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
             const QString copy = folder_->filePath(example.fileName() + ".json");
             if (QFile::copy(example.filePath() + "/scenario.json", copy)) scenarios_ << copy;
         }
@@ -190,5 +192,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestRandomInputs)
+LOOM_QT_TEST(TestRandomInputs)
 #include "test_random_inputs.moc"

@@ -3,6 +3,8 @@
 #include "app/views/canvas/canvas.h"
 #include "tests/app/support/drawn_text.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
 
 using namespace loom;
 using namespace loom::test;
@@ -13,7 +15,7 @@ class TestReadability : public OpeningTest {
     bool openExample(const QString& name) {
         QSignalSpy opened(&studio(), &Studio::opened);
         window_->resize(1280, 720);
-        window_->openPaths({QStringLiteral(LOOM_SOURCE_DIR "/examples/%1/scenario.json").arg(name)});
+        window_->openPaths({test::sourceFile("examples/%1/scenario.json").arg(name)});
         if (!opened.wait(20'000) || !waitForRun()) return false;
         studio().playback().setPlaying(false);
         studio().view().setCursor(Time::fromSeconds(studio().view().end().seconds() * 0.7));
@@ -127,5 +129,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestReadability)
+LOOM_QT_TEST(TestReadability)
 #include "test_readability.moc"

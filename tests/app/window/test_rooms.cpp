@@ -5,6 +5,7 @@
 #include "app/style/system_motion.h"
 #include "app/style/theme.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
 
 using namespace loom;
 using namespace loom::test;
@@ -126,5 +127,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestRooms)
+LOOM_QT_TEST(TestRooms)
 #include "test_rooms.moc"

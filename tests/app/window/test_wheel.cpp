@@ -8,6 +8,7 @@
 
 #include "app/views/dag/dag_view.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
 
 using namespace loom;
 using namespace loom::test;
@@ -86,5 +87,5 @@ private slots:
     }
 };
 
-QTEST_MAIN(TestWheel)
+LOOM_QT_TEST(TestWheel)
 #include "test_wheel.moc"

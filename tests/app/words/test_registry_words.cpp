@@ -25,6 +25,8 @@
 #include "core/workloads/registry.h"
 #include "sim/explain/reasons.h"
 #include "sim/session/session.h"
+#include "tests/app/support/import_report_lines.h"
+#include "tests/app/support/qt_test.h"
 #include "tests/app/support/reference_files.h"
 
 namespace loom {
@@ -33,7 +35,7 @@ namespace {
 
 QHash<QString, QString> readTable() {
     QHash<QString, QString> table;
-    QFile file(QStringLiteral(LOOM_SOURCE_DIR "/resources/translations/registry_zh_CN.ts"));
+    QFile file(test::sourceFile("resources/translations/registry_zh_CN.ts"));
     if (!file.open(QIODevice::ReadOnly)) return table;
     QXmlStreamReader xml(&file);
     QString source;
@@ -118,6 +120,16 @@ class TestRegistryWords : public QObject {
     void need(const std::string& english) {
         const QString text = toQString(english);
         if (!text.isEmpty() && table_.value(text).isEmpty() && !missing_.contains(text)) missing_ << text;
+    }
+    void needImportLines(const QStringList& files) {
+        const QSet<QString> lines = test::importReportLinesOf(files);
+        QVERIFY(lines.size() > 20);
+        for (const QString& line : lines) {
+            const QString said = importLine(line.toStdString());
+            QVERIFY2(!said.contains('%'), qPrintable(said));
+            if (!hasChinese(QString(said).remove(QRegularExpression(QStringLiteral("（.*"))))) missing_ << line;
+        }
+        QVERIFY2(missing_.isEmpty(), qPrintable(missing_.join('\n')));
     }
 
 private slots:
@@ -303,28 +315,16 @@ private slots:
         QVERIFY2(missing_.isEmpty(), qPrintable(missing_.join('\n')));
     }
 
-    // What importers say of the reference files and of the fuzzer's miniatures, with and without assumptions.
+    // What importers say of the fuzzer's miniatures and of our malformed files.
     void everyLineOfAnImportReportIsKnown() {
-        const QStringList files = test::filesBelow(QStringLiteral(LOOM_SOURCE_DIR "/tests/fuzz/corpus")) + test::filesBelow(test::referenceFolder());
-        QSet<QString> lines;
-        for (const QString& file : files) {
-            for (const char* rule : {"", "runtime=mean", "runtime=median"}) {
-                Assumptions assume;
-                QVERIFY(*rule == 0 || readAssumption(rule, assume).ok());
-                const Result<ImportedWorkload> workload = importWorkload(file.toStdString(), assume);
-                if (!workload) continue;
-                const ImportReport& report = workload->report;
-                for (const auto* section : {&report.read, &report.assumed, &report.dropped})
-                    for (const std::string& line : *section) lines << toQString(line);
-            }
-        }
-        QVERIFY(lines.size() > 20);
-        for (const QString& line : lines) {
-            const QString said = importLine(line.toStdString());
-            QVERIFY2(!said.contains('%'), qPrintable(said));
-            if (!hasChinese(QString(said).remove(QRegularExpression(QStringLiteral("（.*"))))) missing_ << line;
-        }
-        QVERIFY2(missing_.isEmpty(), qPrintable(missing_.join('\n')));
+        needImportLines(test::filesBelow(test::sourceFile("tests/fuzz/corpus")) +
+                        test::filesBelow(test::sourceFile("tests/reference/bad")));
+    }
+
+    void everyLineOfAnImportReportOfSharedFilesIsKnown() {
+        const QStringList files = test::filesBelow(test::referenceFolder());
+        if (files.isEmpty()) QSKIP(qPrintable(QStringLiteral("reference data absent: ") + test::referenceFolder()));
+        needImportLines(files);
     }
 
     void columnsOfWorkloadsAndAdditionsAreKnown() {
@@ -362,8 +362,7 @@ private slots:
     }
 
     void whyAFileIsNotOpenedIsSaidInChinese() {
-        const QStringList files = test::filesBelow(test::referenceFolder() + QStringLiteral("/bad"));
-        if (files.isEmpty()) QSKIP("no reference files");
+        const QStringList files = test::filesBelow(test::sourceFile("tests/reference/bad"));
         int refused = 0;
         for (const QString& file : files) {
             const Result<OpenedFiles> opened = openFiles({file});
@@ -388,7 +387,8 @@ private slots:
     }
 };
 
+LOOM_QT_TEST(TestRegistryWords)
+
 }  // namespace loom
 
-QTEST_MAIN(loom::TestRegistryWords)
 #include "test_registry_words.moc"

@@ -4,7 +4,7 @@
 #include <rapidcheck.h>
 
 namespace loom {
-namespace {
+namespace spec_test {
 
 RegistryEntry sampleEntry() {
     RegistryEntry entry{"star", "a star", "", {}};
@@ -162,5 +162,5 @@ TEST(FindEntry, FindsOrNamesTheNearest) {
     EXPECT_EQ(findEntry(table, "zzzzzzz", "scheduler").error().cause, "unknown scheduler 'zzzzzzz'; known: heft, cpop");
 }
 
-}  // namespace
+}  // namespace spec_test
 }  // namespace loom

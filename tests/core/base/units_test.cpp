@@ -8,7 +8,7 @@
 #include <limits>
 
 namespace loom {
-namespace {
+namespace units_test {
 
 struct Case {
     const char* text;
@@ -211,5 +211,5 @@ TEST(ExactNumber, ReadsBackTheSameDouble) {
     }));
 }
 
-}  // namespace
+}  // namespace units_test
 }  // namespace loom

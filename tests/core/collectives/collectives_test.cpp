@@ -13,7 +13,7 @@
 #include "core/platform/platform.h"
 
 namespace loom {
-namespace {
+namespace collectives_test {
 
 using Kind = CollectiveKind;
 using Algorithm = CollectiveAlgorithm;
@@ -281,5 +281,5 @@ TEST(CollectiveNames, TakeTheUsualSpellingsAndSayWhatIsWrong) {
     EXPECT_FALSE(checkCollective({.kind = Kind::broadcast, .bytes = -1}, 4).ok());
 }
 
-}  // namespace
+}  // namespace collectives_test
 }  // namespace loom

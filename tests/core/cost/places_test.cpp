@@ -7,7 +7,7 @@
 #include "core/platform/topologies.h"
 
 namespace loom {
-namespace {
+namespace places_test {
 
 // a, b in rack0; c in rack1; d in no group. b and d have a disk of their own.
 Platform labelled() {
@@ -94,5 +94,5 @@ TEST(Places, NearDataIsFoundByItsName) {
     EXPECT_FALSE(data[graph.termsNumber(lost)].valid());
 }
 
-}  // namespace
+}  // namespace places_test
 }  // namespace loom

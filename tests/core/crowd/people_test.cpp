@@ -11,6 +11,7 @@
 #include "core/import/people_file.h"
 #include "core/platform/crowd_platform.h"
 #include "core/scenario/own_system.h"
+#include "tests/support/paths.h"
 
 namespace loom {
 namespace {
@@ -195,8 +196,8 @@ TEST(PeopleTable, LeavesTasksAndMachinesAlone) {
 
 // The sheets are 'item,budget,actual', which reads like truths, 'name,accuracy', and notes or tasks.
 TEST(PeopleTable, InAWorkbookComesAfterTasksAndBeforeTruths) {
-    EXPECT_EQ(parsePeopleFile(*readContent(LOOM_SOURCE_DIR "/tests/core/crowd/team.xlsx"))->people.size(), 2u);
-    EXPECT_TRUE(importWorkload(LOOM_SOURCE_DIR "/tests/core/crowd/team-and-tasks.xlsx").ok());
+    EXPECT_EQ(parsePeopleFile(*readContent(test::sourcePath("tests/core/crowd/team.xlsx")))->people.size(), 2u);
+    EXPECT_TRUE(importWorkload(test::sourcePath("tests/core/crowd/team-and-tasks.xlsx")).ok());
 }
 
 TEST(PeopleTable, NamesWhatIsWrong) {

@@ -8,6 +8,7 @@
 #include "core/export/report_text.h"
 #include "core/laws/law_words.h"
 #include "core/text/xml_tree.h"
+#include "tests/support/paths.h"
 
 namespace loom {
 namespace {
@@ -117,7 +118,7 @@ void addMessages(const XmlElement& element, std::vector<Translation>& out) {
 
 std::vector<Translation> everyTranslation() {
     std::vector<Translation> out;
-    for (const auto& entry : std::filesystem::directory_iterator(LOOM_SOURCE_DIR "/resources/translations")) {
+    for (const auto& entry : std::filesystem::directory_iterator(test::sourcePath("resources/translations"))) {
         if (!entry.path().stem().string().ends_with("_zh_CN")) continue;
         const Result<std::string> text = readWholeFile(entry.path().string(), 1 << 24);
         EXPECT_TRUE(text.ok());

@@ -15,7 +15,7 @@
 #include "tests/support/trace_text.h"
 
 namespace loom {
-namespace {
+namespace chrome_trace_test {
 
 using nlohmann::json;
 
@@ -209,5 +209,5 @@ TEST(ChromeTrace, IsWrittenWholeOrNotAtAll) {
     EXPECT_NE(failed.error().text().find("no/such/folder"), std::string::npos);
 }
 
-}  // namespace
+}  // namespace chrome_trace_test
 }  // namespace loom

@@ -8,6 +8,7 @@
 
 #include "sim/explain/background.h"
 #include "sim/session/session.h"
+#include "tests/support/paths.h"
 #include "tests/support/random_shapes.h"
 #include "tests/support/run_command.h"
 
@@ -19,9 +20,7 @@ RunPtr playedRun(const std::string& json) {
     return *simulate(*resolveScenario(*parseScenario(json, "test")), control);
 }
 
-RunPtr playedExample(const std::string& name) {
-    return playedRun(readFile(LOOM_SOURCE_DIR "/examples/" + name + "/scenario.json"));
-}
+RunPtr playedExample(const std::string& name) { return playedRun(readFile(sourcePath("examples/") + name + "/scenario.json")); }
 
 std::string pageOf(const Run& run, const PlayerLimits& limits = {}) {
     const Progress progress;

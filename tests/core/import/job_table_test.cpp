@@ -6,6 +6,7 @@
 #include "core/import/log_clock.h"
 #include "core/import/recorded_platform.h"
 #include "tests/core/import/job_text.h"
+#include "tests/support/paths.h"
 #include "tests/support/shared_data.h"
 
 namespace loom::test {
@@ -97,7 +98,7 @@ TEST(JobTable, WhatIsAmbiguousOrWrongIsRefusedWithItsLine) {
 }
 
 TEST(JobTable, AWorkbookHasItsDates) {
-    const Result<ImportedWorkload> workload = importWorkload(LOOM_SOURCE_DIR "/tests/core/import/jobs.xlsx");
+    const Result<ImportedWorkload> workload = importWorkload(sourcePath("tests/core/import/jobs.xlsx"));
     EXPECT_EQ(jobsOf(workload), "job1@0+90x4 job2@30+1500x1");
     EXPECT_EQ(beginningOf(workload), "2026-03-02 09:00");
 }

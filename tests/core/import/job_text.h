@@ -6,12 +6,13 @@
 #include "core/base/units.h"
 #include "core/graph/graph_summary.h"
 #include "tests/core/import/import_text.h"
+#include "tests/support/paths.h"
 
 namespace loom::test {
 
 // A miniature of tests/fuzz/corpus.
 inline std::string corpusText(const std::string& name) {
-    const Result<std::string> text = readContent(LOOM_SOURCE_DIR "/tests/fuzz/corpus/" + name);
+    const Result<std::string> text = readContent(sourcePath("tests/fuzz/corpus/") + name);
     EXPECT_TRUE(text.ok()) << name;
     return text ? *text : "";
 }

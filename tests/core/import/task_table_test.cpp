@@ -4,6 +4,7 @@
 #include "core/base/file.h"
 #include "core/base/units.h"
 #include "tests/core/import/import_text.h"
+#include "tests/support/paths.h"
 
 namespace loom::test {
 namespace {
@@ -23,6 +24,7 @@ std::string tableSummary(const std::string& bytes) {
 TEST(TaskTable, EverySpellingGivesTheSameWorkflow) {
     for (const char* text :
          {"task,duration,depends on\na,90,\nb c,1500,a\nd,60,\"a, b c\"",
+          // NOLINTNEXTLINE(bugprone-suspicious-missing-comma): the text goes on in the next line
           "\xEF\xBB\xBFsep=;\r\nNight;;\r\n\r\nTask;Duration (min);After;\r\na;1,5;-;\r\n;;;\r\nb c;25;A\r\nd;1;a,b "
           "c\r\nTotal;27,5\r\n",
           "```\ntask,duration,after\n,[min]\na,1.5\nb c,25,a\nd,1,a|b c\n```\n",
@@ -97,7 +99,7 @@ TEST(TaskTable, TotalsAreToldFromTasks) {
 // The sheet "Night" has a title of five lines merged over A1:C2, the heading "Depends on" over C3:C4 beside a row of units, the
 // dependency of b over C6:C7, all cells of d over two rows, and a range to the last cell of the sheet. "Notes" has no tasks.
 TEST(TaskTable, MergedCellsCountForEachRowAndOtherSheetsAreNamed) {
-    const std::string path = LOOM_SOURCE_DIR "/tests/core/import/merged.xlsx";
+    const std::string path = sourcePath("tests/core/import/merged.xlsx");
     EXPECT_EQ(tableSummary(*readWholeFile(path, 1 << 20)), "a=3600 b=600 c=1800 d=60 e=120 a->b a->c c->d d->e");
     EXPECT_EQ(importWorkload(path)->warnings,
               std::vector<std::string>{"only the sheet 'Night' is read; left out with their tasks: 'Weekend'"});
@@ -105,8 +107,8 @@ TEST(TaskTable, MergedCellsCountForEachRowAndOtherSheetsAreNamed) {
 
 // Written by XlsxWriter: the table is at B3 of the second sheet, with times as h:mm and a formula for cores.
 TEST(TaskTable, AWorkbookEqualsItsCsv) {
-    const std::string path = LOOM_SOURCE_DIR "/tests/core/import/nightly.xlsx", bytes = *readWholeFile(path, 1 << 20);
-    EXPECT_EQ(tableSummary(bytes), tableSummary(*readContent(LOOM_SOURCE_DIR "/tests/fuzz/corpus/taskTable/semicolons.csv")));
+    const std::string path = sourcePath("tests/core/import/nightly.xlsx"), bytes = *readWholeFile(path, 1 << 20);
+    EXPECT_EQ(tableSummary(bytes), tableSummary(*readContent(sourcePath("tests/fuzz/corpus/taskTable/semicolons.csv"))));
     const Result<ImportedWorkload> read = importWorkload(path);
     ASSERT_TRUE(read);
     EXPECT_EQ(read->graph->work(TaskId(1)), 7200e9);
@@ -132,7 +134,7 @@ TEST(TaskTable, LogsOfJobsAreNoTablesOfTasks) {
 
 TEST(TaskTable, NotesBesideTheTableAndEmptyRowsAreLeftOut) {
     EXPECT_EQ(tableSummary("task,duration,,\r\na,1,,a note\r\n"), "a=1 ");
-    EXPECT_EQ(tableSummary(*readWholeFile(LOOM_SOURCE_DIR "/tests/core/import/side-note.xlsx", 1 << 20)), "a=1 ");
+    EXPECT_EQ(tableSummary(*readWholeFile(sourcePath("tests/core/import/side-note.xlsx"), 1 << 20)), "a=1 ");
     EXPECT_EQ(tableSummary("task,duration" + std::string(1000, '\n') + ",1"), "1001: the task has no name");
 }
 

@@ -157,7 +157,7 @@ TEST(Training, StaleDescentIsStableJustBelowItsLimit) {
     }
 }
 
-TEST(Policies, FillingStopsWhereNothingFits) {
+TEST(PolicyLaws, FillingStopsWhereNothingFits) {
     const std::vector<double> capacity{1};
     const std::vector<std::vector<double>> demands{{2}, {0}};
     EXPECT_EQ(dominantResourceFairness(capacity, demands).tasks, (std::vector<int>{0, 0}));

@@ -11,6 +11,7 @@ std::vector<std::string> linkNamesBetween(const Platform& platform, std::size_t 
     std::vector<LinkId> links;
     EXPECT_TRUE(platform.route(NodeId(from), NodeId(to), links));
     std::vector<std::string> names;
+    names.reserve(links.size());
     for (const LinkId link : links) names.push_back(platform.link(link).name);
     return names;
 }

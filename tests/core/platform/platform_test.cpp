@@ -9,7 +9,7 @@
 #include "core/platform/topologies.h"
 
 namespace loom {
-namespace {
+namespace platform_test {
 
 using testing::ElementsAre;
 using testing::HasSubstr;
@@ -212,5 +212,5 @@ TEST(Platform, EveryRegistryEntryBuildsWithItsDefaults) {
     }
 }
 
-}  // namespace
+}  // namespace platform_test
 }  // namespace loom

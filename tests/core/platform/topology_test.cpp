@@ -11,7 +11,7 @@
 #include "core/platform/platform.h"
 
 namespace loom {
-namespace {
+namespace topology_test {
 
 Platform made(const std::string& text, std::uint64_t seed = 1) {
     Result<Platform> platform = buildPlatform(*parseSpec(text), seed);
@@ -188,5 +188,5 @@ TEST(FatTree, AThousandHostsFitInFewMegabytes) {
     EXPECT_LT(bytes, 50u << 20);
 }
 
-}  // namespace
+}  // namespace topology_test
 }  // namespace loom

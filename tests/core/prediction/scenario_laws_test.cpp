@@ -10,7 +10,7 @@
 #include "core/workloads/registry.h"
 
 namespace loom {
-namespace {
+namespace scenario_laws_test {
 
 std::vector<NodeInfo> equalNodes(std::size_t count, std::uint32_t cores = 1) {
     std::vector<NodeInfo> nodes(count);
@@ -294,5 +294,5 @@ TEST(ScenarioLaws, EveryGeneratedWorkloadIsFiniteAndOrdered) {
     }
 }
 
-}  // namespace
+}  // namespace scenario_laws_test
 }  // namespace loom

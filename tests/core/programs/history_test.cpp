@@ -8,7 +8,7 @@
 #include "core/base/rng.h"
 
 namespace loom {
-namespace {
+namespace history_test {
 
 constexpr std::uint32_t kServers = 4;
 constexpr std::uint16_t kFacts = 2;  // values and lists of each
@@ -157,5 +157,5 @@ TEST(History, SkipsProcessesThatAreNotThere) {
     EXPECT_EQ(history.lengthAt(ProcessId(7), 0, 4), 0u);
 }
 
-}  // namespace
+}  // namespace history_test
 }  // namespace loom

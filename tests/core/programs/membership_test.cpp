@@ -11,7 +11,7 @@
 #include "tests/support/shared_data.h"
 
 namespace loom::membership {
-namespace {
+namespace membership_test {
 
 using Json = nlohmann::json;
 
@@ -114,5 +114,5 @@ TEST(Membership, NewsFromOutsideIsChecked) {
     EXPECT_FALSE(News::read(words[0] + (std::uint64_t{1} << 32), words[1], 8)) << "no such verdict";
 }
 
-}  // namespace
+}  // namespace membership_test
 }  // namespace loom::membership

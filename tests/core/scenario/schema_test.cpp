@@ -17,7 +17,7 @@
 #include "tests/support/shared_data.h"
 
 namespace loom {
-namespace {
+namespace schema_test {
 
 namespace fs = std::filesystem;
 
@@ -218,5 +218,5 @@ TEST(Schema, HoldsForEveryShippedScenario) {
     fs::remove_all(folder);
 }
 
-}  // namespace
+}  // namespace schema_test
 }  // namespace loom

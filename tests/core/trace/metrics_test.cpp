@@ -169,14 +169,14 @@ TEST(Metrics, WhatProcessesComputeIsBusyWithinTheMakespan) {
 
 // --- bounds --------------------------------------------------------------------------------------------------------
 
-TEST(Bounds, OfUnrelatedMachines) {
+TEST(TraceBounds, OfUnrelatedMachines) {
     const loom::Run run = test::runFromText("node P1 ; node P2 ; task t1 14,16 ; task t2 9,3 ; task t3 5,5 ; edge t1 -> t2", "");
     EXPECT_EQ(criticalPathBound(*run.scenario->graph, *run.scenario->platform), 17.0);
     EXPECT_EQ(areaBound(*run.scenario->graph, *run.scenario->platform), (14.0 + 3 + 5) / 2);
     EXPECT_EQ(serialSeconds(*run.scenario->graph, *run.scenario->platform), 24.0);  // P2: 16 + 3 + 5; P1: 28
 }
 
-TEST(Bounds, UseTheFastestNodeThatCanRunTheTask) {
+TEST(TraceBounds, UseTheFastestNodeThatCanRunTheTask) {
     const loom::Run run = test::runFromText(
         "node slow speed=1 memory=100 ; node fast speed=4 memory=10 ; node gpu speed=2 memory=50 gpu=1\n"
         "task small 8 memory=10 ; task big 8 memory=60 ; task kernel 8 accelerator=gpu",
@@ -188,7 +188,7 @@ TEST(Bounds, UseTheFastestNodeThatCanRunTheTask) {
 }
 
 // A slower device may be the better one where copies to it are free.
-TEST(Bounds, CountCopiesToAnAccelerator) {
+TEST(TraceBounds, CountCopiesToAnAccelerator) {
     GraphBuilder builder;
     TaskAttributes task;
     task.name = "kernel";
@@ -202,7 +202,7 @@ TEST(Bounds, CountCopiesToAnAccelerator) {
     EXPECT_EQ(criticalPathBound(graph, *platform), 2.0);  // 8 / 4; the other needs 8 / 8 and 10 s of copying
 }
 
-TEST(Bounds, TakeANodeAtTheMostItsProfileMakesOfIt) {
+TEST(TraceBounds, TakeANodeAtTheMostItsProfileMakesOfIt) {
     EXPECT_EQ(highestFactor({}), 1);
     EXPECT_EQ(highestFactor({{{5, 0.5}}}), 1);  // nominal until then
     EXPECT_EQ(highestFactor({{{0, 0.5}, {5, 0.25}}, 1}), 0.5);
@@ -217,7 +217,7 @@ TEST(Bounds, TakeANodeAtTheMostItsProfileMakesOfIt) {
     EXPECT_EQ(fastestTimes(*run.scenario->graph, *platform)[0], Time::fromSeconds(8));
 }
 
-TEST(Bounds, CountAllPartsOfATask) {
+TEST(TraceBounds, CountAllPartsOfATask) {
     const loom::Run run = test::runFromText("node P1 cores=4 ; node P2 cores=2 speed=2 ; task wide 6 cores=2 parts=3", "");
     const TaskGraph& graph = *run.scenario->graph;
     EXPECT_EQ(criticalPathBound(graph, *run.scenario->platform), 3.0);
@@ -227,13 +227,13 @@ TEST(Bounds, CountAllPartsOfATask) {
     EXPECT_TRUE(std::isinf(areaBound(*never.scenario->graph, *never.scenario->platform)));
 }
 
-TEST(Bounds, AreInfiniteWhenATaskCanRunNowhere) {
+TEST(TraceBounds, AreInfiniteWhenATaskCanRunNowhere) {
     const loom::Run run = test::runFromText("node P1 ; task t1 1 cores=2", "");
     EXPECT_TRUE(std::isinf(criticalPathBound(*run.scenario->graph, *run.scenario->platform)));
     EXPECT_TRUE(std::isinf(areaBound(*run.scenario->graph, *run.scenario->platform)));
 }
 
-TEST(Bounds, TheAreaIsExactToTheNanosecond) {
+TEST(TraceBounds, TheAreaIsExactToTheNanosecond) {
     // 1e9 + 1e9 + 1 ns of one core on three cores: 666666667 ns, remainders of all tasks counted.
     const loom::Run run = test::runFromText("node P1 cores=3 ; task t1 1 ; task t2 1.000000001", "");
     EXPECT_EQ(areaTime(*run.scenario->graph, *run.scenario->platform).nanoseconds(), 666'666'667);

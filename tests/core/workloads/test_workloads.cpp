@@ -9,7 +9,7 @@
 #include "core/workloads/registry.h"
 
 namespace loom {
-namespace {
+namespace test_workloads {
 
 TaskGraph made(const std::string& text, std::uint64_t seed = 1) {
     const Result<Spec> spec = parseSpec(text);
@@ -244,5 +244,5 @@ TEST(Workloads, SameSeedSameGraph) {
     }
 }
 
-}  // namespace
+}  // namespace test_workloads
 }  // namespace loom

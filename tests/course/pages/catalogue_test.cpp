@@ -3,13 +3,15 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/support/paths.h"
+
 namespace loom {
 
 TEST(Catalogue, FindsALessonByNumberOrName) {
     for (const char* word : {"1", "01", "fifth-computer", "01-fifth-computer", "01-fifth-computer.en.md"})
         EXPECT_EQ(*findLesson(word), "course:/01-fifth-computer.en.md");
     EXPECT_EQ(*findLesson("1.zh"), *findLesson("1", "zh_CN"));
-    EXPECT_EQ(*lessonBytes(*findLesson("1.zh")), *lessonBytes(LOOM_SOURCE_DIR "/resources/lessons/01-fifth-computer.zh.md"));
+    EXPECT_EQ(*lessonBytes(*findLesson("1.zh")), *lessonBytes(test::sourcePath("resources/lessons/01-fifth-computer.zh.md")));
     EXPECT_THAT(findLesson("fith-computer").error().cause, testing::HasSubstr("did you mean 'fifth-computer'"));
     EXPECT_FALSE(lessonBytes("course:/none.md"));
 }

@@ -7,6 +7,7 @@
 #include "course/play/fill_lesson.h"
 #include "course/play/lesson_laws.h"
 #include "tests/course/play/small_lesson.h"
+#include "tests/support/paths.h"
 #include "tests/support/run_command.h"
 
 namespace loom::test {
@@ -120,7 +121,7 @@ TEST(PlayedLesson, RealRunsAreMadeOnRequestAndAllCanBeCancelled) {
 }
 
 TEST(PlayedLesson, EveryLawIsInTheCatalogueAndInTheManual) {
-    const std::string manual = readFile(LOOM_SOURCE_DIR "/course/lessons.md");
+    const std::string manual = readFile(sourcePath("course/lessons.md"));
     for (const LessonLaw& law : lessonLaws()) {
         EXPECT_NE(findLaw(law.id), nullptr) << law.id;
         EXPECT_NE(manual.find(std::string("`") + law.id + "` | " + law.arguments + " | " + law.gives), std::string::npos)

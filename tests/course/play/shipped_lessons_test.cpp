@@ -10,6 +10,7 @@
 #include "core/base/units.h"
 #include "course/catalogue/catalogue.h"
 #include "course/play/check_lesson.h"
+#include "tests/support/paths.h"
 #include "tests/support/run_command.h"
 
 namespace loom::test {
@@ -24,7 +25,7 @@ std::set<std::string> shippedIds() {
 }
 
 TEST_P(ShippedLessonAnswers, HoldAndAreThePinnedOnes) {
-    const std::string pinned = LOOM_SOURCE_DIR "/tests/course/play/right_answers/" + GetParam() + ".txt";
+    const std::string pinned = sourcePath("tests/course/play/right_answers/") + GetParam() + ".txt";
     RealRunCache realRuns;
     for (const char* language : {".en.md", ".zh.md"}) {
         const std::string file = std::string(kShippedLessonFolder) + GetParam() + language;

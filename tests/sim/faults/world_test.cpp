@@ -14,7 +14,7 @@
 #include "tests/support/random_shapes.h"
 
 namespace loom::test {
-namespace {
+namespace faults_world_test {
 
 using testing::ElementsAre;
 
@@ -212,5 +212,5 @@ TEST(RandomPlans, EveryRunEndsAndTheCheckerAcceptsIt) {
     }
 }
 
-}  // namespace
+}  // namespace faults_world_test
 }  // namespace loom::test

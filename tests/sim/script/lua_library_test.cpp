@@ -6,12 +6,13 @@
 #include <sstream>
 
 #include "sim/script/lua_scheduler.h"
+#include "tests/support/paths.h"
 
 namespace loom::test {
 namespace {
 
 std::string textOf(const char* name) {
-    std::ifstream file(std::filesystem::path(LOOM_SOURCE_DIR) / "tests/sim/script" / name, std::ios::binary);
+    std::ifstream file(std::filesystem::path(sourcePath()) / "tests/sim/script" / name, std::ios::binary);
     std::ostringstream text;
     text << file.rdbuf();
     return text.str();

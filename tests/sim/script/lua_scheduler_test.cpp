@@ -7,11 +7,12 @@
 #include "core/scenario/scenario.h"
 #include "core/trace/checker.h"
 #include "sim/explain/reasons.h"
+#include "tests/support/paths.h"
 #include "tests/support/reference_instance.h"
 #include "tests/support/run_command.h"
 
 namespace loom::test {
-namespace {
+namespace lua_scheduler_test {
 
 const std::string kFolder = "examples/10-write-your-own/";
 
@@ -22,7 +23,7 @@ ScenarioFile cholesky(const std::string& scheduler) {
     file.platform = *parseSpec("star[nodes=5,bandwidth=1Gbps,speeds=2Gf;1Gf;500Mf]");
     file.network = *parseSpec("max-min");
     file.scheduler = Spec{scheduler, {}};
-    file.baseFolder = LOOM_SOURCE_DIR;
+    file.baseFolder = sourcePath();
     return file;
 }
 
@@ -286,5 +287,5 @@ TEST(LuaScheduler, PlanPreparesForReact) {
               "fine");
 }
 
-}  // namespace
+}  // namespace lua_scheduler_test
 }  // namespace loom::test

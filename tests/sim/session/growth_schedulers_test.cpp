@@ -7,6 +7,7 @@
 #include "core/runfile/load_scenario.h"
 #include "core/trace/checker.h"
 #include "sim/session/session.h"
+#include "tests/support/paths.h"
 
 namespace loom::test {
 namespace {
@@ -69,11 +70,11 @@ RunPtr checkedRun(const json& text, const std::string& scheduler) {
     Result<ScenarioFile> file = parseScenario(text.dump(), "s");
     if (!file) throw std::runtime_error(file.error().text());
     file->scheduler = *parseSpec(scheduler);
-    file->baseFolder = LOOM_SOURCE_DIR;
+    file->baseFolder = sourcePath();
     const Result<ScenarioPtr> scenario = resolveScenario(*file);
     if (!scenario) throw std::runtime_error(scenario.error().text());
     RunControl control;
-    const RunPtr run = simulate(*scenario, control).value();
+    RunPtr run = simulate(*scenario, control).value();
     EXPECT_EQ(run->outcome, Outcome::finished) << run->failure;
     for (const Violation& violation : checkTrace(*run, 1)) ADD_FAILURE() << violation.text;
     return run;

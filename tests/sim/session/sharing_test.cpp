@@ -7,7 +7,7 @@
 #include "sim/session/session.h"
 
 namespace loom {
-namespace {
+namespace sharing_test {
 
 ScenarioPtr scenarioOf(const std::string& members) {
     const Result<ScenarioFile> file = parseScenario("{\"clusterloom\": 1, " + members + "}", "");
@@ -175,5 +175,5 @@ TEST(Sharing, EverySchedulerCanUseIt) {
     }
 }
 
-}  // namespace
+}  // namespace sharing_test
 }  // namespace loom

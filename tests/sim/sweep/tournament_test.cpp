@@ -11,6 +11,7 @@
 #include "sim/sweep/interval.h"
 #include "sim/sweep/ranking.h"
 #include "sim/sweep/tournament_run.h"
+#include "tests/support/paths.h"
 
 namespace loom {
 namespace {
@@ -166,7 +167,7 @@ TEST(ClusterSettings, TopologiesAreKept) {
     EXPECT_EQ(hops(R"("fat-tree[k=4]")", 17, 4), 4u);  // k = 6: the same pod
     EXPECT_EQ(hops(R"("fat-tree[shape=2x2;1x2;1x1]")", 7, 6), 4u);
     EXPECT_EQ(hops(R"("torus[dims=4x2]")", 15, 10), 4u);  // 4x4: two steps each way
-    EXPECT_EQ(hops(R"({"file": ")" LOOM_SOURCE_DIR R"(/resources/platforms/fat-tree.json"})", 17, 16), 6u);
+    EXPECT_EQ(hops(R"({"file": ")" + test::sourcePath("resources/platforms/fat-tree.json") + R"("})", 17, 16), 6u);
     EXPECT_EQ(hops(R"("dumbbell[left=1,right=1]")", 4, 3), 3u);
     EXPECT_EQ(hops(R"("stock:backbone-cluster")", 3, 2), 3u);
 }

@@ -45,6 +45,7 @@ struct CollectiveTrial {
 
     // A collective must not outlive its runtime.
     struct Owner final : SystemDriver {
+        // NOLINTNEXTLINE(performance-unnecessary-value-param): `script` is moved
         Owner(SystemRuntime& runtime, std::function<void(SystemRuntime&)> script, std::unique_ptr<CollectiveRun>& owned)
             : begin([&runtime, script] { script(runtime); }), collective(owned) {}
         ~Owner() override { collective.reset(); }

@@ -27,7 +27,7 @@ std::vector<SystemFlow> flowsOfRun(const loom::Run& run) {
 }
 
 TEST(Shuffle, AllAtOnceItTakesWhatItsBusiestLinkDoes) {
-    const auto check = [](std::vector<double> weights, const std::string& platform, double seconds) {
+    const auto check = [](const std::vector<double>& weights, const std::string& platform, double seconds) {
         const RunPtr run = BenchSort{8, weights, 1e8}.run(platform);
         const Platform& cluster = *run->scenario->platform;
         EXPECT_NEAR(run->totals.lastCommit.seconds(), seconds, 1e-8);

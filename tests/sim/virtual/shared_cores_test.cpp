@@ -13,7 +13,7 @@
 #include "core/graph/graph_builder.h"
 
 namespace loom::test {
-namespace {
+namespace shared_cores_test {
 
 Platform nodesOf(const std::vector<std::uint32_t>& cores) {
     std::vector<NodeInfo> nodes(cores.size());
@@ -393,5 +393,5 @@ TEST(SharedCores, MeanResponseOfAPoissonStreamDependsOnTheLoadAlone) {
         }
 }
 
-}  // namespace
+}  // namespace shared_cores_test
 }  // namespace loom::test

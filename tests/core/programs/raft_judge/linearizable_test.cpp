@@ -65,7 +65,7 @@ std::vector<Operation> readJepsen(std::istream& file) {
 
 TEST(Linearizable, AgreesWithTheVerdictsOnEtcdsHistories) {
     LOOM_NEEDS_SHARED("cases/raft/jepsen");
-    const std::filesystem::path folder = test::sharedFolder() / "cases/raft/jepsen";
+    const std::filesystem::path folder = loom::test::sharedFolder() / "cases/raft/jepsen";
     std::ifstream verdicts(folder / "verdicts.csv");
     std::string line;
     std::getline(verdicts, line);

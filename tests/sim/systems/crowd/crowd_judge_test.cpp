@@ -14,6 +14,7 @@
 #include "core/systems/crowd/crowd_plan.h"
 #include "core/systems/crowd/crowd_words.h"
 #include "sim/session/session.h"
+#include "tests/support/paths.h"
 #include "tests/support/run_command.h"
 #include "tests/support/system_run.h"
 
@@ -323,7 +324,7 @@ TEST_F(CrowdPolicyTest, ErrorsNameFileAndLine) {
 }
 
 TEST_F(CrowdPolicyTest, TheScriptsOfTheManualRun) {
-    const std::string manual = readFile(LOOM_SOURCE_DIR "/sim/systems/crowd/policies.md");
+    const std::string manual = readFile(sourcePath("sim/systems/crowd/policies.md"));
     std::set<std::string> fingerprints{
         fingerprint(*checkedRun(withScript("function enough() end", "answers=2,ties=another,"))->trace)};
     for (std::size_t at = manual.find("```lua\n"); at != std::string::npos; at = manual.find("```lua\n", at)) {

@@ -12,7 +12,7 @@
 #include "tests/sim/systems/mapreduce/mapreduce_run.h"
 
 namespace loom::test {
-namespace {
+namespace mapreduce_checker_test {
 
 using MapReduceRecords = std::vector<Record>;
 
@@ -140,5 +140,5 @@ TEST(MapReduceChecker, RandomJobsUnderRandomFailuresEndAndBreakNoRule) {
     EXPECT_EQ(mapReduceWords().rules.size(), static_cast<std::size_t>(MapReduceRule::bundled) + 1);
 }
 
-}  // namespace
+}  // namespace mapreduce_checker_test
 }  // namespace loom::test

@@ -38,7 +38,7 @@ struct OfferBench {
 };
 
 TEST(SparkTaskSet, TasksWithoutPreferenceStartAtOnceAndInOrder) {
-    OfferBench bench({{}, {}, {}});
+    OfferBench bench(std::vector<SparkPlaces>(3));
     for (const int index : {0, 1, 2, kNoLaunch}) EXPECT_EQ(bench.offer(1, kNoPreference), index);
 }
 
@@ -116,7 +116,7 @@ TEST(SparkTaskSet, ALocalLaunchAfterARejectionKeepsTheClockSince31) {
 }
 
 TEST(SparkTaskSet, AFailedTaskIsNextAndACopyGoesLastAndElsewhere) {
-    OfferBench bench({{}, {}, {}});
+    OfferBench bench(std::vector<SparkPlaces>(3));
     EXPECT_EQ(bench.offer(1), 0);
     EXPECT_EQ(bench.offer(1), 1);
     bench.set.ended(1, bench.now);
