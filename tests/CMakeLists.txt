@@ -26,7 +26,7 @@ add_dependencies(loom_tests clusterloom)
 # Properties draw the same cases in every run; RC_PARAMS=seed=N and the program by hand try others.
 foreach(source ${sources})
   file(STRINGS ${source} has_tests REGEX "^ *[A-Z_]*TEST[A-Z_]*\\(" LIMIT_COUNT 1)
-  if(NOT has_tests)
+  if(NOT has_tests OR source MATCHES "/support/main\\.cpp$")
     continue()
   endif()
   file(RELATIVE_PATH name ${CMAKE_CURRENT_SOURCE_DIR} ${source})

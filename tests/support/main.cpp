@@ -35,11 +35,12 @@ int main(int argc, char** argv) {
     if (argc > 1 && argv[1][0] != '-') {
         const std::string filter = filterOfPath(argv[1]);
         if (filter.empty()) return 2;
-        if (argc > 2 || GTEST_FLAG_GET(filter) != "*") {
-            std::fputs("error: give one path or --gtest_filter\n", stderr);
+        const std::string given = GTEST_FLAG_GET(filter);
+        if (argc > 2 || (given != "*" && !given.starts_with('-'))) {
+            std::fputs("error: give one path, and beside it only a filter that begins with '-' and leaves tests out\n", stderr);
             return 2;
         }
-        GTEST_FLAG_SET(filter, filter);
+        GTEST_FLAG_SET(filter, given == "*" ? filter : filter + given);
     }
     return RUN_ALL_TESTS();
 }

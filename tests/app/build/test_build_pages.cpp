@@ -1,7 +1,4 @@
 // The pages Failures, Scheduler and Text and the what-if sliders, in the window. The job is one task of 10 s on one node.
-#include <QtTest>
-#include <QtWidgets>
-
 #include "app/session/sitting/sitting_file.h"
 #include "app/views/form/quantity_edit.h"
 #include "app/views/whatif/whatif_panel.h"
