@@ -26,16 +26,7 @@ if(PROJECT_IS_TOP_LEVEL)
     set(CMAKE_BUILD_TYPE Release)
   endif()
 
-  find_program(LOOM_CCACHE ccache)
-  if(LOOM_CCACHE)
-    # Precompiled headers need the sloppiness; the base folder lets two checkouts share one cache.
-    # Depend mode saves a second pass of the preprocessor. Huge pages save the compiler most of its page faults, and a larger
-    # cache of freed blocks much of its time in malloc.
-    set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1
-        GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=2000:glibc.malloc.mxfast=0
-        CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
-        CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${LOOM_CCACHE})
-  endif()
+  include(cmake/launcher.cmake)
 else()
   option(LOOM_UNITY "Compile several files of a folder at a time" ON)
   set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL ON)  # who links the library, outside this folder, links what it needs

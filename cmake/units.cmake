@@ -1,6 +1,6 @@
 # Which files are compiled together, and which are optimised in full (HOT). README.md says how to choose.
 
-# Task graphs, platforms, and what is computed from a trace.
+# Task graphs, platforms, what is computed from a trace, and numerical work.
 loom_unit(model HOT
   core/base/{hash,rng,spec,typed_text,units} core/graph/{csr,data_columns,edge_draft,graph_builder,graph_columns,graph_measures}
   core/graph/{name_index,task_graph,topological} core/record core/cost core/laws/serial_total core/prediction/scenario_facts
@@ -8,16 +8,15 @@ loom_unit(model HOT
   core/trace/{active_transfers,bounds,checker,checkpoints,committed_spans,core_*,critical_chain,job_times,judge_attempts}
   core/trace/{judge_transfers,link_use,metrics*,node_use,replay,task_fates,timeline,transfer_table,try_rules}
   core/trace/{failure_rules,judge_workloads} core/workloads/layered core/monitoring/{link_probes,node_probes,probes,task_probes}
-  core/promql/series_store core/systems/{system_flows,system_tally} core/systems/*/{crowd_ledger,gang_tally,mpi_tally})
-# Numerical work.
-loom_unit(numerics HOT
+  core/promql/series_store core/systems/{system_flows,system_tally} core/systems/*/{crowd_ledger,gang_tally,mpi_tally}
   core/crowd/{dawid_skene,one_coin,person_answer,posteriors} core/durability/{block_placement,failure_chain,loss_trials}
   core/learning core/vertex/{edge_list,graph_generators,vertex_graph,vertex_partitions,vertex_profile,vertex_programs}
   core/collectives/{collective_pattern,collective_schedule,collective_team})
 loom_unit(schedule HOT
   core/schedule/{baselines,batch_scheduler,capacity_profile,conservative,dask*,easy,exact_state,fifo,gap_list,heft,idle_nodes}
   core/schedule/{job_*,min_min,nodes_left,online_scheduler,optimistic_cost,outlook,part_room,partial_schedule,peft,plan_decoder}
-  core/schedule/{priority_order,ready_*,slot_timeline,user_scheduler,work_stealing})
+  core/schedule/{priority_order,ready_*,slot_timeline,user_scheduler,work_stealing}
+  core/schedule/{branch_and_bound,gang_index,gang_planner,genetic,local_search,part_planner,piece_plans})
 # Reading and writing large files.
 loom_unit(files HOT
   core/text/{json_*,recognise,text_encoding,text_escape,text_window} core/archive/{run_file_seal,sqlite_file} core/export/chrome_trace
@@ -25,8 +24,7 @@ loom_unit(files HOT
   core/scenario/{check_terms,json_document,object_reader,read_workload} core/runfile/{run_file_records,run_file_tables,run_table_tasks})
 loom_unit(engine HOT
   sim/seam sim/virtual sim/flow sim/booking sim/coordinator sim/script/{placing_functions,script_values,world_functions}
-  sim/fleet/{fleet,fleet_load,scaler})
-loom_unit(systems HOT
+  sim/fleet/{fleet,fleet_load,scaler}
   sim/systems/{collective_run,fetch_list,object_table,runtime_*,shuffle*,system_runtime} sim/systems/megatron/megatron_conditions
   sim/systems/ray/ray_{pulls,store} sim/systems/crowd/{item_*,leases,roster} sim/systems/gang/gang_steps
   sim/systems/dask/dask_{cluster,dispatch,fetcher,memory,threads} sim/storage/fs_repairs)
@@ -42,8 +40,7 @@ loom_unit(views HOT
 # All other files. Those that no unit names form one unit for each target.
 loom_unit(import core/import core/monitoring/recorded_series)
 loom_unit(scenario core/scenario core/tournament core/runfile/{load_scenario,restore_platform})  # they share the templates of JSON
-loom_unit(schedule core/schedule core/platform)
-loom_unit(systems core/systems)
+loom_unit(systems core/{platform,schedule,systems})
 loom_unit(results core/{bill,export,lua,measures,runfile,trace})
 loom_unit(programs core/{collectives,monitoring,programs,promql,ranks,vertex})
 loom_unit(drivers sim/systems)

@@ -9,9 +9,9 @@ if(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release)
   set(LOOM_HOT_LEVEL -O3)
   set(LOOM_COLD_LEVEL -O1)
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-    # g++ compiles -Og faster than -O0, because it inlines the smallest functions and never emits them. The limit of "smallest" is
-    # that of -O3, which costs no time and also covers std::min and the bits of a std::vector<bool>.
-    set(LOOM_COLD_LEVEL -Og --param=early-inlining-insns=14)
+    # g++ compiles -Og faster than -O0, because it inlines the smallest functions and never emits them. With a wider limit of
+    # "smallest" it emits a quarter fewer functions in the same time. Its search for uninitialised values errs at this level.
+    set(LOOM_COLD_LEVEL -Og -ftree-sra --param=early-inlining-insns=30 -Wno-maybe-uninitialized)
     # These passes take a twentieth of the time and only polish single instructions.
     list(APPEND LOOM_COLD_LEVEL -fno-forward-propagate -fno-cprop-registers -fno-shrink-wrap -fno-dce -fno-tree-fre -fno-tree-sink
          -fno-tree-slsr -fno-tree-copy-prop -fno-ipa-reference -fno-reorder-blocks -fira-algorithm=priority)
@@ -58,7 +58,7 @@ function(loom_unit name)
 endfunction()
 include(${CMAKE_CURRENT_LIST_DIR}/units.cmake)
 
-# A large unit takes up to 2 GB to compile, so the memory of the machine or of its container limits how many run at once.
+# A large unit takes up to 3 GB to compile, so the memory of the machine or of its container limits how many run at once.
 if(LOOM_UNITY AND LOOM_UNIT_FILES EQUAL 0)
   set(LOOM_LARGE_UNITS ON)
   cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
@@ -69,7 +69,7 @@ if(LOOM_UNITY AND LOOM_UNIT_FILES EQUAL 0)
       set(megabytes ${limit})
     endif()
   endif()
-  math(EXPR jobs "(${megabytes} - 1000) / 2000")
+  math(EXPR jobs "(${megabytes} - 1000) / 3000")
   if(jobs LESS 1)
     set(jobs 1)
   endif()

@@ -30,11 +30,11 @@ run_tests() {  # PRESET
   return $status
 }
 
-# Under a sanitizer, CI draws fewer random scenarios and leaves out the long statistical tests, which the release has just run.
+# Under a sanitizer, CI leaves out the long statistical tests, which the release has just run.
 run_sanitized_tests() (  # PRESET
   if [ -z "${LOOM_ALL:-}" ]; then
     GTEST_FILTER=-$(grep -v '^#' tests/ci/long_tests.txt | paste -sd:)
-    export GTEST_FILTER LOOM_SWARM_COUNT=30 LOOM_TRY_SEEDS=30
+    export GTEST_FILTER
   fi
   run_tests "$1"
 )

@@ -32,7 +32,8 @@ def units_of(build: Path) -> list[Unit]:
             sources = [os.path.relpath(file, ROOT)]
         words = shlex.split(entry["command"])
         own = [word for word in words[1:words.index("-o")] if "cmake_pch" not in word
-               and not word.startswith(("-Xclang", "-include", "--param", "-Wno-restrict", "-DNDEBUG", "-O", "-fno-", "-fira-"))]
+               and not word.startswith(("-Xclang", "-include", "--param", "-Wno-restrict", "-Wno-maybe", "-DNDEBUG", "-O", "-fno-",
+                                        "-fira-", "-ftree-"))]
         units[file] = Unit(str(file), sources, own)
     return list(units.values())
 

@@ -42,13 +42,24 @@ namespace {
 // Quoted for the shell.
 std::string programUnderTest() { return "'" + programPath() + "'"; }
 
+// The command line announces a wait of more than five seconds, so a slow machine prints a line that a fast one does not.
+std::string withoutWaits(const std::string& errors) {
+    std::string kept;
+    std::istringstream lines(errors);
+    for (std::string line; std::getline(lines, line);) {
+        const bool wait = line.find(" takes about ") != std::string::npos && line.ends_with(" s");
+        if (!wait) kept += lines.eof() ? line : line + "\n";
+    }
+    return kept;
+}
+
 CommandResult runInShell(const std::string& program, const std::string& arguments, const fs::path& folder) {
     const ScratchFolder scratch;
     const fs::path out = scratch.path() / "out", err = scratch.path() / "err";
     const std::string command = "cd '" + folder.string() + "' && " + program + " < /dev/null " + arguments + " > '" + out.string() +
                                 "' 2> '" + err.string() + "'";
     const int status = std::system(command.c_str());
-    return CommandResult{WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status), readFile(out), readFile(err)};
+    return CommandResult{WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status), readFile(out), withoutWaits(readFile(err))};
 }
 
 }  // namespace

@@ -1,6 +1,10 @@
 #include "tests/tidy/rules.h"
 
+#include <regex.h>
+
 #include <algorithm>
+#include <cstdlib>
+#include <memory>
 #include <regex>
 #include <sstream>
 
@@ -79,8 +83,20 @@ bool isHeavyInHeader(const std::string& path, const std::string& name) {
     return startsWithAny(name, {"boost/", "nlohmann/json.hpp", "opencv2/", "qcustomplot", "pugixml"});
 }
 
+// An extended regular expression of the C library, which searches a whole line twenty times as fast as std::regex.
+class Pattern {
+public:
+    explicit Pattern(const std::string& text) : compiled_(new regex_t, [](regex_t* old) { regfree(old), delete old; }) {
+        if (regcomp(compiled_.get(), text.c_str(), REG_EXTENDED | REG_NOSUB) != 0) std::abort();
+    }
+    [[nodiscard]] bool isIn(const std::string& line) const { return regexec(compiled_.get(), line.c_str(), 0, nullptr, 0) == 0; }
+
+private:
+    std::shared_ptr<regex_t> compiled_;
+};
+
 struct Ban {
-    std::regex pattern;
+    Pattern pattern;
     std::string what;
     std::vector<std::string> exceptions;  // path prefixes where it is allowed
 };
@@ -88,20 +104,20 @@ struct Ban {
 // What core and sim must not contain. Clocks are read in one header, by the real world and by its ranks.
 const std::vector<Ban>& coreBans() {
     static const std::vector<Ban> bans{
-        {std::regex("(system|steady|high_resolution)_clock|\\bgettimeofday\\b|\\bclock_gettime\\b|\\btime\\((NULL|nullptr|0|&)"),
+        {Pattern("(system|steady|high_resolution)_clock|\\bgettimeofday\\b|\\bclock_gettime\\b|\\btime\\((NULL|nullptr|0|&)"),
          "a wall clock", {"sim/seam/clocks.h", "sim/real/", "sim/processes/"}},
-        {std::regex("\\bs?rand\\(|random_device|mt19937|minstd_rand"), "a random source other than RandomStream", {}},
-        {std::regex("std::[a-z_]+_distribution"), "a standard distribution (results differ between libraries)", {}},
-        {std::regex("#include *<Q|\\bQ(String|Object|Widget)\\b"), "Qt", {}},
+        {Pattern("\\bs?rand\\(|random_device|mt19937|minstd_rand"), "a random source other than RandomStream", {}},
+        {Pattern("std::[a-z_]+_distribution"), "a standard distribution (results differ between libraries)", {}},
+        {Pattern("#include *<Q|\\bQ(String|Object|Widget)\\b"), "Qt", {}},
     };
     return bans;
 }
 
 const std::vector<Ban>& generalBans() {
     static const std::vector<Ban> bans{
-        {std::regex("\\b(TODO|FIXME|XXX)\\b"), "unfinished business", {"tests/tidy/"}},
-        {std::regex("using namespace std\\b"), "using namespace std", {"tests/tidy/"}},
-        {std::regex("/(work|root|tmp|home)/[a-z]"), "a path of some machine", {"tests/tidy/"}},
+        {Pattern("\\b(TODO|FIXME|XXX)\\b"), "unfinished business", {"tests/tidy/"}},
+        {Pattern("using namespace std\\b"), "using namespace std", {"tests/tidy/"}},
+        {Pattern("/(work|root|tmp|home)/[a-z]"), "a path of some machine", {"tests/tidy/"}},
     };
     return bans;
 }
@@ -113,7 +129,7 @@ Findings checkIncludes(const std::string& path, const std::string& text) {
     Findings out;
     for (const Line& line : numberedLines(text)) {
         std::smatch match;
-        if (!std::regex_search(line.text, match, include)) continue;
+        if (line.text.find("include") == std::string::npos || !std::regex_search(line.text, match, include)) continue;
         const std::string name = match[1];
         if (path.ends_with(".h") && isHeavyInHeader(path, name)) out.push_back(finding(path, line.number, name + " belongs in a .cpp file"));
         for (const IncludeRule& rule : includeRules()) {
@@ -137,7 +153,7 @@ Findings checkBans(const std::string& path, const std::string& text) {
     for (const Line& line : numberedLines(text)) {
         const auto report = [&](const std::vector<Ban>& bans) {
             for (const Ban& ban : bans)
-                if (std::regex_search(line.text, ban.pattern) && !startsWithAny(path, ban.exceptions))
+                if (ban.pattern.isIn(line.text) && !startsWithAny(path, ban.exceptions))
                     out.push_back(finding(path, line.number, ban.what));
         };
         report(generalBans());
@@ -147,15 +163,16 @@ Findings checkBans(const std::string& path, const std::string& text) {
 }
 
 Findings checkUnorderedIteration(const std::string& path, const std::string& text) {
-    if (!startsWithAny(path, {"core/", "sim/", "course/"})) return {};
+    if (!startsWithAny(path, {"core/", "sim/", "course/"}) || text.find("unordered_") == std::string::npos) return {};
     static const std::regex declaration("unordered_(map|set|multimap|multiset)<.*>\\s*&?\\s*([A-Za-z_]+)\\s*[;={(,)]");
     std::vector<std::string> names;
     for (std::sregex_iterator it(text.begin(), text.end(), declaration), end; it != end; ++it) names.push_back((*it)[2]);
     Findings out;
-    for (const Line& line : numberedLines(text))
-        for (const std::string& name : names)
-            if (std::regex_search(line.text, std::regex("for \\(.*: *" + name + "\\)|\\b" + name + "\\.begin\\(")))
-                out.push_back(finding(path, line.number, "iteration over the unordered container " + name));
+    for (const std::string& name : names) {
+        const Pattern iteration("for \\(.*: *" + name + "\\)|\\b" + name + "\\.begin\\(");
+        for (const Line& line : numberedLines(text))
+            if (iteration.isIn(line.text)) out.push_back(finding(path, line.number, "iteration over the unordered container " + name));
+    }
     return out;
 }
 

@@ -29,9 +29,25 @@ void offerEntries(SentenceBlank& blank, const std::vector<RegistryEntry>& regist
 
 }  // namespace
 
-FilePart<ScenarioFile> wholeFile(const ScenarioFile& file) {
-    return {{}, &file, [](ScenarioFile& changed) { return &changed; }};
+PartPath PartPath::then(Step step, std::size_t argument) const {
+    PartPath longer = *this;
+    longer.steps_.emplace_back(step, argument);
+    return longer;
 }
+
+PartPath PartPath::toMember(const void* outer, const void* member) const {
+    const Step step = [](void* object, std::size_t offset) -> void* { return static_cast<char*>(object) + offset; };
+    return then(step, static_cast<const char*>(member) - static_cast<const char*>(outer));
+}
+
+void* PartPath::follow(ScenarioFile& file) const {
+    void* place = &file;
+    for (const auto& [step, argument] : steps_)
+        if (place != nullptr) place = step(place, argument);
+    return place;
+}
+
+FilePart<ScenarioFile> wholeFile(const ScenarioFile& file) { return {{}, &file}; }
 
 SentenceBlank textBlank(const FilePart<std::string>& part, const QString& title, NameKind names, const QString& word,
                         const std::string& meaning) {

@@ -13,12 +13,31 @@
 
 namespace loom {
 
+// The way from the top of any scenario file to a place in it. It has no type, so that the many kinds of parts share its code.
+class PartPath {
+public:
+    using Step = void* (*)(void* outer, std::size_t argument);  // null where `outer` has no such place
+
+    [[nodiscard]] PartPath then(Step step, std::size_t argument) const;
+    // To the member that lies at `member` in the object at `outer`.
+    [[nodiscard]] PartPath toMember(const void* outer, const void* member) const;
+    [[nodiscard]] void* follow(ScenarioFile& file) const;
+
+private:
+    std::vector<std::pair<Step, std::size_t>> steps_;
+};
+
+template <class Value>
+struct TypedPartPath : PartPath {
+    Value* operator()(ScenarioFile& file) const { return static_cast<Value*>(follow(file)); }
+};
+
 // Valid as long as the file it was made of. The blanks and changes that it gives fit any file, and do nothing to one without it.
 template <class Value>
 struct FilePart {
     std::string key{};  // its path; an empty member name leaves it as it is
     const Value* now = nullptr;
-    std::function<Value*(ScenarioFile&)> reach{};
+    TypedPartPath<Value> reach{};
     bool stated = false;  // it is not at its default
 
     const Value* operator->() const { return now; }
@@ -29,13 +48,16 @@ struct FilePart {
     template <class Member, class Owner>
     [[nodiscard]] FilePart<Member> at(const std::string& name, Member Owner::*member) const {
         static const Owner absent{};
-        return inner<Member>(keyOf(name), now->*member, now->*member != absent.*member,
-                             [member](Owner& owner) { return &(owner.*member); });
+        const Member& held = now->*member;
+        return {keyOf(name), &held, {reach.toMember(now, &held)}, held != absent.*member};
     }
     // Of a list.
     [[nodiscard]] auto element(std::size_t i) const {
-        return inner<typename Value::value_type>(keyOf(std::to_string(i)), (*now)[i], true,
-                                                 [i](Value& list) { return i < list.size() ? &list[i] : nullptr; });
+        const PartPath::Step step = [](void* outer, std::size_t index) -> void* {
+            Value& list = *static_cast<Value*>(outer);
+            return index < list.size() ? &list[index] : nullptr;
+        };
+        return FilePart<typename Value::value_type>{keyOf(std::to_string(i)), &(*now)[i], {reach.then(step, i)}, true};
     }
     [[nodiscard]] ScenarioChange removalOf(std::size_t i) const {
         return change([i](Value& list) {
@@ -44,7 +66,11 @@ struct FilePart {
     }
     // Of an optional that holds one.
     [[nodiscard]] auto value() const {
-        return inner<typename Value::value_type>(key, **now, true, [](Value& held) { return held ? &*held : nullptr; });
+        const PartPath::Step step = [](void* outer, std::size_t) -> void* {
+            Value& held = *static_cast<Value*>(outer);
+            return held ? &*held : nullptr;
+        };
+        return FilePart<typename Value::value_type>{key, &**now, {reach.then(step, 0)}, true};
     }
 
     [[nodiscard]] ScenarioChange change(std::function<void(Value&)> how) const {
@@ -89,17 +115,6 @@ struct FilePart {
     [[nodiscard]] EditableSentence sentence(const std::string& name, const QString& pattern,
                                             std::vector<SentenceBlank> blanks) const {
         return {keyOf(name), pattern, std::move(blanks)};
-    }
-
-private:
-    template <class Inner, class Step>
-    [[nodiscard]] FilePart<Inner> inner(std::string path, const Inner& held, bool differs, Step step) const {
-        return {std::move(path), &held,
-                [find = reach, step](ScenarioFile& file) -> Inner* {
-                    Value* outer = find(file);
-                    return outer != nullptr ? step(*outer) : nullptr;
-                },
-                differs};
     }
 };
 

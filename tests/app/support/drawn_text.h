@@ -77,7 +77,11 @@ inline QColor colorBehind(const QImage& picture, const QRectF& ink, const QColor
     const QRect area = QRectF(ink.topLeft() * scale, ink.size() * scale).toAlignedRect().adjusted(-1, -1, 1, 1) & picture.rect();
     QMap<QRgb, int> counts;
     for (int y = area.top(); y <= area.bottom(); ++y)
-        for (int x = area.left(); x <= area.right(); ++x) ++counts[picture.pixel(x, y)];
+        for (int x = area.left(), begin = x; x <= area.right(); begin = x) {  // a run of equal pixels is counted at once
+            const QRgb color = picture.pixel(x, y);
+            while (++x <= area.right() && picture.pixel(x, y) == color) {}
+            counts[color] += x - begin;
+        }
     counts.remove(own.rgb());
     return counts.isEmpty() ? own : QColor(std::max_element(counts.begin(), counts.end()).key());
 }
