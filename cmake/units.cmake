@@ -16,7 +16,8 @@ loom_unit(schedule HOT
   core/schedule/{baselines,batch_scheduler,capacity_profile,conservative,dask*,easy,exact_state,fifo,gap_list,heft,idle_nodes}
   core/schedule/{job_*,min_min,nodes_left,online_scheduler,optimistic_cost,outlook,part_room,partial_schedule,peft,plan_decoder}
   core/schedule/{priority_order,ready_*,slot_timeline,user_scheduler,work_stealing}
-  core/schedule/{branch_and_bound,gang_index,gang_planner,genetic,local_search,part_planner,piece_plans})
+  core/schedule/{branch_and_bound,gang_index,gang_planner,genetic,local_search,part_planner,piece_plans}
+  core/schedule/{dominant_sequence,dsc,fcp,flb,hbmct,last_message})
 # Reading and writing large files.
 loom_unit(files HOT
   core/text/{json_*,recognise,text_encoding,text_escape,text_window} core/archive/{run_file_seal,sqlite_file} core/export/chrome_trace

@@ -9,6 +9,10 @@ from pathlib import Path
 
 from changes import ROOT
 
+# The beginnings of the options for precompiled headers, for optimisation and for g++ alone.
+DROPPED_OPTIONS = ("-Xclang", "-include", "-DNDEBUG", "-O", "--param", "-fno-", "-fira-", "-ftree-",
+                   "-Wno-restrict", "-Wno-maybe")
+
 
 @dataclass
 class Unit:
@@ -31,9 +35,7 @@ def units_of(build: Path) -> list[Unit]:
         else:
             sources = [os.path.relpath(file, ROOT)]
         words = shlex.split(entry["command"])
-        own = [word for word in words[1:words.index("-o")] if "cmake_pch" not in word
-               and not word.startswith(("-Xclang", "-include", "--param", "-Wno-restrict", "-Wno-maybe", "-DNDEBUG", "-O", "-fno-",
-                                        "-fira-", "-ftree-"))]
+        own = [word for word in words[1:words.index("-o")] if "cmake_pch" not in word and not word.startswith(DROPPED_OPTIONS)]
         units[file] = Unit(str(file), sources, own)
     return list(units.values())
 

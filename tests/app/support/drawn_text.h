@@ -79,7 +79,8 @@ inline QColor colorBehind(const QImage& picture, const QRectF& ink, const QColor
     for (int y = area.top(); y <= area.bottom(); ++y)
         for (int x = area.left(), begin = x; x <= area.right(); begin = x) {  // a run of equal pixels is counted at once
             const QRgb color = picture.pixel(x, y);
-            while (++x <= area.right() && picture.pixel(x, y) == color) {}
+            while (++x <= area.right() && picture.pixel(x, y) == color) {
+            }
             counts[color] += x - begin;
         }
     counts.remove(own.rgb());
