@@ -198,6 +198,7 @@ Scenario& Scenario::set(std::string_view key, std::string_view json) {
 
 Scenario& Scenario::setPaths(const std::vector<std::pair<std::string, std::string>>& values) {
     std::vector<loom::Setting> settings;
+    settings.reserve(values.size());
     for (const auto& [path, value] : values) settings.push_back({path, value});
     const auto sets = [&](std::string_view key) {
         return std::ranges::any_of(settings, [&](const loom::Setting& each) { return loom::topKeyOf(each.path) == key; });

@@ -184,8 +184,7 @@ Result<RankJob> readSimgridTraceList(std::string_view list, const RankSource& so
         if (seen.size() > kMostProgramRanks || name.size() > kLongestListedPath)
             return failureAt(place, "too many or too long paths");
         const std::vector<std::string> places = placesOfListed(std::string(name), source.path);
-        const Error missing =
-            failureAt(place, "this is taken for a list of SimGrid traces, and " + shown(name) + " cannot be read");
+        Error missing = failureAt(place, "this is taken for a list of SimGrid traces, and " + shown(name) + " cannot be read");
         const auto found = std::ranges::find_if(places, [&](const std::string& path) {
             Result<std::string> content = source.read(path);
             if (content) contents.push_back(std::move(*content));

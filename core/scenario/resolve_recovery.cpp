@@ -40,7 +40,7 @@ Result<ProgramInstance> detectorOf(const FailureDetection& detection) {
 std::string saveIntervalText(const Scenario& scenario) {
     const SavePoints& save = scenario.file.savePoints.save;
     if (save.rule == SaveRule::fixed) return "every " + formatQuantity(save.every, Dimension::time);
-    const std::string rule = save.rule == SaveRule::young ? "at Young's interval" : "at Daly's interval";
+    std::string rule = save.rule == SaveRule::young ? "at Young's interval" : "at Daly's interval";
     if (scenario.savePlan == nullptr || scenario.savePlan->kinds().size() != 1) return rule;
     const double every = scenario.savePlan->kinds().front().save.every;
     return every > 0 ? rule + ", every " + formatQuantity(every, Dimension::time) : rule;

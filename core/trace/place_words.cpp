@@ -12,6 +12,7 @@ namespace {
 
 Sentence sentenceOn(const Platform& platform, const std::vector<std::string>& words, const std::vector<NodeId>& nodes) {
     std::vector<std::string> names;
+    names.reserve(nodes.size());
     for (const NodeId node : nodes) names.push_back(platform.node(node).name);
     const bool areNodes =
         std::all_of(words.begin(), words.end(), [&](const std::string& word) { return platform.find(word).valid(); });

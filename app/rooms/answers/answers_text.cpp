@@ -276,7 +276,7 @@ QString AnswersText::leftOut() const {
 QString AnswersText::notice() const {
     if (!is(RealAnswer::State::done) || !real_->at.isValid()) return {};
     const int cores = QThread::idealThreadCount();
-    const QString when = tr("measured at %1 on %Ln core(s)", nullptr, cores).arg(real_->at.toString(QStringLiteral("HH:mm")));
+    QString when = tr("measured at %1 on %Ln core(s)", nullptr, cores).arg(real_->at.toString(QStringLiteral("HH:mm")));
     if (real_->job.load <= cores) return when;
     return listed({when, tr("this computer was busy: load average %1").arg(QLocale().toString(real_->job.load, 'f', 1))});
 }

@@ -25,7 +25,7 @@ constexpr int kMostEqualLabels = 8;
 constexpr qsizetype kMostNamedNodes = 3;
 
 QString cableRate(const InlineCable& cable) {
-    const QString forth = quantityText(cable.bandwidth, Dimension::bandwidth);
+    QString forth = quantityText(cable.bandwidth, Dimension::bandwidth);
     if (cable.backBandwidth == 0 || cable.backBandwidth == cable.bandwidth) return forth;
     return forth + QStringLiteral(" ⇄ ") + quantityText(cable.backBandwidth, Dimension::bandwidth);
 }

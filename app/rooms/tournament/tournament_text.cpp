@@ -54,7 +54,7 @@ QString TournamentText::cluster(const TournamentCluster& cluster) {
 }
 
 QString TournamentText::caseName(const TournamentQuestion& question, std::size_t caseIndex) {
-    const QString workflow = nameOf(question.workflowOf(caseIndex)).left(kLongestName);
+    QString workflow = nameOf(question.workflowOf(caseIndex)).left(kLongestName);
     const TournamentCluster& own = question.clusterOf(caseIndex);
     const bool scaled = own.nodesFactor != 1 || own.bandwidthFactor != 1;
     if (question.clusters.size() == 1 && !scaled) return workflow;

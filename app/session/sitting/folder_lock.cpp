@@ -32,7 +32,7 @@ Result<FolderLock> FolderLock::take(const QString& folder, QString* elsewhere) {
     if (descriptor < 0) descriptor = ::open(path.constData(), O_RDONLY | O_CLOEXEC);
     if (descriptor < 0) return Error{folder.toStdString(), {}, std::string("cannot be written: ") + std::strerror(cause)};
     FolderLock lock(descriptor, path);
-    const Error held{folder.toStdString(), {}, "is in use"};
+    Error held{folder.toStdString(), {}, "is in use"};
     // Where there are no locks (ENOLCK, EOPNOTSUPP), the time says who is there.
     if (::flock(descriptor, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) return held;
     // Whoever held it may have removed the folder before letting go.

@@ -72,7 +72,7 @@ VectorPaintable* figureIn(Page& page, const QString& key) {
 }
 
 Result<Sheet> recordFigure(Page& page, const FigureOrder& order) {
-    const Error nothing = failure(FigureSheet::tr("This figure has nothing to show now.").toStdString());
+    Error nothing = failure(FigureSheet::tr("This figure has nothing to show now.").toStdString());
     VectorPaintable* figure = figureIn(page, order.key);
     if (figure == nullptr) return nothing;
     page.finishRendering();

@@ -231,9 +231,9 @@ std::string LabellingWords::limit() const {
     }
     const PlanGoal* goal = goalFor(plan_->question(), WayFigure::accuracy);
     const int voters = goal != nullptr && best.space->classes == 2 ? laws::votersFor(plan_->singleAccuracy, goal->limit) : 0;
-    const std::string text = say({"One answer is right {0} of the time, and more answers gain too little.",
-                                  "单个回答的正确率是 {0}，多问带来的提高太小。"},
-                                 {single});
+    std::string text = say({"One answer is right {0} of the time, and more answers gain too little.",
+                            "单个回答的正确率是 {0}，多问带来的提高太小。"},
+                           {single});
     if (voters <= best.figure(WayFigure::answersPerItem)) return text;
     return text + say({" By Condorcet's formula it takes {0} independent answers to each item.",
                        "按孔多塞公式，每道题需要 {0} 份独立的回答。"},

@@ -74,6 +74,7 @@ std::vector<Path> foundBetween(const MessagePaths& paths, Group group, std::size
     std::vector<MessagePath> found;
     paths.find(group, begin, end, 1'000'000, found);
     std::vector<Path> out;
+    out.reserve(found.size());
     for (const MessagePath& path : found)
         out.emplace_back(path.number, path.sent.nanoseconds(), path.ended.nanoseconds(), path.lost);
     std::sort(out.begin(), out.end());
