@@ -109,6 +109,8 @@ endif()
 if(LOOM_TESTS)
   enable_testing()
   add_subdirectory(tests)
+else()
+  file(REMOVE ${PROJECT_BINARY_DIR}/CTestTestfile.cmake)  # CTest would run test programs that are no longer rebuilt
 endif()
 # With the tests, benchmarks and fuzzers are built on request; clang-tidy needs their compile commands.
 find_package(benchmark QUIET)

@@ -9,8 +9,12 @@ cd "$root"
 # shellcheck disable=SC2086
 ensure_packages $LOOM_BUILD_PACKAGES $LOOM_RUN_PACKAGES
 
-echo "Building the window in build/release. If you interrupt this, the next start goes on where it stopped."
-cmake/build.sh release clusterloom-gui
+if [ -x build/release/bin/clusterloom-gui ] && ! flock --nonblock build/release/build.lock true; then
+  echo "Another build is running in build/release, so the window opens as it was last built."
+else
+  echo "Building the window in build/release. If you interrupt this, the next start goes on where it stopped."
+  cmake/build.sh release clusterloom-gui
+fi
 
 build_the_rest() {
   cmake/build.sh release && sed -n 's/^-- \(Python module: \)/\1/p' build/release/configure.log

@@ -4,14 +4,15 @@ find_package(GTest REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(SQLite3 REQUIRED)
 find_library(LOOM_RAPIDCHECK rapidcheck REQUIRED)  # properties; Debian ships no CMake config for it
-set(LOOM_TEST_FOLDERS "cli;core;course;examples;include;sim;tidy" CACHE STRING "The folders of tests/ whose GoogleTest files are built")
+set(LOOM_TEST_FOLDERS "cli;core;course;examples;include;sim;tidy" CACHE STRING "The folders and files of GoogleTest cases in tests/ that are built")
 
 add_library(loom_test_paths STATIC support/paths.cpp)
 target_link_libraries(loom_test_paths PRIVATE loom_options)
 target_compile_definitions(loom_test_paths PRIVATE LOOM_SOURCE_DIR="${PROJECT_SOURCE_DIR}" LOOM_BINARY_DIR="${PROJECT_BINARY_DIR}")
 
 set(patterns support ${LOOM_TEST_FOLDERS})
-list(TRANSFORM patterns REPLACE ".+" "${CMAKE_CURRENT_SOURCE_DIR}/\\0/*.cpp")
+list(TRANSFORM patterns APPEND "/*.cpp" REGEX "^[^.]*$")
+list(TRANSFORM patterns PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
 list(FILTER sources EXCLUDE REGEX "/support/paths\\.cpp$")
 add_executable(loom_tests ${sources})
@@ -57,7 +58,7 @@ add_test(NAME "library: fetched" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/bui
 add_test(NAME "packaging: installed, moved, used, packed"
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/packaging/install.sh ${PROJECT_BINARY_DIR} ${LOOM_TEST_PYTHON})
 
-# What earlier releases did and saved. The suites name what they leave out, which only a build without window or module may.
+# What earlier releases did and saved. The suites name what they leave out, which only a build with LOOM_GUI or LOOM_PYTHON off may.
 add_test(NAME "compat: d013941" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat/check.sh $<TARGET_FILE:clusterloom>)
 add_test(NAME "compat: 1.7.0"
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat-1.7/check.sh --headers ${PROJECT_SOURCE_DIR}/include $<TARGET_FILE:clusterloom>)

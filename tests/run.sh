@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Installs what is missing, adds the tests to the release that app/start.sh builds, and runs them all. No argument.
 #   LOOM_CI=1    also format and lint, the sanitizers on the engine and the command line, and the fingerprints of g++ beside clang's
-#   LOOM_ALL=1   the same, with the window under the address sanitizer too, and with the checks of every use of a pointer
+#   LOOM_ALL=1   the same, with all tests and the window under the sanitizers, and the Python module with assertions
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 cd "$root"
 . app/packages.sh
 export QT_QPA_PLATFORM=offscreen
+export ASAN_OPTIONS=exitcode=99 UBSAN_OPTIONS=exitcode=99  # their usual status, 1, is also that of a run that failed as a test expects
 parts=()
 failed=0
 ci=${LOOM_CI:-}${LOOM_ALL:-}
@@ -26,7 +27,7 @@ run_tests() {  # PRESET
   ctest --preset "$1" --progress -j $(($(nproc) + 1)) || status=$?  # one more than the cores, as some tests mostly wait
   awk '/^\[ +OK \]/ { passed++ } /^\[  SKIPPED \].* ms\)$/ { skipped++ } /^\[  FAILED  \].* ms\)$/ { failed++ }
        /^Totals: / { passed += $2; failed += $4; skipped += $6 }
-       END { printf "cases: %d passed, %d failed, %d skipped\n", passed, failed, skipped }' "build/$1/Testing/Temporary/LastTest.log"
+       END { printf "cases in C++: %d passed, %d failed, %d skipped\n", passed, failed, skipped }' "build/$1/Testing/Temporary/LastTest.log"
   return $status
 }
 
@@ -52,6 +53,9 @@ if [ -n "$ci" ]; then
   sanitize asan ${LOOM_ALL:+-DLOOM_GUI=ON -DLOOM_SANITIZE_EXCEPT=} || true
   part "fingerprints of g++ and clang" tests/compilers.sh || true
   sanitize tsan || true
+fi
+if [ -n "${LOOM_ALL:-}" ]; then
+  part "dev: build" cmake/build.sh dev && part "dev: tests of Python" ctest --preset dev -R '^python:' || true
 fi
 echo "== how long each part took"
 printf '%s\n' "${parts[@]}" "$(printf '%5d s  in all' "$SECONDS")"

@@ -23,7 +23,7 @@ STYLE_SINCE = "d013941"
 EXEMPT = ("tests/compat/", "tests/compat-1.7/")  # frozen copies of what was released
 COMPILED_ALONE = 12  # so many of the .cpp files that changed last
 CLEAN = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "clusterloom/lint")
-DIAGNOSTIC = re.compile(r"^(\S+?):\d+:\d+: (warning|error|fatal error): .*$", re.MULTILINE)
+DIAGNOSTIC = re.compile(r"^(\S.*?):\d+:\d+: (warning|error|fatal error): .*$", re.MULTILINE)
 
 
 @dataclass

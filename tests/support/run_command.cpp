@@ -70,7 +70,7 @@ CommandResult clusterloom(const std::string& arguments, const fs::path& folder) 
 // its modules allocate, and has unloaded them when a leak check could tell whose memory it is.
 CommandResult clusterloomOnRanks(unsigned ranks, const std::string& arguments, const fs::path& folder, const std::string& variables) {
     const ScratchFolder session;
-    const std::string launcher = " ASAN_OPTIONS=detect_leaks=0 timeout 120 mpirun --quiet --allow-run-as-root --oversubscribe --bind-to none --mca pml ob1"
+    const std::string launcher = " ASAN_OPTIONS=$ASAN_OPTIONS:detect_leaks=0 timeout 120 mpirun --quiet --allow-run-as-root --oversubscribe --bind-to none --mca pml ob1"
                                  " --mca btl self,vader --mca oob_tcp_if_include lo --mca odls_base_sigkill_timeout 0"
                                  " --mca orte_tmpdir_base '" + session.path().string() + "' -n " + std::to_string(ranks) + " ";
     return runInShell(variables + launcher + programUnderTest(), arguments, folder);
