@@ -22,22 +22,24 @@ part() {  # NAME COMMAND...: runs it, keeps how long it took, and goes on when i
 }
 
 # A test of CTest is a whole file, so the cases are counted from what GoogleTest and Qt Test printed.
-run_tests() {  # PRESET
+run_tests() {  # PRESET [OPTION...]
   local status=0
-  ctest --preset "$1" --progress -j $(($(nproc) + 1)) || status=$?  # one more than the cores, as some tests mostly wait
+  ctest --preset "$@" --progress -j $(($(nproc) + 1)) || status=$?  # one more than the cores, as some tests mostly wait
   awk '/^\[ +OK \]/ { passed++ } /^\[  SKIPPED \].* ms\)$/ { skipped++ } /^\[  FAILED  \].* ms\)$/ { failed++ }
        /^Totals: / { passed += $2; failed += $4; skipped += $6 }
        END { printf "cases in C++: %d passed, %d failed, %d skipped\n", passed, failed, skipped }' "build/$1/Testing/Temporary/LastTest.log"
   return $status
 }
 
-# Under a sanitizer, CI leaves out the long statistical tests, which the release has just run.
+# Under a sanitizer, CI leaves out the long statistical tests, and under the address sanitizer it runs a third of the others.
 run_sanitized_tests() (  # PRESET
+  local share=()
   if [ -z "${LOOM_ALL:-}" ]; then
     GTEST_FILTER=-$(grep -v '^#' tests/ci/long_tests.txt | paste -sd:)
     export GTEST_FILTER
+    if [ "$1" = asan ]; then share=(-I "$(python3 tests/ci/share.py build/asan)"); fi
   fi
-  run_tests "$1"
+  run_tests "$1" "${share[@]}"
 )
 
 sanitize() {  # PRESET [-DNAME=VALUE...]

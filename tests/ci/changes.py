@@ -3,6 +3,7 @@ import subprocess
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent.parent
+STYLE_SINCE = "d013941"  # files that are older than this commit keep their style
 
 
 def git(*words: str) -> list[str]:

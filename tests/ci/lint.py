@@ -16,10 +16,9 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
-from changes import ROOT, added_since, changed_since, has_commit
+from changes import ROOT, STYLE_SINCE, added_since, changed_since, has_commit
 from units import Unit, files_read, units_of
 
-STYLE_SINCE = "d013941"
 EXEMPT = ("tests/compat/", "tests/compat-1.7/")  # frozen copies of what was released
 COMPILED_ALONE = 12  # so many of the .cpp files that changed last
 CLEAN = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "clusterloom/lint")
@@ -78,9 +77,27 @@ def check_units(name: str, commands: list[tuple[Unit, list[str]]], new: set[str]
     return Outcome(f"{name}: {len(jobs)} units, of which {len(jobs) - len(todo)} were known to be clean", sorted(findings))
 
 
+def new_parts(units: list[Unit], new: set[str], folder: Path) -> list[Unit]:
+    """Each unit without its old files, written into `folder`. An old file stays if no other includes one of its new headers."""
+    folder.mkdir(exist_ok=True)
+    read = files_read([source for unit in units for source in unit.sources if source in new])
+    parts, taken = [], set()
+    for unit in sorted(units, key=lambda unit: -len(unit.sources)):
+        sources = []
+        for source in unit.sources:
+            if source not in taken and (source in new or (files_read([source]) & new) - read):
+                sources.append(source)
+                taken.add(source)
+                read |= files_read([source])
+        if sources:
+            file = folder / f"{Path(unit.file).stem}_{hashlib.sha256(sources[0].encode()).hexdigest()[:8]}.cxx"
+            file.write_text("".join(f'#include "{source}"\n' for source in sources), encoding="utf-8")
+            parts.append(Unit(str(file), sources, unit.words))
+    return parts
+
+
 def check_tidy(units: list[Unit], new: set[str]) -> Outcome:
     """A new file that is in no unit of the build, such as the example of the library, is a unit by itself."""
-    units = [unit for unit in units if len(unit.sources) > 1 or unit.sources[0] in new]
     read = files_read([source for unit in units for source in unit.sources])
     units = units + [Unit(path, [path], ["-xc++", "-std=c++20", "-I.", "-Iinclude"]) for path in sorted(new - read)]
     tidy = ["clang-tidy", "--quiet", "--config-file=.clang-tidy"]
@@ -117,7 +134,7 @@ def main() -> int:
         report(check_with(["flake8", "--max-line-length=130", "--per-file-ignores=*.pyi:F821,E701,E704"], python)),
         report(check_with(["mypy", "--strict", "--ignore-missing-imports"], source)),
         report(check_alone(units)),
-        report(check_tidy(units, set(cpp))),
+        report(check_tidy(new_parts(units, set(cpp), Path(sys.argv[1], "lint").resolve()), set(cpp))),
     ]
     return int(not all(passed))
 
