@@ -84,10 +84,13 @@ TEST(Tidy, EveryTypeIsDefinedOnce) {
 // The compiler accepts equal names in nested namespaces of a unit, and a file may then silently use the constant of another.
 TEST(Tidy, FilesOfAUnitUseNamesOfTheirOwn) {
     std::map<std::string, std::string> fileOf;
+    const std::string commands = readFile(buildPath() + "/compile_commands.json");
     for (const char* folder : {"core", "sim", "course", "app", "app/cli"}) {
         const fs::path units = fs::path(buildPath()) / folder / "Unity";
         if (!fs::exists(units)) continue;
         for (const auto& unit : fs::directory_iterator(units)) {
+            const std::string file = std::string(folder) + "/Unity/" + unit.path().filename().string();
+            if (commands.find(file) == std::string::npos) continue;  // left over from an earlier table of units
             std::istringstream includes(readFile(unit.path()));
             for (std::string directive, path; includes >> directive >> std::quoted(path);) {
                 for (const std::string& name : ownNames(readFile(sourceFolder() / path))) {
