@@ -92,7 +92,7 @@ def new_parts(units: list[Unit], new: set[str], folder: Path) -> list[Unit]:
         if sources:
             file = folder / f"{Path(unit.file).stem}_{hashlib.sha256(sources[0].encode()).hexdigest()[:8]}.cxx"
             file.write_text("".join(f'#include "{source}"\n' for source in sources), encoding="utf-8")
-            parts.append(Unit(str(file), sources, unit.words))
+            parts.append(Unit(str(file), sources, [*unit.words, "-I."]))
     return parts
 
 
