@@ -36,7 +36,7 @@ bool waitFor(int milliseconds, Condition done) {
     clock.start();
     while (!done()) {
         if (clock.elapsed() > milliseconds) return false;
-        QCoreApplication::processEvents(QEventLoop::AllEvents | QEventLoop::WaitForMoreEvents, 50);
+        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);  // the overload with a time limit never sleeps
     }
     return true;
 }
