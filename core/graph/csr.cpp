@@ -65,8 +65,11 @@ Csr::Csr(std::vector<std::uint32_t> rowStarts, std::vector<std::uint32_t> target
 
 std::uint32_t Csr::sourceOf(std::uint32_t edge) const {
     const std::uint32_t* const block = &graph_->blockRows[edge / kEdgesInBlock];
-    const auto row = std::upper_bound(outStart_.begin() + block[0] + 1, outStart_.begin() + block[1] + 1, edge);
-    return static_cast<std::uint32_t>(row - outStart_.begin() - 1);
+    // A binary search without a branch on the comparison, which the processor could not predict.
+    std::uint32_t row = block[0];
+    for (std::uint32_t rows = block[1] - row + 1; rows > 1; rows -= rows / 2)
+        row = outStart_[row + rows / 2] <= edge ? row + rows / 2 : row;
+    return row;
 }
 
 std::size_t Csr::edgeBetween(std::uint32_t from, std::uint32_t to) const {
