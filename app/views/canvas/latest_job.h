@@ -5,10 +5,7 @@
 #include <memory>
 #include <optional>
 
-#include <QFutureWatcher>
-#include <QtConcurrent/QtConcurrentRun>
-
-#include "core/base/progress.h"
+#include "app/views/canvas/latest_work.h"
 
 namespace loom {
 
@@ -19,58 +16,33 @@ class LatestJob {
 public:
     using Work = std::function<Result(const Progress*)>;
 
-    explicit LatestJob(std::function<void(Result)> deliver) : deliver_(std::move(deliver)) {
-        QObject::connect(&watcher_, &QFutureWatcherBase::finished, &watcher_, [this] { finish(); });
-    }
-    ~LatestJob() {
-        QObject::disconnect(&watcher_, nullptr, nullptr, nullptr);
-        if (running_) {
-            progress_->cancel();
-            watcher_.waitForFinished();
-        }
-    }
-    LatestJob(const LatestJob&) = delete;
-    LatestJob& operator=(const LatestJob&) = delete;
+    explicit LatestJob(std::function<void(Result)> deliver) : deliver_(std::move(deliver)) {}
 
     // `abandon`: what runs now is of no use any more.
     void request(Work work, bool abandon) {
-        if (!running_) return start(std::move(work));
-        if (abandon) progress_->cancel();
-        pending_ = std::move(work);
+        // std::make_unique would instantiate another std::unique_ptr for each Result.
+        latest_.request(std::unique_ptr<LatestWork::Piece>(new Piece(std::move(work), *this)), abandon);
     }
-    [[nodiscard]] bool busy() const { return running_; }
+    [[nodiscard]] bool busy() const { return latest_.busy(); }
     // Blocks until nothing is left to do, results delivered; for pictures and tests.
-    void wait() {
-        while (running_) {
-            watcher_.waitForFinished();
-            finish();
-        }
-    }
+    void wait() { latest_.wait(); }
 
 private:
-    void start(Work work) {
-        running_ = true;
-        progress_ = std::make_shared<Progress>();
-        watcher_.setFuture(QtConcurrent::run([work = std::move(work), progress = progress_] { return work(progress.get()); }));
-    }
-    void finish() {
-        if (!running_ || !watcher_.isFinished()) return;
-        running_ = false;
-        const bool cancelled = progress_->cancelled();
-        Result result = watcher_.result();
-        if (pending_) {
-            Work next = std::move(*pending_);
-            pending_.reset();
-            start(std::move(next));
+    struct Piece final : LatestWork::Piece {
+        Piece(Work asked, LatestJob& owner) : work(std::move(asked)), job(owner) {}
+        void compute(const Progress& progress) override {
+            result.emplace(work(&progress));
+            work = nullptr;  // what it holds may be large, and is freed in the pool thread
         }
-        if (!cancelled) deliver_(std::move(result));
-    }
+        void deliver() override { job.deliver_(std::move(*result)); }
+
+        Work work;
+        LatestJob& job;
+        std::optional<Result> result;
+    };
 
     std::function<void(Result)> deliver_;
-    QFutureWatcher<Result> watcher_;
-    std::shared_ptr<Progress> progress_;
-    std::optional<Work> pending_;
-    bool running_ = false;
+    LatestWork latest_;
 };
 
 }  // namespace loom
