@@ -2,7 +2,7 @@
 
 # Task graphs, platforms, what is computed from a trace, and numerical work.
 loom_unit(model HOT
-  core/base/{hash,rng,spec,typed_text,units} core/graph/{csr,data_columns,edge_draft,graph_builder,graph_columns,graph_measures}
+  core/base/{hash,rng,spec,stable_sort,typed_text,units} core/graph/{csr,data_columns,edge_draft,graph_builder,graph_columns,graph_measures}
   core/graph/{name_index,task_graph,topological} core/record core/cost core/laws/serial_total core/prediction/scenario_facts
   core/platform/{full,gpu_cluster,link_names,platform,platform_draft,row_router,star,two_tier} core/platform/zones/{fat_tree,star_zone,zone_tree}
   core/trace/{active_transfers,bounds,checker,checkpoints,committed_spans,core_*,critical_chain,job_times,judge_attempts}
@@ -11,7 +11,7 @@ loom_unit(model HOT
   core/promql/series_store core/systems/{system_flows,system_tally} core/systems/*/{crowd_ledger,gang_tally,mpi_tally}
   core/crowd/{dawid_skene,one_coin,person_answer,posteriors} core/durability/{block_placement,failure_chain,loss_trials}
   core/learning core/vertex/{edge_list,graph_generators,vertex_graph,vertex_partitions,vertex_profile,vertex_programs}
-  core/collectives/{collective_pattern,collective_schedule,collective_team})
+  core/collectives/{collective_group,collective_pattern,collective_schedule,collective_team})
 loom_unit(schedule HOT
   core/schedule/{baselines,batch_scheduler,capacity_profile,conservative,dask*,easy,exact_state,fifo,gap_list,heft,idle_nodes}
   core/schedule/{job_*,min_min,nodes_left,online_scheduler,optimistic_cost,outlook,part_room,partial_schedule,peft,plan_decoder}
@@ -34,7 +34,7 @@ loom_unit(kernels HOT sim/real/{busy_kernels,image} sim/real/ranks/buffer_collec
 # What the window does for every frame.
 loom_unit(views HOT
   app/views/canvas/{box_painting,node_dots,pixels,time_axis} app/views/cluster/{cluster_painter,node_tasks}
-  app/views/dag/{block_layout,edge_layer,grouping,layer_order,layered_layout,node_painter,task_map*}
+  app/views/dag/{block_layout,edge_layer,group_text,grouping,layer_order,layered_layout,node_painter,task_map*}
   app/views/timecanvas/{time_layout,time_painter*,time_scene} app/views/timeline/{gantt_model,node_rows,schedule_bars,schedule_cover}
   app/views/timeline/{lane_curve,schedule_index,schedule_source})
 

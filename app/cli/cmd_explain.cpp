@@ -10,6 +10,7 @@
 #include "app/cli/system_report.h"
 #include "app/cli/watched.h"
 #include "core/archive/run_file_open.h"
+#include "core/base/stable_sort.h"
 #include "core/runfile/run_file.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/decision_words.h"
@@ -29,7 +30,7 @@ std::string timeText(Time time) { return time.isNever() ? "never" : seconds(time
 // Best score first; nodes of equal score in their order.
 std::vector<Candidate> ranked(const Decision& decision) {
     std::vector<Candidate> options = decision.candidates;
-    std::stable_sort(options.begin(), options.end(), [](const Candidate& a, const Candidate& b) { return a.score < b.score; });
+    stableSort(options, [](const Candidate& a, const Candidate& b) { return a.score < b.score; });
     return options;
 }
 

@@ -6,6 +6,7 @@
 #include <numeric>
 
 #include "app/cli/output.h"
+#include "core/base/stable_sort.h"
 #include "sim/study/contest_json.h"
 
 namespace loom::cli {
@@ -26,7 +27,7 @@ std::string differenceText(const PairedDifference& d) {
 std::vector<std::size_t> inOrder(const std::vector<Standing>& standings) {
     std::vector<std::size_t> order(standings.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
-    std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return standings[a].meanRank < standings[b].meanRank; });
+    stableSort(order, [&](std::size_t a, std::size_t b) { return standings[a].meanRank < standings[b].meanRank; });
     return order;
 }
 

@@ -10,6 +10,7 @@
 #include "app/words/job_words.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 #include "core/bill/bill_text.h"
 
 namespace loom {
@@ -95,12 +96,12 @@ void RunTableModel::arrange() {
     const bool up = direction_ == Qt::AscendingOrder;
     if (column.numbers.empty()) {
         const auto& texts = column.texts;
-        std::stable_sort(order_.begin(), order_.end(),
-                         [&](std::uint32_t a, std::uint32_t b) { return up ? texts[a] < texts[b] : texts[b] < texts[a]; });
+        stableSort(order_,
+                   [&](std::uint32_t a, std::uint32_t b) { return up ? texts[a] < texts[b] : texts[b] < texts[a]; });
         return;
     }
     const auto& numbers = column.numbers;
-    std::stable_sort(order_.begin(), order_.end(), [&](std::uint32_t a, std::uint32_t b) {
+    stableSort(order_, [&](std::uint32_t a, std::uint32_t b) {
         if (std::isnan(numbers[a]) || std::isnan(numbers[b])) return !std::isnan(numbers[a]) && std::isnan(numbers[b]);
         return up ? numbers[a] < numbers[b] : numbers[b] < numbers[a];
     });

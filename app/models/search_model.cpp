@@ -4,6 +4,7 @@
 
 #include "app/models/record_text.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -114,8 +115,8 @@ void SearchModel::take(FoundKind kind, std::size_t index, int rank) {
 }
 
 void SearchModel::arrange() {
-    std::stable_sort(rows_.begin(), rows_.end(),
-                     [](const Found& a, const Found& b) { return std::pair(a.rank, a.kind) < std::pair(b.rank, b.kind); });
+    stableSort(rows_,
+               [](const Found& a, const Found& b) { return std::pair(a.rank, a.kind) < std::pair(b.rank, b.kind); });
     if (rows_.size() > kMostRows) rows_.resize(kMostRows);
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/stable_sort.h"
 #include "core/scenario/fault_targets.h"
 #include "core/storage/storage_history.h"
 #include "core/storage/storage_records.h"
@@ -181,7 +182,7 @@ void FailureHistory::readPartition(const Record& record) {
     if (record.subject >= plan.size()) return;
     std::vector<std::vector<NodeId>> sides = partitionGroups(plan[record.subject], *run_->scenario->platform);
     // Of equal sides, the first is the one that is cut off.
-    std::ranges::stable_sort(sides, {}, [](const std::vector<NodeId>& side) { return side.size(); });
+    stableSort(sides, {}, [](const std::vector<NodeId>& side) { return side.size(); });
     for (std::size_t side = 0; side + 1 < sides.size(); ++side)
         for (const NodeId node : sides[side])
             record.kind == RecordKind::partitionBegin ? begin(Trouble::cutOff, node.value)

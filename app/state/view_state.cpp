@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/state/failure_history.h"
+#include "core/base/stable_sort.h"
 #include "core/programs/program.h"
 
 namespace loom {
@@ -118,7 +119,7 @@ void ViewState::setInterval(std::optional<TimeInterval> interval) {
 }
 
 void ViewState::setBookmarks(std::vector<Bookmark> bookmarks) {
-    std::ranges::stable_sort(bookmarks, {}, &Bookmark::at);
+    stableSort(bookmarks, {}, &Bookmark::at);
     if (bookmarks_ == bookmarks) return;
     bookmarks_ = std::move(bookmarks);
     emit bookmarksChanged();

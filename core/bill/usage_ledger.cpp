@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <functional>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 UsageLedger::UsageLedger(const Scenario& scenario, Time end)
@@ -41,7 +43,7 @@ std::vector<Payer> UsageLedger::payers(const std::vector<Use>& uses, Name name) 
         const double share = total.money > 0 ? uses[i].money / total.money : uses[i].coreSeconds / total.coreSeconds;
         all.push_back({std::string(name(i)), uses[i].coreSeconds, std::clamp(share, 0.0, 1.0)});
     }
-    std::ranges::stable_sort(all, std::greater(), &Payer::share);
+    stableSort(all, std::greater(), &Payer::share);
     return all;
 }
 

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 
+#include "core/base/stable_sort.h"
 #include "core/crowd/label_model.h"
 
 namespace loom {
@@ -119,8 +120,7 @@ private:
     void poolWorkers() {
         std::vector<std::uint32_t> order = study_.ranking;
         const std::vector<double>& accuracies = study_.by(Aggregation::dawidSkene).verdicts.accuracy;
-        std::ranges::stable_sort(
-            order, {}, [&](std::uint32_t worker) { return study_.workers[worker].answers > 0 ? accuracies[worker] : 0; });
+        stableSort(order, {}, [&](std::uint32_t worker) { return study_.workers[worker].answers > 0 ? accuracies[worker] : 0; });
         pools_.resize(order.size());
         const std::size_t fewest = std::min(order.size(), kFewestPools);
         const std::size_t count = std::max(order.size() * items_.size() / study_.hardest.size(), fewest);

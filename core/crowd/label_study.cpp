@@ -7,6 +7,8 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 namespace {
@@ -104,7 +106,7 @@ void studyItems(const LabelSet& set, LabelStudy& study) {
         study.judged += item.answers > 0 && truthOfItem(set, index) != kNoLabel;
         if (item.answers > 0) study.hardest.push_back(index);
     }
-    std::ranges::stable_sort(study.hardest, {}, [&](std::uint32_t item) {
+    stableSort(study.hardest, {}, [&](std::uint32_t item) {
         return std::pair(study.items[item].agreement, -static_cast<double>(study.items[item].answers));
     });
 }
@@ -135,9 +137,8 @@ void studyWorkers(const LabelSet& set, LabelStudy& study) {
     }
     study.ranking.resize(set.workers.size());
     std::iota(study.ranking.begin(), study.ranking.end(), 0);
-    std::ranges::stable_sort(study.ranking, {}, [&](std::uint32_t worker) {
-        return study.workers[worker].answers > 0 ? -study.workers[worker].accuracy.low : 1;
-    });
+    stableSort(study.ranking, {},
+               [&](std::uint32_t worker) { return study.workers[worker].answers > 0 ? -study.workers[worker].accuracy.low : 1; });
 }
 
 SpamCost costOfSpam(const LabelSet& set, const LabelStudy& study, const LabelStudySettings& settings, const Progress* progress) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/durability/failure_chain.h"
 #include "core/laws/storage.h"
 
@@ -145,7 +146,7 @@ Result<DurabilityAnswer> assessLayout(const DurabilityQuestion& question, const 
 
     if (question.simulates) tryDurability(question, formula, chain, recurring, progress, answer);
     if (Progress::cancelled(progress)) return failure("interrupted");
-    std::ranges::stable_sort(answer.causes, std::greater{}, &CauseOfLoss::rate);
+    stableSort(answer.causes, std::greater{}, &CauseOfLoss::rate);
     return answer;
 }
 

@@ -4,6 +4,7 @@
 #include <set>
 #include <vector>
 
+#include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/export/kind_colors.h"
 #include "core/export/writers.h"
@@ -143,7 +144,7 @@ private:
             addMoments(flows_[i].begin, flows_[i].end, {{}, 0, true, static_cast<std::uint32_t>(i), Moment::Of::flow});
         for (std::size_t i = 0; i < messages_.size(); ++i)
             addMoments(messages_[i].begin, messages_[i].end, {{}, 0, true, static_cast<std::uint32_t>(i), Moment::Of::message});
-        std::stable_sort(moments_.begin(), moments_.end(), [](const Moment& a, const Moment& b) {
+        stableSort(moments_, [](const Moment& a, const Moment& b) {
             return a.time != b.time ? a.time < b.time : a.phase < b.phase;
         });
     }

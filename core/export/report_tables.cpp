@@ -1,6 +1,7 @@
 // The bounded tables of the report, and what it takes to make the run again.
 #include <algorithm>
 
+#include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/export/report_parts.h"
 #include "core/text/text_escape.h"
@@ -79,7 +80,7 @@ std::string linksSection(const ReportView& view) {
         if (uses[l].peak > 0) used.push_back(l);
     if (used.empty()) return heading(view.say(Phrase::links)) + paragraph(view.say(Phrase::noTransfers));
     const std::size_t shown = std::min(used.size(), kMostLinkRows);
-    std::stable_sort(used.begin(), used.end(), [&](std::size_t a, std::size_t b) { return uses[a].busySeconds > uses[b].busySeconds; });
+    stableSort(used, [&](std::size_t a, std::size_t b) { return uses[a].busySeconds > uses[b].busySeconds; });
     HtmlTable table({view.say(Phrase::link), view.say(Phrase::bandwidth), view.say(Phrase::transfers), view.say(Phrase::bytesMoved),
                      view.say(Phrase::busyShare), view.say(Phrase::peak)}, "tnnnnn");
     for (std::size_t i = 0; i < shown; ++i) {

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "core/base/join.h"
+#include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/export/export_losses.h"
 #include "core/graph/job_cores.h"
@@ -70,7 +71,7 @@ public:
             for (const TaskId before : graph_.predecessors(task)) submit = std::max(submit, submits_[before.index()]);
             order_[next++] = task;
         }
-        std::ranges::stable_sort(order_, {}, [this](TaskId task) { return submits_[task.index()]; });
+        stableSort(order_, {}, [this](TaskId task) { return submits_[task.index()]; });
         for (std::size_t i = 0; i < order_.size(); ++i) numbers_[order_[i].index()] = i + 1;
     }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/hash.h"
+#include "core/base/stable_sort.h"
 #include "core/scenario/fault_targets.h"
 
 namespace loom {
@@ -14,7 +15,7 @@ AttemptFaults::AttemptFaults(const FailurePlan& plan, const TaskGraph& graph, co
         rule.permanent = errors.permanent;
         rule.after = errors.after;
     }
-    std::ranges::stable_sort(errors_, {}, &Rule::after);
+    stableSort(errors_, {}, &Rule::after);
     for (const Stragglers& each : plan.stragglers)
         stragglers_.emplace_back(ruleOf(stragglers_.size(), each.chance, each.of, plan, graph, platform),
                                  FaultDistribution::ofStraggler(each.factor));

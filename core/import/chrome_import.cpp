@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/base/stable_sort.h"
 #include "core/import/chrome_dialects.h"
 #include "core/import/chrome_slices.h"
 #include "core/import/formats.h"
@@ -153,7 +154,7 @@ void ChromeJudge::join(std::uint32_t from, std::uint32_t to) {
 
 void ChromeJudge::addArrows() {
     std::vector<ChromeArrowEnd>& arrows = trace_.arrows;
-    std::stable_sort(arrows.begin(), arrows.end(), [](const ChromeArrowEnd& a, const ChromeArrowEnd& b) {
+    stableSort(arrows, [](const ChromeArrowEnd& a, const ChromeArrowEnd& b) {
         return std::tuple(a.flow, a.time, !a.begins) < std::tuple(b.flow, b.time, !b.begins);
     });
     std::uint32_t flow = kNone, source = kNone;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 namespace {
@@ -93,8 +95,8 @@ Status ChromeSlices::take(const JsonValue& event, std::uint64_t limit) {
 }
 
 void ChromeSlices::close() {
-    std::stable_sort(marks_.begin(), marks_.end(),
-                     [](const ChromeMark& a, const ChromeMark& b) { return std::pair(a.thread, a.time) < std::pair(b.thread, b.time); });
+    stableSort(marks_,
+               [](const ChromeMark& a, const ChromeMark& b) { return std::pair(a.thread, a.time) < std::pair(b.thread, b.time); });
     std::vector<std::uint32_t> open;  // of the thread, outermost first
     for (std::size_t m = 0; m < marks_.size(); ++m) {
         const ChromeMark& mark = marks_[m];

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <memory>
 
+#include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/import/formats.h"
 #include "core/import/log_importer.h"
@@ -81,7 +82,7 @@ void SparkJudge::addDataflow() {
 void SparkJudge::chooseAttempts() {
     std::vector<SparkAttempt>& attempts = log_.attempts;
     ends_ = attempts.size();
-    std::stable_sort(attempts.begin(), attempts.end(), [](const SparkAttempt& a, const SparkAttempt& b) {
+    stableSort(attempts, [](const SparkAttempt& a, const SparkAttempt& b) {
         return std::pair(a.stage, a.index) < std::pair(b.stage, b.index);
     });
     std::size_t kept = 0;

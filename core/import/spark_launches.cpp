@@ -9,6 +9,7 @@
 #include <span>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/import/spark_replay.h"
 
 namespace loom {
@@ -34,7 +35,7 @@ std::vector<LoggedLaunch> launchesBy(const SparkReplay& replay, double (*timeOf)
     for (std::uint32_t s = 0; s < replay.stages.size(); ++s)
         for (std::uint32_t t = 0; t < replay.stages[s].tasks.size(); ++t)
             launches.push_back({timeOf(replay.stages[s].tasks[t]), s, t});
-    std::ranges::stable_sort(launches, {}, &LoggedLaunch::time);
+    stableSort(launches, {}, &LoggedLaunch::time);
     return launches;
 }
 

@@ -8,6 +8,8 @@
 #include <set>
 #include <utility>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 namespace {
 
@@ -48,8 +50,8 @@ private:
             tries[key].tasks.push_back({&attempt, std::min(attempt.finish, completion)});
         }
         for (auto& [key, stage] : tries) {
-            std::ranges::stable_sort(
-                stage.tasks, {}, [](const ReplayedTask& task) { return std::pair(task.attempt->launch, task.attempt->index); });
+            stableSort(stage.tasks, {},
+                       [](const ReplayedTask& task) { return std::pair(task.attempt->launch, task.attempt->index); });
             stage.name = "stage " + std::to_string(key.first) + (key.second > 0 ? " retry " + std::to_string(key.second) : "");
             stage.end = std::ranges::max(stage.tasks, {}, &ReplayedTask::finish).finish;
             const auto times = log_.stageTimes.find(key);
@@ -58,7 +60,7 @@ private:
                 stage.submission = times->second.submission;
             replay_.stages.push_back(std::move(stage));
         }
-        std::ranges::stable_sort(replay_.stages, {}, &ReplayedStage::firstLaunch);
+        stableSort(replay_.stages, {}, &ReplayedStage::firstLaunch);
     }
 
     // Of the jobs that need a stage, the earliest that is active makes it run (DAGScheduler.activeJobForStage).
@@ -128,7 +130,7 @@ private:
     void sortJobs() {
         std::vector<std::uint32_t> order(replay_.jobs.size()), place(replay_.jobs.size());
         std::iota(order.begin(), order.end(), 0U);
-        std::ranges::stable_sort(order, {}, [&](std::uint32_t job) { return replay_.jobs[job].submission; });
+        stableSort(order, {}, [&](std::uint32_t job) { return replay_.jobs[job].submission; });
         std::vector<ReplayedJob> sorted;
         for (const std::uint32_t job : order) {
             place[job] = static_cast<std::uint32_t>(sorted.size());

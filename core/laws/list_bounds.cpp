@@ -5,6 +5,8 @@
 #include <limits>
 #include <numeric>
 
+#include "core/base/stable_sort.h"
+
 namespace loom::laws {
 
 double grahamRatio(double machines) { return 2 - 1 / machines; }
@@ -55,7 +57,7 @@ double listMakespan(std::span<const double> jobs, int machines) {
 
 double lptMakespan(std::span<const double> jobs, int machines) {
     std::vector<double> sorted(jobs.begin(), jobs.end());
-    std::stable_sort(sorted.begin(), sorted.end(), std::greater<>());
+    stableSort(sorted, std::greater<>());
     return listMakespan(sorted, machines);
 }
 

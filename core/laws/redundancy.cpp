@@ -7,6 +7,8 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/stable_sort.h"
+
 namespace loom::laws {
 
 namespace {
@@ -43,7 +45,7 @@ void addNextAnswer(const Voters& voters, const VoteCounts& votes, double chance,
 
 // Returns the chance of those that are kept.
 double keepLikelyCounts(std::vector<const VoteChances::value_type*>& open) {
-    std::ranges::stable_sort(open, std::greater<>(), [](const auto* each) { return each->second; });
+    stableSort(open, std::greater<>(), [](const auto* each) { return each->second; });
     double chance = 0;
     std::size_t kept = 0;
     for (; kept < open.size() && (kept < kSureCounts || open[kept]->second >= kLikelyCounts); ++kept)

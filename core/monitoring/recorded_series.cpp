@@ -13,6 +13,7 @@
 #include "core/base/file.h"
 #include "core/base/nearest.h"
 #include "core/base/plain_text.h"
+#include "core/base/stable_sort.h"
 #include "core/base/trim.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/series_catalog.h"
@@ -50,7 +51,7 @@ public:
         std::vector<std::int64_t> gaps;
         std::int64_t first = step ? 0 : std::llround(kLatestRecordedMs), last = 0;
         for (auto& [labels, line] : lines_) {
-            std::ranges::stable_sort(line, {}, &Line::value_type::first);
+            stableSort(line, {}, &Line::value_type::first);
             for (std::size_t i = 0; i < line.size(); ++i) {
                 first = std::min(first, line[i].first);
                 last = std::max(last, line[i].first);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 namespace {
@@ -21,7 +23,7 @@ public:
         std::partial_sum(begin_.begin(), begin_.end(), begin_.begin());
         order_.resize(weights.size());
         std::iota(order_.begin(), order_.end(), 0u);
-        std::stable_sort(order_.begin(), order_.end(), [&](std::uint32_t a, std::uint32_t b) { return reach_[a] > reach_[b]; });
+        stableSort(order_, [&](std::uint32_t a, std::uint32_t b) { return reach_[a] > reach_[b]; });
         sortNeighbours(joined);
     }
 

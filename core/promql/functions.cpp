@@ -4,6 +4,8 @@
 #include <cmath>
 #include <limits>
 
+#include "core/base/stable_sort.h"
+
 namespace loom::promql {
 
 namespace {
@@ -100,7 +102,7 @@ double countSteps(Op op, std::span<const Sample> samples) {
 
 // Sorts them and joins those of one bound. False: none is of +Inf.
 bool settleBuckets(std::vector<Bucket>& buckets) {
-    std::ranges::stable_sort(buckets, {}, &Bucket::upper);
+    stableSort(buckets, {}, &Bucket::upper);
     std::size_t kept = 0;
     for (std::size_t i = 0; i < buckets.size(); ++i) {
         if (kept > 0 && buckets[kept - 1].upper == buckets[i].upper)

@@ -7,6 +7,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/promql/functions.h"
 
 namespace loom::promql {
@@ -18,7 +19,7 @@ constexpr std::size_t kLongestMadeLabel = 4096;
 
 // NaN last in both directions.
 void sortByValue(Vector& elements, bool descending) {
-    std::ranges::stable_sort(elements, [descending](const Element& a, const Element& b) {
+    stableSort(elements, [descending](const Element& a, const Element& b) {
         if (std::isnan(b.value)) return !std::isnan(a.value);
         return descending ? a.value > b.value : a.value < b.value;
     });

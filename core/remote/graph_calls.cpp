@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/remote/remote_job.h"
 
 namespace loom {
@@ -43,7 +44,7 @@ std::vector<std::pair<double, TaskId>> graphSubmissions(const TaskGraph& graph) 
         for (const TaskId parent : graph.predecessors(task)) time = std::max(time, from[parent.index()]);
         order.emplace_back(time, task);
     }
-    std::stable_sort(order.begin(), order.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+    stableSort(order, [](const auto& a, const auto& b) { return a.first < b.first; });
     return order;
 }
 

@@ -4,6 +4,8 @@
 #include <cmath>
 #include <functional>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 std::uint64_t PodBin::take(const PodGroup& group, std::uint64_t pods) {
@@ -32,7 +34,7 @@ void packOnto(std::span<PodBin> bins, std::vector<PendingPods>& pods) {
 
 NodeEstimate estimateNodes(std::vector<PendingPods> pods, const PodBin& fresh, std::uint32_t most) {
     const auto coresOf = [&](const PodGroup& group) { return group.wholeNode ? fresh.free.cores : group.asks.cores; };
-    std::ranges::stable_sort(pods, std::greater(), [&](const PendingPods& pending) {
+    stableSort(pods, std::greater(), [&](const PendingPods& pending) {
         return coresOf(*pending.group) / fresh.free.cores + pending.group->asks.memory / fresh.free.memory;
     });
     NodeEstimate estimate;

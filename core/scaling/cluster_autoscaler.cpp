@@ -5,6 +5,8 @@
 #include <span>
 #include <utility>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 namespace {
@@ -97,7 +99,7 @@ void ClusterAutoscaler::findUnneeded(const FleetView& view, std::vector<PodBin>&
             bins[candidate.place].slots = 0;
     }
     if (withPods.empty()) return;
-    std::ranges::stable_sort(withPods, {}, &Candidate::since);
+    stableSort(withPods, {}, &Candidate::since);
     std::vector<PodBin*> destinations;
     for (std::size_t i = 0; i < bins.size(); ++i)
         if (bins[i].slots > 0 && bins[i].free.cores > 0 && (i >= view.nodes.size() || !view.nodes[i].starting))

@@ -5,6 +5,8 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 // Most orders end among the nodes that start or are idle, so the many busy ones are sorted only when their turn comes.
@@ -18,7 +20,7 @@ std::vector<NodeId> leastMissed(const FleetView& view, std::uint32_t count) {
     std::vector<NodeId> out;
     for (std::vector<const FleetNode*>& tier : tiers) {
         if (out.size() == count) break;
-        if (!std::ranges::is_sorted(tier, hasMoreRoom)) std::ranges::stable_sort(tier, hasMoreRoom);
+        stableSort(tier, hasMoreRoom);
         for (const FleetNode* node : tier)
             if (out.size() < count && gone[node->kind]++ < view.kinds[node->kind].removable) out.push_back(node->id);
     }

@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/base/wall_time.h"
 #include "core/scenario/fault_targets.h"
@@ -76,7 +77,7 @@ private:
             for (const ProgramInstance& program : population->programs) offer(program.name, MentionRole::process);
             for (const ProcessPlace& process : population->processes) offer(process.name, MentionRole::process);
         }
-        std::ranges::stable_sort(names_, std::greater(), [](const KnownName& name) { return name.typed.size(); });
+        stableSort(names_, std::greater(), [](const KnownName& name) { return name.typed.size(); });
     }
 
     [[nodiscard]] std::string_view head() const { return text_.substr(0, at_); }

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/stable_sort.h"
 #include "core/graph/strong_components.h"
 #include "core/platform/platform_draft.h"
 #include "core/platform/zones/zones.h"
@@ -32,8 +33,7 @@ void placeInTiers(Topology& topology, std::size_t nodes, NodeId storage) {
     }
     std::vector<std::vector<std::uint32_t>> tiers(1, std::vector<std::uint32_t>(nodes));
     std::iota(tiers[0].begin(), tiers[0].end(), 0u);
-    std::ranges::stable_sort(tiers[0], {},
-                             [&](std::uint32_t node) { return neighbours[node].empty() ? node : neighbours[node][0]; });
+    stableSort(tiers[0], {}, [&](std::uint32_t node) { return neighbours[node].empty() ? node : neighbours[node][0]; });
     std::vector<bool> placed(count, false);
     while (!tiers.back().empty()) {
         std::vector<std::uint32_t> above;

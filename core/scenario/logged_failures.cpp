@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/stable_sort.h"
 #include "core/base/typed_text.h"
 #include "core/import/failure_log.h"
 #include "core/import/importer.h"
@@ -27,7 +28,7 @@ public:
 
     Result<FailurePlan> make() {
         shiftToClock();
-        std::ranges::stable_sort(log_.rows, {}, &LoggedFailure::begin);
+        stableSort(log_.rows, {}, &LoggedFailure::begin);
         for (const LoggedFailure& row : log_.rows) add(row);
         if (unknown_ == log_.rows.size() && unknown_ > 0)
             return failureAt(std::to_string(firstUnknown_->line),

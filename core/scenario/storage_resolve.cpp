@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/stable_sort.h"
 #include "core/dataflow/system_job.h"
 #include "core/scenario/check_scenario.h"
 #include "core/scenario/managed_nodes.h"
@@ -143,7 +144,7 @@ private:
             if (!client) return client.error();
             layout_->accesses.push_back({read.at, batch->second, *client, false});
         }
-        std::ranges::stable_sort(layout_->accesses, {}, &FileAccess::at);
+        stableSort(layout_->accesses, {}, &FileAccess::at);
         return Done{};
     }
 

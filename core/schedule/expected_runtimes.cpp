@@ -3,13 +3,14 @@
 #include <algorithm>
 
 #include "core/base/rng.h"
+#include "core/base/stable_sort.h"
 #include "core/workloads/job_draws.h"
 
 namespace loom {
 
 ExpectedRuntimes::ExpectedRuntimes(const Estimator& estimate, const BatchOptions& options, std::uint64_t seed)
     : estimate_(&estimate), kind_(options.estimates), factor_(options.factor), seed_(seed), slowestFirst_(estimate.workers()) {
-    std::ranges::stable_sort(slowestFirst_, {}, [&](NodeId node) { return estimate.platform().node(node).speed; });
+    stableSort(slowestFirst_, {}, [&](NodeId node) { return estimate.platform().node(node).speed; });
 }
 
 // The job is not placed yet, so its time is that on the slowest node that could run it.

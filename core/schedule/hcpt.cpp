@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/stable_sort.h"
 #include "core/schedule/schedulers.h"
 #include "core/schedule/static_scheduler.h"
 
@@ -67,7 +68,7 @@ public:
         // Critical tasks on top, the one of smallest latest start uppermost; the others come last.
         std::vector<TaskId> stack;
         for (std::size_t i = mean.size(); i-- > 0;) stack.emplace_back(i);
-        std::stable_sort(stack.begin(), stack.end(), [&](TaskId a, TaskId b) {
+        stableSort(stack, [&](TaskId a, TaskId b) {
             const bool criticalA = isCritical(a);
             const bool criticalB = isCritical(b);
             return criticalA != criticalB ? criticalB : priorities_[a.index()] > priorities_[b.index()];

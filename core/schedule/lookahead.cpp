@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/stable_sort.h"
 #include "core/schedule/schedulers.h"
 #include "core/schedule/static_scheduler.h"
 
@@ -15,8 +16,8 @@ public:
     Lookahead(const PartialSchedule& schedule, const std::vector<double>& ranks, TaskId task) : schedule_(schedule), task_(task) {
         const TaskGraph& graph = schedule.graph();
         for (const EdgeId edge : graph.outEdges(task)) children_.push_back(Child{edge, graph.target(edge), {}});
-        std::stable_sort(children_.begin(), children_.end(),
-                         [&](const Child& a, const Child& b) { return ranks[a.task.index()] > ranks[b.task.index()]; });
+        stableSort(children_,
+                   [&](const Child& a, const Child& b) { return ranks[a.task.index()] > ranks[b.task.index()]; });
         for (std::size_t i = 0; i < children_.size(); ++i) rankOf_[children_[i].task] = i;
         for (Child& child : children_) readyWithout(child);
     }

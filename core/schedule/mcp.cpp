@@ -2,6 +2,7 @@
 #include <functional>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/schedule/schedulers.h"
 #include "core/schedule/static_scheduler.h"
 
@@ -19,7 +20,7 @@ public:
         : graph_(graph), latest_(latest), most_(kMostCompared / (latest.size() + 1) + 1), seenFrom_(latest.size()) {
         order_.reserve(graph.taskCount());
         for (std::size_t i = 0; i < graph.taskCount(); ++i) order_.emplace_back(i);
-        std::stable_sort(order_.begin(), order_.end(), [&](TaskId a, TaskId b) { return at(a) < at(b); });
+        stableSort(order_, [&](TaskId a, TaskId b) { return at(a) < at(b); });
         // Descendants matter only among tasks of equal own value.
         for (std::size_t first = 0; first < order_.size();) {
             std::size_t last = first + 1;

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/schedule/gang_index.h"
 #include "core/schedule/gang_planner.h"
 
@@ -17,8 +18,8 @@ void advanceGangsOfNoDuration(const GangIndex& gangs, std::span<Placement> plan)
     std::set<TaskId> leaders;
     for (const Placement& each : plan)
         if (each.start == each.finish) leaders.insert(gangs.leader(each.task));
-    std::ranges::stable_sort(
-        plan, {}, [&](const Placement& each) { return std::pair(each.start, !leaders.contains(gangs.leader(each.task))); });
+    stableSort(plan, {},
+               [&](const Placement& each) { return std::pair(each.start, !leaders.contains(gangs.leader(each.task))); });
 }
 
 }  // namespace
@@ -28,7 +29,7 @@ void beginTogether(const View& view, std::span<const Placement> plan, DecisionLo
     const TaskGraph& graph = view.estimate.graph();
     const GangIndex gangs(graph);
     std::vector<Placement> sorted(plan.begin(), plan.end());
-    std::ranges::stable_sort(sorted, {}, &Placement::start);
+    stableSort(sorted, {}, &Placement::start);
     std::vector<NodeId> planned(graph.taskCount());
     // By task; a gang's leader has the last turn and the missing parents of all members.
     std::vector<std::size_t> turn(graph.taskCount(), kNoTurn), missing(graph.taskCount(), 0);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/trace/node_ranges.h"
 #include "core/trace/task_reasons.h"
@@ -81,8 +82,7 @@ std::vector<std::size_t> TaskReasons::mainHolds(std::size_t most) const {
     std::vector<std::size_t> numbers(holds.size());
     std::iota(numbers.begin(), numbers.end(), 0);
     std::erase_if(numbers, [&](std::size_t i) { return holds[i].lasts() && heldFor(i) == Time::zero(); });
-    std::ranges::stable_sort(numbers, std::greater(),
-                             [&](std::size_t i) { return holds[i].lasts() ? heldFor(i) : Time::never(); });
+    stableSort(numbers, std::greater(), [&](std::size_t i) { return holds[i].lasts() ? heldFor(i) : Time::never(); });
     numbers.resize(std::min(most, numbers.size()));
     std::ranges::sort(numbers);
     return numbers;

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/systems/gang/gang_plan.h"
 #include "core/systems/gang/gang_words.h"
 #include "core/systems/system_flows.h"
@@ -98,8 +99,7 @@ public:
           visited_(ranks_, Time::never()) {
         FlowReader flows;
         for (std::size_t i = 0, count = run.trace->size(); i < count; ++i) read(*run.trace, i, flows);
-        std::stable_sort(arrivals_.begin(), arrivals_.end(),
-                         [](const Arrival& a, const Arrival& b) { return a.receiver < b.receiver; });
+        stableSort(arrivals_, [](const Arrival& a, const Arrival& b) { return a.receiver < b.receiver; });
         for (const PhaseStretch& stretch : stretches_)
             if (stretch.task.index() < ranks_ && !isIdling(stretch.phase) && shown(stretch.task) == stretch.task)
                 busyEnds_.emplace_back(stretch.end, stretch.task);

@@ -5,6 +5,7 @@
 #include <queue>
 #include <tuple>
 
+#include "core/base/stable_sort.h"
 #include "core/graph/job_cores.h"
 #include "core/platform/topologies.h"
 
@@ -78,7 +79,7 @@ private:
         std::vector<TaskId> tasks;
         for (std::size_t t = 0; t < graph_.taskCount(); ++t)
             if (record_.timed(t) && record_.start[t] >= 0) tasks.push_back(TaskId(t));
-        std::ranges::stable_sort(tasks, {}, [&](TaskId task) { return record_.start[task.index()]; });
+        stableSort(tasks, {}, [&](TaskId task) { return record_.start[task.index()]; });
         return tasks;
     }
     [[nodiscard]] std::size_t machineOf(TaskId task) const {

@@ -9,6 +9,7 @@
 
 #include "core/base/file.h"
 #include "core/base/plain_text.h"
+#include "core/base/stable_sort.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/text/text_escape.h"
@@ -66,7 +67,7 @@ std::vector<std::string> lessonFilesIn(const std::string& folder, const std::str
 void sortFaults(std::vector<Error>& faults) {
     std::set<std::string> seen;
     std::erase_if(faults, [&](const Error& fault) { return !seen.insert(fault.text()).second; });
-    std::stable_sort(faults.begin(), faults.end(), [](const Error& a, const Error& b) {
+    stableSort(faults, [](const Error& a, const Error& b) {
         return std::forward_as_tuple(a.file, a.place.size(), a.place) < std::forward_as_tuple(b.file, b.place.size(), b.place);
     });
 }

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/file.h"
+#include "core/base/stable_sort.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/text/lines.h"
@@ -163,9 +164,8 @@ LessonResults markLesson(PlayedLesson played, std::vector<StudentResult> student
                 student.answers[index->second] = MarkedAnswer{answer};
         }
     }
-    std::stable_sort(students.begin(), students.end(), [](const StudentResult& a, const StudentResult& b) {
-        return lowerCase(a.sheet.name) < lowerCase(b.sheet.name);
-    });
+    stableSort(students,
+               [](const StudentResult& a, const StudentResult& b) { return lowerCase(a.sheet.name) < lowerCase(b.sheet.name); });
     LessonResults results{lesson.id, lesson.title, lesson.file, lesson.revision, {}, std::move(students)};
     for (const LessonPart& part : lesson.parts) {
         const auto* ask = std::get_if<AskBlock>(&part);

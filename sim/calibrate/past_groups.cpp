@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "sim/calibrate/past_jobs.h"
 
 namespace loom {
@@ -89,7 +90,7 @@ std::vector<PastGroup> pastGroupsOf(std::span<const PastJob> jobs, const TaskGra
         }
         if (aspect == queue || aspect == user || aspect == kind) {
             std::erase_if(groups, [](const PastGroup& group) { return group.name.empty(); });
-            std::ranges::stable_sort(groups, {}, [](const PastGroup& group) { return -group.share; });
+            stableSort(groups, {}, [](const PastGroup& group) { return -group.share; });
             groups.resize(std::min(groups.size(), kMostNamedPastGroups));
         }
         all.insert(all.end(), groups.begin(), groups.end());

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 RunTimeLine runTimeLineOf(std::span<const PastJob> jobs, double overhead) {
@@ -37,7 +39,7 @@ DelayGuesses delayGuessesOf(std::span<const PastJob> jobs) {
         byStart.push_back(job.recorded);
     }
     std::ranges::sort(ends);
-    std::ranges::stable_sort(byStart, {}, &PastTimes::start);
+    stableSort(byStart, {}, &PastTimes::start);
     // What starts after the last of these jobs was ready may have waited for one that is not among them.
     const double horizon = jobs.empty() ? 0 : jobs.back().recorded.ready;
     for (std::size_t i = 0; i < byStart.size(); ++i) {

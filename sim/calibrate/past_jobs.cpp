@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/graph/job_cores.h"
 #include "core/trace/committed_spans.h"
 #include "sim/session/session.h"
@@ -47,7 +48,7 @@ std::vector<PastJob> recordedJobs(const Scenario& scenario) {
         times.ready = std::min(times.ready, times.start);
         jobs.push_back({task, jobCores(graph, task), times, {}, false});
     }
-    std::ranges::stable_sort(jobs, {}, [](const PastJob& job) { return job.recorded.ready; });
+    stableSort(jobs, {}, [](const PastJob& job) { return job.recorded.ready; });
     return jobs;
 }
 
@@ -134,7 +135,7 @@ RecordedUse recordedUseOf(std::span<const PastJob> jobs, std::uint64_t clusterCo
         use.idle.back().to = to;
     }
     std::erase_if(use.idle, [&](const PastStretch& stretch) { return stretch.to - stretch.from < longPause; });
-    std::ranges::stable_sort(use.idle, {}, [](const PastStretch& stretch) { return stretch.from - stretch.to; });
+    stableSort(use.idle, {}, [](const PastStretch& stretch) { return stretch.from - stretch.to; });
     return use;
 }
 

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/base/units.h"
 
 namespace loom {
@@ -64,7 +65,7 @@ void addWhereDifferenceLies(const PastReplay& replay, std::vector<std::string>& 
                                            : pastPercent(inWaiting) + " of the difference lies in waiting, the rest in running");
     const auto excess = [&](const PastGroup& group) { return group.share - shareOfPast(group.figures.jobs, all.jobs); };
     std::vector<PastGroup> groups = replay.groups;
-    std::ranges::stable_sort(groups, {}, [&](const PastGroup& group) { return -excess(group); });
+    stableSort(groups, {}, [&](const PastGroup& group) { return -excess(group); });
     std::vector<PastAspect> told;
     for (const PastGroup& group : groups) {
         if (excess(group) < 0.15 || told.size() == 3 || std::ranges::count(told, group.aspect) > 0) continue;

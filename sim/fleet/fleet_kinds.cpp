@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/bill/node_leases.h"
 #include "core/cost/places.h"
 
@@ -58,8 +59,7 @@ FleetKinds sortIntoKinds(const Scenario& scenario, const ManagedNodes& managed) 
         if (isNew) out.kinds.push_back({shown, pool, {}});
         out.kinds[at->second].nodes.push_back(node);
     }
-    std::ranges::stable_sort(out.kinds, {},
-                             [](const FleetKinds::Kind& kind) { return std::pair(kind.shown.managed, -kind.shown.priority); });
+    stableSort(out.kinds, {}, [](const FleetKinds::Kind& kind) { return std::pair(kind.shown.managed, -kind.shown.priority); });
     out.ofNode.resize(poolOf.size());
     for (std::uint32_t k = 0; k < out.kinds.size(); ++k)
         for (const NodeId node : out.kinds[k].nodes) out.ofNode[node.index()] = k;

@@ -5,6 +5,7 @@
 #include <functional>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/scenario/workload_sources.h"
 #include "sim/plan/round_values.h"
 
@@ -81,7 +82,7 @@ public:
         }
         if (!status_) return status_.error();
         if (progress_.cancelled()) all.clear();
-        std::ranges::stable_sort(all, std::greater(), &PlanAssumption::weight);
+        stableSort(all, std::greater(), &PlanAssumption::weight);
         return all;
     }
 

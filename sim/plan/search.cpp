@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "sim/plan/round_values.h"
 
 namespace loom {
@@ -326,8 +327,8 @@ std::vector<std::size_t> PlanResult::frontier() const {
     std::iota(order.begin(), order.end(), 0);
     std::erase_if(order, [&](std::size_t cell) { return outcomes[cell].runs == 0 || !std::isfinite(outcomes[cell].median()); });
     // Costs that differ by rounding alone are equal.
-    std::ranges::stable_sort(
-        order, {}, [&](std::size_t cell) { return std::pair(static_cast<float>(outcomes[cell].cost), outcomes[cell].median()); });
+    stableSort(order, {},
+               [&](std::size_t cell) { return std::pair(static_cast<float>(outcomes[cell].cost), outcomes[cell].median()); });
     for (const std::size_t cell : order)
         if (front.empty() || outcomes[cell].median() < outcomes[front.back()].median()) front.push_back(cell);
     return front;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 namespace {
@@ -18,8 +20,7 @@ std::vector<const AttemptTime*> onePerTask(const std::vector<AttemptTime>& attem
         last[attempt.task.index()] = &attempt;
     }
     std::erase_if(last, [](const AttemptTime* attempt) { return attempt == nullptr || attempt->processor <= 0; });
-    std::stable_sort(last.begin(), last.end(),
-                     [](const AttemptTime* a, const AttemptTime* b) { return a->processor > b->processor; });
+    stableSort(last, [](const AttemptTime* a, const AttemptTime* b) { return a->processor > b->processor; });
     return last;
 }
 

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/systems/system.h"
 #include "sim/remedy/candidates.h"
@@ -70,7 +71,7 @@ void rankRemedies(std::vector<Remedy>& remedies) {
     double least = std::numeric_limits<double>::infinity();
     for (const Remedy& remedy : remedies)
         if (remedy.saves) least = std::min(least, remedy.run.cost);
-    std::ranges::stable_sort(remedies, {}, [&](const Remedy& remedy) {
+    stableSort(remedies, {}, [&](const Remedy& remedy) {
         const double figure = remedy.saves ? std::max(remedy.run.cost, kEqualCost * least) : remedy.run.makespan;
         return std::tuple(!remedy.saves, !remedy.run.isSound(), remedy.run.unfinished, figure);
     });

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/stable_sort.h"
 #include "sim/storage/file_system.h"
 
 namespace loom {
@@ -32,7 +33,7 @@ void FileSystem::balance(Context& context) {
     }
     if (idle.size() < 2) return;
     meanUse_ = used / room;
-    std::ranges::stable_sort(idle, std::ranges::greater(), [this](NodeId node) { return excessOf(node); });
+    stableSort(idle, std::ranges::greater(), [this](NodeId node) { return excessOf(node); });
     for (std::size_t from = 0; from + 1 < idle.size() && excessOf(idle[from]) > 0; ++from) {
         for (std::size_t tried = 0; tried < kMostPartnersTried && from + tried + 1 < idle.size(); ++tried) {
             const auto to = idle.end() - 1 - static_cast<std::ptrdiff_t>(tried);

@@ -6,6 +6,8 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 namespace {
@@ -26,7 +28,7 @@ struct Sending {
 std::vector<Consignment> cellsOf(std::span<const Consignment> row, NodeId from) {
     std::vector<Consignment> sorted(row.begin(), row.end()), cells;
     const auto before = [](const Consignment& a, const Consignment& b) { return a.to < b.to; };
-    if (!std::is_sorted(sorted.begin(), sorted.end(), before)) std::stable_sort(sorted.begin(), sorted.end(), before);
+    stableSort(sorted, before);
     for (const Consignment& cell : sorted) {
         if (cell.to == from || !(cell.bytes > 0)) continue;
         if (!cells.empty() && cells.back().to == cell.to)

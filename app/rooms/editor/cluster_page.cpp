@@ -16,6 +16,7 @@
 #include "app/views/form/scrolled.h"
 #include "app/words/file_filters.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 #include "core/scenario/compute_models.h"
 #include "core/scenario/network_models.h"
 #include "core/scenario/stock_platforms.h"
@@ -72,7 +73,7 @@ EditResult alignVertices(ScenarioFile& file, const Draft& draft, const NamedPart
     for (const DiagramBox* box : boxes) centres << box->rect.center();
     const bool row = centres.boundingRect().width() >= centres.boundingRect().height();
     const auto length = [row](const QRectF& rect) { return row ? rect.width() : rect.height(); };
-    std::ranges::stable_sort(boxes, {}, [row](const DiagramBox* box) { return row ? box->rect.x() : box->rect.y(); });
+    stableSort(boxes, {}, [row](const DiagramBox* box) { return row ? box->rect.x() : box->rect.y(); });
     double spare = length(boundsOfBoxes(boxes));
     for (const DiagramBox* box : boxes) spare -= length(box->rect);
     const double gap = std::max(3 * kDiagramGrid, spare / static_cast<double>(boxes.size() - 1));

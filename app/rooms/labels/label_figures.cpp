@@ -10,6 +10,7 @@
 #include "app/words/marks.h"
 #include "app/words/run_words.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -114,7 +115,7 @@ std::vector<std::uint32_t> LabelFigures::sortedWorkers(const LabelReport& report
         std::vector<double> keys;
         keys.reserve(results.size());
         for (const WorkerResult& worker : results) keys.push_back(std::fmax(number(worker), -2.0));  // nan comes last
-        std::ranges::stable_sort(workers, std::greater(), [&](std::uint32_t worker) { return keys[worker]; });
+        stableSort(workers, std::greater(), [&](std::uint32_t worker) { return keys[worker]; });
     };
     if (order == "worst") greatestFirst([](const WorkerResult& worker) { return -worker.accuracy.high; });
     if (order == "answers") greatestFirst([](const WorkerResult& worker) { return worker.answers; });

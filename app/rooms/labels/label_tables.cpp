@@ -8,6 +8,7 @@
 #include "app/words/marks.h"
 #include "app/words/run_words.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -106,7 +107,7 @@ QString LabelTables::whoSaidWhat(const LabelReport& report, std::uint32_t item) 
     std::map<Label, int> counts;
     for (const VoteGroups::Entry& vote : report.votes[item]) ++counts[vote.label];
     std::vector<std::pair<Label, int>> said(counts.begin(), counts.end());
-    std::ranges::stable_sort(said, std::greater(), &std::pair<Label, int>::second);
+    stableSort(said, std::greater(), &std::pair<Label, int>::second);
     QStringList parts;
     for (std::size_t i = 0; i < std::min(said.size(), kMostSaid); ++i)
         parts << tr("%1× “%2”").arg(said[i].second).arg(LabelWords::label(report.set, said[i].first));

@@ -15,6 +15,7 @@
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timecanvas/time_scene.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -83,7 +84,7 @@ std::vector<PaneOverlay::Pile> PaneOverlay::piles(const QRectF& area, double gap
         const double x = moment ? scale.x(std::clamp(*moment, scale.begin, scale.end)) : area.left() + share * area.width();
         single.push_back({x, value, value, hands, std::ranges::count(favourites, value) > 0});
     }
-    std::ranges::stable_sort(single, {}, &Pile::x);
+    stableSort(single, {}, &Pile::x);
     for (const Pile& pile : single) {
         if (merged.empty() || pile.x - merged.back().x >= gap) merged.push_back({pile.x, pile.low});
         if (pile.chosen) merged.back().x = pile.x;

@@ -18,6 +18,7 @@
 #include "app/words/run_words.h"
 #include "app/words/system_text.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -45,7 +46,7 @@ std::vector<std::size_t> bestWaysForTheirCost(const FrontierFigure& figure) {
     const std::vector<BandColumn>& columns = figure.bands.columns;
     std::vector<std::size_t> order(columns.size()), front;
     std::iota(order.begin(), order.end(), 0);
-    std::ranges::stable_sort(order, {}, [&](std::size_t way) { return std::pair(columns[way].bar, -figure.shares[way]); });
+    stableSort(order, {}, [&](std::size_t way) { return std::pair(columns[way].bar, -figure.shares[way]); });
     for (const std::size_t way : order)
         if (std::isfinite(columns[way].bar) && (front.empty() || figure.shares[way] > figure.shares[front.back()]))
             front.push_back(way);

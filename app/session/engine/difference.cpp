@@ -6,6 +6,7 @@
 #include <span>
 
 #include "app/state/selection.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -33,7 +34,7 @@ std::vector<AttemptBegin> attemptBegins(const Run& run, const Progress& progress
         if (const Record& record = trace[i]; record.kind == RecordKind::computeBegin)
             begins.push_back({record.task(), record.node(), record.time});
     }
-    std::ranges::stable_sort(begins, {}, &AttemptBegin::task);
+    stableSort(begins, {}, &AttemptBegin::task);
     return begins;
 }
 
@@ -123,8 +124,8 @@ RunDifferencePtr makeDifference(const RunPtr& a, const RunPtr& b, const Progress
         const Time at = std::min(here.at, there.at);
         if (!at.isNever()) difference->partings.push_back({TaskId(t), here.node, there.node, at});
     }
-    std::stable_sort(difference->partings.begin(), difference->partings.end(),
-                     [](const Parting& x, const Parting& y) { return x.at < y.at; });
+    stableSort(difference->partings,
+               [](const Parting& x, const Parting& y) { return x.at < y.at; });
     return difference;
 }
 

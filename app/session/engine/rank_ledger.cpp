@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/state/rank_records.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -26,7 +27,7 @@ std::shared_ptr<const RankLedger> rankLedgerOf(const Run& run) {
         RankLedger::Talk& talk = ledger->talk.emplace_back();
         for (const TalkSpan& span : rank.talk) (span.isExposed ? talk.exposed : talk.hidden) += (span.end - span.begin).seconds();
     }
-    std::ranges::stable_sort(ledger->waits, std::greater(), &RankLedger::Wait::seconds);
+    stableSort(ledger->waits, std::greater(), &RankLedger::Wait::seconds);
     return ledger;
 }
 

@@ -16,6 +16,7 @@
 #include "app/words/run_words.h"
 #include "app/words/system_text.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -42,7 +43,7 @@ public:
     [[nodiscard]] Headline costs() const {
         constexpr double kLeastWeight = 0.01, kNotableWeight = 0.05;
         std::vector<Cost> found{loss(), collective(), stops(), bubble(), lateness(), communication()};
-        std::ranges::stable_sort(found, std::greater(), &Cost::weight);
+        stableSort(found, std::greater(), &Cost::weight);
         QStringList said;
         if (found.front().weight < kNotableWeight) said << work();
         for (const Cost& cost : found)

@@ -16,6 +16,7 @@
 #include "app/words/system_text.h"
 #include "app/words/text.h"
 #include "core/base/money_text.h"
+#include "core/base/stable_sort.h"
 #include "core/platform/computing_nodes.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/systems/system.h"
@@ -273,7 +274,7 @@ Headline comparisonHeadline(const Comparison& comparison) {
         if (side->isRefused()) refusing << toQString(systemOfChoice(side->scheduler).name);
     const QString refused = refusing.isEmpty() ? QString() : RunHeadline::tr("Cannot run this job: %1.").arg(listed(refusing));
     if (ended.empty()) return {RunHeadline::tr("None of these runs ends."), refused};
-    std::ranges::stable_sort(ended, {}, &CompareSide::seconds);
+    stableSort(ended, {}, &CompareSide::seconds);
     const CompareSide &best = *ended.front(), &worst = *ended.back();
     const QString shortest = briefSeconds(best.seconds(), worst.seconds()),
                   longest = briefSeconds(worst.seconds(), best.seconds());

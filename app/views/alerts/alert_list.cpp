@@ -9,6 +9,7 @@
 
 #include "app/words/marks.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 #include "core/scenario/alert_sentence.h"
 
 namespace loom {
@@ -97,7 +98,7 @@ QTreeWidgetItem* AlertList::addRule(const AlertAnalysis& analysis, std::size_t r
     for (const Incident& incident : quality.incidents)
         if (incident.detected.isNever())
             entries.push_back({incident.begin, &incident.labels, nullptr, std::min(incident.end, analysis.end)});
-    std::ranges::stable_sort(entries, {}, &Entry::time);
+    stableSort(entries, {}, &Entry::time);
     for (std::size_t i = 0; i < std::min(entries.size(), kMostRowsOfRule); ++i) {
         const Entry& entry = entries[i];
         describe(new QTreeWidgetItem(top), {rule, *entry.labels, entry.time}, alertRowName(entry.time, *entry.labels),

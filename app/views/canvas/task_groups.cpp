@@ -8,6 +8,7 @@
 
 #include "app/views/canvas/pixels.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -63,7 +64,7 @@ void TaskGroups::groupOwners() {
         ++jobs[byUser ? graph_->user(TaskId(t)) : graph_->queue(TaskId(t))];
     std::vector<std::uint32_t> order(jobs.size() - 1);
     std::iota(order.begin(), order.end(), 1u);
-    std::stable_sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) { return jobs[a] > jobs[b]; });
+    stableSort(order, [&](std::uint32_t a, std::uint32_t b) { return jobs[a] > jobs[b]; });
     group_.assign(jobs.size(), kOtherGroup);
     for (std::uint8_t i = 0; i < order.size() && i < kGroupColors; ++i) {
         group_[order[i]] = i;
@@ -93,7 +94,7 @@ void TaskGroups::groupKinds() {
     for (std::size_t t = 0; t < graph_->taskCount(); ++t) ++tasks[graph_->kind(TaskId(t)).index()];
     std::vector<std::size_t> order(tasks.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
-    std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return tasks[a] > tasks[b]; });
+    stableSort(order, [&](std::size_t a, std::size_t b) { return tasks[a] > tasks[b]; });
     group_.assign(tasks.size(), kOtherGroup);
     for (std::size_t i = 0; i < order.size() && i < kGroupColors; ++i) {
         group_[order[i]] = static_cast<std::uint8_t>(i);

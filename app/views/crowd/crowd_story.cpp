@@ -5,6 +5,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "core/base/stable_sort.h"
 #include "core/crowd/person_answer.h"
 #include "core/systems/crowd/crowd_plan.h"
 
@@ -21,7 +22,7 @@ struct AbsenceEdge {
 
 // Of several causes at once the gravest stands.
 std::vector<StoryPerson::Absence> absencesOf(std::vector<AbsenceEdge> edges) {
-    std::ranges::stable_sort(edges, {}, &AbsenceEdge::at);
+    stableSort(edges, {}, &AbsenceEdge::at);
     std::array<bool, 4> holds{true, false, false, false};  // by Whereabouts
     std::vector<StoryPerson::Absence> absences;
     for (const AbsenceEdge& edge : edges) {

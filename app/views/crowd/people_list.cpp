@@ -12,6 +12,7 @@
 #include "app/views/study/figure_text.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -42,7 +43,7 @@ std::vector<std::uint32_t> PeopleList::arrange() const {
     std::vector<std::uint32_t> order(story().people.size());
     std::iota(order.begin(), order.end(), 0U);
     if (inOtherOrder())
-        std::ranges::stable_sort(order, std::greater(), [this](std::uint32_t index) {
+        stableSort(order, std::greater(), [this](std::uint32_t index) {
             const StoryPerson& person = story().people[index];
             return person.skill.value_or(person.estimate.value_or(0));
         });

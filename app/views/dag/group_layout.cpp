@@ -8,6 +8,7 @@
 
 #include "app/views/canvas/box_painting.h"
 #include "app/views/dag/group_text.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -108,7 +109,7 @@ private:
         std::vector<GroupBox*> boxes;
         boxes.reserve(out_.boxes.size());
         for (GroupBox& box : out_.boxes) boxes.push_back(&box);
-        std::ranges::stable_sort(boxes, {}, [](const GroupBox* box) { return box->range.size(); });
+        stableSort(boxes, {}, [](const GroupBox* box) { return box->range.size(); });
         std::uint32_t chips = 0;
         for (GroupBox* box : boxes) {
             chips += box->range.size();
@@ -250,7 +251,7 @@ private:
     }
 
     void routeLinks() {
-        std::ranges::stable_sort(out_.links, std::greater(), [](const GroupLink& link) { return link.between.edges; });
+        stableSort(out_.links, std::greater(), [](const GroupLink& link) { return link.between.edges; });
         std::size_t lines = 0;
         for (GroupLink& link : out_.links) {
             const GroupBox &from = out_.boxes[link.between.from], &to = out_.boxes[link.between.to];

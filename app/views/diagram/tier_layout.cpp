@@ -5,6 +5,8 @@
 #include <numbers>
 #include <utility>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 namespace {
@@ -51,8 +53,8 @@ std::vector<BoxRow> findTiers(const Diagram& diagram, BoxRow bottom, const BoxRo
     }
     std::vector<bool> open(diagram.boxes.size(), false);
     for (const std::size_t hub : hubs) open[hub] = true;
-    std::ranges::stable_sort(
-        bottom, {}, [&](std::size_t b) { return !neighbours[b].empty() && open[neighbours[b][0]] ? neighbours[b][0] : kNoBox; });
+    stableSort(bottom, {},
+               [&](std::size_t b) { return !neighbours[b].empty() && open[neighbours[b][0]] ? neighbours[b][0] : kNoBox; });
     std::vector<BoxRow> tiers{bottom};
     while (!tiers.back().empty()) {
         BoxRow above;

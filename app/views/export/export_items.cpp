@@ -9,6 +9,7 @@
 #include "app/session/studio/studio.h"
 #include "app/views/canvas/canvas.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -82,7 +83,7 @@ QList<ExportItem> exportItems(Studio& studio, RoomStack& rooms, const ViewInfo& 
         if (view.kind == ViewKind::page && &view != &firstPage) addItemsOfPage(items, rooms, view, roomTitle(view.room) + " › ");
     for (const Exporter& exporter : exporters())
         items << ExportItem{groupOf(exporter.subject), toQString(exporter.name), registryText(exporter.title), nullptr, nullptr, &exporter, missingOf(studio, exporter.subject)};
-    std::stable_sort(items.begin(), items.end(), [](const ExportItem& a, const ExportItem& b) { return a.group < b.group; });
+    stableSort(items, [](const ExportItem& a, const ExportItem& b) { return a.group < b.group; });
     return items;
 }
 

@@ -8,6 +8,8 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 bool namedBefore(std::string_view a, std::string_view b) {
@@ -39,7 +41,7 @@ void SortedTableView::keyPressEvent(QKeyEvent* event) {
 void SortedTableView::sortBy(int column) {
     descending_ = std::exchange(column_, column) == column && !descending_;
     if (column == 0) {
-        std::ranges::stable_sort(order_, [&](int a, int b) {
+        stableSort(order_, [&](int a, int b) {
             return descending_ ? namedBefore(table_.name(b), table_.name(a)) : namedBefore(table_.name(a), table_.name(b));
         });
     } else {
@@ -48,7 +50,7 @@ void SortedTableView::sortBy(int column) {
             const double key = table_.key(row, column);
             keys[static_cast<std::size_t>(row)] = std::isnan(key) ? HUGE_VAL : descending_ ? -key : key;
         }
-        std::ranges::stable_sort(order_, {}, [&](int row) { return keys[static_cast<std::size_t>(row)]; });
+        stableSort(order_, {}, [&](int row) { return keys[static_cast<std::size_t>(row)]; });
     }
     showSorted();
 }

@@ -7,6 +7,7 @@
 
 #include "app/words/marks.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -65,8 +66,7 @@ private:
             return {asking.isEmpty() ? SentenceWords::tr("Nobody leads.")
                                      : SentenceWords::tr("Nobody leads; %1 would like to.").arg(few(asking))};
         }
-        std::stable_sort(leaders.begin(), leaders.end(),
-                         [](const Member& a, const Member& b) { return a.state.detail > b.state.detail; });
+        stableSort(leaders, [](const Member& a, const Member& b) { return a.state.detail > b.state.detail; });
         QStringList all{SentenceWords::tr("%1 leads, in term %2.")
                             .arg(records_.shortNameOf(leaders[0].process))
                             .arg(leaders[0].state.detail)};

@@ -15,6 +15,7 @@
 #include "app/words/job_words.h"
 #include "app/words/run_words.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 #include "core/graph/job_cores.h"
 
 namespace loom {
@@ -71,7 +72,7 @@ void QueuePanel::listWaiting() {
     for (std::size_t t = 0; t < replay.tasks().size() && rows_.size() < count; ++t)
         if (const TaskStatus& status = replay.tasks()[t]; status.state == TaskState::ready)
             rows_.push_back({TaskId(t), (view.cursor() - status.since).seconds()});
-    std::ranges::stable_sort(rows_, std::greater(), &Waiting::seconds);
+    stableSort(rows_, std::greater(), &Waiting::seconds);
     rows_.resize(std::min(rows_.size(), JobLedger::kMostLongest));
     const QString now = clockText(view.cursor(), view.run()->scenario->begins());
     if (count > 0) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 namespace {
@@ -14,7 +16,7 @@ void orderRankRows(RankIndex& index) {
     const Scenario& scenario = *index.run->scenario;
     for (std::size_t rank = 0; rank < graph.taskCount(); ++rank)
         if (simulatedFor(scenario, TaskId(rank)) == TaskId(rank)) index.rankOfRow.emplace_back(rank);
-    if (index.isByKind) std::ranges::stable_sort(index.rankOfRow, {}, [&](TaskId rank) { return graph.kind(rank); });
+    if (index.isByKind) stableSort(index.rankOfRow, {}, [&](TaskId rank) { return graph.kind(rank); });
     index.rowOfRank.resize(graph.taskCount());
     index.spansBefore = {0};
     for (std::uint32_t row = 0; row < index.rankOfRow.size(); ++row) {
@@ -58,7 +60,7 @@ void sumRankGroup(const RankIndex& index, RankGroup& group) {
             changes.push_back({span.begin, curve, 1});
             if (!span.end.isNever()) changes.push_back({span.end, curve, -1});
         }
-    std::stable_sort(changes.begin(), changes.end(), [](const Change& a, const Change& b) { return a.at < b.at; });
+    stableSort(changes, [](const Change& a, const Change& b) { return a.at < b.at; });
     for (const Change& change : changes) change.curve->change(change.at, change.ranks);
 }
 

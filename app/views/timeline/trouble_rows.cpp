@@ -10,6 +10,7 @@
 #include "app/words/marks.h"
 #include "app/words/run_words.h"
 #include "app/words/text.h"
+#include "core/base/stable_sort.h"
 #include "core/scenario/task_workload.h"
 #include "core/storage/storage_history.h"
 
@@ -66,7 +67,7 @@ TroubleRows::TroubleRows(const ScheduleIndex& index, const NodeRows::Side& rows,
             tracks_.push_back({row, outline.rows[row].lanes, key.first, &course.spans});
     }
     addNoteRows(outline);
-    std::ranges::stable_sort(tracks_, {}, &Track::row);
+    stableSort(tracks_, {}, &Track::row);
     std::size_t items = 0;
     for (Track& track : tracks_) {
         track.count = track.spans->size();

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "app/views/topology/topology_layout.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -71,7 +72,7 @@ void place(Topology& topology, const Platform& platform) {
     if (all == nodes) return placeOnCircle(topology);  // a mesh
     std::vector<std::uint32_t> order(nodes);
     std::iota(order.begin(), order.end(), 0u);
-    std::stable_sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) {
+    stableSort(order, [&](std::uint32_t a, std::uint32_t b) {
         return platform.node(NodeId(a)).group < platform.node(NodeId(b)).group;
     });
     std::vector<int> level(all, -1);

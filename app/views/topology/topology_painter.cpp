@@ -14,6 +14,7 @@
 #include "app/views/canvas/pixels.h"
 #include "app/views/canvas/stripes.h"
 #include "app/views/topology/heat_scale.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -171,8 +172,8 @@ void paintNumbers(QPainter& painter, const TopologyScene& scene, const Camera& c
             numbers.push_back({u, QRectF(at.x() - width / 2, at.y() - metrics.height() / 2.0, width, metrics.height())});
         }
     }
-    std::stable_sort(numbers.begin(), numbers.end(),
-                     [](const Number& a, const Number& b) { return a.utilisation > b.utilisation; });
+    stableSort(numbers,
+               [](const Number& a, const Number& b) { return a.utilisation > b.utilisation; });
     std::vector<QRectF> taken;
     for (const Number& number : numbers) {
         if (std::any_of(taken.begin(), taken.end(), [&](const QRectF& other) { return other.intersects(number.plate); }))

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "core/base/stable_sort.h"
 #include "core/platform/heaviest_group.h"
 #include "core/platform/zones/zones.h"
 
@@ -13,7 +14,7 @@ std::uint64_t keyOf(std::uint32_t from, std::uint32_t to) { return (static_cast<
 class TableZone final : public Zone {
 public:
     TableZone(std::vector<DeclaredRoute> routes, LinkId loopback) : loopback_(loopback) {
-        std::stable_sort(routes.begin(), routes.end(), [](const DeclaredRoute& a, const DeclaredRoute& b) {
+        stableSort(routes, [](const DeclaredRoute& a, const DeclaredRoute& b) {
             return keyOf(a.from, a.to) < keyOf(b.from, b.to);
         });
         for (const DeclaredRoute& route : routes) {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/join.h"
+#include "core/base/stable_sort.h"
 #include "core/crowd/person_answer.h"
 #include "core/laws/crowd.h"
 #include "core/laws/redundancy.h"
@@ -122,7 +123,7 @@ private:
             acceptedRight_ += isAccepted && guess.label == plan_.truthOf(item) ? 1 : 0;
         }
         if (left_.empty()) return;
-        std::ranges::stable_sort(left_, {}, [this](std::uint32_t item) { return difficultyOf(item); });
+        stableSort(left_, {}, [this](std::uint32_t item) { return difficultyOf(item); });
         length_ = 0;
         for (const std::uint32_t item : left_) length_ += plan_.job->items[item].length / static_cast<double>(left_.size());
     }

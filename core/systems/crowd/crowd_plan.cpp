@@ -6,6 +6,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/crowd/person_answer.h"
 #include "core/dataflow/system_job.h"
 #include "core/graph/graph_builder.h"
@@ -99,7 +100,7 @@ Status keepAnswers(CrowdPlan& plan, const SystemInput& input) {
     if (Status yours = keepYourAnswers(plan, input.setting.yourAnswers); !yours) return yours;
     std::size_t repeated = 0;
     for (std::vector<KeptAnswer>& answers : plan.kept) {
-        std::ranges::stable_sort(answers, {}, &KeptAnswer::person);
+        stableSort(answers, {}, &KeptAnswer::person);
         const auto rest = std::unique(answers.begin(), answers.end(),
                                       [](const KeptAnswer& a, const KeptAnswer& b) { return a.person == b.person; });
         repeated += static_cast<std::size_t>(answers.end() - rest);

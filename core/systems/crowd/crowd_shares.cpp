@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "core/base/stable_sort.h"
 #include "core/crowd/person_answer.h"
 
 namespace loom {
@@ -30,8 +31,7 @@ double secondsAnAnswer(const CrowdShare& share, double length, const CrowdSettin
 double fillShares(std::vector<PacedShare>& paced, double answers, double batch) {
     const double first = std::min(batch, answers / static_cast<double>(paced.size()));
     for (const PacedShare& each : paced) answers -= each.share->answers = std::min(first, each.share->most);
-    std::ranges::stable_sort(paced, {},
-                             [](const PacedShare& each) { return (each.share->most - each.share->answers) / each.pace; });
+    stableSort(paced, {}, [](const PacedShare& each) { return (each.share->most - each.share->answers) / each.pace; });
     std::vector<double> paceFrom(paced.size() + 1);
     for (std::size_t i = paced.size(); i-- > 0;) paceFrom[i] = paceFrom[i + 1] + paced[i].pace;
     double end = 0;

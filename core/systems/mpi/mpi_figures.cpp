@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/systems/mpi/mpi_plan.h"
 #include "core/systems/mpi/mpi_tally.h"
 
@@ -128,7 +129,7 @@ SystemTable mpiLateTable(const MpiTotals& totals) {
                      {{"asLast", {"as last of all", "作为最后到达者"}}, Dimension::time}};
     std::vector<std::pair<std::pair<std::uint32_t, std::uint32_t>, MpiTotals::Waits>> rows(totals.waits.begin(),
                                                                                            totals.waits.end());
-    std::stable_sort(rows.begin(), rows.end(), [](const auto& a, const auto& b) { return a.second.sum() > b.second.sum(); });
+    stableSort(rows, [](const auto& a, const auto& b) { return a.second.sum() > b.second.sum(); });
     for (const auto& [ranks, waits] : rows) {
         table.rows.push_back(std::to_string(ranks.first));
         table.cells.insert(table.cells.end(), {static_cast<double>(ranks.second), waits.sum(), waits.lateSender,

@@ -4,6 +4,7 @@
 #include <set>
 #include <tuple>
 
+#include "core/base/stable_sort.h"
 #include "core/systems/ray/ray_plan.h"
 
 namespace loom {
@@ -44,7 +45,7 @@ bool placeRayBundles(const RemoteGroup& group, std::vector<RayBundleNode> nodes,
     const auto size = [&](std::size_t b) {
         return std::tie(group.bundles[b].gpus, group.bundles[b].memory, group.bundles[b].cpus);
     };
-    std::stable_sort(open.begin(), open.end(), [&](std::size_t a, std::size_t b) { return size(a) > size(b); });
+    stableSort(open, [&](std::size_t a, std::size_t b) { return size(a) > size(b); });
     const auto any = [](NodeId) { return true; };
     const auto put = [&](std::size_t b, RayBundleNode& on) {
         on.taken = on.taken + rayUseOf(group.bundles[b]);

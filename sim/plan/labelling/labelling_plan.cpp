@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/systems/crowd/crowd_plan.h"
 #include "sim/plan/assumed_people.h"
 
@@ -62,7 +63,7 @@ void listWays(LabellingPlan& plan, ScoutedWays scouted) {
     for (std::size_t cell = 0; cell < raced.size(); ++cell) raced[cell].outcome = plan.race.outcomes[cell];
     plan.ways = {raced[plan.race.chosen]};
     std::erase_if(raced, [](const TriedWay& each) { return each.outcome.runs == 0; });
-    std::ranges::stable_sort(raced, {}, [](const TriedWay& each) { return each.outcome.objective; });
+    stableSort(raced, {}, [](const TriedWay& each) { return each.outcome.objective; });
     const auto choiceOf = [](const TriedWay& each) {
         const RuleLadder& rule = each.space->rules[each.way.rule];
         const bool asksOne = rule.redundancy <= CrowdRedundancy::lead && rule.rungs[each.way.rung] == 1;

@@ -6,6 +6,8 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 namespace {
@@ -262,7 +264,7 @@ double WayScout::boundBy(const TriedWay& best, double factor) const {
 bool WayScout::improve(TriedWay& best, std::vector<TriedWay> sketches) {
     const std::optional<TriedWay> own = space_->thresholds.size() == 1 ? best : sketch(best.way, PlanOutcome::kNone);
     std::erase_if(sketches, [&](const TriedWay& each) { return !own || !gainsOn(each, *own); });
-    std::ranges::stable_sort(sketches, ranksBefore);
+    stableSort(sketches, ranksBefore);
     for (std::size_t i = 0; i < std::min<std::size_t>(2, sketches.size()); ++i) {
         const std::optional<TriedWay> found = tuneAndNote(sketches[i].way, {kMostScoutRuns, boundBy(best, 1)});
         if (!found || !gainsOn(*found, best)) continue;
@@ -327,7 +329,7 @@ std::optional<TriedWay> WayScout::explore() {
 // A few runs may flatter a way or wrong it, so its neighbours on both sides race as well.
 std::vector<TriedWay> WayScout::finalists() const {
     std::vector<TriedWay> ranked = tuned_, all;
-    std::ranges::stable_sort(ranked, ranksBefore);
+    stableSort(ranked, ranksBefore);
     const bool ofThreshold = space_->thresholds.size() > 1;
     const std::ptrdiff_t safer = goalFor(runner_->question(), WayFigure::accuracy) == nullptr ? -1 : 1;
     std::set<AskingWay> listed;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 namespace {
@@ -62,7 +64,7 @@ std::vector<TrainingShare> trainingSharesOf(const TrainingOption& option) {
         shares.end(),
         {{repeated, goodput.repeated}, {saving, goodput.saving}, {restarting, goodput.restarting}, {waiting, goodput.waiting}});
     std::erase_if(shares, [](const TrainingShare& each) { return each.share <= 0; });
-    std::ranges::stable_sort(shares, std::greater{}, &TrainingShare::share);
+    stableSort(shares, std::greater{}, &TrainingShare::share);
     return shares;
 }
 
@@ -79,7 +81,7 @@ std::vector<TrainingSensitivity> trainingSensitivitiesOf(const TrainingQuestion&
         const TrainingSensitivity each{lever, timeRatio(lever, 2), timeRatio(lever, 0.5)};
         if (each.better || each.worse) all.push_back(each);
     }
-    std::ranges::stable_sort(all, std::greater{}, [](const TrainingSensitivity& each) {
+    stableSort(all, std::greater{}, [](const TrainingSensitivity& each) {
         return std::abs(each.worse.value_or(1) - 1) + std::abs(each.better.value_or(1) - 1);
     });
     return all;

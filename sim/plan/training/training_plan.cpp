@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "sim/plan/training/training_levers.h"
 
 namespace loom {
@@ -82,7 +83,7 @@ public:
             const bool fitsBeside = option->gpus() < answer.gpus() ? option->time > answer.time : option->gpus() > answer.gpus();
             if (fitsBeside) all.push_back(*option);
         }
-        std::ranges::stable_sort(all, {}, &TrainingOption::gpus);
+        stableSort(all, {}, &TrainingOption::gpus);
         for (TrainingOption& option : all)
             if (kept.empty() || (option.time < kept.back().time && option.gpus() > kept.back().gpus()))
                 kept.push_back(std::move(option));

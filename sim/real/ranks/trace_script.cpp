@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/stable_sort.h"
 #include "sim/real/event_queue.h"
 #include "sim/session/conduct.h"
 
@@ -101,7 +102,7 @@ void TraceScript::move(std::int64_t begin, std::int64_t end, const Flow& flow) {
 }
 
 RunPtr TraceScript::record(ScenarioPtr scenario) {
-    std::ranges::stable_sort(lines_, {}, &Line::at);
+    stableSort(lines_, {}, &Line::at);
     const auto run = std::make_shared<Run>();
     run->scenario = std::move(scenario);
     run->trace = std::make_shared<Trace>();

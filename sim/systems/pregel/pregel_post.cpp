@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/stable_sort.h"
 #include "core/systems/pregel/pregel_words.h"
 
 namespace loom {
@@ -14,7 +15,7 @@ constexpr double kMostResendPauses = 600;  // s: giraph.maxRequestMilliseconds
 }  // namespace
 
 std::vector<PregelParcel> pregelParcels(std::vector<NodeTraffic> traffic) {
-    std::stable_sort(traffic.begin(), traffic.end(), [](const NodeTraffic& a, const NodeTraffic& b) { return a.from < b.from; });
+    stableSort(traffic, [](const NodeTraffic& a, const NodeTraffic& b) { return a.from < b.from; });
     std::vector<PregelParcel> parcels;
     for (const NodeTraffic& cell : traffic) {
         if (parcels.empty() || parcels.back().from != cell.from) parcels.push_back({cell.from});

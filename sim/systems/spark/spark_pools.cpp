@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/stable_sort.h"
+
 namespace loom {
 
 namespace {
@@ -23,7 +25,7 @@ struct SparkClaim {
 };
 
 void sortSparkClaims(std::vector<SparkClaim>& claims) {
-    std::stable_sort(claims.begin(), claims.end(), [](const SparkClaim& a, const SparkClaim& b) { return a.goesBefore(b); });
+    stableSort(claims, [](const SparkClaim& a, const SparkClaim& b) { return a.goesBefore(b); });
 }
 
 SparkTurn sparkFairTurn(SparkTaskSet* set, const SparkClaim& own, const SparkClaim& other) {
