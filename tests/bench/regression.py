@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
-"""Two builds of the command line on the same work, in turn: processor time, peak memory and size of what is written.
+"""Two builds of the command line on the same work: processor time, peak memory and size of what is written.
 
 usage: regression.py OLD NEW [--repeat N] [--instructions] [--only NAME,...]
 
-Figures are medians over whole processes. --instructions counts by valgrind instead, which other load does not disturb.
+Figures are medians over whole processes. The two builds run at the same time on one core, so that both meet the same speed of the
+machine. --instructions counts by valgrind instead, which other load does not disturb.
 """
 import argparse
 import os
@@ -12,6 +13,7 @@ import statistics
 import subprocess
 import sys
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import NamedTuple
 
@@ -75,7 +77,9 @@ def main() -> None:
     parser.add_argument("--instructions", action="store_true")
     parser.add_argument("--only", default=",".join(WORKS))
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory() as scratch:
+    if not options.instructions:
+        os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
+    with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as pool:
         builds = [(program.resolve(), Path(scratch, name)) for program, name in zip(options.programs, ("old", "new"))]
         for name, workload in INPUTS.items():
             measure(builds[0][0], f"generate {workload} {name}", Path(scratch))
@@ -85,7 +89,7 @@ def main() -> None:
             measure(program, WORKS["save"].replace("out.", "saved."), folder)
         print(f"| work | {'M instructions' if options.instructions else 'ms'} | peak MB | kB written |\n" + "| --- " * 4 + "|")
         for name in options.only.split(","):
-            rounds = [[measure(program, WORKS[name], folder, options.instructions) for program, folder in builds]
+            rounds = [list(pool.map(lambda build: measure(build[0], WORKS[name], build[1], options.instructions), builds))
                       for _ in range(1 if options.instructions else options.repeat)]
             old, new = ([statistics.median(values) for values in zip(*costs)] for costs in zip(*rounds))
             cells = [f"{before:.0f} → {after:.0f} ({after / before:.2f})" if before else "" for before, after in zip(old, new)]
