@@ -36,8 +36,10 @@ endif()
 # contraction of a*b+c: the same scenario and seed must give the same fingerprint on every compiler and build type.
 add_library(loom_options INTERFACE)
 target_compile_features(loom_options INTERFACE cxx_std_20)
-if(PROJECT_IS_TOP_LEVEL)
-  target_compile_options(loom_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wno-sign-conversion)
+# Looking for warnings takes time, so a user's release does without. CI's lint reads this list from the cache.
+set(LOOM_WARNINGS -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wno-sign-conversion CACHE INTERNAL "")
+if(PROJECT_IS_TOP_LEVEL AND (LOOM_WERROR OR NOT CMAKE_BUILD_TYPE STREQUAL Release))
+  target_compile_options(loom_options INTERFACE ${LOOM_WARNINGS})
 endif()
 target_compile_options(loom_options INTERFACE -ffp-contract=off)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)

@@ -2,7 +2,7 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets PrintSupport Svg Concurrent Test LinguistTools)
 find_package(QCustomPlotQt6 CONFIG REQUIRED)
 file(GLOB_RECURSE LOOM_GUI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
-list(FILTER LOOM_GUI_SOURCES EXCLUDE REGEX "/app/(window/main\\.cpp|cli/[^/]*|python/[^/]*)$")
+list(FILTER LOOM_GUI_SOURCES EXCLUDE REGEX "/app/(window/entry_point\\.cpp|cli/[^/]*|python/[^/]*)$")
 file(GLOB LOOM_RESOURCE_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
 
 # loom_moc(TARGET SOURCE OUTPUT [OPTION...]): runs moc without include paths. AUTOMOC has it read Qt's headers for each file, which
@@ -24,8 +24,8 @@ endforeach()
 file(CONFIGURE OUTPUT meta_objects.cpp CONTENT "${meta_objects}" @ONLY)
 target_link_libraries(loom_gui PUBLIC loom_course loom_options Qt6::Widgets Qt6::Svg Qt6::Concurrent QCustomPlotQt6::QCustomPlotQt6)
 target_sources(loom_gui PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/meta_objects.cpp)
+list(APPEND LOOM_COLD_LEVEL ${LOOM_LESS_OPTIMISED})
 loom_unite(loom_gui)
-set_source_files_properties(window/main.cpp PROPERTIES COMPILE_OPTIONS "${LOOM_COLD_LEVEL}")
 if(NOT LOOM_LARGE_UNITS)  # a few large units read Qt's headers faster than they are precompiled
   target_precompile_headers(loom_gui PRIVATE <QtWidgets> <app/session/studio/studio.h>)
 endif()
@@ -49,5 +49,5 @@ qt_add_lrelease(loom_gui TS_FILES ${LOOM_TRANSLATIONS} ${PROJECT_SOURCE_DIR}/res
                 QM_FILES_OUTPUT_VARIABLE LOOM_QM_FILES)
 qt_add_resources(loom_gui loom_translations PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${LOOM_QM_FILES})
 
-add_executable(clusterloom-gui ${CMAKE_CURRENT_SOURCE_DIR}/window/main.cpp)
+add_executable(clusterloom-gui ${CMAKE_CURRENT_SOURCE_DIR}/window/entry_point.cpp)
 target_link_libraries(clusterloom-gui PRIVATE loom_gui loom_version)

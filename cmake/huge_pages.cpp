@@ -1,5 +1,5 @@
 // Preloaded into g++, which maps the memory for its syntax trees itself. Where Linux gives huge pages only on request, as in
-// Ubuntu, asking for them saves a tenth of the time of a build.
+// Ubuntu, asking for them saves the compiler most of its page faults.
 #include <dlfcn.h>
 #include <sys/mman.h>
 

@@ -10,11 +10,15 @@ if(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release)
   set(LOOM_COLD_LEVEL -O1)
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     # g++ compiles -Og faster than -O0, because it inlines the smallest functions and never emits them. With a wider limit of
-    # "smallest" it emits a quarter fewer functions in the same time. Its search for uninitialised values errs at this level.
+    # "smallest" it emits a quarter fewer functions. Its search for uninitialised values errs at this level.
     set(LOOM_COLD_LEVEL -Og -ftree-sra --param=early-inlining-insns=30 -Wno-maybe-uninitialized)
     # These passes take a twentieth of the time and only polish single instructions.
     list(APPEND LOOM_COLD_LEVEL -fno-forward-propagate -fno-cprop-registers -fno-shrink-wrap -fno-dce -fno-tree-fre -fno-tree-sink
          -fno-tree-slsr -fno-tree-copy-prop -fno-ipa-reference -fno-reorder-blocks -fira-algorithm=priority)
+    # These spare g++ from tracking where the life of each temporary ends. Stack frames get larger.
+    list(APPEND LOOM_COLD_LEVEL -fstack-reuse=none -fno-lifetime-dse)
+    # The window and the tests spend their time in Qt and in the engine, so they add these options, which compile faster still.
+    set(LOOM_LESS_OPTIMISED --param=early-inlining-insns=6 -fno-ipa-profile -fno-guess-branch-probability -fno-tree-ccp -fno-tree-forwprop)
   endif()
 elseif(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Debug)
   set(LOOM_HOT_LEVEL -O1)
@@ -62,8 +66,9 @@ include(${CMAKE_CURRENT_LIST_DIR}/units.cmake)
 if(LOOM_UNITY AND LOOM_UNIT_FILES EQUAL 0)
   set(LOOM_LARGE_UNITS ON)
   cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
-  if(EXISTS /sys/fs/cgroup/memory.max)
-    file(STRINGS /sys/fs/cgroup/memory.max limit REGEX "^[0-9]+$")
+  file(GLOB limit_file /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes)  # cgroup v2 or v1
+  if(limit_file)
+    file(STRINGS ${limit_file} limit REGEX "^[0-9]+$")
     math(EXPR limit "0${limit} / 1048576")
     if(limit GREATER 0 AND limit LESS megabytes)
       set(megabytes ${limit})

@@ -40,9 +40,6 @@ set(CPACK_DEBIAN_RUNTIME_PACKAGE_NAME clusterloom)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION science)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-if(CMAKE_BUILD_TYPE STREQUAL Debug)
-  set(CPACK_DEBIAN_COMPRESSION_TYPE none)  # tests pack these large programs only to unpack them
-endif()
 # A font with Chinese characters, and the words of Qt's own dialogs in that language.
 set(CPACK_DEBIAN_RUNTIME_PACKAGE_RECOMMENDS "fonts-wqy-microhei | fonts-noto-cjk, qt6-translations-l10n")
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)

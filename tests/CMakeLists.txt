@@ -5,6 +5,9 @@ find_package(nlohmann_json REQUIRED)
 find_package(SQLite3 REQUIRED)
 find_library(LOOM_RAPIDCHECK rapidcheck REQUIRED)  # properties; Debian ships no CMake config for it
 set(LOOM_TEST_FOLDERS "cli;core;course;examples;include;sim;tidy" CACHE STRING "The folders and files of GoogleTest cases in tests/ that are built")
+option(LOOM_QUICK_TESTS "The properties of all schedulers draw a quarter of their cases" OFF)
+
+list(APPEND LOOM_COLD_LEVEL ${LOOM_LESS_OPTIMISED})
 
 add_library(loom_test_paths STATIC support/paths.cpp)
 target_link_libraries(loom_test_paths PRIVATE loom_options)
@@ -19,15 +22,16 @@ add_executable(loom_tests ${sources})
 target_link_libraries(loom_tests PRIVATE loom_course loom_sim loom_test_paths loom_options GTest::gtest GTest::gmock nlohmann_json::nlohmann_json
                       SQLite::SQLite3 ${LOOM_RAPIDCHECK})
 target_precompile_headers(loom_tests PRIVATE <gtest/gtest.h> <gmock/gmock.h> <rapidcheck/gtest.h> <filesystem> <fstream>
-                          <nlohmann/json.hpp> <core/trace/run.h>)
+                          <nlohmann/json.hpp> <core/trace/run.h> <core/trace/metrics.h> <core/schedule/scheduler.h>
+                          <core/graph/graph_builder.h>)
 target_compile_options(loom_tests PRIVATE ${LOOM_COLD_LEVEL})  # the headers must be precompiled as the units are compiled
 loom_unite(loom_tests)
 add_dependencies(loom_tests clusterloom)
 
 # Properties draw the same cases in every run; RC_PARAMS=seed=N and the program by hand try others.
 foreach(source ${sources})
-  file(STRINGS ${source} has_tests REGEX "^ *[A-Z_]*TEST[A-Z_]*\\(" LIMIT_COUNT 1)
-  if(NOT has_tests OR source MATCHES "/support/main\\.cpp$")
+  file(STRINGS ${source} has_tests REGEX "^ *((TYPED_)?TEST(_[FP])?|RC_GTEST_[A-Z_]*PROP)\\(" LIMIT_COUNT 1)
+  if(NOT has_tests)
     continue()
   endif()
   file(RELATIVE_PATH name ${CMAKE_CURRENT_SOURCE_DIR} ${source})
@@ -36,7 +40,7 @@ foreach(source ${sources})
   set(cases 100)
   if(LOOM_SANITIZE AND name MATCHES "^core/schedule/")
     set(cases 6)
-  elseif(LOOM_SANITIZE)
+  elseif(LOOM_SANITIZE OR (LOOM_QUICK_TESTS AND name MATCHES "^core/schedule/"))
     set(cases 25)
   endif()
   add_test(NAME ${name} COMMAND loom_tests ${name}.cpp WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
@@ -51,12 +55,14 @@ if(LOOM_SANITIZE OR LOOM_FUZZ)
 endif()
 
 include(python.cmake)
+add_test(NAME "ci: share of the sanitizer" COMMAND python3 -m unittest test_share WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/ci)
 
 # The library as another project uses it, and the programs as they are installed.
 add_test(NAME "library: installed" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/build.sh installed ${PROJECT_BINARY_DIR})
 add_test(NAME "library: fetched" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/build.sh fetched)
 add_test(NAME "packaging: installed, moved, used, packed"
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/packaging/install.sh ${PROJECT_BINARY_DIR} ${LOOM_TEST_PYTHON})
+set_tests_properties("library: installed" "library: fetched" "packaging: installed, moved, used, packed" PROPERTIES COST 1)
 
 # What earlier releases did and saved. The suites name what they leave out, which only a build with LOOM_GUI or LOOM_PYTHON off may.
 add_test(NAME "compat: d013941" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat/check.sh $<TARGET_FILE:clusterloom>)

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs what is missing, adds the tests to the release that app/start.sh builds, and runs them all. No argument.
-#   LOOM_CI=1    also format and lint, the sanitizers on the engine and the command line, and the fingerprints of g++ beside clang's
+#   LOOM_CI=1    also format and lint, the sanitizers on the engine and the command line, and the fingerprints of g++ beside clang's;
+#                the properties of the schedulers draw 100 cases instead of 25
 #   LOOM_ALL=1   the same, with all tests and the window under the sanitizers, and the Python module with assertions
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
@@ -31,33 +32,35 @@ run_tests() {  # PRESET [OPTION...]
   return $status
 }
 
-# Under a sanitizer, CI leaves out the long statistical tests, and under the address sanitizer it runs a third of the others.
-run_sanitized_tests() (  # PRESET
-  local share=()
-  if [ -z "${LOOM_ALL:-}" ]; then
-    GTEST_FILTER=-$(grep -v '^#' tests/ci/long_tests.txt | paste -sd:)
-    export GTEST_FILTER
-    if [ "$1" = asan ]; then share=(-I "$(python3 tests/ci/share.py build/asan)"); fi
-  fi
-  run_tests "$1" "${share[@]}"
-)
+# Under a sanitizer, CI leaves out the long statistical tests.
+run_short_tests() {  # PRESET [OPTION...]
+  GTEST_FILTER=-$(grep -v '^#' tests/ci/long_tests.txt | paste -sd:) run_tests "$@"
+}
 
-sanitize() {  # PRESET [-DNAME=VALUE...]
-  part "$1: build" cmake/build.sh "$@" && part "$1: tests" run_sanitized_tests "$1"
+run_third_of_short_tests() {  # PRESET
+  local share
+  share=$(python3 tests/ci/share.py "build/$1") && run_short_tests "$1" -I "$share"
+}
+
+sanitize() {  # RUNNER PRESET [-DNAME=VALUE...]
+  part "$2: build" cmake/build.sh "${@:2}" && part "$2: tests" "$1" "$2"
 }
 
 # shellcheck disable=SC2086
 part "packages" ensure_packages $LOOM_BUILD_PACKAGES $LOOM_RUN_PACKAGES $LOOM_TEST_PACKAGES ${ci:+$LOOM_CI_PACKAGES} || exit 1
-part "release: build" cmake/build.sh release -DLOOM_TESTS=ON || exit 1
+part "release: build" cmake/build.sh release -DLOOM_TESTS=ON -DLOOM_QUICK_TESTS="$([ -n "$ci" ] && echo OFF || echo ON)" || exit 1
 part "release: tests" run_tests release || true
 if [ -n "$ci" ]; then
   part "format and lint" python3 tests/ci/lint.py build/release || true
-  sanitize asan ${LOOM_ALL:+-DLOOM_GUI=ON -DLOOM_SANITIZE_EXCEPT=} || true
+  if [ -n "${LOOM_ALL:-}" ]; then
+    sanitize run_tests asan -DLOOM_GUI=ON -DLOOM_SANITIZE_EXCEPT= || true
+    sanitize run_tests tsan || true
+    part "dev: build" cmake/build.sh dev && part "dev: tests of Python" ctest --preset dev -R '^python:' || true
+  else
+    sanitize run_third_of_short_tests asan || true
+    sanitize run_short_tests tsan || true
+  fi
   part "fingerprints of g++ and clang" tests/compilers.sh || true
-  sanitize tsan || true
-fi
-if [ -n "${LOOM_ALL:-}" ]; then
-  part "dev: build" cmake/build.sh dev && part "dev: tests of Python" ctest --preset dev -R '^python:' || true
 fi
 echo "== how long each part took"
 printf '%s\n' "${parts[@]}" "$(printf '%5d s  in all' "$SECONDS")"

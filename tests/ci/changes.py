@@ -3,7 +3,6 @@ import subprocess
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent.parent
-STYLE_SINCE = "d013941"  # files that are older than this commit keep their style
 
 
 def git(*words: str) -> list[str]:
@@ -17,11 +16,14 @@ def has_commit(commit: str) -> bool:
     return bool(git("rev-parse", "--verify", "--quiet", commit + "^{commit}"))
 
 
-def changed_since(commit: str) -> list[str]:
-    """Files that differ from `commit` and still exist, the latest changed first, what is not committed before all."""
-    latest = git("diff", "--name-only", "HEAD") + git("log", "--format=", "--name-only", f"{commit}..HEAD")
-    differ = set(git("diff", "--name-only", commit))
-    return [path for path in dict.fromkeys(latest) if path in differ and (ROOT / path).is_file()]
+def untracked() -> list[str]:
+    return git("ls-files", "--others", "--exclude-standard")
+
+
+def latest_changes() -> list[str]:
+    """The files that are not committed, and then those of the last 100 commits, the latest first. Deleted ones are left out."""
+    paths = untracked() + git("diff", "--name-only", "HEAD") + git("log", "--format=", "--name-only", "--max-count=100")
+    return [path for path in dict.fromkeys(paths) if (ROOT / path).is_file()]
 
 
 def first_names(paths: list[str], commit: str) -> dict[str, str]:
@@ -36,9 +38,7 @@ def first_names(paths: list[str], commit: str) -> dict[str, str]:
 
 
 def added_since(commit: str) -> list[str]:
-    """Those of them that are new since `commit`; a file that was only moved is not, however much it has changed besides."""
-    added = set(git("diff", "--name-only", "--diff-filter=A", "--find-renames", commit))
-    paths = [path for path in changed_since(commit) if path in added]
+    """The files that are new since `commit`; a file that was only moved is not, however much it has changed besides."""
+    added = git("diff", "--name-only", "--diff-filter=A", "--find-renames", commit)
     there = set(git("ls-tree", "-r", "--name-only", commit))
-    untracked = git("ls-files", "--others", "--exclude-standard")
-    return untracked + [path for path, first in first_names(paths, commit).items() if first not in there]
+    return untracked() + [path for path, first in first_names(added, commit).items() if first not in there]

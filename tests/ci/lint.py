@@ -16,9 +16,10 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
-from changes import ROOT, STYLE_SINCE, added_since, changed_since, has_commit
+from changes import ROOT, added_since, has_commit, latest_changes
 from units import Unit, files_read, units_of
 
+STYLE_SINCE = "d013941"
 EXEMPT = ("tests/compat/", "tests/compat-1.7/")  # frozen copies of what was released
 COMPILED_ALONE = 12  # so many of the .cpp files that changed last
 CLEAN = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "clusterloom/lint")
@@ -78,7 +79,10 @@ def check_units(name: str, commands: list[tuple[Unit, list[str]]], new: set[str]
 
 
 def new_parts(units: list[Unit], new: set[str], folder: Path) -> list[Unit]:
-    """Each unit without its old files, written into `folder`. An old file stays if no other includes one of its new headers."""
+    """Each unit without its old files, written into `folder`. An old file stays if no other includes one of its new headers.
+
+    A new file that is in no unit of the build, such as the example of the library, is a unit by itself.
+    """
     folder.mkdir(exist_ok=True)
     read = files_read([source for unit in units for source in unit.sources if source in new])
     parts, taken = [], set()
@@ -93,13 +97,10 @@ def new_parts(units: list[Unit], new: set[str], folder: Path) -> list[Unit]:
             file = folder / f"{Path(unit.file).stem}_{hashlib.sha256(sources[0].encode()).hexdigest()[:8]}.cxx"
             file.write_text("".join(f'#include "{source}"\n' for source in sources), encoding="utf-8")
             parts.append(Unit(str(file), sources, [*unit.words, "-I."]))
-    return parts
+    return parts + [Unit(path, [path], ["-xc++", "-std=c++20", "-I.", "-Iinclude"]) for path in sorted(new - read)]
 
 
 def check_tidy(units: list[Unit], new: set[str]) -> Outcome:
-    """A new file that is in no unit of the build, such as the example of the library, is a unit by itself."""
-    read = files_read([source for unit in units for source in unit.sources])
-    units = units + [Unit(path, [path], ["-xc++", "-std=c++20", "-I.", "-Iinclude"]) for path in sorted(new - read)]
     tidy = ["clang-tidy", "--quiet", "--config-file=.clang-tidy"]
     return check_units("clang-tidy", [(unit, [*tidy, unit.file, "--", *unit.words]) for unit in units], new)
 
@@ -107,7 +108,7 @@ def check_tidy(units: list[Unit], new: set[str]) -> Outcome:
 def check_alone(units: list[Unit]) -> Outcome:
     """A unit hides a missing include, and is compiled without -Wshadow, so the files that changed last are compiled alone."""
     words = {source: unit.words for unit in units for source in unit.sources}
-    latest = [path for path in changed_since(STYLE_SINCE) if path in words][:COMPILED_ALONE]
+    latest = [path for path in latest_changes() if path in words][:COMPILED_ALONE]
     commands = [(Unit(path, [path], words[path]), ["clang++", *words[path], "-Wshadow", "-Werror", "-fsyntax-only", path])
                 for path in latest]
     return check_units("compiled alone", commands, set())

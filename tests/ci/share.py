@@ -8,24 +8,27 @@ a commit always gets the same tests and every test has its turn.
 """
 import hashlib
 import json
-import posixpath
 import subprocess
 import sys
+from pathlib import PurePosixPath
 
-from changes import STYLE_SINCE, changed_since, git
+from changes import git, latest_changes
 
 
-def folder_of_tests(path: str) -> str:
-    """The tests of core/graph/csr.cpp have names that begin with core/graph/, and those of app/cli with cli/."""
-    return posixpath.dirname(path).removeprefix("tests/").removeprefix("app/") + "/"
+def tests_of(path: str, names: list[str]) -> list[str]:
+    """The tests of a file's folder, or of the nearest folder above it that has some. The one named after the file comes first."""
+    file = PurePosixPath(path.removeprefix("tests/").removeprefix("app/"))  # the tests of app/cli are in cli
+    for folder in file.parents:
+        if near := [name for name in names if name.startswith(f"{folder}/")]:
+            return sorted(near, key=lambda name: not name.endswith((f"/{file.stem}", f"/{file.stem}_test")))
+    return []
 
 
 def share_of(names: list[str], changed: list[str], commit: str) -> list[str]:
     """`changed` has the latest change first."""
     size = (len(names) + 2) // 3
     drawn = sorted(names, key=lambda name: hashlib.sha256((commit + name).encode()).digest())
-    folders = dict.fromkeys(folder_of_tests(path) for path in changed if path.endswith((".cpp", ".h")))
-    near = list(dict.fromkeys(name for folder in folders for name in drawn if name.startswith(folder)))
+    near = list(dict.fromkeys(name for path in changed if path.endswith((".cpp", ".h")) for name in tests_of(path, drawn)))
     return list(dict.fromkeys(near[:size // 2] + drawn))[:size]
 
 
@@ -34,7 +37,7 @@ def main() -> None:
         sys.exit(__doc__)
     listed = subprocess.run(["ctest", "--test-dir", sys.argv[1], "--show-only=json-v1"], capture_output=True, check=True)
     names = [test["name"] for test in json.loads(listed.stdout)["tests"]]
-    share = share_of(names, changed_since(STYLE_SINCE), "".join(git("rev-parse", "HEAD")))
+    share = share_of(names, latest_changes(), "".join(git("rev-parse", "HEAD")))
     print("0,0,0," + ",".join(str(names.index(name) + 1) for name in share))
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from changes import ROOT
 
 # The beginnings of the options for precompiled headers, for optimisation and for g++ alone.
-DROPPED_OPTIONS = ("-Xclang", "-include", "-DNDEBUG", "-O", "--param", "-fno-", "-fira-", "-ftree-",
+DROPPED_OPTIONS = ("-Xclang", "-include", "-DNDEBUG", "-O", "--param", "-fno-", "-fira-", "-ftree-", "-fstack-reuse",
                    "-Wno-restrict", "-Wno-maybe")
 
 
@@ -20,12 +20,14 @@ class Unit:
 
     file: str
     sources: list[str]
-    words: list[str]  # its options for clang, with assertions and without a precompiled header
+    words: list[str]  # its options for clang, with warnings and assertions, and without a precompiled header
 
 
 def units_of(build: Path) -> list[Unit]:
     """A file that several programs compile stands once. Generated code is left out."""
     units = {}
+    settings = (build / "CMakeCache.txt").read_text(encoding="utf-8")
+    warnings = re.findall(r"^LOOM_WARNINGS:INTERNAL=(.+)", settings, re.MULTILINE)[0].split(";")
     for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8")):
         file = Path(entry["directory"], entry["file"])
         if file.parent.name == "Unity":
@@ -36,7 +38,7 @@ def units_of(build: Path) -> list[Unit]:
             sources = [os.path.relpath(file, ROOT)]
         words = shlex.split(entry["command"])
         own = [word for word in words[1:words.index("-o")] if "cmake_pch" not in word and not word.startswith(DROPPED_OPTIONS)]
-        units[file] = Unit(str(file), sources, own)
+        units[file] = Unit(str(file), sources, warnings + own)
     return list(units.values())
 
 

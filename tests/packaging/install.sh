@@ -40,7 +40,8 @@ if [ -n "$python" ]; then
 fi
 
 if command -v dpkg-shlibdeps >/dev/null && command -v file >/dev/null; then  # cpack needs both
-  (cd "$scratch" && cpack --config "$build/CPackConfig.cmake" >log 2>&1) || { cat "$scratch/log"; fail "cpack"; }
+  (cd "$scratch" && cpack --config "$build/CPackConfig.cmake" -D CPACK_DEBIAN_COMPRESSION_TYPE=none >log 2>&1) ||
+    { cat "$scratch/log"; fail "cpack"; }
   package=$(echo "$scratch"/clusterloom_*.deb)
   [[ $(dpkg-deb -f "$package" Depends) == *libsqlite3-0* ]] || fail "the package does not name its libraries"
   [[ $(dpkg-deb -c "$package") == *" ./usr/bin/clusterloom"$'\n'* ]] || fail "the package lacks the program"

@@ -7,6 +7,8 @@
 #include <sstream>
 #include <vector>
 
+#include <gmock/gmock.h>
+
 #include "tests/support/paths.h"
 
 namespace loom::test {
@@ -47,7 +49,7 @@ std::string withoutWaits(const std::string& errors) {
     std::string kept;
     std::istringstream lines(errors);
     for (std::string line; std::getline(lines, line);) {
-        const bool wait = line.find(" takes about ") != std::string::npos && line.ends_with(" s");
+        const bool wait = testing::Value(line, testing::MatchesRegex("[a-z ]+ takes about [0-9]+ s"));
         if (!wait) kept += lines.eof() ? line : line + "\n";
     }
     return kept;

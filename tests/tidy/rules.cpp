@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cstdlib>
 #include <memory>
-#include <regex>
 #include <sstream>
 
 namespace loom::test {
@@ -83,13 +82,24 @@ bool isHeavyInHeader(const std::string& path, const std::string& name) {
     return startsWithAny(name, {"boost/", "nlohmann/json.hpp", "opencv2/", "qcustomplot", "pugixml"});
 }
 
-// An extended regular expression of the C library, which searches a whole line twenty times as fast as std::regex.
+// An extended regular expression of the C library, which is much faster than std::regex where that is not optimised.
 class Pattern {
 public:
     explicit Pattern(const std::string& text) : compiled_(new regex_t, [](regex_t* old) { regfree(old), delete old; }) {
-        if (regcomp(compiled_.get(), text.c_str(), REG_EXTENDED | REG_NOSUB) != 0) std::abort();
+        if (regcomp(compiled_.get(), text.c_str(), REG_EXTENDED | REG_NEWLINE) != 0) std::abort();
     }
     [[nodiscard]] bool isIn(const std::string& line) const { return regexec(compiled_.get(), line.c_str(), 0, nullptr, 0) == 0; }
+    // What the last pair of brackets holds in each match that it takes part in. The pattern must not match an empty text.
+    [[nodiscard]] std::vector<std::string> captures(const std::string& text) const {
+        std::vector<std::string> found;
+        std::vector<regmatch_t> groups(compiled_->re_nsub + 1);
+        const char* rest = text.c_str();
+        while (regexec(compiled_.get(), rest, groups.size(), groups.data(), rest == text.c_str() ? 0 : REG_NOTBOL) == 0) {
+            if (groups.back().rm_so >= 0) found.emplace_back(rest + groups.back().rm_so, rest + groups.back().rm_eo);
+            rest += groups.front().rm_eo;
+        }
+        return found;
+    }
 
 private:
     std::shared_ptr<regex_t> compiled_;
@@ -125,12 +135,11 @@ const std::vector<Ban>& generalBans() {
 }  // namespace
 
 Findings checkIncludes(const std::string& path, const std::string& text) {
-    static const std::regex include("^\\s*#\\s*include\\s*[<\"]([^>\"]+)[>\"]");
+    static const Pattern include("^\\s*#\\s*include\\s*[<\"]([^>\"]+)[>\"]");
     Findings out;
     for (const Line& line : numberedLines(text)) {
-        std::smatch match;
-        if (line.text.find("include") == std::string::npos || !std::regex_search(line.text, match, include)) continue;
-        const std::string name = match[1];
+        if (!include.isIn(line.text)) continue;
+        const std::string name = include.captures(line.text).front();
         if (path.ends_with(".h") && isHeavyInHeader(path, name)) out.push_back(finding(path, line.number, name + " belongs in a .cpp file"));
         for (const IncludeRule& rule : includeRules()) {
             if (!startsWith(name, rule.header)) continue;
@@ -164,11 +173,9 @@ Findings checkBans(const std::string& path, const std::string& text) {
 
 Findings checkUnorderedIteration(const std::string& path, const std::string& text) {
     if (!startsWithAny(path, {"core/", "sim/", "course/"}) || text.find("unordered_") == std::string::npos) return {};
-    static const std::regex declaration("unordered_(map|set|multimap|multiset)<.*>\\s*&?\\s*([A-Za-z_]+)\\s*[;={(,)]");
-    std::vector<std::string> names;
-    for (std::sregex_iterator it(text.begin(), text.end(), declaration), end; it != end; ++it) names.push_back((*it)[2]);
+    static const Pattern declaration("unordered_(map|set|multimap|multiset)<.*>\\s*&?\\s*([A-Za-z_]+)\\s*[;={(,)]");
     Findings out;
-    for (const std::string& name : names) {
+    for (const std::string& name : declaration.captures(text)) {
         const Pattern iteration("for \\(.*: *" + name + "\\)|\\b" + name + "\\.begin\\(");
         for (const Line& line : numberedLines(text))
             if (iteration.isIn(line.text)) out.push_back(finding(path, line.number, "iteration over the unordered container " + name));
@@ -201,36 +208,34 @@ Findings checkRoomOrder(const RoomUses& uses) {
 }
 
 std::vector<std::string> typesDefined(const std::string& header) {
-    static const std::regex space(R"(^namespace ([\w:]+) \{)");
-    static const std::regex type(R"(^(?:class|struct|enum class|enum|union) (\w+)(?: |$))");  // those of the namespace begin a line
+    static const Pattern space(R"(^namespace ([[:alnum:]_:]+) \{)");
+    static const Pattern type(R"(^(class|struct|enum class|enum|union) (\w+) )");  // those of the namespace begin a line
     std::string within;
     std::vector<std::string> names;
     for (const Line& line : numberedLines(header)) {
-        std::smatch match;
-        if (std::regex_search(line.text, match, space)) within = match[1].str() + "::";
-        if (std::regex_search(line.text, match, type)) names.push_back(within + match[1].str());
+        for (const std::string& name : space.captures(line.text)) within = name + "::";
+        for (const std::string& name : type.captures(line.text + " ")) names.push_back(within + name);
     }
     return names;
 }
 
 std::vector<std::string> linkedPaths(const std::string& page) {
-    static const std::regex codeOrLink(R"(`[^`]*`|\]\(([^)#:]+)[)#])");
+    static const Pattern codeOrLink(R"(`[^`]*`|\]\(([^)#:]+)[)#])");
     std::vector<std::string> paths;
     for (const Line& line : numberedLines(page)) {
         if (startsWith(line.text, "    ")) continue;
-        for (std::sregex_iterator it(line.text.begin(), line.text.end(), codeOrLink), end; it != end; ++it)
-            if ((*it)[1].matched) paths.push_back((*it)[1]);
+        for (const std::string& path : codeOrLink.captures(line.text)) paths.push_back(path);
     }
     return paths;
 }
 
 std::vector<std::string> ownNames(const std::string& source) {
-    static const std::regex constant(R"(^(?:constexpr|const) [^=({]*?\b(k[A-Z]\w*)\b)");
-    static const std::regex type(R"(^(?:class|struct|enum class) (\w+)(?: |$))");
+    static const Pattern constant(R"(^(constexpr|const) [^=({[]*\b(k[A-Z]\w*) *[=({[;])");
+    static const Pattern type(R"(^(class|struct|enum class) (\w+) )");
     std::vector<std::string> names;
     for (const Line& line : numberedLines(source)) {
-        std::smatch match;
-        if (std::regex_search(line.text, match, constant) || std::regex_search(line.text, match, type)) names.push_back(match[1]);
+        for (const Pattern* pattern : {&constant, &type})
+            for (const std::string& name : pattern->captures(line.text + " ")) names.push_back(name);
     }
     return names;
 }

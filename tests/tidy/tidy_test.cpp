@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include <gtest/gtest.h>
+#include <nlohmann/json.hpp>
 
 #include "tests/support/paths.h"
 #include "tests/support/run_command.h"
@@ -84,19 +85,15 @@ TEST(Tidy, EveryTypeIsDefinedOnce) {
 // The compiler accepts equal names in nested namespaces of a unit, and a file may then silently use the constant of another.
 TEST(Tidy, FilesOfAUnitUseNamesOfTheirOwn) {
     std::map<std::string, std::string> fileOf;
-    const std::string commands = readFile(buildPath() + "/compile_commands.json");
-    for (const char* folder : {"core", "sim", "course", "app", "app/cli"}) {
-        const fs::path units = fs::path(buildPath()) / folder / "Unity";
-        if (!fs::exists(units)) continue;
-        for (const auto& unit : fs::directory_iterator(units)) {
-            const std::string file = std::string(folder) + "/Unity/" + unit.path().filename().string();
-            if (commands.find(file) == std::string::npos) continue;  // left over from an earlier table of units
-            std::istringstream includes(readFile(unit.path()));
-            for (std::string directive, path; includes >> directive >> std::quoted(path);) {
-                for (const std::string& name : ownNames(readFile(sourceFolder() / path))) {
-                    const auto [first, isNew] = fileOf.emplace(unit.path() / name, path);
-                    EXPECT_TRUE(isNew || first->second == path) << name << " is defined in " << first->second << " and in " << path;
-                }
+    for (const auto& command : nlohmann::json::parse(readFile(buildPath() + "/compile_commands.json"))) {
+        const fs::path unit = command.at("file").get<std::string>();
+        if (unit.parent_path().filename() != "Unity") continue;
+        std::istringstream includes(readFile(unit));
+        for (std::string directive, path; includes >> directive >> std::quoted(path);) {
+            if (path.starts_with("tests/")) continue;  // a test file may have a namespace of its own
+            for (const std::string& name : ownNames(readFile(sourceFolder() / path))) {
+                const auto [first, isNew] = fileOf.emplace(unit / name, path);
+                EXPECT_TRUE(isNew || first->second == path) << name << " is defined in " << first->second << " and in " << path;
             }
         }
     }

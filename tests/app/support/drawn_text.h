@@ -75,14 +75,18 @@ inline double wcagContrast(const QColor& a, const QColor& b) {
 inline QColor colorBehind(const QImage& picture, const QRectF& ink, const QColor& own) {
     const double scale = picture.devicePixelRatio();
     const QRect area = QRectF(ink.topLeft() * scale, ink.size() * scale).toAlignedRect().adjusted(-1, -1, 1, 1) & picture.rect();
+    if (area.isEmpty()) return own;
+    // Mostly the colour of a corner has the majority, which is quick to prove.
+    const QImage part = picture.copy(area).convertToFormat(QImage::Format_ARGB32_Premultiplied);
+    const auto* pixels = reinterpret_cast<const QRgb*>(part.constBits());
+    const int size = area.width() * area.height();
+    int equal = 0;
+    for (int i = 0; i < size; ++i) equal += pixels[i] == pixels[0];
+    if (2 * equal > size && pixels[0] != own.rgb()) return {pixels[0]};
     QMap<QRgb, int> counts;
-    for (int y = area.top(); y <= area.bottom(); ++y)
-        for (int x = area.left(), begin = x; x <= area.right(); begin = x) {  // a run of equal pixels is counted at once
-            const QRgb color = picture.pixel(x, y);
-            while (++x <= area.right() && picture.pixel(x, y) == color) {
-            }
-            counts[color] += x - begin;
-        }
+    counts[pixels[0]] = equal;
+    for (int i = 0; i < size; ++i)
+        if (pixels[i] != pixels[0]) ++counts[pixels[i]];
     counts.remove(own.rgb());
     return counts.isEmpty() ? own : QColor(std::max_element(counts.begin(), counts.end()).key());
 }

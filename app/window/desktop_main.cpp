@@ -1,4 +1,6 @@
 // The desktop's command line: opens the window, or renders it into a picture.
+#include "app/window/desktop_main.h"
+
 #include <algorithm>
 #include <cstdio>
 
@@ -9,7 +11,6 @@
 #include <QRegularExpression>
 #include <QSettings>
 
-#include "app/common/version.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/style/theme.h"
 #include "app/views/export/figure_inputs.h"
@@ -19,9 +20,8 @@
 #include "app/words/text.h"
 #include "course/catalogue/catalogue.h"
 
+namespace loom {
 namespace {
-
-using namespace loom;
 
 int fail(const QString& sentence) {
     std::fprintf(stderr, "error: %s\n", sentence.toUtf8().constData());
@@ -157,7 +157,7 @@ int runWindow(const QCommandLineParser& parser, bool picture) {
 
 }  // namespace
 
-int main(int argc, char** argv) {
+int desktopMain(int argc, char** argv, const char* version) {
     // Read before the application object exists: it connects to a display, which a picture does not need.
     QStringList arguments;
     for (int i = 0; i < argc; ++i) arguments << QString::fromLocal8Bit(argv[i]);
@@ -183,8 +183,10 @@ int main(int argc, char** argv) {
     if (const QVariant scale = QSettings().value(QStringLiteral("scale")); scale.isValid() && !picture)
         qputenv("QT_SCALE_FACTOR", QByteArray::number(std::clamp(scale.toDouble(), 0.5, 3.0)));
     QApplication application(argc, argv);
-    QApplication::setApplicationVersion(QString::fromLatin1(programVersion()));
+    QApplication::setApplicationVersion(QString::fromLatin1(version));
     if (words) parser.process(arguments);  // prints them and ends
     addOwnFonts();
     return runWindow(parser, picture);
 }
+
+}  // namespace loom

@@ -1,0 +1,31 @@
+import unittest
+
+from share import share_of
+
+FOLDERS = ("cli", "core/graph", "core/systems", "core/trace", "sim/flow", "sim/real")
+NAMES = [f"{folder}/part{number}_test" for folder in FOLDERS for number in range(10)]
+
+
+def names_in(folder):
+    return {name for name in NAMES if name.startswith(folder)}
+
+
+class Share(unittest.TestCase):
+    def test_is_a_third_however_much_changed(self):
+        for changed in ([], ["README.md"], [f"tests/{name}.cpp" for name in NAMES]):
+            self.assertEqual(len(set(share_of(NAMES, changed, "commit"))), 20)
+
+    def test_holds_the_tests_of_the_latest_change(self):
+        for path, folder in (("core/graph/csr.h", "core/graph"), ("app/cli/main.cpp", "cli"),
+                             ("core/systems/spark/plan.cpp", "core/systems")):
+            share = share_of(NAMES, ["core/trace/README.md", "app/views/dag/view.cpp", path, "sim/flow/link.cpp"], "commit")
+            self.assertLessEqual(names_in(folder), set(share))
+
+    def test_begins_with_the_test_of_the_changed_file(self):
+        for number in range(10):
+            for path in (f"sim/flow/part{number}.cpp", f"tests/sim/flow/part{number}_test.cpp"):
+                self.assertEqual(share_of(NAMES, [path], "commit")[0], f"sim/flow/part{number}_test")
+
+    def test_gives_every_test_its_turn(self):
+        drawn = {name for commit in range(60) for name in share_of(NAMES, ["core/graph/csr.h"], str(commit))}
+        self.assertEqual(drawn, set(NAMES))
