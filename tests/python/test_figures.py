@@ -80,10 +80,10 @@ class WithoutIt(unittest.TestCase):
 
     def test_ctrl_c_ends_the_program(self) -> None:
         self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
-        # The stand-in writes more than a pipe holds, so it sends the signal only once Python is reading from it. Its last
-        # line wakes Python if the signal came just before it began to wait again.
+        # The stand-in writes more than a pipe holds, so it sends the signal only once Python is reading from it.
+        # It never ends by itself.
         folder = stand_in(self, 'echo $$ > "$HERE/id"; pwd > "$HERE/folder"; head -c 2000000 /dev/zero >&2; '
-                                'kill -INT $PPID; echo >&2; exec sleep 60')
+                                'kill -INT $PPID; exec sleep infinity')
         with self.assertRaises(KeyboardInterrupt):
             clusterloom.run(CRASH).figure()
         self.assertFalse(os.path.exists((folder / "folder").read_text().strip()))

@@ -56,6 +56,15 @@ def _failure(path: str, status: int, printed: bytes, folder: str) -> Error:
     return Error(path, "", f"ended with status {status}" + (f": {said}" if said else ""))
 
 
+def _errors_of(process: "subprocess.Popen[bytes]") -> bytes:
+    """Waits in short steps, because a signal does not wake a wait if it came just before it or went to another thread."""
+    while True:
+        try:
+            return process.communicate(timeout=0.1)[1]
+        except subprocess.TimeoutExpired:
+            pass
+
+
 def draw(arguments: list[str], folder: str, warns: bool) -> None:
     """Runs the program in `folder`, without a screen. KeyboardInterrupt ends it."""
     path = program()
@@ -67,7 +76,7 @@ def draw(arguments: list[str], folder: str, warns: bool) -> None:
         raise Error(path, "", f"cannot be started: {problem.strerror}") from None
     with process:
         try:
-            printed = process.communicate()[1]
+            printed = _errors_of(process)
         finally:
             process.kill()
             process.wait()
