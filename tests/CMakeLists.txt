@@ -55,7 +55,7 @@ if(LOOM_SANITIZE OR LOOM_FUZZ)
 endif()
 
 include(python.cmake)
-add_test(NAME "ci: share of the sanitizer" COMMAND python3 -m unittest test_share WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/ci)
+add_test(NAME "ci: its scripts" COMMAND python3 -m unittest WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/ci)
 
 # The library as another project uses it, and the programs as they are installed.
 add_test(NAME "library: installed" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/build.sh installed ${PROJECT_BINARY_DIR})

@@ -26,19 +26,22 @@ def latest_changes() -> list[str]:
     return [path for path in dict.fromkeys(paths) if (ROOT / path).is_file()]
 
 
-def first_names(paths: list[str], commit: str) -> dict[str, str]:
-    """What each path was called at `commit`, or when it was added later: moves are followed one commit after the other."""
-    names = {path: path for path in paths}
-    renames = ["--name-status", "--diff-filter=R", "--find-renames"]
-    for line in git("diff", *renames, "HEAD") + git("log", "--format=", *renames, f"{commit}..HEAD"):
-        if line:
-            _, old, new = line.split("\t")
-            names = {path: old if name == new else name for path, name in names.items()}
-    return names
+def created_since(commit: str) -> set[str]:
+    """Today's paths of the files that a commit after `commit` created. Moves are followed back one commit after the other."""
+    today = {path: path for path in git("ls-files")}  # by the name that each file had at the point that the walk has reached
+    created = set()
+    changes = ["--name-status", "--diff-filter=AR", "--find-renames"]
+    for line in filter(None, git("diff", *changes, "HEAD") + git("log", "--format=", "--topo-order", *changes, f"{commit}..HEAD")):
+        status, *names = line.split("\t")
+        if path := today.pop(names[-1], None):
+            if status == "A":
+                created.add(path)
+            else:
+                today[names[0]] = path
+    return created
 
 
 def added_since(commit: str) -> list[str]:
-    """The files that are new since `commit`; a file that was only moved is not, however much it has changed besides."""
-    added = git("diff", "--name-only", "--diff-filter=A", "--find-renames", commit)
-    there = set(git("ls-tree", "-r", "--name-only", commit))
-    return untracked() + [path for path, first in first_names(added, commit).items() if first not in there]
+    """The files that are new since `commit`, also at a path that it had. A file that was moved is not, however much it changed."""
+    created = created_since(commit)
+    return untracked() + [path for path in git("diff", "--name-only", "--diff-filter=AM", "--find-renames", commit) if path in created]

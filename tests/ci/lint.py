@@ -21,7 +21,7 @@ from units import Unit, files_read, units_of
 
 STYLE_SINCE = "d013941"
 EXEMPT = ("tests/compat/", "tests/compat-1.7/")  # frozen copies of what was released
-COMPILED_ALONE = 12  # so many of the .cpp files that changed last
+COMPILED_ALONE = 12  # so many of the sources and headers that changed last
 CLEAN = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "clusterloom/lint")
 DIAGNOSTIC = re.compile(r"^(\S.*?):\d+:\d+: (warning|error|fatal error): .*$", re.MULTILINE)
 
@@ -107,10 +107,10 @@ def check_tidy(units: list[Unit], new: set[str]) -> Outcome:
 
 def check_alone(units: list[Unit]) -> Outcome:
     """A unit hides a missing include, and is compiled without -Wshadow, so the files that changed last are compiled alone."""
-    words = {source: unit.words for unit in units for source in unit.sources}
+    words = {path: unit.words for unit in units for path in files_read(unit.sources)}
     latest = [path for path in latest_changes() if path in words][:COMPILED_ALONE]
-    commands = [(Unit(path, [path], words[path]), ["clang++", *words[path], "-Wshadow", "-Werror", "-fsyntax-only", path])
-                for path in latest]
+    commands = [(Unit(path, [path], words[path]), ["clang++", *words[path], "-Wshadow", "-Werror", "-fsyntax-only",
+                                                   "-xc++-header" if path.endswith(".h") else "-xc++", path]) for path in latest]
     return check_units("compiled alone", commands, set())
 
 
