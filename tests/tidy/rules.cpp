@@ -138,8 +138,9 @@ Findings checkIncludes(const std::string& path, const std::string& text) {
     static const Pattern include("^\\s*#\\s*include\\s*[<\"]([^>\"]+)[>\"]");
     Findings out;
     for (const Line& line : numberedLines(text)) {
-        if (!include.isIn(line.text)) continue;
-        const std::string name = include.captures(line.text).front();
+        const std::vector<std::string> names = include.captures(line.text);
+        if (names.empty()) continue;
+        const std::string& name = names.front();
         if (path.ends_with(".h") && isHeavyInHeader(path, name)) out.push_back(finding(path, line.number, name + " belongs in a .cpp file"));
         for (const IncludeRule& rule : includeRules()) {
             if (!startsWith(name, rule.header)) continue;
