@@ -27,7 +27,7 @@ target_sources(loom_gui PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/meta_objects.cpp)
 list(APPEND LOOM_COLD_LEVEL ${LOOM_LESS_OPTIMISED})
 loom_unite(loom_gui)
 if(NOT LOOM_LARGE_UNITS)  # a few large units read Qt's headers faster than they are precompiled
-  target_precompile_headers(loom_gui PRIVATE <QtWidgets> <app/session/studio/studio.h>)
+  loom_precompile_headers(loom_gui <QtWidgets> <app/session/studio/studio.h>)
 endif()
 loom_link_hot_first(loom_gui INTERFACE loom_gui)
 set_target_properties(loom_gui PROPERTIES OPTIMIZE_DEPENDENCIES ON)  # moc, and so its units, need not wait for the engine

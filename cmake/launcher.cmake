@@ -22,5 +22,18 @@ elseif(LOOM_CCACHE)
   # Precompiled headers need the sloppiness, the base folder lets two checkouts share one cache, and depend mode saves a second
   # pass of the preprocessor.
   list(APPEND CMAKE_CXX_COMPILER_LAUNCHER CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
-       CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1 ${LOOM_CCACHE})
+       CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1 CCACHE_PCH_EXTSUM=1 ${LOOM_CCACHE})
+endif()
+
+# loom_precompile_headers(TARGET HEADER...): as target_precompile_headers, but the target's objects are also found in the cache from
+# another checkout. Clang writes absolute paths into a precompiled header, so ccache is given an empty checksum in its place
+# (ccache manual, "pch_external_checksum"). A change is still seen, as clang lists the headers among each object's dependencies.
+function(loom_precompile_headers target)
+  target_precompile_headers(${target} PRIVATE ${ARGN})
+  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+    file(CONFIGURE OUTPUT CMakeFiles/${target}.dir/cmake_pch.hxx.pch.sum CONTENT "")
+  endif()
+endfunction()
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -include-pch <PCH_FILE>)  # ccache leaves a path of CMake's own options absolute
 endif()

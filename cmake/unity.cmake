@@ -95,9 +95,9 @@ function(loom_precompile target)
     target_link_libraries(loom_headers PRIVATE loom_options)
     target_compile_options(loom_headers PRIVATE ${LOOM_COLD_LEVEL})
     loom_shareable(loom_headers)
-    target_precompile_headers(loom_headers PRIVATE <algorithm> <charconv> <cmath> <deque> <filesystem> <numeric> <set> <unordered_map>
-                              <core/trace/metrics.h> <core/trace/run.h> <core/schedule/scheduler.h> <core/systems/system.h>
-                              <core/dataflow/system_job.h> <core/graph/graph_builder.h>)
+    loom_precompile_headers(loom_headers <algorithm> <charconv> <cmath> <deque> <filesystem> <numeric> <set> <unordered_map>
+                            <core/trace/metrics.h> <core/trace/run.h> <core/schedule/scheduler.h> <core/systems/system.h>
+                            <core/dataflow/system_job.h> <core/graph/graph_builder.h>)
   endif()
   target_precompile_headers(${target} REUSE_FROM loom_headers)
 endfunction()

@@ -21,9 +21,8 @@ list(FILTER sources EXCLUDE REGEX "/support/paths\\.cpp$")
 add_executable(loom_tests ${sources})
 target_link_libraries(loom_tests PRIVATE loom_course loom_sim loom_test_paths loom_options GTest::gtest GTest::gmock nlohmann_json::nlohmann_json
                       SQLite::SQLite3 ${LOOM_RAPIDCHECK})
-target_precompile_headers(loom_tests PRIVATE <gtest/gtest.h> <gmock/gmock.h> <rapidcheck/gtest.h> <filesystem> <fstream>
-                          <nlohmann/json.hpp> <core/trace/run.h> <core/trace/metrics.h> <core/schedule/scheduler.h>
-                          <core/graph/graph_builder.h>)
+loom_precompile_headers(loom_tests <gtest/gtest.h> <gmock/gmock.h> <rapidcheck/gtest.h> <filesystem> <fstream> <nlohmann/json.hpp>
+                        <core/trace/run.h> <core/trace/metrics.h> <core/schedule/scheduler.h> <core/graph/graph_builder.h>)
 target_compile_options(loom_tests PRIVATE ${LOOM_COLD_LEVEL})  # the headers must be precompiled as the units are compiled
 loom_unite(loom_tests)
 add_dependencies(loom_tests clusterloom)

@@ -1,13 +1,15 @@
 # Real clicks, offscreen. Every tests/app/*/test_*.cpp is one Qt Test class of the program test_app. They are the longest tests, so
 # they have a COST and begin first.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
+# Qt's other definitions hold the checkout's path for QFINDTESTDATA, and would keep another checkout from using the compiler cache.
+set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 file(GLOB LOOM_GUI_TESTS CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/app/*/test_*.cpp)
 add_executable(test_app ${CMAKE_CURRENT_SOURCE_DIR}/app/support/qt_test.cpp ${LOOM_GUI_TESTS})
 target_include_directories(test_app PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 target_link_libraries(test_app PRIVATE loom_gui loom_test_paths Qt6::Test)
 loom_unite(test_app)
 if(NOT LOOM_LARGE_UNITS)
-  target_precompile_headers(test_app PRIVATE <QtWidgets> <QtTest> <app/session/studio/studio.h>)
+  loom_precompile_headers(test_app <QtWidgets> <QtTest> <app/session/studio/studio.h>)
 endif()
 add_dependencies(test_app clusterloom clusterloom-gui)
 
