@@ -10,24 +10,27 @@ loom_unit(model HOT
   core/trace/{failure_rules,judge_workloads} core/workloads/layered core/monitoring/{link_probes,node_probes,probes,task_probes}
   core/promql/series_store core/systems/{system_flows,system_tally} core/systems/*/{crowd_ledger,gang_tally,mpi_tally}
   core/crowd/{dawid_skene,one_coin,person_answer,posteriors} core/durability/{block_placement,failure_chain,loss_trials}
-  core/learning core/vertex/{edge_list,graph_generators,vertex_graph,vertex_partitions,vertex_profile,vertex_programs}
-  core/collectives/{collective_group,collective_pattern,collective_schedule,collective_team})
+  core/vertex/{edge_list,graph_generators,vertex_graph,vertex_partitions,vertex_profile,vertex_programs}
+  core/collectives/{collective_group,collective_pattern,collective_schedule,collective_team} core/systems/mpi/mpi_loops
+  core/platform/message_cost core/faults/timetable)
+# Schedulers, and the models that really learn.
 loom_unit(schedule HOT
   core/schedule/{baselines,batch_scheduler,capacity_profile,conservative,dask*,easy,exact_state,fifo,gap_list,heft,idle_nodes}
   core/schedule/{job_*,min_min,nodes_left,online_scheduler,optimistic_cost,outlook,part_room,partial_schedule,peft,plan_decoder}
   core/schedule/{priority_order,ready_*,slot_timeline,user_scheduler,work_stealing}
   core/schedule/{branch_and_bound,gang_index,gang_planner,genetic,local_search,part_planner,piece_plans}
-  core/schedule/{dominant_sequence,dsc,fcp,flb,hbmct,last_message})
+  core/schedule/{dominant_sequence,dsc,fcp,flb,hbmct,last_message} core/schedule/{bil,gdl,lookahead,policies,ray*,sufferage,wba}
+  core/learning)
 # Reading and writing large files.
 loom_unit(files HOT
   core/text/{json_*,recognise,text_encoding,text_escape,text_window} core/archive/{run_file_seal,sqlite_file} core/export/chrome_trace
-  core/import/{dot*,swf,task_list,wfformat_build,wfformat_reader,workload_build,workload_draft}
+  core/import/{cluster_use,dot*,google_events,job_log,swf,task_list,wfformat_build,wfformat_reader,workload_build,workload_draft}
   core/scenario/{check_terms,json_document,object_reader,read_workload} core/runfile/{run_file_records,run_file_tables,run_table_tasks})
 loom_unit(engine HOT
   sim/seam sim/virtual sim/flow sim/booking sim/coordinator sim/script/{placing_functions,script_values,world_functions}
   sim/fleet/{fleet,fleet_load,scaler}
   sim/systems/{collective_run,fetch_list,object_table,runtime_*,shuffle*,system_runtime} sim/systems/megatron/megatron_conditions
-  sim/systems/ray/ray_{pulls,store} sim/systems/crowd/{item_*,leases,roster} sim/systems/gang/gang_steps
+  sim/systems/ray/ray_{pulls,store} sim/systems/crowd/{item_*,leases,roster} sim/systems/gang/gang_steps sim/systems/mpi/mpi_{collectives,ranks}
   sim/systems/dask/dask_{cluster,dispatch,fetcher,memory,threads} sim/storage/fs_repairs)
 loom_unit(api HOT core/api)  # a scheduler in C++ or Python decides through it
 loom_unit(kernels HOT sim/real/{busy_kernels,image} sim/real/ranks/buffer_collective)

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 
-#include "core/base/stable_sort.h"
 #include "core/import/formats.h"
 #include "core/import/job_log.h"
 #include "core/text/lines.h"
@@ -52,9 +51,9 @@ public:
     Status read() {
         if (Status collected = collect(); !collected) return collected;
         // Parts of the table may have been joined in any order.
-        stableSort(events_, {}, &Event::time);
+        std::ranges::stable_sort(events_, {}, &Event::time);
         for (const Event& event : events_) follow(event);
-        stableSort(finished_, {}, &Attempt::submitted);
+        std::ranges::stable_sort(finished_, {}, &Attempt::submitted);
         for (const Attempt& attempt : finished_) add(attempt);
         if (Status done = log_.finish(); !done) return done;
         for (const auto& [id, attempt] : open_) (attempt.ended ? abandoned_ : unfinished_).add(nameOf(*attempt.last));

@@ -4,8 +4,6 @@
 #include <cmath>
 #include <numeric>
 
-#include "core/base/stable_sort.h"
-
 namespace loom::laws {
 
 double fairShareFactor(double usage, double share, double damping) { return std::exp2(-(usage / share) / damping); }
@@ -58,7 +56,7 @@ std::vector<std::size_t> rayCandidates(std::span<const double> utilisation, std:
     const auto score = [&](std::size_t i) { return rayScore(utilisation[i], threshold); };
     std::vector<std::size_t> order(utilisation.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
-    stableSort(order, [&](std::size_t a, std::size_t b) { return score(a) < score(b); });
+    std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return score(a) < score(b); });
     if (local < order.size() && score(local) <= score(order.front())) return {local};
     order.resize(std::min(order.size(), count));
     return order;
