@@ -80,7 +80,8 @@ void WatchPage::followRanks() {
     constexpr double kMostStepsInSight = 12;
     ScheduleCanvas* canvas = timeline_->canvas();
     const RankIndex* ranks = canvas->ranks();
-    if (ranks != nullptr && studio().runs().byRun(ranks->run) != nullptr) {
+    // Ranks that were read while the run was still growing may hold its first steps only.
+    if (ranks != nullptr && studio().runs().byRun(ranks->run) != nullptr && ranks->records.end == ranks->run->trace->end()) {
         const std::optional<TimeInterval> step = canvas->stepRange();
         if (std::exchange(isFirstRun_, false))
             wantsStep_ = step && ranks->records.end.seconds() > kMostStepsInSight * (step->end - step->begin).seconds();
