@@ -31,7 +31,8 @@ def created_since(commit: str) -> set[str]:
     today = {path: path for path in git("ls-files")}  # by the name that each file had at the point that the walk has reached
     created = set()
     changes = ["--name-status", "--diff-filter=AR", "--find-renames"]
-    for line in filter(None, git("diff", *changes, "HEAD") + git("log", "--format=", "--topo-order", *changes, f"{commit}..HEAD")):
+    lines = git("diff", *changes, "HEAD") + git("log", "--format=", "--topo-order", *changes, f"{commit}..HEAD")
+    for line in filter(None, lines):
         status, *names = line.split("\t")
         if path := today.pop(names[-1], None):
             if status == "A":
@@ -42,6 +43,7 @@ def created_since(commit: str) -> set[str]:
 
 
 def added_since(commit: str) -> list[str]:
-    """The files that are new since `commit`, also at a path that it had. A file that was moved is not, however much it changed."""
+    """The files that are new since `commit`, also at a path that it had. A moved file is not, however much it changed."""
     created = created_since(commit)
-    return untracked() + [path for path in git("diff", "--name-only", "--diff-filter=AM", "--find-renames", commit) if path in created]
+    differing = git("diff", "--name-only", "--diff-filter=AM", "--find-renames", commit)
+    return untracked() + [path for path in differing if path in created]
