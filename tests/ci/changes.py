@@ -26,24 +26,21 @@ def latest_changes() -> list[str]:
     return [path for path in dict.fromkeys(paths) if (ROOT / path).is_file()]
 
 
-def created_since(commit: str) -> set[str]:
-    """Today's paths of the files that a commit after `commit` created. Moves are followed back one commit after the other."""
+def kept_since(commit: str) -> set[str]:
+    """Today's paths of the files that `commit` had. Moves are followed back one commit after the other."""
     today = {path: path for path in git("ls-files")}  # by the name that each file had at the point that the walk has reached
-    created = set()
     changes = ["--name-status", "--diff-filter=AR", "--find-renames"]
     lines = git("diff", *changes, "HEAD") + git("log", "--format=", "--topo-order", *changes, f"{commit}..HEAD")
     for line in filter(None, lines):
         status, *names = line.split("\t")
-        if path := today.pop(names[-1], None):
-            if status == "A":
-                created.add(path)
-            else:
-                today[names[0]] = path
-    return created
+        path = today.pop(names[-1], None)
+        if path and status != "A":
+            today[names[0]] = path
+    return {today[name] for name in git("ls-tree", "-r", "--name-only", commit) if name in today}
 
 
 def added_since(commit: str) -> list[str]:
-    """The files that are new since `commit`, also at a path that it had. A moved file is not, however much it changed."""
-    created = created_since(commit)
+    """The files that were created after `commit`. That includes a file in the place of an old one that was moved or deleted."""
+    kept = kept_since(commit)
     differing = git("diff", "--name-only", "--diff-filter=AM", "--find-renames", commit)
-    return untracked() + [path for path in differing if path in created]
+    return untracked() + [path for path in differing if path not in kept]

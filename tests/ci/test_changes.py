@@ -43,3 +43,13 @@ class AddedSince(unittest.TestCase):
         self.write("old.cpp", "something else")
         self.commit()
         self.assertEqual(changes.added_since(self.start), ["old.cpp"])
+
+    def test_finds_a_file_that_a_merge_created(self):
+        changes.git("checkout", "-b", "side")
+        self.write("side.cpp")
+        self.commit()
+        changes.git("checkout", "-")
+        changes.git("-c", "user.name=test", "-c", "user.email=test@localhost", "merge", "--no-ff", "--no-commit", "side")
+        self.write("merged.cpp")
+        self.commit()
+        self.assertCountEqual(changes.added_since(self.start), ["side.cpp", "merged.cpp"])
