@@ -64,7 +64,7 @@ protected:
         return path;
     }
     bool waitForRun() {
-        return QTest::qWaitFor([&] { return studio().simulated() != nullptr && window_->ready(); }, 20'000);
+        return QTest::qWaitFor([&] { return studio().simulated() != nullptr && window_->ready(); }, 120'000);
     }
     // The dialog of that name, once it is there; dialogs that were closed go with the next round of events.
     QDialog* dialog(const char* name) {

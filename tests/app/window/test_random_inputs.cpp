@@ -112,8 +112,8 @@ class TestRandomInputs : public OpeningTest {
     void nextInput() {
         QWidget* top = foremost();
         const bool inWindow = top == window_.get();
-        if (left_ <= 0 && inWindow && depth_ == 0) return;
         QTimer::singleShot(2, this, &TestRandomInputs::nextInput);
+        if (left_ <= 0 && inWindow && depth_ == 0) return;
         if (depth_ >= QThread::currentThread()->loopLevel()) return;
         const QScopedValueRollback nested(depth_, depth_ + 1);
         if (top->inherits("QMessageBox")) askedAt_ = left_;
