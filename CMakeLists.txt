@@ -48,9 +48,6 @@ endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND PROJECT_IS_TOP_LEVEL)
   target_compile_options(loom_options INTERFACE --param=ggc-min-heapsize=1048576)  # kB before g++ first collects its garbage
 endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND PROJECT_IS_TOP_LEVEL)
-  target_compile_options(loom_options INTERFACE "SHELL:-Xclang -fno-pch-timestamp")  # ccache manual, "Precompiled headers"
-endif()
 if(LOOM_WERROR)
   target_compile_options(loom_options INTERFACE -Werror)
 endif()

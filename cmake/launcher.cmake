@@ -27,7 +27,9 @@ endif()
 
 # loom_precompile_headers(TARGET HEADER...): as target_precompile_headers, but the target's objects are also found in the cache from
 # another checkout. Clang writes absolute paths into a precompiled header, so ccache is given an empty checksum in its place
-# (ccache manual, "pch_external_checksum"). A change is still seen, as clang lists the headers among each object's dependencies.
+# (ccache manual, "pch_external_checksum"). The headers themselves are still hashed, as clang lists them among each object's
+# dependencies. Do not add -fno-pch-timestamp: the timestamps make clang refuse a header that was edited during the build, and keep
+# ccache from handing one checkout's precompiled header to another.
 function(loom_precompile_headers target)
   target_precompile_headers(${target} PRIVATE ${ARGN})
   if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
@@ -35,5 +37,5 @@ function(loom_precompile_headers target)
   endif()
 endfunction()
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
-  set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -include-pch <PCH_FILE>)  # ccache leaves a path of CMake's own options absolute
+  set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -include-pch <PCH_FILE>)  # with CMake's -Xclang -include, ccache 4.7 hashes an absolute path
 endif()
