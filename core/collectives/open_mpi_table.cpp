@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <bit>
+#include <string_view>
 
 #include "core/collectives/library_tables.h"
 
@@ -168,6 +169,25 @@ const std::array<TunedTable, 10>& tunedTables() {
     return tables;
 }
 
+// Algorithms that cut the vector into a piece for each rank hand over to another when it has too few elements, here of 8 B
+// (ompi/mca/coll/base: coll_base_allreduce.c, coll_base_reduce.c, coll_base_bcast.c). The limit is 0 where none does.
+LibraryRow tunedFallback(CollectiveKind kind, CollectiveAlgorithm chosen, std::uint32_t ranks) {
+    using enum CollectiveAlgorithm;
+    constexpr double kElement = 8;
+    const LibraryAlgorithm linear = tunedTables()[static_cast<std::size_t>(kind)].algorithms.front();
+    if (chosen == rabenseifnerNear) return {linear, kElement * std::bit_floor(ranks)};
+    if (chosen == scatterDoubling) return {linear, kElement * ranks};
+    if (chosen == ring && kind == CollectiveKind::allReduce) return {{"recursive_doubling", doubling}, kElement * ranks};
+    return {{}, 0};
+}
+
+// Neighbouring rows of one algorithm become one, and a row that holds no size is left out.
+void appendTunedRow(std::vector<LibraryRow>& rows, const LibraryRow& row) {
+    if (row.belowBytes <= (rows.empty() ? 0 : rows.back().belowBytes)) return;
+    if (!rows.empty() && std::string_view(rows.back().algorithm.theirs) == row.algorithm.theirs) rows.pop_back();
+    rows.push_back(row);
+}
+
 }  // namespace
 
 std::vector<LibraryRow> openMpiRows(CollectiveKind kind, std::uint32_t ranks) {
@@ -179,7 +199,10 @@ std::vector<LibraryRow> openMpiRows(CollectiveKind kind, std::uint32_t ranks) {
         // Its all-gather by recursive doubling takes only powers of two, and hands the others to Bruck's.
         if (kind == CollectiveKind::allGather && algorithm.ours == CollectiveAlgorithm::doubling && !std::has_single_bit(ranks))
             algorithm = {"bruck", CollectiveAlgorithm::bruck};
-        rows.push_back({algorithm, table.byBlock ? choice.below * ranks : choice.below});
+        const double below = table.byBlock ? choice.below * ranks : choice.below;
+        const LibraryRow fallback = tunedFallback(kind, algorithm.ours, ranks);
+        appendTunedRow(rows, {fallback.algorithm, std::min(fallback.belowBytes, below)});
+        appendTunedRow(rows, {algorithm, below});
     }
     return rows;
 }
