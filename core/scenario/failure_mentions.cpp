@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <cctype>
+#include <cmath>
 #include <optional>
 #include <utility>
 
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/base/wall_time.h"
+#include "core/scenario/failure_clocks.h"
+#include "core/scenario/failure_roles.h"
 #include "core/scenario/fault_targets.h"
 #include "core/scenario/typed_phrases.h"
 
@@ -18,6 +21,9 @@ namespace {
 using MentionRole = FailureMention::Role;
 
 constexpr std::string_view kTypedDigits = "0123456789";
+constexpr std::string_view kTypedTimeUnits =
+    "nanosecond*|microsecond*|millisecond*|second*|minute*|hour*|days|day|weeks|week|years|year|secs|sec|mins|min|hrs|hr|yrs|yr|"
+    "ns|us|µs|μs|ms|s|h|d|w|y|纳秒|微秒|毫秒|秒钟|秒|分钟|分|个小时|小时|天|日|周|星期|年";
 constexpr std::string_view kCountedThings = "node*|machine*|server*|rack*|region*|disk*|link*|task*";
 
 bool isInTypedName(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '-' || c == '.'; }
@@ -31,8 +37,9 @@ public:
         for (at_ = 0; at_ < text_.size();) {
             std::optional<FailureMention> found;
             if (at_ == 0 || !isInTypedName(text_[at_ - 1]) || !isInTypedName(text_[at_]))
-                for (const auto read : {&MentionScanner::title, &MentionScanner::file, &MentionScanner::number,
-                                        &MentionScanner::name, &MentionScanner::distribution, &MentionScanner::task})
+                for (const auto read :
+                     {&MentionScanner::title, &MentionScanner::file, &MentionScanner::number, &MentionScanner::name,
+                      &MentionScanner::distribution, &MentionScanner::task, &MentionScanner::day})
                     if (!found) found = (this->*read)();
             at_ += found ? found->text.size() : 1;
             if (found) found_.push_back(std::move(*found));
@@ -112,32 +119,54 @@ private:
         return length == 0 ? 0 : past(from, " ") + length;
     }
 
-    // "1 h 30 min", "0:01:30".
+    // "1 h 30 min", "1 hour and 30 minutes", "0:01:30".
     [[nodiscard]] Found span() const {
-        constexpr std::string_view kUnits =
-            "nanosecond*|microsecond*|millisecond*|second*|minute*|hour*|days|day|weeks|week|years|year|secs|sec|mins|min|hrs|hr|"
-            "yrs|yr|"
-            "ns|us|µs|μs|ms|s|h|d|w|y|纳秒|微秒|毫秒|秒钟|秒|分钟|分|个小时|小时|天|日|周|星期|年";
         std::size_t end = past(at_, "0123456789:");
         if (std::ranges::count(text_.substr(at_, end - at_), ':') != 2) end = at_;
-        for (std::size_t next = end; endOfFigure(next) > next && behind(endOfFigure(next), kUnits) > 0; next = past(end, " "))
-            end = behind(endOfFigure(next), kUnits);
-        const Result<double> seconds = parseQuantity(text_.substr(at_, end - at_), Dimension::time);
-        return seconds ? Found(upTo(end, MentionRole::at, *seconds)) : std::nullopt;
+        const auto secondsIn = [this](std::size_t from, std::size_t to) {
+            const Result<double> seconds = parseQuantity(text_.substr(from, to - from), Dimension::time);
+            return seconds ? *seconds : -1;
+        };
+        double seconds = end > at_ ? secondsIn(at_, end) : 0, lastUnit = HUGE_VAL;
+        for (std::size_t next = end; endOfFigure(next) > next;) {
+            const std::size_t last = behind(endOfFigure(next), kTypedTimeUnits);
+            const double part = last > 0 ? secondsIn(next, last) : -1;
+            if (part < 0 || part >= lastUnit) break;  // "at 5 min and 10 min" are two times
+            seconds += part;
+            lastUnit = part > 0 ? part / figure(next, endOfFigure(next)) : HUGE_VAL;
+            end = last;
+            next = past(std::max(end, behind(end, "and|零")), " ");
+        }
+        return end > at_ && seconds >= 0 ? Found(upTo(end, MentionRole::at, seconds)) : std::nullopt;
     }
 
-    [[nodiscard]] std::string weekdayBefore() const {
-        constexpr std::pair<const char*, const char*> kDays[]{
-            {"Mon ", "mon|monday*|周一|星期一"},   {"Tue ", "tue|tuesday*|周二|星期二"}, {"Wed ", "wed|wednesday*|周三|星期三"},
-            {"Thu ", "thu|thursday*|周四|星期四"}, {"Fri ", "fri|friday*|周五|星期五"},  {"Sat ", "sat|saturday*|周六|星期六"},
-            {"Sun ", "sun|sunday*|周日|星期日"}};
-        const std::size_t from = found_.empty() ? 0 : found_.back().begin + found_.back().text.size();
-        for (const auto& [day, phrases] : kDays)
-            if (saysPhrase(head().substr(from), phrases)) return day;
-        return {};
+    [[nodiscard]] Found day() const {
+        constexpr std::string_view kWeekdays[]{"mon|monday*|周一|星期一",
+                                               "tue|tuesday*|周二|星期二",
+                                               "wed|wednesday*|周三|星期三",
+                                               "thu|thursday*|周四|星期四",
+                                               "fri|friday*|周五|星期五",
+                                               "sat|saturday*|周六|星期六",
+                                               "sun|sunday*|周日|周天|星期日|星期天"};
+        constexpr std::string_view kComingDays[]{"today|今天", "tomorrow|明天", "day after tomorrow|后天"};
+        constexpr std::pair<std::string_view, double> kPartsWithTheirHour[]{
+            {"凌晨", 3},          {"morning|早上|早晨", 5.99},    {"上午", 9}, {"中午", 12}, {"afternoon|下午", 15},
+            {"evening|傍晚", 19}, {"night|晚上|夜里|半夜", 22.99}};
+        const bool each =
+            endsInPhrase(head(), "every|each|每|每个") || (endsInPhrase(head(), "on") && saysPhrase(text_, "every"));
+        for (std::size_t i = 0; i < std::size(kWeekdays); ++i)
+            if (const std::size_t end = at_ + phraseAt(text_, at_, kWeekdays[i]); end > at_)
+                return upTo(end, MentionRole::day, static_cast<double>(i), text_[end - 1] == 's' || each ? "weekly" : "");
+        for (std::size_t i = 0; i < std::size(kComingDays); ++i)
+            if (const std::size_t length = phraseAt(text_, at_, kComingDays[i]))
+                return upTo(at_ + length, MentionRole::day, static_cast<double>(i), "relative");
+        for (const auto& [phrases, hour] : kPartsWithTheirHour)
+            if (const std::size_t length = phraseAt(text_, at_, phrases))
+                return upTo(at_ + length, MentionRole::dayPart, hour * 3600);
+        return std::nullopt;
     }
 
-    // "02:00", "2 pm", "下午 2 点 30 分", "2026-03-03 02:00". Its value is the second of the day.
+    // "02:00", "2 pm", "2 点 30 分", "2026-03-03 02:00". Its value is the second of the day.
     [[nodiscard]] Found clock() const {
         constexpr std::size_t kDate = 10;  // characters
         const bool dated = past(at_, "0123456789-") == at_ + kDate && text_[at_ + 4] == '-';
@@ -153,13 +182,30 @@ private:
             if (unit > 0) minutes = figure(first, last);
             end = unit > 0 ? unit : mark;
         }
-        if (behind(end, "pm|p.m.") > 0 || endsInPhrase(head(), "下午|晚上")) hours += hours < 12 ? 12 : 0;
+        if (behind(end, "pm|p.m.") > 0) hours += hours < 12 ? 12 : 0;
         if (behind(end, "am|a.m.") > 0 && hours == 12) hours = 0;
         end = std::max(end, behind(end, "am|pm|a.m.|p.m.|o'clock"));
         if (end == bare || hours < 0 || hours > 23 || minutes < 0 || minutes > 59) return std::nullopt;
         const double second = hours * 3600 + minutes * 60;
         return upTo(end, MentionRole::at, second,
-                    (dated ? std::string(text_.substr(at_, kDate)) + ' ' : weekdayBefore()) + formatTimeOfDay(second));
+                    (dated ? std::string(text_.substr(at_, kDate)) + ' ' : std::string()) + formatTimeOfDay(second));
+    }
+
+    // "3 in 1,000", "1 in 10k", "1/3". Only the fraction of its speed that something runs at is a factor.
+    [[nodiscard]] Found fraction(double part, std::size_t end) const {
+        const std::size_t word = behind(end, "/|in every|in|out of|of"), first = past(word, " ");
+        if (word == 0 || !isDigitAt(first)) return std::nullopt;
+        std::size_t last = endOfFigure(first);
+        while (text_.substr(last).starts_with(',') && past(last + 1, kTypedDigits) == last + 4) last += 4;
+        std::string digits(text_.substr(first, last - first));
+        std::erase(digits, ',');
+        const Result<double> stated = parseQuantity(digits, Dimension::number);
+        const std::size_t thousands = behind(last, "k|thousand"), millions = behind(last, "million");
+        const double whole = (stated ? *stated : 0) * (thousands > 0 ? 1e3 : millions > 0 ? 1e6 : 1);
+        if (whole <= 0 || part <= 0) return std::nullopt;
+        last = std::max({last, thousands, millions});
+        const bool ofSpeed = text_[word - 1] == '/' && saysPhrase(text_, "speed|速度") && endsInPhrase(head(), "at|to|为|到|至");
+        return ofSpeed ? upTo(last, MentionRole::factor, whole / part) : upTo(last, MentionRole::share, part / whole);
     }
 
     [[nodiscard]] Found number() const {
@@ -169,11 +215,7 @@ private:
         if (Found time = clock()) return time;
         const double value = figure(at_, end);
         if (const std::size_t sign = behind(end, "%|percent|per cent")) return upTo(sign, MentionRole::share, value / 100);
-        if (const std::size_t word = behind(end, "/|in|of"); word > 0 && value == 1 && isDigitAt(past(word, " "))) {
-            const std::size_t first = past(word, " "), last = endOfFigure(first);
-            if (text_[word - 1] == '/') return upTo(last, MentionRole::factor, figure(first, last));
-            return upTo(last, MentionRole::share, 1 / figure(first, last));
-        }
+        if (Found part = fraction(value, end)) return part;
         if (behind(end, "times slow*|times as|times long*") > 0) return upTo(behind(end, "times"), MentionRole::factor, value);
         if (const std::size_t sign = behind(end, "x|×|倍")) return upTo(sign, MentionRole::factor, value);
         const std::optional<MentionRole> role = roleOfBareNumber(end);
@@ -181,14 +223,25 @@ private:
     }
 
     [[nodiscard]] std::optional<MentionRole> roleOfBareNumber(std::size_t end) const {
-        if (behind(end, "at a time|at once|nodes at a time|nodes at once|个一批|台一批") > 0 ||
+        if (behind(end, "at a time|simultaneously|nodes at a time|nodes simultaneously|个一批|台一批") > 0 ||
             endsInPhrase(head(), "batches of|每次|每批|每次重启|一次重启"))
             return MentionRole::batch;
         if (behind(end, "times|attempt*|tries|retries|message*|次|条") > 0) return MentionRole::count;
-        if (behind(end, "nodes|machines|servers|racks|regions|disks|个|台|块") > 0) return MentionRole::several;
+        if (behind(end, "node*|machine*|server*|rack*|region*|disk*|个|台|块") > 0) return MentionRole::several;
         if (endsInPhrase(head(), "chance|chance of|probability|probability of|概率|概率为")) return MentionRole::share;
         if (endsInPhrase(head(), "×|factor|factor of")) return MentionRole::factor;
         if (!found_.empty() && found_.back().role == MentionRole::distribution) return MentionRole::shape;
+        return std::nullopt;
+    }
+
+    // The node at the end of "n2 to n5" or "n2-n5". A link and a message go from one node to another, and are no range.
+    [[nodiscard]] Found rangeFrom(const KnownName& first) const {
+        const std::size_t word = behind(at_ + first.typed.size(), "to|through|-|到|至"), begin = past(word, " ");
+        if (word == 0 || endsInPhrase(head(), "from|从") || saysPhrase(text_, "link*|cable*|message*|链路|网线|消息"))
+            return std::nullopt;
+        for (const KnownName& last : names_)
+            if (last.role == MentionRole::node && text_.substr(begin, endOfToken(begin, {}) - begin) == last.typed)
+                return upTo(begin + last.typed.size(), MentionRole::nodes, 0, first.meaning + ".." + last.meaning);
         return std::nullopt;
     }
 
@@ -199,12 +252,14 @@ private:
             const std::size_t end = at_ + known.typed.size();
             const std::string_view rest = text_.substr(end);
             if (known.typed == "a" && behind(end, kCountedThings) > 0) continue;
+            if (known.typed != known.meaning && behind(end, kTypedTimeUnits) > 0) continue;  // "节点 3 天" is not node 3
             if (known.role == MentionRole::node && (rest.starts_with('/') || rest.starts_with("..")) &&
                 endOfToken(end, "/") > end + 1) {
                 const std::size_t last = endOfToken(end, "/");
                 return upTo(last, rest[0] == '/' ? known.role : MentionRole::nodes, 0,
                             known.meaning + std::string(rest.substr(0, last - end)));
             }
+            if (Found range = known.role == MentionRole::node ? rangeFrom(known) : std::nullopt) return range;
             if (endOfToken(end, {}) == end || !isInTypedName(known.typed.back())) return upTo(end, known.role, 0, known.meaning);
         }
         return std::nullopt;
@@ -258,45 +313,6 @@ private:
     std::size_t at_ = 0;
 };
 
-// In "n1 crashes at 5 s and restarts at 9 s" a restart is the repair; where nothing `breaks`, it is the failure.
-MentionRole roleOfTime(const FailureMention& time, bool breaks) {
-    const std::string &before = time.before, &after = time.after;
-    const bool isSpan = time.meaning.empty();
-    if (isSpan && endsInPhrase(before, "every|each|mttf|mtbf|mttf of|mtbf of|mttf is|mtbf is|每|每隔|间隔时间|间隔时间为"))
-        return MentionRole::every;
-    if (endsInPhrase(before, "up to|jitter|jitter of|抖动|至多") || beginsInPhrase(after, "jitter|of jitter"))
-        return MentionRole::jitter;
-    if (endsInPhrase(before, "delay|delayed|delay of|延迟") || (isSpan && endsInPhrase(before, "by")) ||
-        beginsInPhrase(after, "late|delay"))
-        return MentionRole::delay;
-    if (endsInPhrase(before, "notice|notice of|提前") || beginsInPhrase(after, "notice|of notice|warning"))
-        return MentionRole::notice;
-    if (endsInPhrase(before, "gap|gap of|间隔") || beginsInPhrase(after, "apart|between|gap")) return MentionRole::gap;
-    const bool repair = saysPhrase(before,
-                                   "back|repair*|recover*|heal*|return*|replace*|restored|fixed|mttr|修复需|恢复需|修复时间|"
-                                   "恢复时间|修复用时|恢复用时") ||
-                        (breaks && saysPhrase(before, "restart*|reboot*"));
-    if (!repair && (endsInPhrase(before, "within") || beginsInPhrase(after, "内|之内"))) return MentionRole::within;
-    if (endsInPhrase(before, "until|till|to|到|至") ||
-        (repair && endsInPhrase(before, "at") && !endsInPhrase(before, "taken back at")) ||
-        beginsInPhrase(after, "时恢复|时修复") || (!isSpan && beginsInPhrase(after, "恢复|修复")))
-        return MentionRole::until;
-    if (!isSpan || endsInPhrase(before, "at|from")) return MentionRole::at;
-    const bool length =
-        endsInPhrase(before, "for|lasts|lasting|takes|taking|持续|宕机|停机|中断|暂停|停顿|卡住|耗时|用时") ||
-        beginsInPhrase(after, "to repair|to replace|each|恢复|修复|修好|后恢复|后修复|后修好|后更换|后归还|之后恢复|以后恢复") ||
-        (breaks && beginsInPhrase(after, "重启|后重启"));
-    return repair || length ? MentionRole::length : MentionRole::at;
-}
-
-MentionRole roleOfShare(const FailureMention& share) {
-    constexpr std::string_view kTwice = "twice|duplicat*|重复|两遍";
-    if (endsInPhrase(share.before, "lose|drop|loss|loss of|丢失|丢包|丢包率")) return MentionRole::share;
-    const std::size_t twice = findPhrase(share.after, kTwice), lost = findPhrase(share.after, "lost|loss|drop*|丢");
-    const bool duplicate = twice < lost || (lost == std::string::npos && saysPhrase(share.before, kTwice));
-    return duplicate ? MentionRole::duplicate : MentionRole::share;
-}
-
 }  // namespace
 
 MentionedFailure findMentions(std::string_view typed, const Scenario& scenario) {
@@ -304,19 +320,13 @@ MentionedFailure findMentions(std::string_view typed, const Scenario& scenario) 
     found.mentions = MentionScanner(found.words, scenario).scan();
     for (const FailureMention& mention : found.mentions)
         found.words.replace(mention.begin, mention.text.size(), mention.text.size(), ' ');
-    std::size_t end = 0;
-    for (std::size_t i = 0; i < found.mentions.size(); ++i) {
-        FailureMention& mention = found.mentions[i];
-        mention.before = found.words.substr(end, mention.begin - end);
-        if (i > 0 && found.mentions[i - 1].role == MentionRole::distribution)  // "back after exactly 1 h"
-            mention.before = found.mentions[i - 1].before + mention.before;
-        end = mention.begin + mention.text.size();
-        mention.after =
-            found.words.substr(end, i + 1 < found.mentions.size() ? found.mentions[i + 1].begin - end : std::string::npos);
-        const bool breaks = saysPhrase(std::string_view(found.words).substr(0, mention.begin), kBreakingWords);
-        if (mention.role == MentionRole::at) mention.role = roleOfTime(mention, breaks);
-        if (mention.role == MentionRole::share) mention.role = roleOfShare(mention);
-    }
+    found.unread = found.words;
+    const bool weekly = joinDaysToClocks(found, scenario.begins().value_or(WallTime()));
+    assignRoles(found);
+    constexpr double kWeek = 7 * kSecondsInDay;
+    const auto every = std::ranges::find(found.mentions, MentionRole::every, &FailureMention::role);
+    if (weekly && (every == found.mentions.end() || std::fmod(every->value, kWeek) != 0))
+        found.mentions.push_back({MentionRole::every, "every week", kWeek});
     return found;
 }
 

@@ -23,6 +23,8 @@ struct FailureMention {
         notice,
         gap,
         within,
+        day,      // its value counts from Monday, or from today where its meaning is "relative"; "weekly" is each such day
+        dayPart,  // its value is the second of the day in its middle
         // Other numbers.
         share,
         duplicate,
@@ -55,12 +57,13 @@ struct FailureMention {
 struct MentionedFailure {
     std::vector<FailureMention> mentions{};  // in reading order
     std::string words{};                     // all the rest, with blanks in their place
+    std::string unread{};                    // `words`, with blanks also for those that have been understood
 };
 
 // Words that say that something stops working.
 inline constexpr std::string_view kBreakingWords =
     "fail*|crash*|die|dies|died|down|break*|broke*|kill*|mttf|mtbf|afr|power|outage*|blackout*|offline|lose|loses|lost|"
-    "故障|崩溃|宕机|失效|坏|挂|断电|停电|掉电|电源";
+    "dead|unavailable|故障|崩溃|宕机|停机|死机|关机|离线|失效|坏|挂|断电|停电|掉电|电源";
 
 inline constexpr std::string_view kSharingWords = "share|shares|共用|共享|共命运";
 

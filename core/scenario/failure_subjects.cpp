@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/trim.h"
 #include "core/scenario/fault_targets.h"
 #include "core/scenario/typed_phrases.h"
 
@@ -13,10 +14,6 @@ namespace loom {
 namespace {
 
 using SubjectRole = FailureMention::Role;
-
-// These mean a certain one, which need not be the first.
-constexpr std::string_view kDescribedSubjects =
-    "the last|the second|the third|slowest|fastest|busiest|leader*|master|scheduler*|最后|最慢|最快|主节点|调度器";
 
 std::vector<FaultTarget> saidTargets(SaidFailure& said, const Scenario& scenario, FaultScope scope, const std::string& names) {
     if (!scenario.platform) return {};
@@ -27,13 +24,23 @@ std::vector<FaultTarget> saidTargets(SaidFailure& said, const Scenario& scenario
     return {};
 }
 
+constexpr std::string_view kDiskNouns = "disk*|drive*|hard disk*|hard drive*|ssd*|磁盘|硬盘";
+constexpr std::pair<FaultScope, std::string_view> kNounsOfScopes[]{{FaultScope::disk, kDiskNouns},
+                                                                   {FaultScope::node, kNodeNouns},
+                                                                   {FaultScope::rack, "rack*|机架|机柜"},
+                                                                   {FaultScope::region, "region*|zone*|区域|可用区"},
+                                                                   {FaultScope::domain, "domain*|fault domain*|故障域"}};
+
 std::optional<FaultScope> scopeOfNoun(const SaidFailure& said) {
-    if (said.about("disk*|drive*|ssd*|磁盘|硬盘")) return FaultScope::disk;
-    if (said.about(kNodeNouns)) return FaultScope::node;
-    if (said.about("rack*|机架|机柜")) return FaultScope::rack;
-    if (said.about("region*|zone*|区域|可用区")) return FaultScope::region;
-    if (said.about("domain*|故障域")) return FaultScope::domain;
+    for (const auto& [scope, nouns] : kNounsOfScopes)
+        if (said.about(nouns)) return scope;
     return std::nullopt;
+}
+
+// The nouns of other scopes stay unread: "the rack of n1" is not n1.
+void acceptNouns(SaidFailure& said, FaultScope wanted) {
+    for (const auto& [scope, nouns] : kNounsOfScopes)
+        if (scope == wanted || (wanted == FaultScope::disk && scope == FaultScope::node)) said.accept(nouns);
 }
 
 }  // namespace
@@ -41,36 +48,44 @@ std::optional<FaultScope> scopeOfNoun(const SaidFailure& said) {
 std::vector<FailureSubject> saidSubjects(SaidFailure& said, const Scenario& scenario) {
     const std::optional<FaultScope> noun = scopeOfNoun(said);
     std::vector<FailureSubject> all;
-    for (const FailureMention& name :
-         said.takeAll({SubjectRole::node, SubjectRole::nodes, SubjectRole::rack, SubjectRole::region, SubjectRole::domain})) {
+    const std::vector<FailureMention> names =
+        said.takeList({SubjectRole::node, SubjectRole::nodes, SubjectRole::rack, SubjectRole::region, SubjectRole::domain});
+    said.accept("both");
+    for (const FailureMention& name : names) {
+        // In "n1 and its disk" two kinds of things fail.
+        if (beginsInPhrase(name.after, "and|和|与|及") && saysPhrase(name.after, kDiskNouns) &&
+            !saysPhrase(names[0].before, kDiskNouns))
+            said.complainOf({.text = std::string(trim(name.after))});
         FaultScope scope = name.role == SubjectRole::rack     ? FaultScope::rack
                            : name.role == SubjectRole::region ? FaultScope::region
                            : name.role == SubjectRole::domain ? FaultScope::domain
                                                               : FaultScope::node;
+        acceptNouns(said, scope);
         if (scope != FaultScope::domain && (noun == FaultScope::disk || noun == FaultScope::node)) scope = *noun;
         if (name.role == SubjectRole::node && name.meaning.find('/') != name.meaning.npos) scope = FaultScope::disk;
         all.push_back({scope, name.meaning});
     }
-    if (all.empty() && (!noun || said.about(kDescribedSubjects))) said.complain("Say which node, by its name.");
+    if (all.empty() && !noun) said.complain("Say which node, by its name.");
     if (all.empty()) all.push_back({noun.value_or(FaultScope::node), "*"});
     if (all.front().scope == FaultScope::domain && scenario.file.failures.domains.empty())
         said.complain("Say first which nodes share their fate: “n0 and n1 share a power feed”.");
-    for (const FailureSubject& subject : all)
+    for (const FailureSubject& subject : all) {
+        acceptNouns(said, subject.scope);
         if (subject.scope != FaultScope::node) saidTargets(said, scenario, subject.scope, subject.name);
+    }
     return all;
 }
 
 std::vector<FailureSubject> chosenSubjects(SaidFailure& said, const Scenario& scenario, bool oneByOne) {
-    if (const FailureMention* count = said.peek(SubjectRole::several); count != nullptr && endsInPhrase(count->before, "第"))
-        said.complain("Say which node, by its name.");  // "第二个节点" is not two nodes
+    said.accept("the first|cluster|together|simultaneously|at the same time|第一个|第一台|集群|同时");
+    if (said.about(kAllOfThem) && said.about(kOneOfThem)) said.complain("Say which node, by its name.");  // "all disks of a node"
     const std::optional<double> several = said.number(SubjectRole::several, SaidFailure::kCount);
     const std::optional<double> share = several ? std::nullopt : said.number(SubjectRole::share, {1e-9, 1, false});
     const bool counted = several || share;
     std::vector<FailureSubject> all;
     for (const FailureSubject& subject : saidSubjects(said, scenario)) {
-        const bool whole =
-            !counted && (said.about(kAllOfThem) || (subject.name != "*" && !said.about("a node|a disk|一个|一台|一块")));
-        if (!whole && !counted && said.about("nodes|machines|servers|disks|racks|regions|几个|几台|一些|部分"))
+        const bool whole = !counted && (said.about(kAllOfThem) || (subject.name != "*" && !said.about(kOneOfThem)));
+        if (!whole && !counted && said.about("nodes|machines|servers|computers|hosts|workers|disks|drives|racks|regions|zones"))
             said.complain("Say how many, such as “2 nodes” or “all nodes”.");
         const bool single =
             !scenario.platform || (subject.scope == FaultScope::node && scenario.platform->find(subject.name).valid());
@@ -86,6 +101,13 @@ std::vector<FailureSubject> chosenSubjects(SaidFailure& said, const Scenario& sc
         for (std::size_t i = 0; i < std::min(wanted, found.size()); ++i) all.push_back({subject.scope, found[i].name});
     }
     return all;
+}
+
+std::string selectedNodes(SaidFailure& said, bool recurs) {
+    said.accept(kNodeNouns);
+    std::string names = said.names({SubjectRole::node, SubjectRole::nodes, SubjectRole::rack, SubjectRole::region});
+    if (!recurs && said.about(kNodeNouns) && said.about(kOneOfThem)) said.complain("Say which node, by its name.");
+    return names;
 }
 
 }  // namespace loom

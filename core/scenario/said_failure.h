@@ -1,4 +1,5 @@
-// The mentions of one typed sentence, to be taken one by one. What is wrong with them is noted; the first complaint counts.
+// The mentions of one typed sentence, to be taken one by one, and its other words, to be accepted.
+// What is wrong with them is noted; the first complaint counts.
 #pragma once
 
 #include <initializer_list>
@@ -26,6 +27,8 @@ public:
 
     // Among the words that are no mention; `phrases` as in typed_phrases.h.
     [[nodiscard]] bool about(std::string_view phrases) const;
+    // The same, and these words count as understood.
+    bool accept(std::string_view phrases);
     [[nodiscard]] bool has(Role role) const { return peek(role) != nullptr; }
     [[nodiscard]] const FailureMention* peek(Role role) const;
     [[nodiscard]] const std::vector<FailureMention>& left() const { return said_.mentions; }
@@ -34,11 +37,15 @@ public:
     std::optional<double> number(Role role, const Range& range = kTime);
     // In reading order.
     std::vector<FailureMention> takeAll(std::initializer_list<Role> roles);
-    // What they name, with blanks between; `otherwise` where there is none.
+    // The same for names that stand in one list. In "n1 fails at 5 s and n2 is back at 9 s" they do not.
+    std::vector<FailureMention> takeList(std::initializer_list<Role> roles);
+    // What such a list names, with blanks between; `otherwise` where there is none.
     std::string names(std::initializer_list<Role> roles, const std::string& otherwise = "*");
 
     // When it begins, by default at 0. With `repeats`, "every" is the time to its next beginning.
     Time start(FaultMoment& moment, bool repeats);
+    // In seconds; 0 where there is no length, and then words such as "for good" are accepted.
+    double repairTime();
     // From a length, or an end; never() without both.
     Time lengthFrom(Time at, const FaultMoment& moment);
     FaultDistributions distributions();
@@ -47,13 +54,14 @@ public:
 
     void complain(const std::string& sentence);
     void complainOf(const FailureMention& mention);
-    // The first complaint, else one about a mention that is left; empty where all is well.
+    // About words that were not accepted, else the first complaint, else about a mention that is left; empty where all is well.
     [[nodiscard]] std::string complaint();
 
 private:
     MentionedFailure said_;
     std::optional<WallTime> begins_;
     std::string complaint_;
+    bool unreadable_ = false;  // the constructor has complained, which explains the words that are left
 };
 
 }  // namespace loom

@@ -5,7 +5,7 @@
 #include <iterator>
 #include <utility>
 
-#include "core/base/units.h"
+#include "core/scenario/failure_attempts.h"
 #include "core/scenario/failure_keys_readable.h"
 #include "core/scenario/failure_lists.h"
 #include "core/scenario/failure_subjects.h"
@@ -17,9 +17,7 @@ namespace loom {
 
 namespace {
 
-constexpr std::string_view kTaskNouns = "task*|attempt*|任务|尝试";
-
-// Keywords choose the kind of failure, and its reader takes the mentions that it has a place for.
+// Keywords choose the kind of failure, and its reader takes the mentions and accepts the words that it has a place for.
 class FailureSentenceReader {
     using Role = FailureMention::Role;
     using Said = SaidFailure;
@@ -36,42 +34,42 @@ public:
 private:
     void byKind() {
         const auto about = [this](std::string_view phrases) { return said_.about(phrases); };
-        const FailureMention* count = said_.peek(Role::count);
+        const auto accept = [this](std::string_view phrases) { return said_.accept(phrases); };
         const bool ofTasks = about(kTaskNouns) || said_.has(Role::task);
-        if (about("never fail*|never crash*|not fail|not crash|不会") || makesAnException())
-            said_.complain("Say what happens, not what does not.");
         if (said_.has(Role::file)) {
+            accept("fail*|outage*|crash*|as|from|log|table|file|replay*|again|重演|重放|按照|表格|日志|故障");
             plan().log = said_.names({Role::file});
-        } else if (about("retry|retrie*|重试") ||
-                   (count != nullptr && !said_.has(Role::share) && !said_.has(Role::task) &&
-                    (beginsInPhrase(count->after, "attempt*|tries|次尝试") || endsInPhrase(count->before, "尝试")))) {
+        } else if (accept("retry|retrie*|重试") || (countsAttempts() && !said_.has(Role::share) && !said_.has(Role::task))) {
             retries();
-        } else if (about("corrupt*|rot|rots|wrong|静默|位衰减") || (about("损坏|错误|出错") && about("结果|数据|传输"))) {
-            corruption();
-        } else if (about("timeout|time out|times out|超时") || (about("stall*|停滞") && about("transfer*|传输"))) {
+        } else if (accept("corrupt*|rot|rots|wrong|静默|位衰减") || (about("损坏|错误|出错") && about("结果|数据|传输"))) {
+            plan().corruption.push_back(saidCorruption(said_));
+        } else if (accept("timeout|time out|times out|超时") || (about("stall*|停滞") && about("transfer*|传输"))) {
             timeout();
-        } else if (about("message*|packet*|消息|丢包")) {
+        } else if (accept("message*|packet*|消息|丢包")) {
             messages();
-        } else if (about("spot|taken back|reclaim*|preempt*|竞价|回收|收回")) {
+        } else if (accept("spot|taken back|reclaim*|preempt*|竞价|回收|收回")) {
             spot();
-        } else if (about(kSharingWords)) {
+        } else if (accept(kSharingWords)) {
             domain();
         } else if (said_.has(Role::batch) || about("rolling|滚动") ||
                    (about("restart*|reboot*|upgrade*|重启|升级") && !about(kBreakingWords))) {
             restart();
-        } else if (about("paus*|freez*|frozen|hang*|stall*|still|暂停|卡住|停顿")) {
+        } else if (accept("paus*|freez*|frozen|hang*|stall*|still|暂停|卡住|停顿|挂起")) {
             pause();
-        } else if (about("split*|partition*|isolat*|cut off|reach|分区|隔离|分成") || hasBar()) {
+        } else if (accept("split*|partition*|isolat*|cut off|reach|talk to|分区|隔离|分成|失联") || hasBar()) {
             partition();
-        } else if (about("straggl*|slow*|慢|掉队|速度") || said_.has(Role::factor) ||
+        } else if (accept("straggl*|slow*|慢|掉队|速度") || said_.has(Role::factor) ||
                    (ofTasks && said_.has(Role::distribution))) {
-            ofTasks || (said_.has(Role::distribution) && !said_.has(Role::every)) ? stragglers() : slowdown();
+            ofTasks || (said_.has(Role::distribution) && !said_.has(Role::every))
+                ? plan().stragglers.push_back(saidStragglers(said_))
+                : slowdown();
         } else if (ofTasks && about("fail*|error*|crash*|失败|出错|错误")) {
-            taskErrors();
-        } else if (said_.has(Role::link) || about("link*|cable*|switch*|链路|网线|交换机")) {
+            plan().taskErrors.push_back(saidTaskErrors(said_));
+        } else if (accept("link*|cable*|switch*|链路|网线|交换机") || said_.has(Role::link)) {
             cut();
         } else {
-            if (!about(kBreakingWords))
+            accept("shut*|off|out|power is cut|power cut|for maintenance|维护|掉|损坏");
+            if (!accept(kBreakingWords))
                 said_.complain(
                     "Say what happens: something fails, pauses, slows down, restarts or is cut off, or results are corrupt.");
             said_.has(Role::at) ? crash() : randomFailures();
@@ -79,12 +77,9 @@ private:
     }
 
     FailurePlan& plan() { return typed_.added; }
-    // In "every node but n0" the name is of what does not fail.
-    [[nodiscard]] bool makesAnException() const {
-        return said_.about("except*|excluding|other than|apart from|besides|除了|以外|之外|除外") ||
-               std::ranges::any_of(said_.left(), [](const FailureMention& each) {
-                   return each.role >= Role::node && each.role <= Role::task && endsInPhrase(each.before, "but|not|not on");
-               });
+    [[nodiscard]] bool countsAttempts() const {
+        const FailureMention* count = said_.peek(Role::count);
+        return count != nullptr && (beginsInPhrase(count->after, "attempt*|tries|次尝试") || endsInPhrase(count->before, "尝试"));
     }
     [[nodiscard]] bool hasBar() const {
         return std::ranges::any_of(said_.left(),
@@ -109,17 +104,22 @@ private:
     void randomFailures() {
         RandomFailures entry;
         entry.distributions = lifetimes();
-        const bool drawsOthers = said_.has(Role::within) || said_.about("burst*|with it|along|连带");
-        const bool annual = said_.about("afr|annual*|年故障率") && said_.has(Role::share);
+        const bool drawsOthers = said_.accept("burst*|with it|along|连带") || said_.has(Role::within);
+        const bool annual = said_.has(Role::share) && said_.accept("afr|annual*|年故障率");
         if (!said_.has(Role::every) && !annual) said_.complain("Say when, such as “at 10 s” or “every 3 days”.");
+        // "3 times a year" is a rate, but "every hour, 3 times" may be a total.
+        if (const FailureMention* count = said_.peek(Role::count), *every = said_.peek(Role::every);
+            count != nullptr && every != nullptr && count->begin > every->begin && beginsInPhrase(count->after, "times"))
+            said_.complainOf(*count);
         entry.meanTimeToFailure = said_.number(Role::every, Said::kLifetime).value_or(365.25 * kSecondsInDay);
-        entry.meanTimeToFailure /= said_.number(Role::count, Said::kCount).value_or(1);  // "3 times a year"
-        entry.meanTimeToRepair = said_.number(Role::length, Said::kSpan).value_or(0);
+        entry.meanTimeToFailure /= said_.number(Role::count, Said::kCount).value_or(1);
+        entry.meanTimeToRepair = said_.repairTime();
         if (drawsOthers) {
             if (!said_.has(Role::share)) said_.complain("Say how many, such as “5 %”.");
             entry.burst.chance = said_.number(Role::share, Said::kChance).value_or(0);
             entry.burst.within = said_.number(Role::within, Said::kSpan).value_or(entry.burst.within);
-            entry.burst.everywhere = said_.about("cluster|anywhere|everywhere|集群");
+            entry.burst.everywhere = said_.accept("cluster|anywhere|everywhere|集群|全集群");
+            said_.accept("take*|other*|nearby|its rack|their rack|其他|成员|邻近|随之|同机架");
         } else if (const std::optional<double> share = said_.number(Role::share, {1e-9, 1 - 1e-9, false})) {
             entry.meanTimeToFailure /= -std::log1p(-*share);
         }
@@ -131,6 +131,8 @@ private:
     }
 
     FaultDistributions lifetimes() {
+        said_.accept(kChanceWords);
+        said_.accept("平均");
         FaultDistributions both = said_.distributions();
         for (const Spec* spec : {&both.up, &both.down})
             if (const Result<Spec> known = asRegistered(*spec, faultDistributionRegistry(), "distribution"); !known)
@@ -163,6 +165,11 @@ private:
 
     void slowdown() {
         Slowdown entry;
+        // "At 2x speed" is faster.
+        const FailureMention* factor = said_.peek(Role::factor);
+        if (factor != nullptr && factor->text.find('/') == std::string::npos && !said_.about("slow*|long*|慢"))
+            said_.complainOf(*factor);
+        said_.accept("slow down|slows down|slowed down|run*|become*|speed|take*|long*|变|降|降为|降到|运行");
         if (!said_.has(Role::factor)) said_.complain("Say how much, such as “4 times slower”.");
         entry.factor = said_.number(Role::factor, Said::kFactor).value_or(1);
         period(entry);
@@ -171,12 +178,11 @@ private:
 
     void pause() {
         NodePause entry;
+        said_.accept("stand*|gc|garbage collection");
         period(entry);
         if (entry.duration.isNever()) said_.complain("Say for how long, such as “for 20 s”.");
         ofEachSubject(entry, plan().pauses);
     }
-
-    std::string selection() { return said_.names({Role::node, Role::nodes, Role::rack, Role::region}); }
 
     void restart() {
         RollingRestart& entry = plan().restarts.emplace_back();
@@ -184,8 +190,9 @@ private:
         entry.batch = static_cast<std::uint32_t>(said_.number(Role::batch, Said::kCount).value_or(1));
         entry.down = said_.number(Role::length, Said::kSpan).value_or(entry.down);
         entry.gap = said_.number(Role::gap).value_or(0);
-        entry.nodes = selection();
-        if (entry.nodes == "*" && !said_.about(kNodeNouns) && !said_.about("rolling|cluster|滚动|集群"))
+        entry.nodes = selectedNodes(said_, entry.moment.repeat > 0);
+        said_.accept("restart*|reboot*|upgrade*|down|perform|for maintenance|维护|重启|升级|宕机");
+        if (!said_.accept("rolling|cluster|滚动|集群") && entry.nodes == "*" && !said_.about(kNodeNouns))
             said_.complain("Say which node, by its name.");
     }
 
@@ -196,24 +203,29 @@ private:
         while (const std::optional<double> at = said_.number(Role::at)) entry.at.push_back(*at);
         if (entry.every == 0 && entry.at.empty()) said_.complain("Say when, such as “at 10 s” or “every 3 days”.");
         entry.notice = said_.number(Role::notice, kOfAProvider).value_or(entry.notice);
-        if (const std::optional<double> back = said_.number(Role::length)) entry.back = Time::fromSeconds(*back);
-        if (said_.about("never return|for good|不再归还")) entry.back = Time::never();
-        entry.nodes = selection();
+        if (const std::optional<double> back = said_.number(Role::length))
+            entry.back = Time::fromSeconds(*back);
+        else if (said_.accept("never return*|return after never|for good|不再归还|不再 后恢复"))
+            entry.back = Time::never();
+        said_.accept("instance*|实例");
+        entry.nodes = selectedNodes(said_, entry.every > 0);
     }
 
     void domain() {
-        const std::string nodes = selection();
+        said_.accept(
+            "same|fate|power|feed|supply|switch|circuit|pdu|ups|cooling|rack|room|fault|domain|电源|交换机|机架|故障域|同一个");
+        const std::string nodes = selectedNodes(said_);
         if (nodes == "*") said_.complain("Say which node, by its name.");
         plan().domains.push_back({said_.names({Role::title}, unusedDomainName(scenario_.file.failures)), nodes});
     }
 
     // A node or a rack stands for all its links.
     void cut() {
-        std::vector<FailureMention> links = said_.takeAll({Role::link, Role::node, Role::rack});
+        std::vector<FailureMention> links = said_.takeList({Role::link, Role::node, Role::rack});
+        said_.accept("cut|pulled|unplugged|fail*|down|break*|broken|die|dies|network|中断|断开|断|拔掉|故障|坏");
         if (said_.has(Role::every) && !said_.has(Role::at)) {
             const FaultDistributions shapes = lifetimes();
-            const double every = said_.number(Role::every, Said::kSpan).value_or(0),
-                         repair = said_.number(Role::length, Said::kSpan).value_or(0);
+            const double every = said_.number(Role::every, Said::kSpan).value_or(0), repair = said_.repairTime();
             if (links.empty()) links.push_back({.meaning = "*"});
             for (const FailureMention& link : links) plan().randomCuts.push_back({link.meaning, every, repair, shapes});
             return;
@@ -236,11 +248,17 @@ private:
             split.groups.back().push_back(name.meaning);
         }
         if (split.groups.empty()) said_.complain("Name two groups or more, such as n0, n1 | n2, n3.");
-        if (split.groups.size() == 1 && split.groups[0].size() == 2 && !said_.about("isolat*|cut off|rest|others|隔离|其余|其他"))
+        if (split.groups.size() == 1 && split.groups[0].size() == 2 &&
+            (said_.about("each other") || !said_.about("isolat*|cut off|rest|others|隔离|其余|其他"))) {
             split.groups = {{split.groups[0][0]}, {split.groups[0][1]}};
+            said_.accept("each other|between|互相|彼此|之间");
+        }
+        if (split.groups.size() == 1) said_.accept("rest|others|other node*|cluster|其余|其他|其他节点|其余节点|集群");
         if (split.groups.size() == 1) split.groups.push_back({"*"});
         period(split);
-        split.oneWay = said_.about("one way|one-way|单向");
+        split.oneWay = said_.accept("one way|one-way|单向");
+        said_.accept(split.oneWay ? "first group|第一组发不出去" : "both ways|双向");
+        said_.accept("or|network|cannot|can't|can not|from|into|node*|网络|不通|节点");
     }
 
     void messages() {
@@ -251,10 +269,17 @@ private:
             if (end != "*") said_.complainOf(process);
             end = process.meaning;
         }
+        said_.accept(kChanceWords);
+        said_.accept(
+            "network|网络|from|to|sent|anyone|arrive*|holds|for all messages|发给|发往|发出|从|给|到|往|任何进程|影响|每一 条");
         const double unstated = said_.about("all|every message|所有|全部") || said_.has(Role::count) ? 1 : 0;
-        if (said_.about("lost|loss|lose*|drop*|丢")) fault.loss = said_.number(Role::share, Said::kChance).value_or(unstated);
-        fault.duplicate =
-            said_.number(Role::duplicate, Said::kChance).value_or(said_.about("twice|duplicat*|重复") ? unstated : 0);
+        const auto shareOf = [&](std::string_view phrases, Role role) {
+            if (!said_.accept(phrases)) return 0.0;
+            if (!said_.has(role) && unstated == 0) said_.complain("Say how many, such as “5 %”.");
+            return said_.number(role, Said::kChance).value_or(unstated);
+        };
+        fault.loss = shareOf("lost|loss|lose*|drop*|丢|丢失|丢弃", Role::share);
+        fault.duplicate = shareOf("twice|duplicat*|重复|两遍", Role::duplicate);
         fault.delay = said_.number(Role::delay).value_or(0);
         fault.jitter = said_.number(Role::jitter).value_or(0);
         if (fault.loss + fault.duplicate + fault.delay + fault.jitter == 0)
@@ -265,61 +290,9 @@ private:
         fault.duration = said_.lengthFrom(fault.at, {});
     }
 
-    // Without a share it is certain, where the sentence names its tasks or speaks of all.
-    double chance() {
-        const bool certain = said_.has(Role::task) || said_.has(Role::distribution) || said_.about(kAllOfThem);
-        if (!said_.has(Role::share) && !certain) said_.complain("Say how many, such as “5 %”.");
-        if (!said_.has(Role::task) && said_.about("of task") && !said_.about("of task attempts|of task results"))
-            said_.complain("Say which task, by its name or kind.");
-        return said_.number(Role::share, Said::kChance).value_or(1);
-    }
-
-    AttemptChoice attempts() {
-        AttemptChoice of;
-        of.tasks = said_.names({Role::task});
-        of.nodes = selection();
-        of.at = said_.start(of.moment, true);
-        of.duration = said_.lengthFrom(of.at, of.moment);
-        of.times = static_cast<std::uint32_t>(said_.number(Role::count, Said::kCount).value_or(said_.about("once|一次") ? 1 : 0));
-        return of;
-    }
-
-    void taskErrors() {
-        TaskErrors& entry = plan().taskErrors.emplace_back();
-        entry.chance = chance();
-        entry.permanent = said_.about("permanent*|for good|永久");
-        entry.of = attempts();
-    }
-
-    void stragglers() {
-        Stragglers& entry = plan().stragglers.emplace_back();
-        entry.chance = chance();
-        if (const std::optional<Spec> drawn = said_.distribution()) entry.factor = *drawn;
-        if (const std::optional<double> factor = said_.number(Role::factor, Said::kFactor))
-            entry.factor = {"fixed", {{"factor", exactNumber(*factor)}}};
-        if (const Result<Spec> known = asRegistered(entry.factor, stragglerRegistry(), "distribution"); !known)
-            said_.complain(known.error().cause);
-        entry.of = attempts();
-    }
-
-    void corruption() {
-        Corruption& entry = plan().corruption.emplace_back();
-        if (said_.about("disk*|drive*|rot|rots|磁盘|硬盘|位衰减")) {
-            entry.what = Corruption::Of::disks;
-            if (!said_.has(Role::every)) said_.complain("Say how often, such as “every 30 days”.");
-            entry.every = said_.number(Role::every, Said::kSpan).value_or(0);
-        } else {
-            if (said_.about("transfer*|传输")) entry.what = Corruption::Of::transfers;
-            entry.chance = chance();
-        }
-        if (entry.what != Corruption::Of::results && said_.has(Role::task)) said_.complainOf(*said_.peek(Role::task));
-        entry.of = attempts();
-        if (entry.what != Corruption::Of::results) entry.of.times = 0;  // "损坏一次" counts nothing
-    }
-
     // Of a sentence with room for one time only.
     std::optional<double> anyTime(const Said::Range& range) {
-        for (const Role role : {Role::at, Role::length, Role::delay})
+        for (const Role role : {Role::at, Role::length, Role::delay, Role::gap})
             if (said_.has(role)) return said_.number(role, range);
         return std::nullopt;
     }
@@ -327,7 +300,11 @@ private:
     void retries() {
         RetryPolicy& retry = typed_.retry.emplace(scenario_.file.retry);
         if (said_.left().empty()) said_.complain("Say how often, such as “retry 3 times”.");
-        const double first = said_.about("attempt*|tries|尝试") ? 0 : 1;  // three retries are four attempts
+        said_.accept("failed|task*|attempt*|tries|give up after|失败|失败后|任务|尝试");
+        // "Wait for 2 s" is a backoff, and "retry for 2 s" is not.
+        if (!said_.accept("backoff|back-off|wait*|等待|退避") && said_.has(Role::length))
+            said_.complainOf(*said_.peek(Role::length));
+        const double first = countsAttempts() ? 0 : 1;  // three retries are four attempts
         if (const std::optional<double> count = said_.number(Role::count, {1 - first, Said::kCount.high - first, true}))
             retry.maxAttempts = static_cast<std::uint32_t>(*count + first);
         retry.backoff = anyTime(Said::kTime).value_or(retry.backoff);
@@ -336,7 +313,8 @@ private:
 
     void timeout() {
         typed_.stallTimeout = anyTime({1e-3, 1e9, false});
-        if (!typed_.stallTimeout || !said_.about("transfer*|传输"))
+        said_.accept("stall*|given up|停滞|放弃");
+        if (!said_.accept("transfer*|传输") || !typed_.stallTimeout)
             said_.complain("Only transfers time out: “a transfer times out after 30 s”.");
     }
 
@@ -345,10 +323,30 @@ private:
     TypedFailure typed_;
 };
 
+// "Every weekday" is read as five sentences, one for each day.
+std::vector<std::string> sentencesByDay(std::string_view typed) {
+    const std::pair<std::string_view, std::vector<const char*>> groups[]{
+        {"every weekday|each weekday|every working day|weekdays|工作日", {"Mon", "Tue", "Wed", "Thu", "Fri"}},
+        {"every weekend|each weekend|weekends|每个周末|每周末", {"Sat", "Sun"}}};
+    std::vector<std::string> sentences;
+    for (const auto& [phrases, days] : groups) {
+        const std::size_t at = findPhrase(typed, phrases);
+        if (at == std::string_view::npos) continue;
+        for (const char* day : days)
+            sentences.emplace_back(typed).replace(at, phraseAt(typed, at, phrases), std::string(" every ") + day + " ");
+        return sentences;
+    }
+    return {std::string(typed)};
+}
+
+void appendFailureLists(const FailurePlan& more, FailurePlan& plan) {
+    forEachFailureList([&](const char*, auto list) { std::ranges::copy(more.*list, std::back_inserter(plan.*list)); });
+}
+
 }  // namespace
 
 void TypedFailure::addTo(ScenarioFile& file) const {
-    forEachFailureList([&](const char*, auto list) { std::ranges::copy(added.*list, std::back_inserter(file.failures.*list)); });
+    appendFailureLists(added, file.failures);
     if (!added.log.empty()) file.failures.log = added.log;
     file.retry = retry.value_or(file.retry);
     file.failures.stallTimeout = stallTimeout.value_or(file.failures.stallTimeout);
@@ -356,8 +354,14 @@ void TypedFailure::addTo(ScenarioFile& file) const {
 
 Result<TypedFailure> readFailureSentence(std::string_view typed, const Scenario& scenario) {
     if (typed.size() > kLongestTypedFailure) return failure("The sentence is too long.");
-    Result<TypedFailure> read = FailureSentenceReader(typed, scenario).read();
+    const std::vector<std::string> sentences = sentencesByDay(typed);
+    Result<TypedFailure> read = FailureSentenceReader(sentences.front(), scenario).read();
     if (!read) return read;
+    for (std::size_t i = 1; i < sentences.size(); ++i) {
+        Result<TypedFailure> next = FailureSentenceReader(sentences[i], scenario).read();
+        if (!next) return next;
+        appendFailureLists(next->added, read->added);
+    }
     ScenarioFile alone;
     read->addTo(alone);
     if (const Status readable = checkFailureKeysReadable(alone); !readable) return failure(readable.error().text());

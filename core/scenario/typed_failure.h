@@ -19,7 +19,7 @@ struct TypedFailure {
     void addTo(ScenarioFile& file) const;
 };
 
-// Every number and name in the sentence is used, or it is refused with the cause. Names are those of `scenario`, of which any
+// Every word of the sentence is accounted for, or it is refused with the cause. Names are those of `scenario`, of which any
 // part but the file may be null. What a sentence about retries leaves out stays as in that file.
 Result<TypedFailure> readFailureSentence(std::string_view typed, const Scenario& scenario);
 

@@ -53,18 +53,44 @@ void replacePhrase(std::string& text, std::string_view phrases, const std::strin
     }
 }
 
-// "二十五" is 25. Moves `at` behind it.
+// "twenty-five minutes", "one in a hundred". A number word counts only before what it can count, so "one by one" stays.
+void replaceEnglishNumbers(std::string& text) {
+    const std::string counted =
+        std::string(kSpokenSpans) +
+        "|min|times|attempts|percent|at a time|at once|in|out of|and a half|node*|machine*|server*|rack*|disk*";
+    constexpr std::array kOnes{"one",     "two",     "three",     "four",     "five",    "six",      "seven",
+                               "eight",   "nine",    "ten",       "eleven",   "twelve",  "thirteen", "fourteen",
+                               "fifteen", "sixteen", "seventeen", "eighteen", "nineteen"};
+    constexpr std::array kTens{"twenty", "thirty", "forty", "fifty", "sixty", "seventy", "eighty", "ninety"};
+    for (std::size_t ten = 0; ten < kTens.size(); ++ten) {
+        for (std::size_t one = 0; one < 9 && saysPhrase(text, kTens[ten]); ++one)
+            for (const char* between : {"-", " "})
+                replacePhrase(text, std::string(kTens[ten]) + between + kOnes[one], std::to_string(10 * ten + one + 21), counted);
+        replacePhrase(text, kTens[ten], std::to_string(10 * ten + 20), counted);
+    }
+    for (std::size_t one = 0; one < kOnes.size(); ++one) replacePhrase(text, kOnes[one], std::to_string(one + 1), counted);
+    replacePhrase(text, "in ten", "in 10");
+    replacePhrase(text, "in a hundred", "in 100");
+    replacePhrase(text, "in a thousand", "in 1000");
+    replacePhrase(text, "in a million", "in 1000000");
+}
+
+// "二十五" is 25 and "一百五" 150. "两三" is two or three, and gives -1. Moves `at` behind it.
 int readChineseNumber(std::string_view text, std::size_t& at) {
     int sum = 0, digit = 0;
+    bool vague = false;
     for (; phraseAt(text, at, "零|一|二|两|三|四|五|六|七|八|九|十|百") > 0 && text.substr(at, 2 * kChineseSign) != "百分";
          at += kChineseSign) {
         const std::string_view sign = text.substr(at, kChineseSign);
-        if (sign == "十" || sign == "百")
+        if (sign == "十" || sign == "百") {
             sum += std::max(1, std::exchange(digit, 0)) * (sign == "十" ? 10 : 100);
-        else
+        } else {
+            vague = vague || digit > 0;
             digit = sign == "两" ? 2 : static_cast<int>(kChineseDigits.find(sign) / kChineseSign);
+        }
     }
-    return sum + digit;
+    const bool tens = digit > 0 && text.substr(0, at - kChineseSign).ends_with("百");
+    return vague ? -1 : sum + digit * (tens ? 10 : 1);
 }
 
 // "故障一次" counts nothing, "一个节点" names no number, and "周二" is a day.
@@ -78,10 +104,10 @@ void replaceChineseNumbers(std::string& text) {
                             head.ends_with("百分之") ||
                             ((value != 1 || endsInPhrase(head, "每次|每批|重试")) && beginsInPhrase(tail, "次|个|台|块"));
         const std::string digits = ' ' + std::to_string(value);
-        if (counts && !endsInPhrase(head, "周|星期"))
-            text.replace(at, end - at, digits);
-        else if (endsInPhrase(head, "周|星期"))
+        if (head.ends_with("周") || head.ends_with("星期"))
             at += kChineseSign - 1;
+        else if (counts && value >= 0)
+            text.replace(at, end - at, digits);
         else
             at = end - 1;
     }
@@ -130,35 +156,61 @@ bool endsInPhrase(std::string_view text, std::string_view phrases) {
     });
 }
 
+void blankPhrases(std::string_view text, std::string_view phrases, std::span<char> copy) {
+    anyPhrase(phrases, [&](std::string_view phrase) {
+        for (std::size_t at = 0; at < text.size(); ++at) std::ranges::fill(copy.subspan(at, onePhraseAt(text, at, phrase)), ' ');
+        return false;
+    });
+}
+
 std::string withFigures(std::string_view typed) {
     std::string text;
     for (const char c : plainTyped(typed))
         if (const bool blank = static_cast<unsigned char>(c) <= ' '; !blank || !text.ends_with(' ')) text += blank ? ' ' : c;
-    const std::string counted =
-        std::string(kSpokenSpans) + "|times|attempts|percent|at a time|at once|in|nodes|machines|racks|disks";
-    constexpr std::array kNumberWords{"one",   "two",   "three", "four", "five",   "six",
-                                      "seven", "eight", "nine",  "ten",  "eleven", "twelve"};
-    for (std::size_t i = 0; i < kNumberWords.size(); ++i) replacePhrase(text, kNumberWords[i], std::to_string(i + 1), counted);
+    replaceEnglishNumbers(text);
+    constexpr std::string_view kPartsOfADay = "morning|afternoon|evening|night|凌晨|早上|上午|中午|下午|晚上|夜里";
+    for (const std::string_view what :
+         {kSpokenSpans, kPartsOfADay, std::string_view("node|rack|disk|task|attempt|message|mon*|tue*|wed*|thu*|fri*|sat*|sun*")})
+        replacePhrase(text, "every second", "every other", what);
+    replacePhrase(text, "every other", "every 2", kSpokenSpans);
+    replacePhrase(text, "every|each|每个|每", " every 1 day ", kPartsOfADay);
+    replacePhrase(text, "every|each", "every 1 day at", "noon|midnight");
+    replacePhrase(text, "three quarters of an hour", "45 min");
+    replacePhrase(text, "a quarter of an hour|a quarter hour|quarter of an hour|quarter hour|一刻钟", " 15 min ");
+    for (const std::string span : {"minute", "hour", "day", "week", "year"})
+        replacePhrase(text, std::string("a ").append(span).append(" and a half|an ").append(span).append(" and a half"),
+                      "1.5 " + span);
+    replacePhrase(text, " and a half", ".5", kSpokenSpans);
     replacePhrase(text, "half an|half a", "0.5", kSpokenSpans);
     replacePhrase(text, "twice an|twice a|twice per", "2 times per", kSpokenSpans);
     replacePhrase(text, "times an|times a", "times per", kSpokenSpans);
+    replacePhrase(text, "at once", "simultaneously");  // its "once" counts nothing
     replacePhrase(text, "once an|once a|once per|once every|every|each|per", "every 1", kSpokenSpans);
-    for (const std::string word : {"after", "for", "at", "in", "takes", "by", "within"})
-        replacePhrase(text, word + " an|" + word + " a", word + " 1", kSpokenSpans);
+    replacePhrase(text, "an|a", "1", kSpokenSpans);
     constexpr std::pair<const char*, const char*> kIdioms[]{{"hourly", "every 1 hour"},
-                                                            {"daily|nightly|every night", "every 1 day"},
+                                                            {"daily", "every 1 day"},
+                                                            {"nightly", "every 1 day night"},
+                                                            {"tonight|今晚", " today night "},
+                                                            {"immediately|instantly|right away", "after 1 ns"},
+                                                            {"立即|立刻|马上", " 1 纳秒后"},
+                                                            {"for the first", "from 0 s for"},
+                                                            {"once in", "every"},
+                                                            {"both nodes", "2 nodes"},
+                                                            {"both racks", "2 racks"},
+                                                            {"retry once|retried once", "retry 1 times"},
+                                                            {"no retries|不重试", " retry 0 times "},
+                                                            {"慢一倍|慢了一倍", "慢 2 倍"},
+                                                            {"千分之一", " 0.1 % "},
+                                                            {"万分之一", " 0.01 % "},
                                                             {"weekly", "every 1 week"},
                                                             {"yearly|annually", "every 1 year"},
                                                             {"twice as slow|half as fast|twice as long", "2 times slower"},
                                                             {"retry twice|retried twice", "retry 2 times"},
-                                                            {"at half speed", "2 times slower"},
+                                                            {"at half speed|速度减半", " 2 times slower "},
                                                             {"half of|half the|一半", " 50 % "},
+                                                            {"a third of", "1 in 3"},
                                                             {"a quarter of", "25 %"},
                                                             {"a tenth of", "10 %"},
-                                                            {"in ten", "in 10"},
-                                                            {"in a hundred", "in 100"},
-                                                            {"in a thousand", "in 1000"},
-                                                            {"in a million", "in 1000000"},
                                                             {"fails twice", "fails 2 times"},
                                                             {"one by one|one after another|逐个|逐台", " 1 at a time "},
                                                             {"midnight|午夜", " 00:00"},
@@ -166,8 +218,8 @@ std::string withFigures(std::string_view typed) {
                                                             {"每晚", "每天晚上"},
                                                             {"点半", "点30分"}};
     for (const auto& [idiom, plain] : kIdioms) replacePhrase(text, idiom, plain);
-    replacePhrase(text, "每周一次", "每 1 周");
-    replacePhrase(text, "每周|每星期", "每 1 周 周", "一|二|三|四|五|六|日");
+    replacePhrase(text, "每周", "每 1 周 ", "一次|两次|三次|四次|五次|六次");
+    replacePhrase(text, "每周|每星期|每个星期", "每 1 周 周", "一|二|三|四|五|六|日|天");
     replaceChineseNumbers(text);
     turnChineseFractions(text);
     replacePhrase(text, "半个|半", " 0.5 ", kChineseSpans);

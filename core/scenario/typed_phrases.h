@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstddef>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -18,6 +19,8 @@ inline bool saysPhrase(std::string_view text, std::string_view phrases) { return
 // Blanks, colons and equals signs at that end do not count.
 bool beginsInPhrase(std::string_view text, std::string_view phrases);
 bool endsInPhrase(std::string_view text, std::string_view phrases);
+// Wherever one of the phrases stands in `text`, the same bytes of `copy` become blanks.
+void blankPhrases(std::string_view text, std::string_view phrases, std::span<char> copy);
 
 // With single blanks, and digits for numbers that are written as words: "every 1 day" for "daily", "0.5 小时" for "半小时".
 std::string withFigures(std::string_view typed);

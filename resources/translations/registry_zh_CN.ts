@@ -6230,10 +6230,6 @@
             <translation>请只写数量，或者只写名字。</translation>
         </message>
         <message>
-            <source>Say what happens, not what does not.</source>
-            <translation>请写会发生什么，而不是不会发生什么。</translation>
-        </message>
-        <message>
             <source>Dask distributed: queued roots, work stealing, and workers that spill, pause and restart</source>
             <translation>Dask distributed：根任务排队、工作窃取，工作进程会溢写、暂停和重启</translation>
         </message>
