@@ -108,7 +108,7 @@ void printFailuresJson(const FailureOutlook& outlook, const Scenario& scenario, 
     json["mtbf"] = figureOrNull(outlook.sum.meanTimeBetweenFailures());
     json["clusterMtbf"] = figureOrNull(outlook.sum.meanTimeBetweenStops());
     json["mttr"] = figureOrNull(outlook.sum.meanTimeToRepair());
-    json["plan"] = failurePlanSentences(scenario.file.failures);
+    json["plan"] = failurePlanSentences(scenario.file.failures, true);
     json["cutShort"] = outlook.list.cutShort;
     nlohmann::ordered_json& list = json["failures"] = nlohmann::ordered_json::array();
     for (const Outage& outage : outlook.list.outages)
@@ -190,7 +190,7 @@ int failures(const FailuresOptions& options) {
         return kDone;
     }
     std::printf("%s: the first %s\n", oneLine((*scenario)->file.name).c_str(), seconds(outlook->horizon.seconds()).c_str());
-    for (const std::string& sentence : failurePlanSentences((*scenario)->file.failures))
+    for (const std::string& sentence : failurePlanSentences((*scenario)->file.failures, true))
         std::printf("  %s\n", oneLine(sentence).c_str());
     std::printf("\n");
     printOutages(*outlook, **scenario, options.all);

@@ -11,6 +11,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/cmd_plan_labelling.h"
 #include "app/cli/cmd_plan_training.h"
+#include "app/cli/failure_report.h"
 #include "app/cli/output.h"
 #include "app/cli/past_report.h"
 #include "app/cli/plan_report.h"
@@ -100,6 +101,7 @@ int runPlanCommand(const PlanCommandOptions& options) {
     const Result<ScenarioPtr> scenario = loadScenario(input.name, input.overrides);
     if (!scenario) return reportError(scenario.error());
     if (const Status keeping = checkKeeping(options, (*scenario)->file); !keeping) return reportError(keeping.error());
+    if (options.printsText()) printUnderstoodFailures(input.overrides, (*scenario)->file);
     return asksPeople((*scenario)->file) ? runLabellingPlan(options, *scenario) : runClusterPlan(options, input, *scenario);
 }
 

@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "app/cli/failure_report.h"
 #include "app/cli/output.h"
 #include "app/cli/sweep_report.h"
 #include "app/cli/training_plan_report.h"
@@ -49,6 +50,7 @@ int runTrainingPlan(const PlanCommandOptions& options, const ScenarioFile& given
     Result<ScenarioFile> file = withOverrides(given, options.input.overrides);
     if (!file) return reportError(file.error());
     if (const Status keeping = checkKeeping(options, *file); !keeping) return reportError(keeping.error());
+    if (options.printsText()) printUnderstoodFailures(options.input.overrides, *file);
     CommandPlanHost host(options);
     const Result<TrainingPlan> plan = studyTraining(options, *file, host);
     if (!plan) return reportError(plan.error());

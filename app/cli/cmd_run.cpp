@@ -4,6 +4,7 @@
 
 #include "app/cli/commands.h"
 #include "app/cli/damage_report.h"
+#include "app/cli/failure_report.h"
 #include "app/cli/kept_files.h"
 #include "app/cli/output.h"
 #include "app/cli/report.h"
@@ -54,6 +55,7 @@ Status printWholeRun(const RunMeasures& measures, const RunOptions& options) {
         if (remedies) json["remedies"] = remediesJson(*remedies);
         printJson(json);
     } else {
+        printUnderstoodFailures(options.overrides, measures.run().scenario->file);
         printRun(measures, options.steps, remedies ? &*remedies : nullptr);
     }
     return Done{};

@@ -4,6 +4,7 @@
 #include <nlohmann/json_fwd.hpp>
 
 #include "core/measures/measures.h"
+#include "sim/study/overrides.h"
 
 namespace loom::cli {
 
@@ -11,5 +12,7 @@ namespace loom::cli {
 void addFailuresJson(const RunMeasures& measures, nlohmann::ordered_json& json);
 // Two lines after an empty one; nothing where only crashes, slow-downs and cuts of single nodes and links are planned.
 void printFailures(const RunMeasures& measures);
+// Where failures were given in words: the whole failure plan as it was understood, and an empty line.
+void printUnderstoodFailures(const Overrides& overrides, const ScenarioFile& file);
 
 }  // namespace loom::cli

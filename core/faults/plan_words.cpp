@@ -23,11 +23,66 @@ std::string meansInWords(const Random& random) {
                                         : " and stays down");
 }
 
-template <class Spell>
-void addSpellInWords(const Spell& spell, const std::string& what, std::vector<std::string>& out) {
-    if (spell.every > 0)
+std::string startInWords(Time at, const FaultMoment& moment) {
+    return " at " + (moment.clock.empty() ? faultTime(at.seconds()) : moment.clock);
+}
+
+std::string repeatInWords(const FaultMoment& moment) { return moment.repeat > 0 ? ", every " + faultTime(moment.repeat) : ""; }
+
+std::string periodInWords(Time at, const FaultMoment& moment, Time length) {
+    return startInWords(at, moment) + (length.isNever() ? " for good" : " for " + faultTime(length.seconds())) +
+           repeatInWords(moment);
+}
+
+std::string sidesInWords(const Partition& partition) {
+    std::string text;
+    for (const std::vector<std::string>& group : partition.groups) {
+        if (!text.empty()) text += " |";
+        for (const std::string& name : group) text += " " + (name == "*" ? "the others" : name);
+    }
+    return text + (partition.oneWay ? " (one way)" : "");
+}
+
+void addOutagesInWords(const FailurePlan& plan, bool besideAList, std::vector<std::string>& out) {
+    const auto add = [&](const std::string& what, const auto& entry, Time length) {
+        if (!besideAList || entry.moment.repeat > 0) out.push_back(what + periodInWords(entry.at, entry.moment, length));
+    };
+    const auto addSpell = [&](const std::string& what, const auto& spell) {
+        if (spell.every == 0) return add(what, spell, spell.duration);
         out.push_back(what + " every " + faultMean(spell.every, spell.distributions.up) + " for " +
                       faultMean(spell.duration.seconds(), spell.distributions.down));
+        if (spell.at > Time::zero() || !spell.moment.clock.empty())
+            out.back() += ", starting" + startInWords(spell.at, spell.moment);
+    };
+    for (const NodeCrash& crash : plan.crashes)
+        add(faultSubject(scopeWord(crash.scope), crash.node) + " fails", crash, crash.repair);
+    for (const LinkCut& cut : plan.cuts) add(faultSubject("link", cut.link) + " is cut", cut, cut.repair);
+    for (const Slowdown& slow : plan.slowdowns)
+        addSpell(faultSubject(scopeWord(slow.scope), slow.node) + " is " + formatNumber(slow.factor, 4) + " times slower", slow);
+    for (const NodePause& pause : plan.pauses)
+        addSpell(faultSubject(scopeWord(pause.scope), pause.node) + " stands still", pause);
+    for (const Partition& partition : plan.partitions) addSpell("the network splits into" + sidesInWords(partition), partition);
+}
+
+std::string spotInWords(const SpotReclaims& spot) {
+    std::string text = faultSubject("node", spot.nodes) + " is taken back";
+    if (spot.every > 0) text += " every " + faultTime(spot.every) + " (mean)";
+    for (std::size_t i = 0; i < spot.at.size(); ++i)
+        text += (i > 0 || spot.every > 0 ? " and at " : " at ") + faultTime(spot.at[i]);
+    return text + ", with a notice of " + faultTime(spot.notice) +
+           (spot.back.isNever() ? ", for good" : ", for " + faultTime(spot.back.seconds()));
+}
+
+std::string messagesInWords(const MessageFault& fault) {
+    std::string text = "of the messages";
+    if (fault.from != "*") text += " from " + fault.from;
+    if (fault.to != "*") text += " to " + fault.to;
+    text += ", " + faultChance(fault.loss) + " are lost";
+    if (fault.duplicate > 0) text += ", " + faultChance(fault.duplicate) + " arrive twice";
+    if (fault.delay + fault.jitter > 0) text += ", all are " + faultTime(fault.delay) + " late";
+    if (fault.jitter > 0) text += " plus up to " + faultTime(fault.jitter);
+    if (fault.at > Time::zero() || !fault.duration.isNever()) text += ", starting" + periodInWords(fault.at, {}, fault.duration);
+    return text + (fault.most > 0 ? "; this hits at most " + std::to_string(fault.most) : "");
 }
 
 std::string choiceInWords(const AttemptChoice& choice) {
@@ -73,7 +128,7 @@ std::string faultTime(double seconds) {
     return seconds < kHour ? formatNumber(seconds / kMinute, 4) + " min" : formatNumber(seconds / kHour, 4) + " h";
 }
 
-std::vector<std::string> failurePlanSentences(const FailurePlan& plan) {
+std::vector<std::string> failurePlanSentences(const FailurePlan& plan, bool besideAList) {
     std::vector<std::string> out;
     for (const RandomFailures& random : plan.random) {
         std::string& text = out.emplace_back(faultSubject(scopeWord(random.scope), random.nodes) + meansInWords(random));
@@ -83,23 +138,17 @@ std::vector<std::string> failurePlanSentences(const FailurePlan& plan) {
                     faultTime(random.burst.within);
     }
     for (const RandomCuts& random : plan.randomCuts) out.push_back(faultSubject("link", random.links) + meansInWords(random));
-    for (const NodeCrash& crash : plan.crashes)
-        if (crash.moment.repeat > 0)
-            out.push_back(faultSubject(scopeWord(crash.scope), crash.node) + " fails every " + faultTime(crash.moment.repeat));
-    for (const Slowdown& slow : plan.slowdowns)
-        addSpellInWords(
-            slow, faultSubject(scopeWord(slow.scope), slow.node) + " is " + formatNumber(slow.factor, 4) + " times slower", out);
-    for (const NodePause& pause : plan.pauses)
-        addSpellInWords(pause, faultSubject(scopeWord(pause.scope), pause.node) + " stands still", out);
-    for (const Partition& partition : plan.partitions) addSpellInWords(partition, "the network is parted", out);
+    addOutagesInWords(plan, besideAList, out);
     for (const RollingRestart& restart : plan.restarts)
         out.push_back((restart.nodes == "*" ? "the nodes" : restart.nodes) + " are restarted, " + std::to_string(restart.batch) +
-                      " at a time");
+                      " at a time for " + faultTime(restart.down) + " each" +
+                      (restart.gap > 0 ? ", " + faultTime(restart.gap) + " apart" : "") + ", starting" +
+                      startInWords(restart.at, restart.moment) + repeatInWords(restart.moment));
     addAttemptsInWords(plan, out);
-    for (const SpotReclaims& spot : plan.spot)
-        out.push_back(faultSubject("node", spot.nodes) + " may be taken back with a notice of " + faultTime(spot.notice) +
-                      "; a run says when");
-    if (!plan.messages.empty()) out.emplace_back("messages are lost, late or doubled; a run says which");
+    for (const SpotReclaims& spot : plan.spot) out.push_back(spotInWords(spot));
+    for (const MessageFault& fault : plan.messages) out.push_back(messagesInWords(fault));
+    for (const FaultDomain& domain : plan.domains)
+        if (!besideAList) out.push_back(domain.nodes + " are the fault domain " + domain.name);
     if (!plan.log.empty()) out.push_back("what the log " + plan.log + " says happens again");
     return out;
 }

@@ -11,7 +11,7 @@ namespace loom {
 // "30 min" and "1 h" rather than thousands of seconds.
 std::string faultTime(double seconds);
 
-// A sentence for every entry that happens at random, again and again, or to attempts: for what a list of outages does not show.
-std::vector<std::string> failurePlanSentences(const FailurePlan& plan);
+// A sentence for every entry. `besideAList` of outages, which shows those that happen once at a stated time, they are left out.
+std::vector<std::string> failurePlanSentences(const FailurePlan& plan, bool besideAList);
 
 }  // namespace loom

@@ -31,6 +31,19 @@ TEST_F(FailCli, WordsAreTheSameAsTheirKeys) {
     EXPECT_EQ(nlohmann::json::parse(words.output).at("makespan"), 19);
 }
 
+TEST_F(FailCli, RunAndPlanSayWhatTheyUnderstood) {
+    for (const std::string command : {"run one.json", "plan one.json --deadline 1min --no-assumptions"})
+        EXPECT_THAT(call(command + " --fail 'n0 dies at 4 s for 3 s' --fail 'n0 pauses every second day for 1 min' "
+                                   "--fail 'n0 is cut off tomorrow at 9:00' --fail 'retry twice'")
+                        .output,
+                    testing::StartsWith("The failures, as they were understood:\n"
+                                        "  node n0 fails at 4 s for 3 s\n"
+                                        "  node n0 stands still every 2 d (mean, exponential) for 60 s (mean, exponential)\n"
+                                        "  the network splits into n0 | the others at Tue 09:00 for good\n"
+                                        "  a task has at most 3 attempts\n\n"))
+            << command;
+}
+
 TEST_F(FailCli, ASweepVariesWhatWasSaid) {
     const CommandResult sweep =
         call("sweep one.json --csv --fail 'n0 dies at 4 s for 3 s' --vary failures.crashes.0.repair=30,50");
