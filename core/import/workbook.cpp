@@ -61,30 +61,54 @@ std::string textOfRuns(const XmlElement& item) {
     return text;
 }
 
-// What a number stands for, by its format. A time or a date is a number of days.
-enum class CellStyle : std::uint8_t { number, time, date };
+// What a number stands for, by its format. A time or a date is a number of days. Without a year the value decides: "m/d h:mm"
+// shows a date, and "d hh:mm" may show a duration.
+enum class CellStyle : std::uint8_t { number, time, dateOrTime, date, dateWithFraction };
 
-// "h:mm", "[h]:mm:ss", "mm:ss" and "[m]" are times; what shows a year or a month's name is a date.
-CellStyle styleOfFormat(const std::string& code) {
+// A format's code without its literal text, colours, conditions and locales (ECMA-376 part 1, 18.8.31). "[h]", "[m]" and "[s]"
+// give h.
+std::string symbolsOfFormat(const std::string& written) {
+    const std::string code = lowerCase(written);
     std::string symbols;
-    bool literal = false;
-    for (const char c : lowerCase(code)) {
-        if (c == '"')
-            literal = !literal;
-        else if (!literal)
-            symbols += c;
+    for (std::size_t at = 0; at < code.size(); ++at) {
+        if (code[at] == '\\' || code[at] == '_' || code[at] == '*') {
+            ++at;
+        } else if (code[at] == '"' || code[at] == '[') {
+            const std::size_t end = std::min(code.find(code[at] == '[' ? ']' : '"', at + 1), code.size());
+            if (code[at] == '[' && end > at + 1 && code.find_first_not_of("hms", at + 1) == end) symbols += 'h';
+            at = end;
+        } else {
+            symbols += code[at];
+        }
     }
-    const auto has = [&](const char* part) { return symbols.find(part) != std::string::npos; };
-    if (has("yy") || has("mmm")) return CellStyle::date;
-    return std::ranges::any_of(std::array{"h:m", "m:s", "hmm", "mss", "h]", "m]", "s]"}, has) ? CellStyle::time
-                                                                                              : CellStyle::number;
+    return symbols;
 }
 
-// The formats that need no declaration (ECMA-376 part 1, 18.8.30).
+CellStyle styleOfFormat(const std::string& code) {
+    const std::string symbols = symbolsOfFormat(code);
+    const auto has = [&](const char* part) { return symbols.find(part) != std::string::npos; };
+    const bool fraction = has("s.0") || has("s,0") || has("h.0");
+    if (has("general") || has("standard") || (!fraction && (has("0") || has("#")))) return CellStyle::number;
+    if (fraction && (has("y") || has("d"))) return CellStyle::dateWithFraction;
+    if (has("y") || has("mmm")) return CellStyle::date;
+    if (has("d")) return CellStyle::dateOrTime;
+    return has("h") || has("s") ? CellStyle::time : CellStyle::number;
+}
+
+// The formats that need no declaration (ECMA-376 part 1, 18.8.30). Those from 27 to 36 and from 50 to 58 are of Chinese, Japanese
+// and Korean editions; some are a date in one edition and a time in another.
 CellStyle builtInStyle(std::size_t format) {
-    if ((format >= 14 && format <= 17) || format == 22 || format == 31) return CellStyle::date;
-    return (format >= 18 && format <= 21) || format == 32 || format == 33 || (format >= 45 && format <= 47) ? CellStyle::time
-                                                                                                            : CellStyle::number;
+    const auto within = [format](std::size_t first, std::size_t last) { return format >= first && format <= last; };
+    if (within(14, 17) || format == 22 || within(27, 31)) return CellStyle::date;
+    if (within(18, 21) || within(32, 33) || within(45, 47)) return CellStyle::time;
+    return within(34, 36) || within(50, 58) ? CellStyle::dateOrTime : CellStyle::number;
+}
+
+// "2026-03-02 09:00:00.200".
+std::string dateWithMilliseconds(double seconds) {
+    const double all = std::round(seconds * 1000), whole = std::floor(all / 1000);
+    return formatWallTime({whole, true}) + (std::fmod(whole, 60) == 0 ? ":00." : ".") +
+           formatNumber(1000 + all - 1000 * whole, 15).substr(1);
 }
 
 // Of several sheets, the one whose kind comes first here is read.
@@ -248,8 +272,11 @@ private:
         if (type != "n" || !number) return value;
         const std::size_t style = sheetIndex(cell.text("s"));
         const CellStyle shows = style < styles_.size() ? styles_[style] : CellStyle::number;
-        if (shows == CellStyle::date) return formatWallTime({std::round((*number - dayOf1970_) * kSecondsInDay), true});
-        if (shows == CellStyle::time) return formatNumber(std::round(*number * 86'400'000), 15) + " ms";
+        const double since1970 = (*number - dayOf1970_) * kSecondsInDay;
+        if (shows == CellStyle::dateWithFraction && since1970 >= 0) return dateWithMilliseconds(since1970);
+        if (shows == CellStyle::date || (shows == CellStyle::dateOrTime && since1970 >= 0))
+            return formatWallTime({std::round(since1970), true});
+        if (shows != CellStyle::number) return formatNumber(std::round(*number * 86'400'000), 15) + " ms";
         return formatNumber(*number, 15);
     }
 

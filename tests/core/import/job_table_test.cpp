@@ -103,6 +103,14 @@ TEST(JobTable, AWorkbookHasItsDates) {
     EXPECT_EQ(beginningOf(workload), "2026-03-02 09:00");
 }
 
+TEST(JobTable, AWorkbooksFormatsSayWhatIsADateOrATime) {
+    const auto read = [](const std::string& name) { return importWorkload(sourcePath("tests/core/import/" + name + ".xlsx")); };
+    EXPECT_EQ(jobsOf(read("hours-with-words")), "a@0+5400x1 b@0+1800x1");
+    EXPECT_EQ(beginningOf(read("dates-without-year")), "2026-03-02 09:00");
+    EXPECT_EQ(jobsOf(read("dates-chinese")), "a@0+60x1 b@86400+60x1");
+    EXPECT_EQ(jobsOf(read("dates-milliseconds")), "a@0+0.4x1");
+}
+
 TEST(JobTable, TheRecordOfBatsimsEasyFitsItsMachines) {
     LOOM_NEEDS_SHARED("cases/batch/batsim-medium-late.csv");
     const Result<ImportedWorkload> workload = importWorkload((sharedFolder() / "cases/batch/batsim-medium-late.csv").string());
