@@ -32,6 +32,9 @@ class SampleRecording {
 public:
     using Line = std::vector<std::pair<std::int64_t, std::optional<double>>>;  // ms, and a value or none for stale
 
+    // Scraped series each have an interval of their own; those of a range query share its step.
+    explicit SampleRecording(bool scraped = false) : scraped_(scraped) {}
+
     Line& line(promql::Labels labels) {
         if (promql::labelValue(labels, promql::kNameLabel).empty()) promql::setLabel(labels, promql::kNameLabel, "recorded");
         const auto [place, added] = lines_.try_emplace(recorded_.store.intern(std::move(labels)));
@@ -77,9 +80,14 @@ public:
 private:
     Status store(promql::LabelsId labels, const Line& line, std::int64_t origin, bool marksGaps) {
         promql::StoredSeries& series = recorded_.store.series(labels);
+        Time step = Time::never();
+        for (std::size_t i = 1; scraped_ && i < line.size(); ++i)
+            if (line[i].first > line[i - 1].first)
+                step = std::min(step, Time::fromNanoseconds((line[i].first - line[i - 1].first) * kNsInMs));
+        if (step.isNever()) step = recorded_.step;
         const auto markGap = [&](Time before) {
-            if (marksGaps && !series.samples.empty() && series.samples.back().time + recorded_.step < before)
-                series.markStale(series.samples.back().time + recorded_.step);
+            if (marksGaps && !series.samples.empty() && series.samples.back().time + step < before)
+                series.markStale(series.samples.back().time + step);
         };
         for (const auto& [milliseconds, value] : line) {
             const Time time = Time::fromNanoseconds((milliseconds - origin) * kNsInMs);
@@ -97,6 +105,7 @@ private:
         return Done{};
     }
 
+    bool scraped_;
     RecordedSeries recorded_;
     std::map<promql::LabelsId, Line> lines_;
     std::size_t samples_ = 0;
@@ -242,7 +251,7 @@ Result<Time> checkedInterval(double seconds) {
 
 Result<RecordedSeries> readSeriesLines(std::string_view text) {
     const double unit = trim(text).ends_with("# EOF") ? 1e3 : 1;
-    SampleRecording recording;
+    SampleRecording recording(true);
     std::optional<Time> interval;
     bool first = true;
     for (std::size_t number = 1; !text.empty(); ++number) {

@@ -38,8 +38,11 @@ Status readFileRule(const TreeValue& entry, const TreeValue& group, Monitoring& 
             rule.labels[std::string(label.key())] = label.text();
         }
     if (entry["record"]) {
-        for (const auto& [name, value] : rule.labels)
+        for (auto& [name, value] : rule.labels) {
+            for (std::size_t at = value.find('$'); at != std::string::npos; at = value.find('$', at + 2))
+                value.insert(at, 1, '$');
             rule.when = "label_replace(" + rule.when + "\n, \"" + name + "\", " + promql::quotedLabel(value) + ", \"\", \"\")";
+        }
         into.series.push_back({std::string(entry["record"].text()), std::move(rule.when)});
         return Done{};
     }

@@ -52,10 +52,14 @@ double lostToResets(const StoredSeries& series, const Sample& first, const Sampl
     return lost;
 }
 
+// An anchored range begins with the last sample before it.
+const Sample* anchorOf(const StoredSeries& series, const Sample* first, const Window& window) {
+    return first != series.samples.data() && window.from - (first - 1)->time < window.lookback ? first - 1 : first;
+}
+
 // extrapolatedRate, and extendedRate for an anchored range.
 std::optional<double> changeInWindow(Op op, const StoredSeries& series, std::span<const Sample> samples, const Window& window) {
-    const Sample* first = samples.data();
-    if (window.anchored && first != series.samples.data() && window.from - (first - 1)->time < window.lookback) --first;
+    const Sample* first = window.anchored ? anchorOf(series, samples.data(), window) : samples.data();
     const Sample& last = samples.back();
     const bool isCounter = op != Op::delta;
     const double change = last.value - first->value + (isCounter ? lostToResets(series, *first, last) : 0);
@@ -229,7 +233,10 @@ std::optional<double> applyToRange(const Expression& call, const StoredSeries& s
         const auto [slope, now] = regressionLine(samples, window.now);
         return slope * parameter + now;
     }
-    if (op != Op::overTime) return countSteps(op, samples);
+    if (op != Op::overTime) {
+        const Sample* first = call.arguments[0].anchored ? anchorOf(series, samples.data(), window) : samples.data();
+        return countSteps(op, {first, samples.data() + samples.size()});
+    }
     std::vector<double> values(samples.size());
     std::ranges::transform(samples, values.begin(), &Sample::value);
     return reduce(call.reduction, values, parameter);

@@ -1,6 +1,7 @@
 #include "core/promql/label_matcher.h"
 
 #include <algorithm>
+#include <charconv>
 #include <regex>
 
 namespace loom::promql {
@@ -67,7 +68,24 @@ bool LabelPattern::matches(std::string_view value) const {
 std::optional<std::string> LabelPattern::replace(std::string_view value, const std::string& replacement) const {
     std::cmatch groups;
     if (!std::regex_match(value.data(), value.data() + value.size(), groups, compiled_->expression)) return std::nullopt;
-    return groups.format(replacement);
+    // As Go's Regexp.Expand: a name is as long as it can be, so that $1x is not ${1}x, and one that names no group is empty.
+    constexpr std::string_view kInName = "0123456789_abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+    std::string result;
+    for (std::size_t at = 0; at < replacement.size();) {
+        const bool dollar = replacement[at] == '$', braced = dollar && replacement[at + 1] == '{';
+        const std::size_t first = at + (braced ? 2 : 1);
+        const std::size_t end = dollar ? std::min(replacement.find_first_not_of(kInName, first), replacement.size()) : first;
+        if (end == first || (braced && replacement[end] != '}')) {
+            result += replacement[at];
+            at += dollar && replacement[at + 1] == '$' ? 2 : 1;
+            continue;
+        }
+        std::size_t group = 0;
+        const auto [rest, problem] = std::from_chars(replacement.data() + first, replacement.data() + end, group);
+        if (problem == std::errc{} && rest == replacement.data() + end && group < groups.size()) result += groups.str(group);
+        at = end + (braced ? 1 : 0);
+    }
+    return result;
 }
 
 bool matchesAll(std::span<const LabelMatcher> matchers, const Labels& labels) {

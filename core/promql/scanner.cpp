@@ -64,7 +64,9 @@ std::size_t Scanner::next() {
 }
 
 std::string_view Scanner::peekWord() {
-    if (!isAsciiLetter(peek()) && peek() != '_') return {};
+    // A name may begin with a colon, but the step of a subquery, as in [5m:1m], is no name.
+    const std::size_t first = peek() == ':' ? at_ + 1 : at_;
+    if (first >= text_.size() || (!isAsciiLetter(text_[first]) && text_[first] != '_')) return {};
     std::size_t end = at_;
     while (end < text_.size() && isNameCharacter(text_[end])) ++end;
     return text_.substr(at_, end - at_);

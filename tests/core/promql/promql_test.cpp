@@ -55,6 +55,21 @@ private:
     RecordedSeries recorded_;
 };
 
+TEST_F(Promql, AReplacementIsExpandedAsInGo) {
+    load(1, {R"(x{a="n1:9100"} 1)"});
+    for (const auto& [replacement, label] :
+         {std::pair("${1}", "n1"), {"${1}x$2", "n1x9100"}, {"a$1x", "a"}, {"$$1 $3$", "$1 $"}, {"$& ${1", "$& ${1"}})
+        EXPECT_THAT(all(0, std::string(R"(label_replace(x, "a", ")") + replacement + R"x(", "a", "(.*):(.*)"))x"),
+                    ElementsAre(Pair(std::string("x{a=\"") + label + "\"}", 1)));
+}
+
+TEST_F(Promql, AnAnchoredRangeCountsTheChangeAtItsStart) {
+    load(1, {":x:sum 1+1x10"});
+    EXPECT_EQ(one(6, "changes(:x:sum[5m])"), 4);
+    EXPECT_EQ(one(6, "changes(:x:sum[5m] anchored)"), 5);
+    EXPECT_EQ(one(6, "changes(:x:sum[5m:1m])"), 4);
+}
+
 TEST_F(Promql, IncreaseExtrapolatesAsFunctionsTestSays) {
     load(5, {"foo 0+10x10", "bar 0+18x5 0+18x5", "dings 10+10x10", "bumms 1+10x10", "reset 0 1 2 3 2 3 4"});
     for (const auto& [name, in50, in100] :

@@ -42,6 +42,10 @@ TEST(Recordings, TextFormats) {
     EXPECT_EQ(recordingText("load 10s\n  x 1e-1-1e-1x1 stale _x2 -3x1\n"), "x 0=0.1 10=0 50=-3 60=-3");
 }
 
+TEST(Recordings, ASeriesIsNotStaleBetweenItsOwnScrapes) {
+    EXPECT_EQ(recordingText("a 1 0\na 1 1000\na 1 2000\nb 5 0\nb 6 2000\n"), "a 0=1 1=1 2=1; b 0=5 1=5 2=6");
+}
+
 TEST(Recordings, ErrorsNamePlaceAndCause) {
     using testing::StartsWith;
     EXPECT_EQ(recordingText(R"({"status": "error", "error": "parse error"})"),
