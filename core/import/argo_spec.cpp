@@ -43,10 +43,7 @@ public:
                     ? "the workflow has no 'entrypoint', or refers to a template in another file; append that behind '---'"
                     : "no template is called " + shown(entry.name));
         const ArgoTasks ends = run(entry, "", valuesOf(entry, workflow_.spec(), {}), {});
-        if (const TreeValue exit = workflow_.spec()["onExit"]) {
-            const ArgoTemplate handler = workflow_.named("", exit.text());
-            run(handler, "onExit", valuesOf(handler, {}, {}), ends);
-        }
+        runExitHandler(workflow_.setting("onExit"), workflow_.setting("hooks"), {entry, "", {}}, ends);
         if (draft_.taskCount() == 0 && !draft_.failed()) return failure("there is no task in the file");
         draft_.tellAssumed(conditional_, "step has a condition and counts as if it ran",
                            "steps have conditions and count as if they ran");
@@ -56,6 +53,8 @@ public:
                            "steps run templates from other files and count as one task each");
         draft_.tellDropped(recursive_, "step calls a template from within itself and is left out",
                            "steps call templates from within themselves and are left out");
+        draft_.tellDropped(hooks_, "hook other than exit is left out", "hooks other than exit are left out");
+        ArgoWorkflow::tellUnreadRequests(unread_, draft_);
         return Done{};
     }
 
@@ -111,11 +110,24 @@ private:
         return ends;
     }
 
+    // Of a step or of the workflow, whose path the scope has. What follows waits for the handler (workflow/controller/dag.go).
+    ArgoTasks runExitHandler(TreeValue onExit, TreeValue hooks, const Scope& scope, const ArgoTasks& after) {
+        const std::string prefix = scope.path.empty() ? "" : scope.path + ".";
+        for (const TreeValue& hook : hooks.items())
+            if (spend(1) && hook.key() != "exit") hooks_.add(prefix + std::string(hook.key()));
+        if (!onExit && !hooks["exit"]) return after;
+        const TreeValue call = onExit ? TreeValue() : hooks["exit"];
+        const ArgoTemplate handler =
+            onExit ? workflow_.named(scope.caller.owner, onExit.text()) : workflow_.calledBy(call, scope.caller.owner);
+        if (call["expression"]) conditional_.add(prefix + "onExit");
+        return run(handler, prefix + "onExit", valuesOf(handler, call, scope.values), after);
+    }
+
     std::uint32_t addPod(const ArgoTemplate& callee, const std::string& path, const ArgoValues& values, const ArgoTasks& after) {
         const std::string name = names_.take(path);
         DraftTask task{name, callee.name, {}, {}, {}};
         if (!callee.written) absent_.add(name);
-        workflow_.addRequests(callee.written, values, task);
+        spend(workflow_.addRequests(callee.written, values, task, unread_) / 8);
         // "20" or "2m", which is minutes.
         std::string pause = workflow_.filled(callee.written["suspend"]["duration"].text(), values);
         if (pause.ends_with('m')) pause += "in";
@@ -159,8 +171,42 @@ private:
         return parents;
     }
 
+    // With a target, only the tasks that it names run, and those they depend on (executeDAG in workflow/controller/dag.go).
+    std::vector<TreeValue> targetedSteps(const Scope& scope) {
+        const TreeValue dag = scope.caller.written["dag"];
+        std::vector<TreeValue> steps = dag["tasks"].items();
+        const std::string target = workflow_.filled(dag["target"].text(), scope.values);
+        std::vector<std::string_view> names;
+        splitWords(target, names);
+        if (names.empty() || !spend(names.size() * steps.size())) return steps;
+        if (target.find("{{") != std::string::npos) {
+            conditional_.add(scope.caller.name);
+            return steps;
+        }
+        ArgoTasks open;
+        for (const std::string_view name : names) {
+            const auto step = std::ranges::find(steps, name, [](const TreeValue& each) { return each["name"].text(); });
+            if (step == steps.end()) refuse(dag["target"], "no task is called " + shown(name));
+            open.push_back(static_cast<std::uint32_t>(step - steps.begin()));
+        }
+        CaseTally counted = conditional_;  // conditions count when the tasks that remain are read again
+        const std::vector<ArgoTasks> parents = parentsOf(steps);
+        conditional_ = std::move(counted);
+        if (draft_.failed()) return {};
+        std::vector<bool> needed(steps.size());
+        for (std::size_t next = 0; next < open.size(); ++next) {
+            const std::uint32_t i = open[next];
+            if (!needed[i]) open.insert(open.end(), parents[i].begin(), parents[i].end());
+            needed[i] = true;
+        }
+        std::vector<TreeValue> kept;
+        for (std::size_t i = 0; i < steps.size(); ++i)
+            if (needed[i]) kept.push_back(steps[i]);
+        return kept;
+    }
+
     ArgoTasks runDag(const Scope& scope, const ArgoTasks& after) {
-        const std::vector<TreeValue> steps = scope.caller.written["dag"]["tasks"].items();
+        const std::vector<TreeValue> steps = targetedSteps(scope);
         const std::vector<ArgoTasks> parents = parentsOf(steps);
         if (draft_.failed()) return {};
         std::vector<ArgoTasks> children(steps.size()), endsOf(steps.size());
@@ -199,7 +245,8 @@ private:
             return refuse(step, "no template is called " + shown(callee.name));
         if (step["when"]) conditional_.add(path);
         const auto runOnce = [&](const std::string& name, const ArgoValues& values) {
-            const ArgoTasks last = run(callee, name, valuesOf(callee, step, values), after);
+            const ArgoTasks last = runExitHandler(step["onExit"], step["hooks"], {scope.caller, name, values},
+                                                  run(callee, name, valuesOf(callee, step, values), after));
             ends.insert(ends.end(), last.begin(), last.end());
         };
         const std::optional<std::vector<ArgoValues>> items = itemsOf(step, scope.values, path);
@@ -256,7 +303,7 @@ private:
     UniqueNames names_;
     std::vector<std::string> calling_;
     std::uint64_t effort_ = 0;
-    CaseTally conditional_, dynamic_, absent_, recursive_;
+    CaseTally conditional_, dynamic_, absent_, recursive_, hooks_, unread_;
 };
 
 }  // namespace

@@ -38,6 +38,7 @@ public:
         const double span = moment(workflow_.status()["finishedAt"]) - moment(workflow_.status()["startedAt"]);
         if (span >= 0) draft_.declareMakespan(span);
         draft_.tellRead("the tasks are the pods of the recorded run");
+        ArgoWorkflow::tellUnreadRequests(unread_, draft_);
         draft_.tellDropped(retried_, "attempt was interrupted and is left out; the job's last one counts",
                            "attempts were interrupted and are left out; the last one of each job counts");
         draft_.tellAssumed(failed_, "job failed or was cancelled and counts as any other",
@@ -121,7 +122,7 @@ private:
         TaskRecord record{.start = moment(pod["startedAt"]), .finish = moment(pod["finishedAt"])};
         DraftTask task{name, callee.name, {}, {}, {}};
         if (record.finish >= record.start) task.runtime = record.finish - record.start;
-        workflow_.addRequests(callee.written, values, task);
+        workflow_.addRequests(callee.written, values, task, unread_);
         if (const std::string_view host = pod["hostNodeName"].text(); !host.empty()) {
             draft_.machine(host);
             record.machine = draft_.machineNumber(host);
@@ -140,7 +141,7 @@ private:
     UniqueNames names_;
     LogClock clock_;
     std::uint64_t handedOn_ = 0;
-    CaseTally retried_, failed_;
+    CaseTally retried_, failed_, unread_;
 };
 
 }  // namespace

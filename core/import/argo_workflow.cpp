@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
+#include "core/base/join.h"
 #include "core/base/trim.h"
 #include "core/import/formats.h"
 #include "core/text/lines.h"
@@ -14,15 +16,36 @@ namespace {
 constexpr std::size_t kLongestArgoValue = 1 << 20;  // B; values may be made of values
 
 // Kubernetes' quantities: "500m", "2", "1.5Gi", "129M".
-double kubernetesQuantity(std::string_view text) {
+std::optional<double> kubernetesQuantity(std::string_view text) {
     const bool binary = text.ends_with('i');
     if (binary) text.remove_suffix(1);
     const std::size_t power =
         text.empty() ? std::string_view::npos : std::string_view(binary ? "m KMGTPE" : "m kMGTPE").find(text.back());
     if (power != std::string_view::npos) text.remove_suffix(1);
-    const double number = std::max(finiteNumber(text).value_or(0), 0.0);
+    const double number = finiteNumber(text).value_or(-1);
+    if (number < 0) return std::nullopt;
     if (power == 0) return number / 1000;
     return power == std::string_view::npos ? number : number * std::pow(binary ? 1024.0 : 1000.0, static_cast<double>(power - 1));
+}
+
+std::vector<TreeValue> containersOfArgoTemplate(TreeValue written) {
+    std::vector<TreeValue> containers = written["containerSet"]["containers"].items();
+    for (const TreeValue& sidecar : written["sidecars"].items()) containers.push_back(sidecar);
+    containers.push_back(written[written["script"] ? "script" : "container"]);
+    return containers;
+}
+
+// A later patch overrides an earlier one, container by container. A container without requests is given its limits.
+TreeValue patchedRequest(TreeValue container, std::string_view name, const std::vector<DocumentTree>& patches,
+                         std::string_view key) {
+    for (const char* list : {"requests", "limits"}) {
+        TreeValue amount = container["resources"][list][key];
+        for (const DocumentTree& patch : patches)
+            for (const TreeValue& patched : patch.firstDocument()["containers"].items())
+                if (patched["name"].text() == name && patched["resources"][list][key]) amount = patched["resources"][list][key];
+        if (amount) return amount;
+    }
+    return {};
 }
 
 std::vector<TreeValue> argoObjects(const DocumentTree& tree) {
@@ -56,6 +79,8 @@ private:
         if (workflow.others() > 0)
             draft.tellDropped("the file holds " + std::to_string(workflow.others() + 1) + " workflows; only the first is read");
         draft.tellRead("left out: artifacts, GPUs, limits of parallelism, and the time that a pod takes to start");
+        if (const std::vector<std::string> keys = workflow.ignoredKeys(); !keys.empty())
+            draft.tellDropped("these keys are not modelled and are ignored: " + joinTexts(keys, ", "));
         const std::string_view phase = workflow.status()["phase"].text();
         const bool over = phase != "Running" && phase != "Pending";
         const bool recorded = !workflow.status()["nodes"].items().empty();
@@ -103,9 +128,7 @@ void ArgoWorkflow::addTemplates(const std::string& owner, TreeValue spec) {
         templates_.emplace(std::pair(owner, std::string(written["name"].text())), written);
 }
 
-ArgoTemplate ArgoWorkflow::entrypoint() const {
-    return named("", (spec_["entrypoint"] ? spec_ : referred_)["entrypoint"].text());
-}
+ArgoTemplate ArgoWorkflow::entrypoint() const { return named("", setting("entrypoint").text()); }
 
 ArgoTemplate ArgoWorkflow::named(std::string_view owner, std::string_view name) const {
     ArgoTemplate found{{}, std::string(owner), std::string(name)};
@@ -135,22 +158,57 @@ std::string ArgoWorkflow::filled(std::string_view text, const ArgoValues& values
     return result.append(text);
 }
 
-// A container without requests is given its limits.
-void ArgoWorkflow::addRequests(TreeValue written, const ArgoValues& values, DraftTask& task) const {
-    std::vector<TreeValue> containers = written["containerSet"]["containers"].items();
-    for (const TreeValue& sidecar : written["sidecars"].items()) containers.push_back(sidecar);
-    containers.push_back(written[written["script"] ? "script" : "container"]);
+std::size_t ArgoWorkflow::addRequests(TreeValue written, const ArgoValues& values, DraftTask& task, CaseTally& unread) const {
+    std::vector<DocumentTree> patches;
+    std::size_t parsed = 0;
+    bool understood = true;
+    for (const TreeValue& patch : {setting("podSpecPatch"), written["podSpecPatch"]}) {
+        const std::string text = filled(patch.text(), values);
+        if (text.find("resources") == std::string::npos && !text.starts_with("{{")) continue;
+        parsed += text.size();
+        Result<DocumentTree> tree = DocumentTree::read("---\n" + text, {});  // YAML, also where it begins with a brace
+        understood = understood && tree && !text.starts_with("{{");
+        if (tree) patches.push_back(std::move(*tree));
+    }
+    const std::vector<TreeValue> containers = containersOfArgoTemplate(written);
     const auto sum = [&](std::string_view key) {
         double amount = 0;
         for (const TreeValue& container : containers) {
-            const TreeValue resources = container["resources"];
-            amount +=
-                kubernetesQuantity(filled(resources[resources["requests"][key] ? "requests" : "limits"][key].text(), values));
+            const bool isMain = &container == &containers.back() && !written["containerSet"];
+            const TreeValue request = patchedRequest(container, isMain ? "main" : container["name"].text(), patches, key);
+            const std::optional<double> quantity = request ? kubernetesQuantity(filled(request.text(), values)) : 0.0;
+            understood = understood && quantity;
+            amount += quantity.value_or(0);
         }
         return amount;
     };
     if (const double cores = sum("cpu"); cores > 0) task.cores = cores;
     task.memory = sum("memory");
+    if (!understood) unread.add(task.name);
+    return parsed;
+}
+
+void ArgoWorkflow::tellUnreadRequests(const CaseTally& unread, WorkloadDraft& draft) {
+    draft.tellDropped(unread, "pod has a request or podSpecPatch whose value is not known before the run, and is ignored",
+                      "pods have requests or podSpecPatches whose values are not known before the run, and are ignored");
+}
+
+std::vector<std::string> ArgoWorkflow::ignoredKeys() const {
+    std::set<std::string> found;
+    std::vector<TreeValue> owners{spec_, referred_};
+    for (const auto& [name, written] : templates_) owners.push_back(written);
+    for (const TreeValue& owner : owners) {
+        for (const char* key : {"parallelism", "synchronization", "daemon", "memoize", "nodeSelector", "affinity", "priority",
+                                "activeDeadlineSeconds", "timeout", "initContainers", "templateDefaults"})
+            if (owner[key] && owner[key].text() != "false" && !(owner[key].isMap() && owner[key].items().empty()))
+                found.insert(key);
+        for (const TreeValue& container : containersOfArgoTemplate(owner))
+            for (const char* list : {"requests", "limits"})
+                for (const TreeValue& resource : container["resources"][list].items())
+                    if (resource.key().ends_with("gpu") && found.size() < 20) found.emplace(resource.key().substr(0, 60));
+        if (owner["podSpecPatch"].text().find("/gpu") != std::string_view::npos) found.insert("podSpecPatch (gpu)");
+    }
+    return {found.begin(), found.end()};
 }
 
 const WorkloadImporter& argoImporter() {

@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/import/document_tree.h"
 #include "core/import/workload_draft.h"
@@ -26,6 +27,8 @@ public:
     explicit ArgoWorkflow(const DocumentTree& tree);
 
     [[nodiscard]] TreeValue spec() const { return spec_; }
+    // Of the spec, or else of the template that it refers to.
+    [[nodiscard]] TreeValue setting(std::string_view key) const { return spec_[key] ? spec_[key] : referred_[key]; }
     [[nodiscard]] TreeValue status() const { return status_; }
     [[nodiscard]] std::size_t others() const { return others_; }
     [[nodiscard]] ArgoTemplate entrypoint() const;
@@ -35,8 +38,12 @@ public:
 
     // With the workflow's parameters and these values in place of their tags; unknown tags stay.
     [[nodiscard]] std::string filled(std::string_view text, const ArgoValues& values) const;
-    // Puts in the cores and the memory that a template's containers ask for.
-    void addRequests(TreeValue written, const ArgoValues& values, DraftTask& task) const;
+    // Puts in the cores and the memory that a template's containers ask for, also by podSpecPatch. A task with a request that
+    // cannot be read is added to `unread`. Gives the bytes of patches that were parsed.
+    std::size_t addRequests(TreeValue written, const ArgoValues& values, DraftTask& task, CaseTally& unread) const;
+    static void tellUnreadRequests(const CaseTally& unread, WorkloadDraft& draft);
+    // The keys that change what a pod needs or when it runs, and are not modelled.
+    [[nodiscard]] std::vector<std::string> ignoredKeys() const;
 
 private:
     void addTemplates(const std::string& owner, TreeValue spec);

@@ -96,9 +96,10 @@ private:
             const std::string_view strategy = written["generation_strategy"].text();
             const bool total = is(" parallel_homogeneous_total msg_par_hg_tot ") || strategy.ends_with("niformly");
             const TreeValue flop = written["cpu"] ? written["cpu"] : either(written, "computation_amount", "computation_vector");
-            (total ? profile.spread : profile.each) = greatest(flop) / kBatsimFlopInSecond;
             profile.communicates =
                 greatest(written["com"] ? written["com"] : either(written, "communication_amount", "communication_matrix")) > 0;
+            // A parallel task may only communicate (Batsim, profiles.cpp).
+            if (flop || !profile.communicates) (total ? profile.spread : profile.each) = greatest(flop) / kBatsimFlopInSecond;
         } else {
             // Storage and messages to the scheduler compute nothing; a replayed trace is in another file.
             const auto has = [&](const char* part) { return type.find(part) != std::string::npos; };

@@ -54,7 +54,7 @@ private:
     std::vector<PegasusProfiles> ofProgram_;
     TextTable refs_;  // jobs by the names that dependencies use: they may stand before the jobs
     std::vector<Edge> edges_;
-    CaseTally otherLink_, programUses_, optional_, whole_;
+    CaseTally otherLink_, programUses_, optional_, whole_, overwritten_;
 };
 
 Status DaxReader::readProfiles(const XmlElement& element, const std::string& whose, PegasusProfiles& profiles) const {
@@ -68,7 +68,7 @@ Status DaxReader::readProfiles(const XmlElement& element, const std::string& who
     return Done{};
 }
 
-// Of a catalogue inside the file: what its profiles say holds for every job that runs the program and says nothing else.
+// Of a catalogue inside the file: what its profiles say holds for every job that runs the program.
 Status DaxReader::addProgram(const XmlElement& program) {
     PegasusProfiles profiles;
     if (const Status read = readProfiles(program, "program " + shown(program.text("name")), profiles); !read) return read;
@@ -89,8 +89,13 @@ Status DaxReader::addJob(const XmlElement& job) {
     PegasusProfiles profiles;
     if (const Status runtime = number(job, "runtime", job.text("runtime"), whose, profiles.runtime); !runtime) return runtime;
     if (const Status cores = number(job, "cores", job.text("cores"), whose, profiles.cores); !cores) return cores;
-    if (const Status read = readProfiles(job, whose, profiles); !read) return read;
-    if (const std::uint32_t program = programs_.find(programOf(job)); program != TextTable::kNone) profiles.fillFrom(ofProgram_[program]);
+    PegasusProfiles own;
+    if (const Status read = readProfiles(job, whose, own); !read) return read;
+    if (const std::uint32_t program = programs_.find(programOf(job)); program != TextTable::kNone) {
+        profiles.fillFrom(ofProgram_[program]);
+        if (PegasusProfiles(ofProgram_[program]).fillFrom(own)) overwritten_.add(id);
+    }
+    profiles.fillFrom(own);
     DraftTask task;
     task.name = id;
     const std::string kind = job.text("name");
@@ -165,6 +170,7 @@ Status DaxReader::finish() {
                                        "jobs are whole workflows in files of their own and count as one task each"));
     if (optional_.count() > 0)
         draft_.tellRead(optional_.line("use of a file is optional and counts as any other", "uses of files are optional and count as any other"));
+    tellOverwrittenProfiles(overwritten_, draft_);
     if (programUses_.count() > 0) draft_.tellRead(programUses_.line("use names a program, which moves no data", "uses name programs, which move no data"));
     if (otherLink_.count() > 0)
         draft_.tellDropped(otherLink_.line("use of a file has no direction and is ignored", "uses of files have no direction and are ignored"));

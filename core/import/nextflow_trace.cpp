@@ -63,6 +63,8 @@ public:
                            "tasks were taken from the cache and did not run");
         draft_.tellAssumed(queued_, "task has no realtime; its duration counts, with the time in the queue",
                            "tasks have no realtime; their durations count, with the time in the queue");
+        draft_.tellAssumed(loaded_, "task states no cpus and takes as many cores as it used",
+                           "tasks state no cpus and take as many cores as they used");
         return Done{};
     }
 
@@ -114,6 +116,14 @@ private:
         // Times are written rounded, so that a task can seem to start before it was submitted.
         if (std::isnan(job.start) && job.finish - job.runtime < job.submit) job.start = job.submit;
         job.cores = table_.quantity(cpus_, Dimension::number);
+        // The default fields lack the request, but say how much was used: 100 % is one core.
+        if (const std::string_view used = table_.cell(load_); !(job.cores > 0)) {
+            const double cores = std::round(finiteNumber(used.substr(0, used.find('%'))).value_or(0) / 100);
+            if (cores > 1) {
+                job.cores = cores;
+                loaded_.add(job.name);
+            }
+        }
         job.memory = bytes(table_.text(memory_).empty() ? peak_ : memory_);
         job.estimate = seconds(limit_);
         job.queue = table_.text(queue_);
@@ -129,8 +139,8 @@ private:
     const Column submit_ = timeColumn("submit"), start_ = timeColumn("start"), complete_ = timeColumn("complete");
     const Column realtime_ = timeColumn("realtime"), duration_ = timeColumn("duration"), limit_ = timeColumn("time");
     const Column cpus_ = table_.column({"cpus"}), memory_ = table_.column({"memory"}), peak_ = table_.column({"peak_rss"});
-    const Column queue_ = table_.column({"queue"}), host_ = table_.column({"hostname"});
-    CaseTally failed_, cached_, queued_;
+    const Column queue_ = table_.column({"queue"}), host_ = table_.column({"hostname"}), load_ = table_.column({"%cpu"});
+    CaseTally failed_, cached_, queued_, loaded_;
 };
 
 class NextflowImporter final : public WorkloadImporter {

@@ -12,28 +12,43 @@ namespace loom {
 // Profiles).
 struct PegasusProfiles {
     std::optional<double> runtime, cores, nodes, perNode, memory;
+    std::optional<double> condorCores, condorMemory;  // where stated, Pegasus' own are not passed on to HTCondor
 
-    void fillFrom(const PegasusProfiles& other) {
+    // Gives whether `other` states another value for one that is kept.
+    bool fillFrom(const PegasusProfiles& other) {
         using Self = PegasusProfiles;
-        for (std::optional<double> Self::*value : {&Self::runtime, &Self::cores, &Self::nodes, &Self::perNode, &Self::memory})
+        bool differs = false;
+        for (std::optional<double> Self::*value : {&Self::runtime, &Self::cores, &Self::nodes, &Self::perNode, &Self::memory,
+                                                   &Self::condorCores, &Self::condorMemory}) {
             if (!(this->*value)) this->*value = other.*value;
+            differs = differs || (other.*value && other.*value != this->*value);
+        }
+        return differs;
     }
     void applyTo(DraftTask& task) const {
         task.runtime = runtime;
-        task.cores = cores;
-        if (!cores && perNode) task.cores = *perNode * nodes.value_or(1);
-        task.memory = memory.value_or(0) * 1048576;
+        task.cores = condorCores ? condorCores : cores;
+        if (!task.cores && perNode) task.cores = *perNode * nodes.value_or(1);
+        task.memory = condorMemory.value_or(memory.value_or(0)) * 1048576;
     }
 };
+
+// The transformation catalogue's profiles overwrite a job's (Pegasus manual, "Profiles Conflict Resolution").
+inline void tellOverwrittenProfiles(const CaseTally& jobs, WorkloadDraft& draft) {
+    draft.tellDropped(jobs, "job states a profile that the transformation catalogue overwrites, as in Pegasus",
+                      "jobs state profiles that the transformation catalogue overwrites, as in Pegasus");
+}
 
 struct PegasusProfileKey {
     std::string_view space, key;
     std::optional<double> PegasusProfiles::*value;
 };
-inline constexpr PegasusProfileKey kPegasusProfiles[] = {
-    {"pegasus", "runtime", &PegasusProfiles::runtime},     {"pegasus", "cores", &PegasusProfiles::cores},
-    {"pegasus", "nodes", &PegasusProfiles::nodes},         {"pegasus", "ppn", &PegasusProfiles::perNode},
-    {"pegasus", "memory", &PegasusProfiles::memory},       {"condor", "request_cpus", &PegasusProfiles::cores},
-    {"condor", "request_memory", &PegasusProfiles::memory}};
+inline constexpr PegasusProfileKey kPegasusProfiles[] = {{"pegasus", "runtime", &PegasusProfiles::runtime},
+                                                         {"pegasus", "cores", &PegasusProfiles::cores},
+                                                         {"pegasus", "nodes", &PegasusProfiles::nodes},
+                                                         {"pegasus", "ppn", &PegasusProfiles::perNode},
+                                                         {"pegasus", "memory", &PegasusProfiles::memory},
+                                                         {"condor", "request_cpus", &PegasusProfiles::condorCores},
+                                                         {"condor", "request_memory", &PegasusProfiles::condorMemory}};
 
 }  // namespace loom

@@ -37,6 +37,7 @@ public:
         draft_.tellRead("left out: sites, containers, catalogues in other files, and the jobs that Pegasus adds when it plans");
         draft_.tellAssumed(whole_, "job is a whole workflow in a file of its own and counts as one task",
                            "jobs are whole workflows in files of their own and count as one task each");
+        tellOverwrittenProfiles(overwritten_, draft_);
         draft_.tellDropped(unread_, "profile or size is no number and is ignored",
                            "profiles or sizes are no numbers and are ignored");
         return Done{};
@@ -55,7 +56,7 @@ private:
         for (const PegasusProfileKey& known : kPegasusProfiles) {
             const TreeValue written = owner["profiles"][known.space][known.key];
             if (!written || profiles.*known.value) continue;
-            const bool memory = known.value == &PegasusProfiles::memory;
+            const bool memory = known.key.ends_with("memory");
             const std::optional<double> value = memory ? pegasusAmount(written.text(), kMegabyte) : written.number();
             if (value && *value >= 0)
                 profiles.*known.value = memory ? *value / kMegabyte : *value;
@@ -68,8 +69,9 @@ private:
     void addProgram(TreeValue program) {
         const std::uint32_t known = programs_.number(programOf(program));
         ofProgram_.resize(programs_.size());
-        ofProgram_[known].fillFrom(profilesOf(program));
+        // The entry of a site overrides what holds for all sites.
         for (const TreeValue& site : program["sites"].items()) ofProgram_[known].fillFrom(profilesOf(site));
+        ofProgram_[known].fillFrom(profilesOf(program));
     }
 
     Status addJob(TreeValue job) {
@@ -79,10 +81,12 @@ private:
         jobs_.number(id);
         const bool whole = job["type"] && job["type"].text() != "job";
         if (whole) whole_.add(id);
-        PegasusProfiles profiles = profilesOf(job);
-        if (!profiles.runtime) profiles.runtime = job["metadata"]["runtime"].number();
-        if (const std::uint32_t program = programs_.find(programOf(job)); program != TextTable::kNone)
-            profiles.fillFrom(ofProgram_[program]);
+        const std::uint32_t program = programs_.find(programOf(job));
+        PegasusProfiles profiles = program != TextTable::kNone ? ofProgram_[program] : PegasusProfiles();
+        const PegasusProfiles own = profilesOf(job);
+        if (profiles.fillFrom(own)) overwritten_.add(id);
+        if (const std::optional<double> measured = job["metadata"]["runtime"].number(); measured && !own.runtime)
+            profiles.runtime = measured;
         profiles.fillFrom(ofWorkflow_);
         DraftTask task{id, job[whole ? "type" : "name"].text(), {}, {}, {}};
         profiles.applyTo(task);
@@ -134,7 +138,7 @@ private:
     TextTable programs_;
     std::vector<PegasusProfiles> ofProgram_;
     PegasusProfiles ofWorkflow_;
-    CaseTally whole_, unread_;
+    CaseTally whole_, unread_, overwritten_;
 };
 
 class PegasusImporter final : public WorkloadImporter {

@@ -145,13 +145,22 @@ private:
         return list.substr(0, list.rfind(',') + 1);
     }
 
+    // Slurm counts whole MB, and sacct rounds them to two decimals of a larger unit. The least amount that it writes so is taken,
+    // because the amount as written may be more than the node has.
+    static std::optional<double> writtenMemory(std::string_view text) {
+        const std::optional<double> bytes = slurmAmount(text, kSlurmMegabyte);
+        if (!bytes || text.size() < 5 || text[text.size() - 4] != '.' || (text.back() != 'G' && text.back() != 'T')) return bytes;
+        const double rounding = std::ldexp(0.005, text.back() == 'G' ? 30 : 40);
+        return std::max(0.0, std::ceil((*bytes - rounding) / kSlurmMegabyte) * kSlurmMegabyte);
+    }
+
     // Until Slurm 21.08 a 'c' or 'n' behind ReqMem says that it counts for each core or node.
     double memory(const LoggedJob& job, std::string_view tres) {
-        if (const std::optional<double> all = slurmAmount(trackedResource(tres, "mem"), kSlurmMegabyte)) return *all;
+        if (const std::optional<double> all = writtenMemory(trackedResource(tres, "mem"))) return *all;
         std::string_view asked = table_.cell(memory_);
         const double times = asked.ends_with('c') ? job.cores : asked.ends_with('n') ? job.nodes : 1;
         if (asked.ends_with('c') || asked.ends_with('n')) asked.remove_suffix(1);
-        return slurmAmount(asked, kSlurmMegabyte).value_or(0) * std::fmax(times, 1);
+        return writtenMemory(asked).value_or(0) * std::fmax(times, 1);
     }
 
     // How many nodes the row lists; 0 where it does not, or once the lists have been too long.

@@ -26,23 +26,31 @@ constexpr std::size_t kMostSlurmSizes = 1000;  // of nodes that are compared wit
 
 // What a record of scontrol or a row of sinfo says of some nodes.
 struct SlurmNodes {
-    enum Field { hosts, count, cpus, usableCpus, cpuStates, layout, memory, gres, tres, partitions, features, state, kFields };
+    enum Field {
+        hosts,
+        count,
+        cpus,
+        usableCpus,
+        cpuStates,
+        layout,
+        memory,
+        reserved,
+        gres,
+        tres,
+        partitions,
+        features,
+        state,
+        kFields
+    };
     std::array<std::string_view, kFields> fields{};
 };
 
 // By field, with a blank around each.
-constexpr std::string_view kScontrolKeys[SlurmNodes::kFields]{" NodeName ",
-                                                              "",
-                                                              " CPUTot ",
-                                                              " CPUEfctv ",
-                                                              "",
-                                                              "",
-                                                              " RealMemory ",
-                                                              " Gres ",
-                                                              " CfgTRES ",
-                                                              " Partitions ",
-                                                              " AvailableFeatures Features ",
-                                                              " State "};
+constexpr std::string_view kScontrolKeys[SlurmNodes::kFields]{
+    " NodeName ", "",          " CPUTot ",     " CPUEfctv ",
+    "",           "",          " RealMemory ", " MemSpecLimit ",
+    " Gres ",     " CfgTRES ", " Partitions ", " AvailableFeatures Features ",
+    " State "};
 constexpr std::string_view kSinfoTitles[SlurmNodes::kFields]{" NODELIST HOSTNAMES ",
                                                              " NODES ",
                                                              " CPUS ",
@@ -50,6 +58,7 @@ constexpr std::string_view kSinfoTitles[SlurmNodes::kFields]{" NODELIST HOSTNAME
                                                              " CPUS(A/I/O/T) ",
                                                              " S:C:T ",
                                                              " MEMORY ",
+                                                             "",
                                                              " GRES ",
                                                              "",
                                                              " PARTITION ",
@@ -251,8 +260,8 @@ private:
                 if (label != "(null)" && label != "*" && labels.size() < kMostSlurmLabels)
                     labels.emplace_back(label.substr(0, std::min(label.find('*'), kLongestSlurmLabel)));
         std::string state = lowerCase(row.fields[SlurmNodes::state]);
-        // A node that sleeps to save power is woken for jobs.
-        for (const std::string_view asleep : {"powered_down", "powering_down", "power_down"})
+        // A node that sleeps to save power is woken for jobs. DYNAMIC_FUTURE only says how a node joined.
+        for (const std::string_view asleep : {"powered_down", "powering_down", "power_down", "dynamic_future"})
             if (const std::size_t at = state.find(asleep); at != std::string::npos) state.erase(at, asleep.size());
         const auto has = [&](const char* part) { return state.find(part) != std::string::npos; };
         if (std::ranges::any_of(std::array{"down", "drain", "drng", "fail", "inval", "not_resp", "*", "futur", "futr", "unk"},
@@ -269,6 +278,9 @@ private:
         const Result<double> cores = coresOf(row, names->size()), megabytes = number(row.fields[SlurmNodes::memory], 1e12);
         if (!cores) return cores.error();
         if (!megabytes) return megabytes.error();
+        // Jobs do not get the memory that is reserved for the system (select/cons_tres, job_test.c).
+        const Result<double> reserved = number(row.fields[SlurmNodes::reserved], std::max(*megabytes - 1, 0.0));
+        if (!reserved) return reserved.error();
         if (row.fields[SlurmNodes::cpus].ends_with('+') || row.fields[SlurmNodes::memory].ends_with('+'))
             least_.add(row.fields[SlurmNodes::hosts]);
         const double gpus =
@@ -283,7 +295,7 @@ private:
             NodeInfo& node = nodes_[index];
             node.cores = std::max(node.cores, static_cast<std::uint32_t>(*cores));
             // 1 is what Slurm has for a node whose memory was not configured.
-            if (*megabytes > 1) node.memory = std::max(node.memory, std::ldexp(*megabytes, 20));
+            if (*megabytes > 1) node.memory = std::max(node.memory, std::ldexp(*megabytes - *reserved, 20));
             if (gpus >= 1) node.accelerators = {{"gpu", static_cast<std::uint32_t>(gpus), kSlurmGpuSpeed}};
             if (node.group.empty() && !row.fields[SlurmNodes::partitions].empty() && !labels.empty()) node.group = labels[0];
             for (const std::string& label : labels)

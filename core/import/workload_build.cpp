@@ -66,6 +66,8 @@ void WorkloadDraft::fillRuntimes() {
 
 // A format that never states cores is one of sequential tasks: only where some are stated is the lack of others a warning.
 void WorkloadDraft::fillCores() {
+    tellAssumed(fractional_, "task asks for a part of a core, which is rounded up to a whole one",
+                "tasks ask for parts of cores, which are rounded up to whole ones");
     CaseTally unknown;
     for (std::uint32_t t = 0; t < cores_.size(); ++t)
         if (cores_[t] == 0) unknown.add(nameOf(t));

@@ -72,6 +72,7 @@ std::uint32_t WorkloadDraft::addTask(const DraftTask& task) {
     const double cores = task.cores.value_or(1);
     if (!(cores >= 0 && cores <= kMostCores)) refuse("core count", cores);
     const bool counted = task.cores && cores >= 0 && cores <= kMostCores;
+    if (counted && cores != std::ceil(cores)) fractional_.add(task.name);
     cores_.push_back(counted ? std::max(1u, static_cast<std::uint32_t>(std::ceil(cores))) : 0);
     if (!std::isfinite(task.memory) || task.memory < 0) refuse("memory", task.memory);
     if (task.memory > 0) {

@@ -168,7 +168,7 @@ private:
     std::vector<std::uint64_t> sizes_;  // B
     std::vector<bool> sized_;           // whether the size is known
     std::vector<Access> accesses_;
-    CaseTally sizeConflicts_, unsized_, shared_, garbled_, negative_;
+    CaseTally sizeConflicts_, unsized_, shared_, garbled_, negative_, fractional_;
     TextTable machineNames_;
 };
 

@@ -1244,6 +1244,50 @@
             <translation>未包含：制品、GPU、并行度限制和 Pod 的启动时间</translation>
         </message>
         <message>
+            <source>%1 task states no cpus and takes as many cores as it used</source>
+            <translation>%1 个任务未给出 cpus，按实际用到的核数计</translation>
+        </message>
+        <message>
+            <source>%1 tasks state no cpus and take as many cores as they used</source>
+            <translation>%1 个任务未给出 cpus，按实际用到的核数计</translation>
+        </message>
+        <message>
+            <source>%1 job states a profile that the transformation catalogue overwrites, as in Pegasus</source>
+            <translation>%1 个作业的 profile 被转换目录中的值覆盖，与 Pegasus 一致</translation>
+        </message>
+        <message>
+            <source>%1 jobs state profiles that the transformation catalogue overwrites, as in Pegasus</source>
+            <translation>%1 个作业的 profile 被转换目录中的值覆盖，与 Pegasus 一致</translation>
+        </message>
+        <message>
+            <source>%1 task asks for a part of a core, which is rounded up to a whole one</source>
+            <translation>%1 个任务请求的核数不是整数，已向上取整</translation>
+        </message>
+        <message>
+            <source>%1 tasks ask for parts of cores, which are rounded up to whole ones</source>
+            <translation>%1 个任务请求的核数不是整数，已向上取整</translation>
+        </message>
+        <message>
+            <source>%1 pod has a request or podSpecPatch whose value is not known before the run, and is ignored</source>
+            <translation>%1 个 Pod 的资源请求或 podSpecPatch 的值在运行前未知，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 pods have requests or podSpecPatches whose values are not known before the run, and are ignored</source>
+            <translation>%1 个 Pod 的资源请求或 podSpecPatch 的值在运行前未知，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 hook other than exit is left out</source>
+            <translation>%1 个非 exit 钩子未包含</translation>
+        </message>
+        <message>
+            <source>%1 hooks other than exit are left out</source>
+            <translation>%1 个非 exit 钩子未包含</translation>
+        </message>
+        <message>
+            <source>these keys are not modelled and are ignored: %1</source>
+            <translation>以下键未建模，已忽略：%1</translation>
+        </message>
+        <message>
             <source>the status holds no finished run and is ignored; the tasks are those of the templates</source>
             <translation>status 中没有已结束的运行，已忽略；任务取自模板</translation>
         </message>

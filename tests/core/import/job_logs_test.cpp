@@ -18,6 +18,14 @@ TEST(Sacct, TheFieldFile) {
     EXPECT_TRUE(says(workload->warnings, "2 jobs never ran"));
 }
 
+TEST(Sacct, RoundedMemoryFitsTheNodeThatItWasRoundedFrom) {
+    const auto workload =
+        imported(sacctImporter(),
+                 "JobID|Submit|Elapsed|AllocTRES|State\n1|2026-03-02T09:00:00|01:00:00|cpu=1,mem=250.98G,node=1|COMPLETED\n");
+    ASSERT_TRUE(workload) << workload.error().text();
+    EXPECT_EQ(workload->graph->memory(TaskId(0)), 256'999.0 * (1 << 20));  // of a node with 257,000 MB
+}
+
 TEST(Sacct, AnyDelimiterGivesTheSame) {
     const std::string bars = corpusText("jobLog/sacct-jobs.txt");
     for (const std::string delimiter : {";", "\t", ",", "^|^", "@"}) {
@@ -71,6 +79,12 @@ TEST(NextflowTrace, TheFieldFile) {
         EXPECT_TRUE(says(workload->warnings, line)) << line;
 }
 
+TEST(NextflowTrace, WithoutCpusATaskTakesTheCoresThatItUsed) {
+    const auto workload = imported(nextflowImporter(), "name\trealtime\t%cpu\na\t1s\t796.4%\nb\t1s\t103.0%\nc\t1s\t-\n");
+    EXPECT_EQ(jobsOf(workload), "a@0+1x8 b@0+1x1 c@0+1x1");
+    EXPECT_TRUE(says(workload->warnings, "1 task states no cpus"));
+}
+
 TEST(NextflowTrace, RawValuesInTheUsersColumns) {
     const auto workload =
         imported(nextflowImporter(),
@@ -122,6 +136,8 @@ TEST(Batsim, WrongProfilesAreRefused) {
     EXPECT_EQ(with(""), "job1: job '1': no profile is called 'p'");
     EXPECT_EQ(with("'p':{'type':'composed','seq':['p']}"), "job1: job '1': profile 'p' contains itself");
     EXPECT_EQ(with("'p':{'type':'delay','delay':-1}"), "job1: job '1': profile 'p' needs a number from 0 under 'delay'");
+    EXPECT_EQ(with("'p':{'type':'parallel'}"), "job1: job '1': profile 'p' needs a number from 0 under 'cpu'");
+    EXPECT_EQ(with("'p':{'type':'parallel','com':[1]}"), "accepted");
     EXPECT_EQ(with("'p':{'type':'dealy'}"), "job1: job '1': profile 'p' has the unknown type 'dealy'");
     EXPECT_NE(with("'p':").find("invalid JSON"), std::string::npos);
 }
@@ -155,6 +171,12 @@ TEST(SlurmCluster, NodesOfScontrolAndSinfo) {
     EXPECT_EQ(platform->node(NodeId(0)).memory, 128000.0 * (1 << 20));
     EXPECT_TRUE(says(platform->warnings(), "1 node is down or drained"));
     EXPECT_TRUE(slurmClusterKind("JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)\n").empty());
+}
+
+TEST(SlurmCluster, ReservedMemoryIsNotForJobsAndADynamicNodeIsUp) {
+    const std::string text = "NodeName=c1 CPUTot=4 RealMemory=1024 MemSpecLimit=24 State=IDLE+DYNAMIC_FUTURE\n";
+    ASSERT_EQ(slurmNodesOf(text), "c1:4");
+    EXPECT_EQ(readSlurmCluster(text)->node(NodeId(0)).memory, 1000 << 20);
 }
 
 TEST(SlurmCluster, NodesThatAreDownStayOnlyWhereNoneCouldStandIn) {

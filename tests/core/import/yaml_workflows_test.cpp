@@ -46,7 +46,8 @@ TEST(Pegasus5, CataloguesFillInAndWrongNamesAreRefused) {
         "size: 10}]}\n"
         "- {type: job, name: p, id: b, profiles: {pegasus: {runtime: 1}}, uses: [{lfn: f, type: input}]}\n";
     const auto workload = imported(pegasusImporter(), text);
-    ASSERT_EQ(jobsOf(workload), "a@0+7x2 b@0+1x2");
+    ASSERT_EQ(jobsOf(workload), "a@0+7x2 b@0+7x2");
+    EXPECT_TRUE(says(workload->warnings, "1 job states a profile that the transformation catalogue overwrites"));
     EXPECT_EQ(edgesOf(*workload->graph), "a->b");
     EXPECT_EQ(workload->graph->memory(TaskId(0)), 2.0 * (1 << 30));
     EXPECT_EQ(refusal(pegasusImporter(), text + "jobDependencies:\n- {id: a, children: [c]}\n"),
@@ -74,6 +75,52 @@ TEST(Argo, StepsLoopsAndNestedTemplates) {
     EXPECT_EQ(summarise(graph).levels, 5u);
     for (const char* line : {"1 step has a condition", "1 loop gets its items", "1 step calls a template from within"})
         EXPECT_TRUE(says(workload->warnings, line)) << line;
+}
+
+Result<ImportedWorkload> argoWith(const std::string& keys, const std::string& templates) {
+    return imported(argoImporter(), "kind: Workflow\nmetadata: {}\nspec:\n  entrypoint: m\n  " + keys +
+                                        "\n  templates: [{name: p}, " + templates + "]\n");
+}
+
+TEST(Argo, ATargetRunsOnlyWhatItNeeds) {
+    const std::string dag =
+        "{name: m, dag: {target: '{{workflow.parameters.t}}', tasks: [{name: a, template: p}, {name: b, template: p, depends: "
+        "a}, "
+        "{name: c, template: p, depends: b}, {name: d, template: p}]}}";
+    const auto targeting = [&](const std::string& names) {
+        return argoWith("arguments: {parameters: [{name: t, value: '" + names + "'}]}", dag);
+    };
+    EXPECT_EQ(jobsOf(targeting("b")), "a@0+0x1 b@0+0x1");
+    EXPECT_EQ(jobsOf(targeting("a d")), "a@0+0x1 d@0+0x1");
+    EXPECT_EQ(targeting("")->graph->taskCount(), 4u);
+    EXPECT_EQ(targeting("e").error().cause, "no task is called 'e'");
+}
+
+TEST(Argo, WhatFollowsWaitsForAnExitHandler) {
+    const auto workload = argoWith("hooks: {exit: {template: p}, running: {template: p}}",
+                                   "{name: m, steps: [[{name: a, template: p, hooks: {exit: {template: p}}}], "
+                                   "[{name: b, template: p, onExit: p}]]}");
+    ASSERT_TRUE(workload) << workload.error().text();
+    EXPECT_EQ(edgesOf(*workload->graph), "a->a.onExit a.onExit->b b->b.onExit b.onExit->onExit");
+    EXPECT_TRUE(says(workload->warnings, "1 hook other than exit"));
+}
+
+TEST(Argo, PatchesSetRequests) {
+    const auto patch = [](const std::string& requests) {
+        return "podSpecPatch: '{containers: [{name: main, resources: {requests: {" + requests + "}}}]}'";
+    };
+    const std::string own = "{name: m, container: {resources: {requests: {cpu: 1}}}, ";
+    const auto workload = argoWith(patch("cpu: 2, memory: 1Gi"), own + patch("cpu: 8") + "}");
+    ASSERT_EQ(jobsOf(workload), "m@0+0x8");
+    EXPECT_EQ(workload->graph->memory(TaskId(0)), 1 << 30);
+    EXPECT_TRUE(says(argoWith("", own + patch("cpu: \"{{steps.a.outputs.result}}\"") + "}")->warnings, "1 pod has a request"));
+}
+
+TEST(Argo, WhatIsNotModelledIsNamed) {
+    const auto workload =
+        argoWith("parallelism: 2", "{name: m, container: {resources: {limits: {cpu: 250m, nvidia.com/gpu: 1}}}}");
+    EXPECT_TRUE(says(workload->warnings, "these keys are not modelled and are ignored: nvidia.com/gpu, parallelism"));
+    EXPECT_TRUE(says(workload->warnings, "1 task asks for a part of a core"));
 }
 
 TEST(Argo, ARecordedRunGivesItsPods) {
