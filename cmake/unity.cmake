@@ -14,9 +14,17 @@ if(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release)
     set(LOOM_COLD_LEVEL -Og -ftree-sra --param=early-inlining-insns=30 -Wno-maybe-uninitialized)
     # These passes take a twentieth of the time and only polish single instructions.
     list(APPEND LOOM_COLD_LEVEL -fno-forward-propagate -fno-cprop-registers -fno-shrink-wrap -fno-dce -fno-tree-fre -fno-tree-sink
-         -fno-tree-slsr -fno-tree-copy-prop -fno-ipa-reference -fno-reorder-blocks -fira-algorithm=priority)
-    # These spare g++ from tracking where the life of each temporary ends. Stack frames get larger.
-    list(APPEND LOOM_COLD_LEVEL -fstack-reuse=none -fno-lifetime-dse)
+         -fno-tree-slsr -fno-tree-copy-prop -fno-ipa-reference -fno-reorder-blocks -fira-algorithm=priority -fno-strict-aliasing
+         -fno-ipa-pure-const)
+    # These passes take a sixth of the time of -O3, and no benchmark gains from them.
+    list(APPEND LOOM_HOT_LEVEL -fno-schedule-insns2 -fno-ipa-icf -fno-ipa-cp-clone -fno-ipa-vrp -fno-ipa-bit-cp -fno-gcse -fno-tree-pta
+         -fno-gcse-after-reload -fno-rerun-cse-after-loop -fno-split-paths -fno-predictive-commoning -fno-tree-slp-vectorize
+         -fno-tree-tail-merge -fno-crossjumping -fno-devirtualize-speculatively)
+    # These spare g++ from tracking where the life of each temporary ends, which memory a function touches, and which macro a token
+    # came from. Stack frames get larger.
+    foreach(level LOOM_HOT_LEVEL LOOM_COLD_LEVEL)
+      list(APPEND ${level} -fstack-reuse=none -fno-lifetime-dse -fno-ipa-modref -ftrack-macro-expansion=0)
+    endforeach()
     # The window and the tests spend their time in Qt and in the engine, so they add these options, which compile faster still.
     set(LOOM_LESS_OPTIMISED --param=early-inlining-insns=6 -fno-ipa-profile -fno-guess-branch-probability -fno-tree-ccp -fno-tree-forwprop)
   endif()
@@ -145,7 +153,7 @@ function(loom_unite target)
     file(CONFIGURE OUTPUT ${unit} CONTENT "${${name}_text}" @ONLY)
     if(name MATCHES "_hot$" AND LOOM_HOT_LEVEL)
       # A precompiled header serves one optimisation level.
-      set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS ${LOOM_HOT_LEVEL} SKIP_PRECOMPILE_HEADERS ON)
+      set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "${LOOM_HOT_LEVEL}" SKIP_PRECOMPILE_HEADERS ON)
       list(APPEND hot_units ${unit})
     else()
       set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "${LOOM_COLD_LEVEL}")

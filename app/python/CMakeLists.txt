@@ -43,7 +43,7 @@ set_target_properties(loom_python PROPERTIES OUTPUT_NAME _native LIBRARY_OUTPUT_
 target_compile_definitions(loom_python PRIVATE LOOM_VERSION="${PROJECT_VERSION}")
 target_link_libraries(loom_python PRIVATE loom_sim loom_options pybind11::headers Boost::context)
 target_link_options(loom_python PRIVATE LINKER:--version-script=${CMAKE_CURRENT_SOURCE_DIR}/exports.map)
-if(LOOM_HOT_LEVEL STREQUAL -O3)
+if(-O3 IN_LIST LOOM_HOT_LEVEL)
   set(LOOM_COLD_LEVEL -O2)  # every decision of a scheduler in Python passes through here
 endif()
 loom_shareable(loom_python)
