@@ -6,6 +6,7 @@
 
 #include "core/base/draw_count.h"
 #include "core/base/hash.h"
+#include "core/base/portable.h"
 
 namespace loom {
 
@@ -45,13 +46,13 @@ std::uint64_t RandomStream::below(std::uint64_t bound) {
     return word % bound;
 }
 
-double RandomStream::exponential(double mean) { return -mean * std::log(uniform()); }
+double RandomStream::exponential(double mean) { return -mean * portableLog(uniform()); }
 
 double RandomStream::normal(double mean, double deviation) { return mean + deviation * inverseNormal(uniform()); }
 
-double RandomStream::logNormal(double mu, double sigma) { return std::exp(normal(mu, sigma)); }
+double RandomStream::logNormal(double mu, double sigma) { return portableExp(normal(mu, sigma)); }
 
-double RandomStream::weibull(double shape, double scale) { return scale * std::pow(-std::log(uniform()), 1 / shape); }
+double RandomStream::weibull(double shape, double scale) { return scale * portablePow(-portableLog(uniform()), 1 / shape); }
 
 double inverseNormal(double p) {
     static constexpr double kCentreTop[] = {3.3871328727963666080e0,  1.3314166789178437745e+2, 1.9715909503065514427e+3,
@@ -94,7 +95,7 @@ double inverseNormal(double p) {
         const double r = 0.180625 - q * q;
         return q * polynomial(kCentreTop, r) / polynomial(kCentreLow, r);
     }
-    double r = std::sqrt(-std::log(q < 0 ? p : 1 - p));
+    double r = std::sqrt(-portableLog(q < 0 ? p : 1 - p));
     double value = 0;
     if (r <= 5) {
         r -= 1.6;

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/portable.h"
 #include "core/laws/reliability.h"
 
 namespace loom {
@@ -98,7 +99,7 @@ double FaultDistribution::draw(RandomStream& stream) const {
         case Family::lognormal:
             return scale_ * stream.logNormal(0, shape_);
         case Family::pareto:
-            return scale_ * std::pow(stream.uniform(), -1 / shape_);
+            return scale_ * portablePow(stream.uniform(), -1 / shape_);
         case Family::fixed:
             stream.next();
     }

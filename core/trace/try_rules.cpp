@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/portable.h"
 #include "core/scenario/task_workload.h"
 #include "core/trace/task_fates.h"
 #include "core/trace/words.h"
@@ -100,7 +101,7 @@ TryRules::Breach TryRules::ready(const Record& record) {
 Time TryRules::leastWait(std::uint16_t failures) const {
     const RetryPolicy& retry = file_.retry;
     if (retry.backoff == 0 || retry.jitter == Jitter::full) return Time::zero();
-    double wait = retry.backoff * (retry.jitter == Jitter::decorrelated ? 1 : std::pow(retry.multiplier, failures - 1));
+    double wait = retry.backoff * (retry.jitter == Jitter::decorrelated ? 1 : portablePow(retry.multiplier, failures - 1));
     if (retry.cap > 0) wait = std::min(wait, retry.cap);
     if (retry.jitter == Jitter::equal) wait /= 2;
     if (retry.jitter == Jitter::proportional) wait *= 1 - retry.spread;
