@@ -146,6 +146,8 @@ public:
     virtual void asked(Words, ProcessContext&) {}
     // True when nothing is left that it must do. Servers say so always; a run without a time limit ends when all do.
     [[nodiscard]] virtual bool finished() const { return true; }
+    // Whether the run fails if its node goes down for good now.
+    [[nodiscard]] virtual bool isNeeded() const { return !finished(); }
     // Units of work done in this life: what tells a run that gets on from one that only keeps itself busy.
     [[nodiscard]] virtual std::uint64_t done() const { return 0; }
 };

@@ -7,7 +7,7 @@ namespace loom {
 
 void ProgramHost::settle(Context& context) {
     if (!detector_) return;
-    if (std::exchange(activitySeen_, detector_->activity()) != detector_->activity()) messagesAtProgress_ = messages_;
+    if (std::exchange(activitySeen_, detector_->activity()) != detector_->activity()) flood_.noteProgress();
     const std::size_t verdicts = detector_->verdictCount();
     if (detector_->replaceWatcher())
         for (std::uint32_t member = 0; member < detector_->program().count; ++member)

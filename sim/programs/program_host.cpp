@@ -9,11 +9,6 @@ namespace loom {
 
 namespace {
 
-// A program that floods the run is stopped by these, long before memory is full. Each is about a hundred times what a large run
-// of this kind needs.
-constexpr std::uint64_t kMostAtOneInstant = 1'000'000;      // or a hundred for each process, where that is more
-constexpr std::uint64_t kMostWithoutProgress = 20'000'000;  // in a run without a time limit
-
 std::uint64_t keyOf(const ProgramInstance& program, std::uint32_t member) {
     Hasher hash;
     hash.add(program.name);
@@ -38,6 +33,7 @@ ProgramHost::ProgramHost(const Scenario& scenario, Bookings& bookings, MessageLo
               [this](const std::string& name) { return processesCalled(name, population_); }),
       work_(population_, bookings),
       figures_(population_),
+      flood_(population_.processes.size(), !scenario.file.until.isNever()),
       onNode_(scenario.platform->nodeCount()) {
     residents_.reserve(population_.processes.size());
     for (std::uint32_t i = 0; i < population_.processes.size(); ++i) {
@@ -65,6 +61,8 @@ void ProgramHost::handle(const Event& event, Context& context) {
 
 std::string ProgramHost::failure() const {
     if (!failure_.empty()) return failure_;
+    if (lostForGood_.valid())
+        return "the process '" + population_.processes[lostForGood_.index()].name + "' waits for something that never comes";
     for (std::size_t i = 0; i < residents_.size(); ++i)
         if (!residents_[i].finished)
             return "the process '" + population_.processes[i].name + "' waits for something that never comes";
@@ -88,6 +86,7 @@ void ProgramHost::begin(ProcessId process, Context& context) {
 void ProgramHost::end(ProcessId process, Reason reason, Context& context) {
     Resident& here = resident(process);
     if (here.process == nullptr) return;
+    here.needed = here.process->isNeeded();
     here.process = nullptr;
     ++here.life;  // voids its alarms
     here.busy = false;
@@ -102,8 +101,18 @@ void ProgramHost::end(ProcessId process, Reason reason, Context& context) {
     note(context, RecordKind::processDown, process.value, static_cast<std::uint32_t>(reason), Record::kNone);
 }
 
+// Without a time limit, the others would go on for ever while the run waits for a process that never comes back.
+void ProgramHost::giveUp(ProcessId process) {
+    Resident& here = resident(process);
+    if (!scenario_.file.until.isNever() || std::exchange(here.finished, true)) return;
+    --unfinished_;
+    if (here.needed && !lostForGood_.valid()) lostForGood_ = process;
+}
+
 void ProgramHost::hear(const NodeChanged& change, Context& context) {
     if (detector_) detector_->hearNews();
+    if (change.what == NodeChanged::What::gone)
+        for (const ProcessId process : onNode_[change.node.index()]) giveUp(process);
     if (change.what != NodeChanged::What::life) return;
     if (!change.up) work_.nodeDown(change.node);
     for (const ProcessId process : onNode_[change.node.index()]) {
@@ -111,6 +120,7 @@ void ProgramHost::hear(const NodeChanged& change, Context& context) {
             begin(process, context);
         else
             end(process, change.reason, context);
+        if (!change.up && change.forGood) giveUp(process);
     }
 }
 
@@ -130,7 +140,7 @@ void ProgramHost::call(ProcessId process, Context& context, Call&& body) {
 void ProgramHost::takeStock(Resident& here) {
     const bool finished = here.process->finished() && !here.busy;
     const std::uint64_t done = here.process->done();
-    if (finished != here.finished || done != here.done) messagesAtProgress_ = messages_;
+    if (finished != here.finished || done != here.done) flood_.noteProgress();
     if (finished != here.finished) unfinished_ += finished ? std::size_t(-1) : 1;
     here.finished = finished;
     here.done = done;
@@ -288,33 +298,14 @@ std::uint32_t ProgramHost::newLetter(const Mail& like, Words words) {
     mail.to = like.to;
     mail.kind = like.kind;
     mail.bytes = like.bytes;
-    mail.number = static_cast<std::uint32_t>(messages_);
+    mail.number = static_cast<std::uint32_t>(flood_.messages());
     mail.words.assign(words.begin(), words.end());
     return index;
 }
 
 void ProgramHost::countMessage(Time now, ProcessId from) {
-    if (now != instant_) {
-        instant_ = now;
-        messagesNow_ = 0;
-    }
-    ++messages_;
-    const std::uint64_t most = std::max<std::uint64_t>(kMostAtOneInstant, 100 * residents_.size());
-    if (++messagesNow_ < most && (!scenario_.file.until.isNever() || messages_ - messagesAtProgress_ < kMostWithoutProgress))
-        return;
-    if (!failure_.empty()) return;
-    const std::string& name = population_.processes[from.index()].name;
-    if (isDetector(from) && messagesNow_ < most) {
-        failure_ =
-            "the failure detector has sent 20,000,000 messages while no task began, saved or ended; give it a longer interval";
-        return;
-    }
-    failure_ = messagesNow_ == most
-                   ? "the process '" + name + "' and those it speaks with have sent " + std::to_string(most) +
-                         " messages without any time passing"
-                   : "processes such as '" + name +
-                         "' have sent 20,000,000 messages while nothing that must be done got on; a time limit " +
-                         "(\"until\") ends such a run";
+    if (flood_.countMessage(now) && failure_.empty())
+        failure_ = flood_.failure(population_.processes[from.index()].name, isDetector(from));
 }
 
 void ProgramHost::send(ProcessId from, const Request& request, Words words, Context& context) {

@@ -11,6 +11,7 @@
 #include "core/scenario/scenario.h"
 #include "sim/faults/message_faults.h"
 #include "sim/programs/detector_desk.h"
+#include "sim/programs/flood_guard.h"
 #include "sim/programs/process_work.h"
 #include "sim/seam/logic.h"
 
@@ -31,7 +32,9 @@ public:
     void settle(Context& context) override;
     void takeTurn(Context& context) override { work_.beginGranted(context); }
     [[nodiscard]] bool finished() const override { return unfinished_ == 0 || !failure_.empty(); }
-    [[nodiscard]] Outcome outcome() const override { return failure_.empty() ? Outcome::finished : Outcome::failed; }
+    [[nodiscard]] Outcome outcome() const override {
+        return failure_.empty() && !lostForGood_.valid() ? Outcome::finished : Outcome::failed;
+    }
     [[nodiscard]] std::string failure() const override;
 
     [[nodiscard]] std::vector<std::vector<Figure>> figures(Time end) const { return figures_.at(end); }
@@ -53,6 +56,7 @@ private:
         Time lastSaveEnds = Time::zero();
         bool finished = false;                   // as it last said
         std::uint64_t done = 0;                  // the same
+        bool needed = false;                     // as it said when its node last went down
         bool busy = false;                       // it works; what happens waits
         Requests later = {};                     // what it asked for after the work
         std::vector<Waiting> inbox = {};         // short, but while it works
@@ -96,6 +100,7 @@ private:
     template <class Call>
     void call(ProcessId process, Context& context, Call&& body);
     void perform(ProcessId process, const Requests& requests, Context& context);
+    void giveUp(ProcessId process);
     void takeStock(Resident& resident);
     void resume(ProcessId process, Context& context);
 
@@ -127,6 +132,7 @@ private:
     MessageFaults faults_;
     ProcessWork work_;  // has the first activities; those of letters follow
     ProgramFigures figures_;
+    FloodGuard flood_;
     std::optional<DetectorDesk> detector_;
     std::uint64_t activitySeen_ = 0;              // of the schedulers, with a detector
     std::vector<Resident> residents_;             // by process
@@ -138,13 +144,10 @@ private:
     Requests requests_;                 // of the process being called
     std::vector<std::uint64_t> words_;  // of the letter being read
     WaitId lastWait_ = 0;
-    std::size_t unfinished_ = 0;            // processes
-    std::size_t records_ = 0;               // noted
-    std::uint64_t messages_ = 0;            // sent
-    std::uint64_t messagesAtProgress_ = 0;  // when a process last finished or did work
-    std::uint64_t messagesNow_ = 0;         // at this instant
-    Time instant_ = Time::zero();
+    std::size_t unfinished_ = 0;  // processes
+    std::size_t records_ = 0;     // noted
     std::string failure_;
+    ProcessId lostForGood_ = ProcessId::none();  // the first that was still needed
 };
 
 }  // namespace loom

@@ -93,6 +93,7 @@ public:
     [[nodiscard]] bool finished() const override {
         return settings_.stop == Settings::Stop::never ? state_ != ignorant : state_ != spreading;
     }
+    [[nodiscard]] bool isNeeded() const override { return false; }  // news is for those who live
     [[nodiscard]] std::uint64_t done() const override { return state_; }
 
 private:
