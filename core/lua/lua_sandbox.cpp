@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include "core/base/plain_text.h"
+#include "core/base/typed_text.h"
 
 namespace loom {
 
@@ -12,10 +13,12 @@ namespace {
 
 constexpr int kStep = 100'000;                              // instructions between two looks at the limit
 constexpr std::uint64_t kLoadInstructions = 100'000'000;  // of the script's top level
+// One instruction can copy a long string, so a large block of memory counts as an instruction for every few bytes.
+constexpr std::size_t kLargeLuaBlock = 1024, kBytesPerInstruction = 32;
 
 // "my.lua:12: reason" with the place taken apart.
 Error errorOf(std::string text) {
-    const std::size_t colon = text.find(".lua:");
+    const std::size_t colon = lowerCase(text).find(".lua:");
     if (colon == std::string::npos) return failure(std::move(text));
     const std::size_t line = colon + 5;
     const std::size_t end = text.find(": ", line);
@@ -70,9 +73,16 @@ void* LuaSandbox::allocate(void* self, void* block, std::size_t oldSize, std::si
         return nullptr;
     }
     if (newSize > before && sandbox.memory_ - before + newSize > kMostMemory) return nullptr;
+    if (newSize > before + kLargeLuaBlock && sandbox.instructionsGiven_ > 0) sandbox.charge((newSize - before) / kBytesPerInstruction);
     void* const moved = std::realloc(block, newSize);
     if (moved != nullptr) sandbox.memory_ += newSize - before;
     return moved;
+}
+
+// An allocator may not raise errors, so the hook does that at the next instruction.
+void LuaSandbox::charge(std::uint64_t instructions) {
+    instructionsLeft_ -= std::min(instructionsLeft_, instructions);
+    if (instructionsLeft_ == 0 || Progress::cancelled(progress_)) lua_sethook(state_, &LuaSandbox::count, LUA_MASKCOUNT, 1);
 }
 
 // Once over the limit every further instruction fails too, so that a script's pcall cannot hold it up.

@@ -48,6 +48,7 @@ private:
     explicit LuaSandbox(void* context) : context_(context) {}
     static void* allocate(void* self, void* block, std::size_t oldSize, std::size_t newSize);
     static void count(lua_State* state, lua_Debug* where);
+    void charge(std::uint64_t instructions);
     Status call(int arguments, std::uint64_t mostInstructions);
 
     void* context_;

@@ -66,7 +66,7 @@ struct RankDescription final : JobDescription {
 bool namesRankFile(const std::string& text) {
     if (text.find('\n') != std::string::npos || !namesJobFile(text)) return false;
     for (const char* ending : {".ranks", ".lua", ".otf2", ".gz"})
-        if (text.ends_with(ending)) return true;
+        if (lowerCase(text).ends_with(ending)) return true;
     return rankFormatOf(text).value_or(RankFormat::simgridList) == RankFormat::simgridList;
 }
 

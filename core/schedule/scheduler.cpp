@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/base/typed_text.h"
+
 namespace loom {
 
 void Scheduler::plan(const View&, std::vector<Placement>&, DecisionLog*) {}
@@ -27,6 +29,6 @@ Time plannedMakespan(std::span<const Placement> placements) {
     return makespan;
 }
 
-bool namesScript(const Spec& spec) { return spec.name.ends_with(".lua"); }
+bool namesScript(const Spec& spec) { return lowerCase(spec.name).ends_with(".lua"); }
 
 }  // namespace loom

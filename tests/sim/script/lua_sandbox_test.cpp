@@ -47,6 +47,16 @@ TEST(LuaSandbox, EndsALoopThatDoesNot) {
     EXPECT_NE(verdict(handler).find("did not end"), std::string::npos);
 }
 
+TEST(LuaSandbox, EndsALoopThatCopiesLongStrings) {
+    EXPECT_EQ(verdict("local log = ('x'):rep(1e6)\nwhile true do log = log .. 'y' end"),
+              "my.lua:2: the script did not end within 100 million instructions");
+}
+
+TEST(LuaSandbox, NamesTheLineOfAScriptInCapitals) {
+    EXPECT_TRUE(namesScript(Spec{"MY.LUA", {}}));
+    EXPECT_EQ(makeLuaScheduler("MY.LUA", "\nerror('no')").error().place, "2");
+}
+
 // Inside the library nothing is counted, and no limit holds in a finalizer.
 TEST(LuaSandbox, LeavesNoLoopUncounted) {
     const std::string over = "did not end within";
