@@ -184,6 +184,8 @@ private:
     Bill bill_;
 };
 
+}  // namespace
+
 bool nodesMayGoDown(const Scenario& scenario) {
     if (!scenario.file.failures.empty() || scenario.file.autoscaling != Autoscaling{}) return true;
     if (const GangPlan* gang = gangOf(scenario); gang != nullptr && gang->gang.stopRate > 0) return true;
@@ -191,8 +193,6 @@ bool nodesMayGoDown(const Scenario& scenario) {
         if (scenario.platform->node(NodeId(n)).stateProfile != Profile{}) return true;
     return false;
 }
-
-}  // namespace
 
 double Bill::costOf(BillPart part) const {
     double sum = 0;

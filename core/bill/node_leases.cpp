@@ -1,4 +1,5 @@
 #include "core/bill/node_leases.h"
+#include "core/scenario/billing_file.h"
 
 #include <algorithm>
 
@@ -30,6 +31,7 @@ NodeRate rateOf(const Scenario& scenario, NodeId node) {
     rate.host = (price.perHour + price.perCoreHour * info.cores + price.perGigabyteHour * info.memory / kBytesInGigabyte) /
                 kSecondsInHour;
     rate.device = price.perDeviceHour / kSecondsInHour;
+    if (isGpuNode(info)) rate.host += rate.device;
     rate.all = rate.host;
     for (const AcceleratorInfo& devices : info.accelerators) rate.all += rate.device * devices.count;
     return rate;

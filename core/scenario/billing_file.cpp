@@ -8,6 +8,7 @@
 #include "core/base/file.h"
 #include "core/base/join.h"
 #include "core/base/plain_text.h"
+#include "core/platform/gpu_catalogue.h"
 #include "core/scenario/billing_examples.h"
 #include "core/scenario/billing_sheets.h"
 #include "core/scenario/managed_nodes.h"
@@ -144,9 +145,27 @@ std::vector<std::string> wordsOfRows(const std::vector<Row>& rows) {
     return words;
 }
 
+// The price of a whole node includes its devices. A user's price for the one core of a GPU node is that of the GPU.
+void warnOfUnpricedParts(Scenario& scenario, const Tariff& tariff, const PriceList& prices) {
+    for (std::size_t n = 0; n < tariff.priceRow.size(); ++n) {
+        if (tariff.priceRow[n] == Tariff::kNoRow) continue;
+        const NodePrice& price = prices.nodes[tariff.priceRow[n]];
+        const NodeInfo& node = scenario.platform->node(NodeId(n));
+        if (price.perHour > 0) continue;
+        const bool hasDevices = !node.accelerators.empty(), isGpu = isGpuNode(node);
+        const char* lack = nullptr;
+        if (price.perDeviceHour == 0 && (hasDevices || (isGpu && prices.origin.example)))
+            lack = "' has no price for its GPUs or other devices, so they cost nothing; state 'perDeviceHour'";
+        else if (price.perDeviceHour > 0 && !hasDevices && !isGpu && price.perCoreHour + price.perGigabyteHour == 0)
+            lack = "' has only a price for devices, and no device, so it costs nothing; state 'perHour'";
+        if (lack != nullptr) return scenario.warnings.push_back("prices: node '" + node.name + lack);
+    }
+}
+
 void fitPrices(Scenario& scenario, Tariff& tariff, const PriceList& prices) {
     tariff.priceRow = rowsOfNodes(scenario, prices.nodes);
     if (!prices.nodes.empty()) warnOfNodesWithoutRow(scenario, tariff.priceRow, "prices", "costs nothing");
+    warnOfUnpricedParts(scenario, tariff, prices);
     if (!prices.electricity.empty() && !tariff.power)
         scenario.warnings.emplace_back("prices: electricity is not on the bill without the key 'power'");
     if (prices.origin.example) return;  // examples are for many clusters
@@ -163,6 +182,10 @@ void fitPower(Scenario& scenario, Tariff& tariff, const PowerSheet& power) {
 }
 
 }  // namespace
+
+bool isGpuNode(const NodeInfo& node) {
+    return node.accelerators.empty() && std::ranges::any_of(node.labels, [](const std::string& label) { return findGpu(label); });
+}
 
 void readBilling(ObjectReader& scenario, Billing& out) {
     readSheetSource(scenario, "prices", out.prices, readPriceList);
