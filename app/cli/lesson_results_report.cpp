@@ -11,7 +11,6 @@
 
 #include "app/cli/output.h"
 #include "core/base/trim.h"
-#include "core/base/typed_text.h"
 #include "core/text/text_escape.h"
 #include "course/format/lesson_units.h"
 
@@ -103,18 +102,7 @@ void printStudentResults(const LessonResults& lesson) {
     table.print();
 }
 
-// An apostrophe keeps a spreadsheet from computing a cell; some part cells at semicolons, too.
-std::string inertCell(const std::string& text) {
-    std::string safe;
-    const std::string line = oneLine(text);
-    for (std::size_t at = 0; at < line.size();) {
-        const std::string part = line.substr(at, std::min(line.find(';', at), line.size()) + 1 - at), plain = plainTyped(part);
-        const std::size_t first = plain.find_first_not_of(" \"");
-        safe += (first != std::string::npos && plain.find_first_of("=+-@") == first ? "'" : "") + part;
-        at += part.size();
-    }
-    return csvText(safe);
-}
+std::string inertCell(const std::string& text) { return csvText(oneLine(text)); }
 
 std::string questionsCsv(const ClassResults& results) {
     std::string csv =

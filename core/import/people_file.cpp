@@ -126,7 +126,7 @@ private:
     }
 
     Status addRow(PeopleFile& file) {
-        std::string name = validUtf8(table_.cell(heading_.name));
+        std::string name = withoutFormulaGuards(validUtf8(table_.cell(heading_.name)));
         std::erase(name, '\0');
         if (isRemark(name)) {
             file.warnings.push_back("line " + std::to_string(table_.line()) +

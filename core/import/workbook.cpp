@@ -322,7 +322,7 @@ private:
         addMergedTexts(texts);
         for (const auto& [at, text] : texts) {
             widest_ = std::max(widest_, at);
-            append(std::string(at - written, ',') + csvText(text));
+            append(std::string(at - written, ',') + csvQuoted(text));
             written = at;
         }
         append("\n");

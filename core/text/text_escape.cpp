@@ -1,8 +1,12 @@
 #include "core/text/text_escape.h"
 
+#include <algorithm>
+#include <cctype>
+#include <charconv>
 #include <cmath>
 #include <cstdint>
 
+#include "core/base/typed_text.h"
 #include "core/base/units.h"
 
 namespace loom {
@@ -10,6 +14,18 @@ namespace loom {
 namespace {
 
 constexpr std::string_view kReplacement = "\xEF\xBF\xBD";
+
+// The characters are those of OWASP's "CSV Injection", with their full-width forms.
+bool beginsFormula(std::string_view cell) {
+    if (cell.empty() || std::isalnum(static_cast<unsigned char>(cell.front())) != 0) return false;
+    const std::string plain = plainTyped(cell);
+    const std::size_t first = plain.find_first_not_of(" \t\r\n\"");
+    if (first == std::string::npos || std::string_view("=+-@").find(plain[first]) == std::string_view::npos) return false;
+    const bool isSign = plain[first] == '+' || plain[first] == '-';
+    double number = 0;
+    const char* const end = plain.data() + plain.size();
+    return !isSign || std::from_chars(plain.data() + first + 1, end, number).ptr != end || !std::isfinite(number);
+}
 
 // The length of the valid sequence at the text's beginning, 0 if there is none.
 std::size_t sequenceLength(std::string_view text) {
@@ -112,11 +128,25 @@ std::string dotText(std::string_view text) {
     return out + "\"";
 }
 
-std::string csvText(std::string_view text) {
+std::string csvQuoted(std::string_view text) {
     std::string out = validUtf8(text);
     if (out.find_first_of("\",\r\n") == std::string::npos) return out;
     for (std::size_t at = out.find('"'); at != std::string::npos; at = out.find('"', at + 2)) out.insert(at, 1, '"');
     return "\"" + out + "\"";
+}
+
+// Some spreadsheets part cells at semicolons, too.
+std::string csvText(std::string_view text) {
+    std::string safe(text);
+    for (std::size_t at = 0; at < safe.size(); at = std::min(safe.find(';', at), safe.size()) + 1)
+        if (beginsFormula(std::string_view(safe).substr(at))) safe.insert(at, 1, '\'');
+    return csvQuoted(safe);
+}
+
+std::string withoutFormulaGuards(std::string cell) {
+    for (std::size_t at = 0; at < cell.size(); at = std::min(cell.find(';', at), cell.size()) + 1)
+        if (cell[at] == '\'' && beginsFormula(std::string_view(cell).substr(at + 1))) cell.erase(at, 1);
+    return cell;
 }
 
 std::string pajeText(std::string_view text) {

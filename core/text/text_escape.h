@@ -17,7 +17,11 @@ std::string jsonText(std::string_view text);
 // With its quotes. A backslash is doubled: so Graphviz shows one, and a quote or the end behind it stays what it is.
 std::string dotText(std::string_view text);
 // Quoted where RFC 4180 asks for it.
+std::string csvQuoted(std::string_view text);
+// The same for a file that people open: an apostrophe stands before what a spreadsheet would compute. Numbers stay as they are.
 std::string csvText(std::string_view text);
+// A cell that csvText() wrote, without those apostrophes.
+std::string withoutFormulaGuards(std::string cell);
 // With its quotes, which the format cannot escape: quotes inside become apostrophes, control characters blanks.
 std::string pajeText(std::string_view text);
 

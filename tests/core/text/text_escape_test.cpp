@@ -28,6 +28,12 @@ TEST(TextEscape, EachFormatQuotesAsItDoes) {
     EXPECT_EQ(xmlText("a\nb\tc"), "a&#10;b&#9;c");
     EXPECT_EQ(xmlText(std::string_view("\0\x01", 2)), std::string(kUnknown) + std::string(kUnknown));
     EXPECT_EQ(dotText("a\"b\\"), "\"a\\\"b\\\\\"");
+    for (const std::string formula : {"=1+1", "@name", "-2+3", " +cmd", "\t=A1", "＝1"}) {
+        EXPECT_EQ(csvText(formula), "'" + formula);
+        EXPECT_EQ(withoutFormulaGuards(csvText(formula)), formula);
+    }
+    for (const char* text : {"-1", "+2.5e3", "-", "a-b", "'quoted'"}) EXPECT_EQ(withoutFormulaGuards(text), csvText(text));
+    EXPECT_EQ(csvText("a;=1"), "a;'=1");
     EXPECT_EQ(csvText("plain"), "plain");
     EXPECT_EQ(csvText("a,b"), "\"a,b\"");
     EXPECT_EQ(csvText("say \"x\"\n"), "\"say \"\"x\"\"\n\"");
