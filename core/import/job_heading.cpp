@@ -29,17 +29,20 @@ constexpr std::string_view kJobWords[JobHeading::kFields]{
     " usedwalltime walltimeused resourcesusedwalltime servicetime processingtime bursttime length seconds minutes hours"
     " 运行时间 运行时长 执行时间 耗时 时长 laufzeit dauer durée duración ",
     " estimate requestedtime reqtime timereq timerequested timelimit estimatedruntime runtimeestimate userestimate estimatedtime"
-    " estimatedduration estruntime estimated est requestedwalltime reqwalltime walltimereq walltimerequested walltimelimit"
+    " estimatedduration estruntime estimated est requestedwalltime reqwalltime wallclockreq walltimereq walltimerequested "
+    "walltimelimit"
     " resourcelistwalltime requestedruntime wallclocklimit runlimit limit maxtime 预计时间 预估时间 申请时间 时限 schätzung"
     " zeitlimit ",
     " walltime ",
     " memory mem ram reqmem memreq requestedmemory usedmemory maxrss 内存 speicher arbeitsspeicher mémoire memoria ",
     " procs processors nprocs nproc numprocs numprocessors numberofprocessors allocatedprocessors numberofallocatedprocessors"
     " width cores ncores numcores numberofcores cpucores corecount cpus ncpus numcpus alloccpus cpu vcpus slots"
-    " requestednumberofresources requestednumberofprocessors requestedprocessors reqprocs reqcpus res ntasks threads"
+    " requestednumberofresources requestednumberofprocessors requestedprocessors reqprocs processorsreq coresreq cpusreq cpunum "
+    "reqcpus res ntasks threads"
     " 核数 核心数 cpu核数 处理器数 kerne prozessoren cpukerne ",
-    " nodes nnodes numnodes nodecount numberofnodes allocnodes nodesalloc reqnodes nodect 节点数 knoten nœuds nodos ",
-    " gpus gpu ngpus numgpus numgpu gpunum gpucount gpu数 ",
+    " nodes nnodes numnodes nodecount numberofnodes allocnodes nodesalloc reqnodes nodesreq nodenum nodect 节点数 knoten nœuds "
+    "nodos ",
+    " gpus gpu ngpus numgpus numgpu gpunum gpusreq reqgpus gpucount gpu数 ",
     " priority prio 优先级 priorität priorité prioridad ",
     " jobid jobnumber jobno jobnr id job taskid no nr 作业号 作业编号 作业id 编号 作业 ",
     " jobname name task taskname 作业名 作业名称 名称 任务 ",
@@ -79,7 +82,14 @@ std::optional<JobTitle> jobTitleOfWords(const std::vector<std::string>& words) {
 JobHeading::JobHeading(const std::vector<std::string>& titles) {
     std::array<std::size_t, kFields> ranks{};
     ranks.fill(std::string::npos);
+    // In the tables of Batsim and OAR (evalys/jobset.py) this column lists which processors a job got, not how many.
+    const std::size_t listed =
+        placeOfTitle(titles, {"starting_time"}) != std::string::npos &&
+                placeOfTitle(titles, {"requested_number_of_processors", "requested_number_of_resources"}) != std::string::npos
+            ? placeOfTitle(titles, {"allocated_processors"})
+            : std::string::npos;
     for (std::size_t index = 0; index < titles.size(); ++index) {
+        if (index == listed) continue;
         const std::optional<JobTitle> title = meaningOfTitle(titles[index], &jobTitleOfWords);
         if (!title || title->rank >= ranks[title->field]) continue;
         ranks[title->field] = title->rank;

@@ -22,6 +22,7 @@ void JobLog::shape(const LoggedJob& job, DraftTask& task) {
     const double cores = job.cores > 0 ? std::ceil(job.cores) : std::max(nodes, gpus);
     task.memory = positiveOrNone(job.memory);
     if (cores == 0) return;
+    if (gpus > positiveOrNone(job.gpus) || (job.cores > 0 && cores > job.cores)) fractional_.add(task.name);
     if (!(job.cores > 0)) coreless_.add(task.name);
     const double parts = gpus > 0 ? gpus : nodes > 1 && std::fmod(cores, nodes) == 0 ? nodes : 1;
     if (cores > kMostLoggedParts || parts > kMostLoggedParts) {
@@ -86,6 +87,8 @@ Status JobLog::finish(const std::optional<LoggedCluster>& stated) {
                        "jobs state no cores and take one for each node or GPU");
     draft_.tellAssumed(uneven_, "job has cores that do not divide among its GPUs; each GPU gets the whole share, at least one",
                        "jobs have cores that do not divide among their GPUs; each GPU gets the whole share, at least one");
+    draft_.tellDropped(fractional_, "job asks for a part of a core or GPU and takes a whole one",
+                       "jobs ask for parts of cores or GPUs and take whole ones");
     draft_.tellAssumed(names_.repeated(), "job id is used again; the job is kept under another name",
                        "job ids are used again; the jobs are kept under other names");
     return Done{};

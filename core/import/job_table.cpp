@@ -23,6 +23,10 @@ public:
         table_.survey({columns.begin() + Field::allowance, columns.begin() + Field::id},
                       {columns.begin(), columns.begin() + Field::allowance});
         if (heading_.has(Field::deadline)) judgeDeadlines();
+        if (queueHoldsWaits()) {
+            draft_.tellRead("'" + table_.titles()[heading_.columns[Field::queue].index] + "' is the time that each job waited");
+            heading_.columns[Field::queue] = {};
+        }
         while (table_.next())
             if (table_.line() != lineOfUnits_) addRow();
         if (Status finished = log_.finish(); !finished) return finished;
@@ -73,6 +77,21 @@ private:
                 relative_ = due > 0 && due <= trial.quantity(submit, Dimension::time);
             }
         }
+    }
+
+    // The traces of Helios and Acme call the seconds from submission to start "queue".
+    [[nodiscard]] bool queueHoldsWaits() const {
+        if (!heading_.has(Field::queue) || !heading_.has(Field::submit) || !heading_.has(Field::start)) return false;
+        bool anyWait = false;
+        for (LogTable trial = table_; trial.next();) {
+            if (trial.line() == lineOfUnits_ || trial.text(heading_.columns[Field::queue]).empty()) continue;
+            const std::optional<double> stated = finiteNumber(trial.cell(heading_.columns[Field::queue]));
+            if (!stated) return false;
+            const double wait = trial.moment(heading_.columns[Field::start]) - trial.moment(heading_.columns[Field::submit]);
+            if (std::fabs(wait - *stated) >= 1) return false;
+            anyWait = anyWait || wait >= 1;
+        }
+        return anyWait;
     }
 
     double priority() {

@@ -97,6 +97,7 @@ TEST(QueuesCli, ErlangBGivesTheLossAndTheTrafficOfThePublishedTables) {
         return answerBesideCorpus("laws " + id + " " + numbers)[id]["value"].get<double>();
     };
     EXPECT_NEAR(law("erlang-b", "25 30"), 0.052603172, 1e-9);
+    EXPECT_NEAR(law("erlang-c", "4 5"), 0.554112554, 1e-9);
     EXPECT_NEAR(law("erlang-b-traffic", "1 0.01"), 1.0 / 99, 1e-12);
     EXPECT_NEAR(law("erlang-b-traffic", "100 1%"), 84.064159, 1e-6);
     EXPECT_THAT(besideCorpus("laws erlang-b 25 30").output, ::testing::HasSubstr("5.260317 %"));

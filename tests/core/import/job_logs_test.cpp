@@ -26,6 +26,26 @@ TEST(Sacct, RoundedMemoryFitsTheNodeThatItWasRoundedFrom) {
     EXPECT_EQ(workload->graph->memory(TaskId(0)), 256'999.0 * (1 << 20));  // of a node with 257,000 MB
 }
 
+TEST(Sacct, BarsInTheNameOrInTheCommand) {
+    EXPECT_EQ(jobsOf(imported(sacctImporter(),
+                              "JobID|JobName|NCPUS|Submit|SubmitLine|Elapsed\n"
+                              "1|a|2|2026-03-02T09:00:00|sbatch --wrap=zcat x | sort | uniq|01:00\n"
+                              "2|a|b|4|2026-03-02T09:00:00|sbatch run.sh|02:00\n")),
+              "job1@0+60x2 job2@0+120x4");
+}
+
+TEST(JobTable, ColumnsOfPublicTraces) {
+    const auto table = [](const char* text) { return imported(jobTableImporter(), text); };
+    EXPECT_EQ(jobsOf(table("job_id,processors_req,submit_time,run_time\n1,36,0,60\n")), "job1@0+60x36");
+    EXPECT_EQ(
+        jobsOf(table("jobID,submission_time,requested_number_of_processors,starting_time,execution_time,allocated_processors\n"
+                     "1,0,1,0,60,25\n")),
+        "job1@0+60x1");
+    EXPECT_EQ(table("job,submit,start,runtime,queue\n1,0,0,60,0\n2,10,60,60,50\n")->graph->queueCount(), 0u);
+    EXPECT_GT(table("job,submit,start,runtime,queue\n1,0,0,60,1\n2,10,60,60,2\n")->graph->queueCount(), 1u);
+    EXPECT_TRUE(says(table("job,submit,runtime,cores,gpus\n1,0,60,2,0.5\n")->warnings, "1 job asks for a part of a core or GPU"));
+}
+
 TEST(Sacct, AnyDelimiterGivesTheSame) {
     const std::string bars = corpusText("jobLog/sacct-jobs.txt");
     for (const std::string delimiter : {";", "\t", ",", "^|^", "@"}) {
