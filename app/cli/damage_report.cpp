@@ -22,7 +22,7 @@ bool hasDamageReport(const Run& run) {
            scenario.graph->taskCount() > 0;
 }
 
-bool hasPathReport(const Run& run) { return hasDamageReport(run) && !hasKeyMeasures(*run.scenario); }
+bool hasPathReport(const Run& run) { return hasDamageReport(run) && recordsCriticalPath(run) && !hasKeyMeasures(*run.scenario); }
 
 // Core-seconds; they add up to cores x makespan.
 std::array<std::pair<const char*, double>, 4> capacitySplit(const Run& run) {

@@ -22,6 +22,7 @@ nlohmann::ordered_json metricsJson(const RunMeasures& measures) {
         if (measure.listing == MeasureListing::heading) continue;
         if (const std::optional<double> value = measures.listed(measure)) json[measure.name] = measureJson({*value, measure.unit});
     }
+    if (measures.run().detail == RecordDetail::none) return json;
     nlohmann::ordered_json nodes = nlohmann::ordered_json::object();
     auto& members = nodes.get_ref<nlohmann::ordered_json::object_t&>();  // names differ: no search for each
     for (std::size_t n = 0; n < m.nodeUtilisation.size(); ++n)
@@ -44,21 +45,23 @@ void printMetrics(const RunMeasures& measures) {
     const Metrics& m = measures.metrics();
     const auto ratio = [](double value) { return figure(value, 4); };
     Table table({"measure", "value"});
-    table.add({"makespan", seconds(m.makespan)});
+    const auto known = [&](const char* name) { return measures.value(name).ok(); };
+    const bool nothingEnded = !run.complete() && m.committed == 0 && m.makespan == 0;
+    table.add({"makespan", nothingEnded ? "none: no task has finished" : seconds(m.makespan)});
     if (run.scenario->system != nullptr && run.scenario->system->ofRanks) {  // they have no queue, and all end together
-        table.add({"ranks done", std::to_string(m.committed) + " of " + std::to_string(m.tasks)});
-        table.add({"utilisation", ratio(m.utilisation * 100) + " %"});
+        if (known("committed")) table.add({"ranks done", std::to_string(m.committed) + " of " + std::to_string(m.tasks)});
+        if (known("utilisation") && !nothingEnded) table.add({"utilisation", ratio(m.utilisation * 100) + " %"});
         table.add({"records", std::to_string(run.trace->size())});
         return table.print();
     }
     const std::size_t needed = run.scenario->system != nullptr ? measures.fates().tasks : m.tasks;
     const std::string unneeded = needed < m.tasks ? ", " + std::to_string(m.tasks - needed) + " not needed" : "";
-    table.add({"tasks committed", std::to_string(m.committed) + " of " + std::to_string(m.tasks) + unneeded});
+    if (known("committed")) table.add({"tasks committed", std::to_string(m.committed) + " of " + std::to_string(m.tasks) + unneeded});
     table.add({"attempts (failed)", std::to_string(m.attempts) + " (" + std::to_string(m.failedAttempts) + ")"});
-    table.add({"throughput", ratio(m.throughput) + " tasks/s"});
-    table.add({"utilisation", ratio(m.utilisation * 100) + " %"});
+    if (known("throughput")) table.add({"throughput", ratio(m.throughput) + " tasks/s"});
+    if (known("utilisation")) table.add({"utilisation", ratio(m.utilisation * 100) + " %"});
     table.add({"bytes moved", formatQuantity(m.bytesMoved, Dimension::bytes) + " in " + std::to_string(m.transfers) + " transfers"});
-    table.add({"wasted core time", seconds(m.wastedSeconds)});
+    if (known("wastedSeconds")) table.add({"wasted core time", seconds(m.wastedSeconds)});
     if (m.stoppedAttempts > 0)
         table.add({"of it in stopped attempts", seconds(m.stoppedSeconds) + " in " + std::to_string(m.stoppedAttempts) + ", another was first"});
     if (m.savePoints > 0) {
@@ -88,7 +91,7 @@ void printMetrics(const RunMeasures& measures) {
         table.add({"missed deadlines", std::to_string(measures.counts().missed) + " of " + std::to_string(measures.counts().withDeadline) + " (" + ratio(missed->value * 100) + " %)"});
     if (measures.counts().killed > 0) table.add({"jobs killed at their time limit", std::to_string(measures.counts().killed)});
     if (measures.counts().preemptions > 0) table.add({"preemptions", std::to_string(measures.counts().preemptions)});
-    table.add({"queue: mean, peak ready tasks", ratio(m.meanReady) + ", " + std::to_string(m.peakReady)});
+    if (known("meanReady")) table.add({"queue: mean, peak ready tasks", ratio(m.meanReady) + ", " + std::to_string(m.peakReady)});
     table.add({"records", std::to_string(run.trace->size())});
     table.print();
 }

@@ -1,5 +1,6 @@
 #include "include/clusterloom/run.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <mutex>
 #include <utility>
@@ -49,13 +50,14 @@ Error withoutOptionHint(Error error) {
     return error;
 }
 
-// A measure that lacks its records would be 0 rather than absent.
 Result<Measure> measureCalled(const loom::RunMeasures& measures, std::string_view name) {
     const loom::Run& run = measures.run();
     const loom::Result<loom::MeasureValue> found = measures.value(name);
-    if (!found) return withoutOptionHint(errorOf(found.error()));
+    const bool exists =
+        found || std::ranges::any_of(loom::measureTable(), [&](const loom::MeasureDef& each) { return each.isCalled(name); });
     const loom::RecordDetail needed = loom::detailToMeasure(*run.scenario, name);
-    if (auto lacking = checkRecorded(run, needed, "the measure '" + std::string(name) + "'")) return *lacking;
+    if (auto lacking = checkRecorded(run, needed, "the measure '" + std::string(name) + "'"); lacking && exists) return *lacking;
+    if (!found) return withoutOptionHint(errorOf(found.error()));
     return Measure{std::string(name), found->value, loom::unitSymbol(found->unit, *run.scenario),
                    found->unit == loom::MeasureUnit::count};
 }

@@ -10,6 +10,8 @@
 #include "core/measures/task_statistic.h"
 #include "core/platform/computing_nodes.h"
 #include "core/prediction/scenario_laws.h"
+#include "core/scenario/save_plan.h"
+#include "core/scenario/shapes_in_use.h"
 #include "core/trace/scaling_history.h"
 
 namespace loom {
@@ -18,6 +20,30 @@ namespace {
 template <auto member>
 std::optional<double> metric(const RunMeasures& of) {
     return static_cast<double>(of.metrics().*member);
+}
+
+// A run without records has such a metric only where `isKnown` says that its totals give the same value.
+template <auto member, bool (*isKnown)(const Run&)>
+std::optional<double> recordedMetric(const RunMeasures& of) {
+    return of.run().detail != RecordDetail::none || isKnown(of.run()) ? metric<member>(of) : std::nullopt;
+}
+
+bool neverKnown(const Run&) { return false; }
+bool losesNoWork(const Run& run) {
+    return run.complete() && run.totals.attempts == run.totals.commits && run.totals.commits == run.scenario->graph->taskCount();
+}
+bool savesNoState(const Run& run) { return !SavePlan::isNeeded(*run.scenario) && run.scenario->system == nullptr; }
+bool hostsNoScheduler(const Run& run) { return !shapesInUse(*run.scenario).hostedScheduler; }
+bool losesNoNode(const Run& run) { return !nodesMayGoDown(*run.scenario); }
+// The totals count a task again each time it is repeated, which matters only in a run that did not finish.
+bool countsCommitted(const Run& run) {
+    return run.complete() ||
+           (run.scenario->system == nullptr && losesNoNode(run) && run.scenario->file.failures.corruption.empty());
+}
+// The totals count attempts that commit. They lack work that a checkpoint kept, and the work of processes and schedulers.
+bool countsBusyTime(const Run& run) {
+    const ShapesInUse has = shapesInUse(*run.scenario);
+    return !has.programCores && !has.hostedScheduler && (losesNoWork(run) || savesNoState(run));
 }
 
 template <auto member>
@@ -77,7 +103,7 @@ std::optional<double> readUtilisationOfUp(const RunMeasures& of) {
 
 template <PathPart part>
 std::optional<double> onCriticalPath(const RunMeasures& of) {
-    return of.run().detail == RecordDetail::none ? std::nullopt : std::optional(of.pathSplit()[part].seconds());
+    return recordsCriticalPath(of.run()) ? std::optional(of.pathSplit()[part].seconds()) : std::nullopt;
 }
 
 template <auto member>
@@ -113,6 +139,7 @@ std::optional<double> readMeanPower(const RunMeasures& of) {
 
 constexpr const char* kNeedsTask = "a finished task";
 constexpr const char* kNeedsRecords = "the records of a finished task";
+constexpr const char* kNeedsAllRecords = "the records of tasks and transfers";
 constexpr const char* kNeedsLabels = "a real run on images whose labels are known";
 constexpr const char* kNeedsNodeRecords = "the records of nodes";
 constexpr const char* kNeedsPrices = "prices (--prices, or the key 'prices') and the records of what they charge for";
@@ -124,31 +151,42 @@ using Listing = MeasureListing;
 constexpr MeasureDef kMeasures[] = {
     {"makespan", "", Unit::seconds, "when the last task finished", metric<&Metrics::makespan>, Listing::heading},
     {"tasks", "", Unit::count, "tasks in the workload", metric<&Metrics::tasks>, Listing::heading},
-    {"committed", "", Unit::count, "tasks that finished and need not run again", metric<&Metrics::committed>},
+    {"committed", "", Unit::count, "tasks that finished and need not run again",
+     recordedMetric<&Metrics::committed, countsCommitted>, Listing::always, kNeedsRecords},
     {"attempts", "", Unit::count, "attempts begun", metric<&Metrics::attempts>},
     {"failedAttempts", "", Unit::count, "attempts that failed", metric<&Metrics::failedAttempts>},
-    {"stoppedAttempts", "", Unit::count, "attempts stopped because another was first", metric<&Metrics::stoppedAttempts>,
-     Listing::unlessZero},
+    {"stoppedAttempts", "", Unit::count, "attempts stopped because another was first",
+     recordedMetric<&Metrics::stoppedAttempts, losesNoWork>, Listing::unlessZero, kNeedsRecords},
     {"bytesMoved", "moved", Unit::bytes, "data that arrived at another node", metric<&Metrics::bytesMoved>},
     {"transfers", "", Unit::count, "transfers that arrived", metric<&Metrics::transfers>},
-    {"busySeconds", "busy", Unit::coreSeconds, "core time of work that finished", metric<&Metrics::busySeconds>},
-    {"wastedSeconds", "wasted", Unit::coreSeconds, "core time of work that was lost or stopped", metric<&Metrics::wastedSeconds>},
-    {"stoppedSeconds", "", Unit::coreSeconds, "core time of stopped attempts", metric<&Metrics::stoppedSeconds>,
-     Listing::unlessZero},
-    {"savePoints", "", Unit::count, "states saved completely", metric<&Metrics::savePoints>, Listing::unlessZero},
-    {"savedBytes", "", Unit::bytes, "size of all saved states", metric<&Metrics::savedBytes>, Listing::unlessZero},
-    {"restores", "", Unit::count, "attempts that went on from a saved state", metric<&Metrics::restores>, Listing::unlessZero},
-    {"restoredSeconds", "", Unit::coreSeconds, "core time that saved states kept", metric<&Metrics::restoredSeconds>,
-     Listing::unlessZero},
-    {"schedulerFailures", "", Unit::count, "times a scheduler went down with its node", metric<&Metrics::schedulerFailures>,
-     Listing::unlessZero},
-    {"lostSchedulerMessages", "", Unit::count, "orders and reports lost", metric<&Metrics::lostSchedulerMessages>,
-     Listing::unlessZero},
-    {"downSeconds", "", Unit::nodeSeconds, "time nodes were down within the makespan", metric<&Metrics::downSeconds>},
-    {"utilisation", "", Unit::share, "busySeconds / (cores x makespan)", metric<&Metrics::utilisation>},
-    {"throughput", "", Unit::perSecond, "committed / makespan", metric<&Metrics::throughput>},
-    {"meanReady", "", Unit::number, "ready tasks without a node, mean over time", metric<&Metrics::meanReady>},
-    {"peakReady", "", Unit::count, "ready tasks without a node, at most", metric<&Metrics::peakReady>},
+    {"busySeconds", "busy", Unit::coreSeconds, "core time of work that finished",
+     recordedMetric<&Metrics::busySeconds, countsBusyTime>, Listing::always, kNeedsRecords},
+    {"wastedSeconds", "wasted", Unit::coreSeconds, "core time of work that was lost or stopped",
+     recordedMetric<&Metrics::wastedSeconds, losesNoWork>, Listing::always, kNeedsRecords},
+    {"stoppedSeconds", "", Unit::coreSeconds, "core time of stopped attempts",
+     recordedMetric<&Metrics::stoppedSeconds, losesNoWork>, Listing::unlessZero, kNeedsRecords},
+    {"savePoints", "", Unit::count, "states saved completely", recordedMetric<&Metrics::savePoints, savesNoState>,
+     Listing::unlessZero, kNeedsRecords},
+    {"savedBytes", "", Unit::bytes, "size of all saved states", recordedMetric<&Metrics::savedBytes, savesNoState>,
+     Listing::unlessZero, kNeedsRecords},
+    {"restores", "", Unit::count, "attempts that went on from a saved state", recordedMetric<&Metrics::restores, losesNoWork>,
+     Listing::unlessZero, kNeedsRecords},
+    {"restoredSeconds", "", Unit::coreSeconds, "core time that saved states kept",
+     recordedMetric<&Metrics::restoredSeconds, losesNoWork>, Listing::unlessZero, kNeedsRecords},
+    {"schedulerFailures", "", Unit::count, "times a scheduler went down with its node",
+     recordedMetric<&Metrics::schedulerFailures, hostsNoScheduler>, Listing::unlessZero, kNeedsRecords},
+    {"lostSchedulerMessages", "", Unit::count, "orders and reports lost",
+     recordedMetric<&Metrics::lostSchedulerMessages, hostsNoScheduler>, Listing::unlessZero, kNeedsRecords},
+    {"downSeconds", "", Unit::nodeSeconds, "time nodes were down within the makespan",
+     recordedMetric<&Metrics::downSeconds, losesNoNode>, Listing::always, kNeedsRecords},
+    {"utilisation", "", Unit::share, "busySeconds / (cores x makespan)", recordedMetric<&Metrics::utilisation, countsBusyTime>,
+     Listing::always, kNeedsRecords},
+    {"throughput", "", Unit::perSecond, "committed / makespan", recordedMetric<&Metrics::throughput, countsCommitted>,
+     Listing::always, kNeedsRecords},
+    {"meanReady", "", Unit::number, "ready tasks without a node, mean over time", recordedMetric<&Metrics::meanReady, neverKnown>,
+     Listing::always, kNeedsRecords},
+    {"peakReady", "", Unit::count, "ready tasks without a node, at most", recordedMetric<&Metrics::peakReady, neverKnown>,
+     Listing::always, kNeedsRecords},
     {"serialSeconds", "", Unit::seconds, "all tasks on the best single node, or on one real worker",
      metric<&Metrics::serialSeconds>},
     {"speedup", "", Unit::number, "serialSeconds / makespan", metric<&Metrics::speedup>},
@@ -211,15 +249,15 @@ constexpr MeasureDef kMeasures[] = {
     {"serialTotal", "formula", Unit::seconds, "the formula: one worker computes and transfers everything", readFormula,
      Listing::onRequest},
     {"pathComputing", "", Unit::seconds, "of the makespan, on the critical path: work that was kept",
-     onCriticalPath<PathPart::computing>, Listing::onRequest, kNeedsRecords},
+     onCriticalPath<PathPart::computing>, Listing::onRequest, kNeedsAllRecords},
     {"pathMoving", "", Unit::seconds, "of the makespan, on the critical path: inputs on their way",
-     onCriticalPath<PathPart::moving>, Listing::onRequest, kNeedsRecords},
+     onCriticalPath<PathPart::moving>, Listing::onRequest, kNeedsAllRecords},
     {"pathWaiting", "", Unit::seconds, "of the makespan, on the critical path: waits for a release, a core or a decision",
-     onCriticalPath<PathPart::waiting>, Listing::onRequest, kNeedsRecords},
+     onCriticalPath<PathPart::waiting>, Listing::onRequest, kNeedsAllRecords},
     {"pathRecovering", "", Unit::seconds, "of the makespan, on the critical path: from a loss to the next attempt",
-     onCriticalPath<PathPart::recovering>, Listing::onRequest, kNeedsRecords},
+     onCriticalPath<PathPart::recovering>, Listing::onRequest, kNeedsAllRecords},
     {"pathWasted", "", Unit::seconds, "of the makespan, on the critical path: lost work, and writing save points",
-     onCriticalPath<PathPart::wasted>, Listing::onRequest, kNeedsRecords},
+     onCriticalPath<PathPart::wasted>, Listing::onRequest, kNeedsAllRecords},
     {"nodes", "", Unit::count, "nodes that compute", readNodes, Listing::onRequest},
     {"cores", "", Unit::count, "cores of all nodes", readCores, Listing::onRequest},
     {"levels", "depth", Unit::count, "tasks on the longest chain of dependencies", readLevels, Listing::onRequest},

@@ -176,6 +176,10 @@ std::string formatMeasure(MeasureValue measure, const std::string& currency) {
 
 std::string formatMeasure(MeasureValue measure, const Scenario& scenario) { return formatMeasure(measure, currencyOf(scenario)); }
 
+bool recordsCriticalPath(const Run& run) {
+    return run.detail == RecordDetail::full || (run.detail == RecordDetail::tasks && run.totals.transfers == 0);
+}
+
 RecordDetail detailToMeasure(const Scenario& scenario, std::string_view name) {
     if (scenario.system != nullptr && (name.starts_with("system.") || name.starts_with("formula."))) return RecordDetail::none;
     if (isAlertMeasure(scenario, name)) return detailForAlerts(*scenario.alerting);

@@ -84,6 +84,8 @@ std::string formatMeasure(MeasureValue measure, const Scenario& scenario);
 
 // The least detail at which simulateMeasured() gives the measure of this name its true value.
 RecordDetail detailToMeasure(const Scenario& scenario, std::string_view name);
+// Whether the run has the records that divide its critical path into computing, moving and waiting.
+bool recordsCriticalPath(const Run& run);
 
 // Items of a real run whose true label is known.
 struct AnswerCounts {

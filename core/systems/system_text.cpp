@@ -89,7 +89,8 @@ SystemCells figureCells(const SystemPlan& plan, double makespan, std::span<const
     const auto title = [&](const Figure& figure) {
         return plan.ofRanks ? rankFigureTitle(plan, figure.name, chinese) : systemFigureTitle(*plan.system, figure.name, chinese);
     };
-    const auto text = [&](const Figure& figure) {
+    const auto text = [&](const Figure& figure) -> std::string {
+        if (figure.name == "makespan" && figure.value == 0) return "-";  // no task has finished
         return plan.ofRanks ? rankFigureText(figure) : systemFigureText(plan, figure);
     };
     const auto valueOf = [&](const char* name) {

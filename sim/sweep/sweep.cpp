@@ -134,10 +134,10 @@ private:
         if (!scenario) return fail(slot, scenario.error().text());
         last_ = *scenario;
         row.nodes = computingNodeCount(*last_->platform);
-        RecordDetail later = shapesInUse(**scenario).any() ? RecordDetail::tasks : RecordDetail::none;
+        RecordDetail later = totalsFallShort_ || shapesInUse(*last_).any() ? RecordDetail::tasks : RecordDetail::none;
         const std::vector<std::string> measures = measuresToSweep(*work_->plan, *last_);
         for (const std::string& name : measures) later = std::min(later, detailToMeasure(*last_, name));
-        const Result<MeasuredRun> run = simulateMeasured(*scenario, control_, first ? RecordDetail::full : later);
+        const Result<MeasuredRun> run = simulateWithUtilisation(first ? RecordDetail::full : later);
         if (!run) return fail(slot, run.error().text());
         const Run& finished = *run->run;
         if (finished.outcome == Outcome::cancelled) return;
@@ -168,6 +168,14 @@ private:
             for (const Figure& each : finished.figures[p]) row.figures.push_back({finished.scenario->population->programs[p].name, each});
     }
 
+    // Every row has the utilisation. Whether a run without records gives it shows only when that run has ended.
+    Result<MeasuredRun> simulateWithUtilisation(RecordDetail detail) {
+        Result<MeasuredRun> run = simulateMeasured(last_, control_, detail);
+        if (!run || run->measures.value("utilisation")) return run;
+        totalsFallShort_ = true;
+        return simulateMeasured(last_, control_, RecordDetail::tasks);
+    }
+
     static void readMeasures(const RunMeasures& run, const std::vector<std::string>& names, SweepRow& row, RunSlot& slot) {
         for (const std::string& name : names) {
             const Result<MeasureValue> value = run.value(name);
@@ -182,6 +190,7 @@ private:
     PlanWork* work_ = nullptr;
     ScenarioPtr last_;
     RunControl control_;
+    bool totalsFallShort_ = false;  // a run without records had to be repeated with them
 };
 
 // Over the seeds of a point that have a makespan in its row.
