@@ -13,6 +13,7 @@
 #include "app/cli/report.h"
 #include "app/cli/series_report.h"
 #include "app/cli/watched.h"
+#include "core/archive/run_file_open.h"
 #include "core/base/plain_text.h"
 #include "core/base/trim.h"
 #include "core/export/series_text.h"
@@ -150,7 +151,7 @@ Result<AlertSubject> simulatedSubject(const AlertsOptions& options) {
     file.monitoring = std::move(*monitoring);
     const Result<ScenarioPtr> scenario = resolveScenario(std::move(file), **loaded);
     if (!scenario) return scenario.error().in(options.input);
-    if (const Status free = checkReplacesNone(options.exportFile, filesRead(options.input, (*scenario)->file)); !free)
+    if (const Status free = checkReplacesNone(options.exportFile, filesRead(options.input, **scenario)); !free)
         return free.error();
     RunControl control;
     const Watched watched(control.progress, "simulating");
@@ -295,6 +296,9 @@ int runAlertsCommand(AlertsOptions options) {
     const std::optional<Time> at = options.at.empty() ? std::nullopt : std::optional(Time::fromSeconds(seconds));
     Result<std::vector<AlertSubject>> subjects = alertSubjects(options);
     if (!subjects) return reportError(subjects.error());
+    if (!subjects->empty() && subjects->front().run != nullptr && subjects->front().run->outcome == Outcome::cancelled &&
+        !looksLikeRun(options.input))
+        return runStatus(*subjects->front().run, options.input);
     const bool ofSeries = !options.query.empty() || !options.exportFile.empty() ||
                           (!subjects->empty() && subjects->front().recorded && subjects->front().plan->rules.empty());
     const Status done = subjects->empty() ? reportGoalsAlone(options)

@@ -44,12 +44,13 @@ Result<ExportSource> sourceOfWorkloadAlone(const std::string& input, bool anonym
 // `read` becomes the files that must outlive the command.
 Result<ExportSource> sourceOf(const std::string& input, const Overrides& overrides, std::vector<NamedFile>& read) {
     ExportSource source;
-    read = filesRead(input, {});
+    read = filesRead(input, ScenarioFile{});
     source.name = fs::path(input).stem().string();
     if (looksLikeRun(input)) {
         if (const Status plain = checkNoSettings(overrides, "a saved run; 'run' takes it with --set and --save"); !plain) return plain.error();
         Result<RunPtr> run = loadRun(input);
         if (!run) return run.error();
+        read = filesRead(input, *(*run)->scenario);
         if (const std::string restored = restoredWarning(**run); !restored.empty()) reportWarning(input + ": " + restored);
         const std::string name = std::exchange(source, exportSource(*run)).name;
         if (source.name.empty()) source.name = name;
@@ -73,7 +74,7 @@ Result<ExportSource> sourceOf(const std::string& input, const Overrides& overrid
             return sourceOfWorkloadAlone(input, overrides.sets("anonymise"));
     const Result<ScenarioPtr> scenario = loadScenario(input, overrides);
     if (!scenario) return scenario.error();
-    read = filesRead(input, (*scenario)->file);
+    read = filesRead(input, **scenario);
     const std::string name = std::exchange(source, exportSource(**scenario)).name;
     if (source.name.empty()) source.name = name;
     if ((*scenario)->system == nullptr) return source;

@@ -148,7 +148,7 @@ int real(const RealOptions& options) {
     if (const Status alone = checkKept(kept, options.json); !alone) return reportError(alone.error());
     const Result<ScenarioPtr> scenario = realScenario(options);
     if (!scenario) return reportError(scenario.error().in(options.input));
-    if (const Status free = checkKept(kept, options.input, (*scenario)->file); !free) return reportError(free.error());
+    if (const Status free = checkKept(kept, options.input, **scenario); !free) return reportError(free.error());
     const Result<ProcessGroup*> ranks = ranksFor(options, **scenario);
     if (!ranks) return reportError(ranks.error());
     if (labelJobOf(**scenario) != nullptr) return isFirstRank() ? realCrowd(options, *scenario) : kDone;

@@ -75,7 +75,7 @@ int run(const RunOptions& options) {
     if (!scenario) return reportError(scenario.error());
     if (!options.table.empty() && (*scenario)->system == nullptr)
         return reportError(failure("--table: only a run under a system has tables of its own; 'convert' writes those of a saved run"));
-    if (const Status free = checkKept(options.kept, options.input, (*scenario)->file); !free) return reportError(free.error());
+    if (const Status free = checkKept(options.kept, options.input, **scenario); !free) return reportError(free.error());
     RunControl control;
     const Result<MeasuredRun> result = [&] {
         const Watched watched(control.progress, "simulating");

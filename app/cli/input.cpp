@@ -28,6 +28,12 @@ std::vector<NamedFile> filesRead(const std::string& input, const ScenarioFile& f
     return files;
 }
 
+std::vector<NamedFile> filesRead(const std::string& input, const Scenario& scenario) {
+    std::vector<NamedFile> files = namedFiles(scenario);
+    files.insert(files.begin(), filesRead(input, ScenarioFile{}).front());
+    return files;
+}
+
 Status applySettings(const Overrides& overrides, ScenarioFile& file) { return loom::applySettings(overrides, file, kCommandLine); }
 
 Status checkNoSettings(const Overrides& overrides, const std::string& what) {

@@ -23,6 +23,7 @@ Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overr
 
 // What a command reads that was given `input`: that file, and what `file`, made of it, names. No output may take their place.
 std::vector<NamedFile> filesRead(const std::string& input, const ScenarioFile& file);
+std::vector<NamedFile> filesRead(const std::string& input, const Scenario& scenario);
 
 // The words of --set.
 Status applySettings(const Overrides& overrides, ScenarioFile& file);

@@ -30,7 +30,7 @@ Status checkKept(const KeptFiles& files, bool json) {
     return Done{};
 }
 
-Status checkKept(const KeptFiles& files, const std::string& input, const ScenarioFile& scenario) {
+Status checkKept(const KeptFiles& files, const std::string& input, const Scenario& scenario) {
     if (!files.any()) return Done{};  // to know what is read, a platform's file is opened once more
     const std::vector<NamedFile> read = filesRead(input, scenario);
     for (const std::string* file : {&files.traceFile, &files.saveFile, &files.reportFile, &files.playerFile})

@@ -10,7 +10,7 @@ namespace loom::cli {
 // output.
 Status checkKept(const KeptFiles& files, bool json);
 // Refuses files that would take the place of one that `input` and its scenario are read from.
-Status checkKept(const KeptFiles& files, const std::string& input, const ScenarioFile& scenario);
+Status checkKept(const KeptFiles& files, const std::string& input, const Scenario& scenario);
 // Each whole or not at all; the first error ends it.
 Status keep(const Run& run, const KeptFiles& files);
 

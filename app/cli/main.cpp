@@ -26,6 +26,7 @@
 #include "app/cli/scenario_options.h"
 #include "app/cli/tournament_command.h"
 #include "app/cli/usage.h"
+#include "app/cli/watched.h"
 #include "app/common/version.h"
 #include "sim/real/aligned_new.h"
 #include "sim/study/comparison.h"
@@ -317,6 +318,7 @@ int parseAndRun(int argc, const char* const* argv) {
 
 int main(int argc, char** argv) {
     loom::returnLargeBlocksWhenFreed();
+    cleanUpOnSignals();
     try {
         if (!beginRank(argc > 1 ? argv[1] : "")) return kDone;
         const int status = parseAndRun(argc, argv);

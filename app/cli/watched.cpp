@@ -11,6 +11,7 @@
 #include <string>
 
 #include "app/cli/launched.h"
+#include "core/base/file.h"
 
 namespace loom::cli {
 
@@ -22,6 +23,12 @@ constexpr double kLongWait = 5;  // s; shorter waits are not announced
 
 void onInterrupt(int) { interrupted.store(true); }
 
+void endBySignal(int signal) {
+    removeTemporaryFiles();
+    std::signal(signal, SIG_DFL);
+    std::raise(signal);
+}
+
 // As long as it took so far for each part done; 0 while nothing is known.
 double secondsLeft(const Progress& progress, double elapsed) {
     const auto done = static_cast<double>(progress.done());
@@ -31,16 +38,21 @@ double secondsLeft(const Progress& progress, double elapsed) {
 
 }  // namespace
 
+void cleanUpOnSignals() {
+    for (const int signal : {SIGINT, SIGTERM, SIGHUP})
+        if (std::signal(signal, endBySignal) == SIG_IGN) std::signal(signal, SIG_IGN);
+}
+
 Watched::Watched(Progress& progress, std::string label) : progress_(progress), label_(std::move(label)) {
     interrupted.store(false);
-    std::signal(SIGINT, onInterrupt);
+    previousHandler_ = std::signal(SIGINT, onInterrupt);
     thread_ = std::thread([this] { watch(); });
 }
 
 Watched::~Watched() {
     done_.store(true);
     thread_.join();
-    std::signal(SIGINT, SIG_DFL);
+    std::signal(SIGINT, previousHandler_);
 }
 
 void Watched::watch() {

@@ -24,8 +24,12 @@ private:
     Progress& progress_;
     std::string label_;
     std::atomic<bool> done_{false};
+    void (*previousHandler_)(int) = nullptr;  // of SIGINT
     std::thread thread_;
 };
+
+// From now on SIGINT, SIGTERM and SIGHUP leave no temporary file when they end the process. Signals that are ignored stay so.
+void cleanUpOnSignals();
 
 // Peak resident memory of this process in bytes; 0 when the system does not say.
 double peakMemoryBytes();

@@ -223,7 +223,9 @@ std::string Scenario::folder() const { return state_->file.baseFolder; }
 
 std::vector<std::string> Scenario::files() const {
     std::vector<std::string> paths;
-    for (loom::NamedFile& named : loom::namedFiles(state_->file)) paths.push_back(std::move(named.path));
+    const std::lock_guard lock(state_->mutex);
+    for (loom::NamedFile& named : state_->isCurrent ? loom::namedFiles(*state_->resolved) : loom::namedFiles(state_->file))
+        paths.push_back(std::move(named.path));
     return paths;
 }
 

@@ -6,6 +6,8 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
+#include <atomic>
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
@@ -31,6 +33,17 @@ Error closed(int descriptor, Error error) {
 
 Error tooLarge(const std::string& path, std::uint64_t limit) {
     return Error{path, {}, "is larger than the limit of " + std::to_string(limit) + " bytes"};
+}
+
+// A signal handler cannot take a lock, so the paths of temporary files are copies that belong to whoever takes them out.
+std::array<std::atomic<char*>, 32> temporaryPaths;
+
+int rememberTemporary(const std::string& path) {
+    char* const copy = ::strdup(path.c_str());
+    for (std::size_t slot = 0; slot < temporaryPaths.size(); ++slot)
+        if (char* none = nullptr; temporaryPaths[slot].compare_exchange_strong(none, copy)) return static_cast<int>(slot);
+    std::free(copy);
+    return -1;
 }
 
 constexpr int kPatienceMs = 1000;  // for the first byte of a pipe
@@ -111,16 +124,23 @@ bool isStandardOutput(const std::string& path) {
 }
 
 ReplacementFile::ReplacementFile(std::string target, std::string temporary, int descriptor)
-    : target_(std::move(target)), temporary_(std::move(temporary)), descriptor_(descriptor) {}
+    : target_(std::move(target)), temporary_(std::move(temporary)), descriptor_(descriptor), slot_(rememberTemporary(temporary_)) {}
 
 ReplacementFile::ReplacementFile(ReplacementFile&& other) noexcept
     : target_(std::move(other.target_)),
       temporary_(std::exchange(other.temporary_, {})),
-      descriptor_(std::exchange(other.descriptor_, -1)) {}
+      descriptor_(std::exchange(other.descriptor_, -1)),
+      slot_(std::exchange(other.slot_, -1)) {}
 
 ReplacementFile::~ReplacementFile() {
     if (descriptor_ >= 0) ::close(descriptor_);
     if (!temporary_.empty()) ::unlink(temporary_.c_str());
+    if (slot_ >= 0) std::free(temporaryPaths[static_cast<std::size_t>(slot_)].exchange(nullptr));
+}
+
+void removeTemporaryFiles() {
+    for (std::atomic<char*>& slot : temporaryPaths)
+        if (const char* path = slot.exchange(nullptr)) ::unlink(path);
 }
 
 Result<ReplacementFile> ReplacementFile::beside(const std::string& path) {

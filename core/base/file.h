@@ -30,7 +30,11 @@ private:
     std::string target_;
     std::string temporary_;  // empty: nothing to remove
     int descriptor_ = -1;    // -1: closed
+    int slot_ = -1;          // where removeTemporaryFiles() finds it; -1: nowhere
 };
+
+// Removes the temporary files of all ReplacementFiles. A signal handler may call it, before it ends the process.
+void removeTemporaryFiles();
 
 // The path without its last part; empty for a bare name.
 std::string folderOf(const std::string& path);

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <fstream>
 #include <string_view>
 #include <system_error>
+#include <utility>
 
 #include "core/archive/input_file.h"
 #include "core/base/file.h"
@@ -36,6 +38,13 @@ bool isTakenFrom(FileRole role, const fs::path& path) {
     const std::string name = path.filename().string();
     if (role == FileRole::workload) return name.starts_with("events_") || name.starts_with("EVENT_LOG_");
     return isImageName(path);
+}
+
+bool isOriginalOf(const std::string& path, const std::string& kept) {
+    if (kept.empty() || fs::path(kept).filename() != fs::path(path).filename()) return false;
+    const Result<std::string> copy = readInputFile(kept, ImportLimits{}.bytes);
+    std::string line;
+    return copy && std::getline(std::ifstream(path, std::ios::binary), line) && line == copy->substr(0, copy->find('\n'));
 }
 
 const char* wordOf(FileRole role) {
@@ -91,7 +100,20 @@ std::vector<NamedFile> namedFiles(const ScenarioFile& file) {
     if (file.billing.prices.namesFile()) add(FileRole::prices, file.billing.prices.name);
     if (file.billing.power.namesFile()) add(FileRole::power, file.billing.power.name);
     if (!file.failures.log.empty()) add(FileRole::failures, file.failures.log);
-    for (NamedFile& named : files) named.path = fileHolding(named.path);
+    for (NamedFile& named : files)
+        if (std::string holder = fileHolding(named.path); holder != named.path)
+            named.kept = std::exchange(named.path, std::move(holder));
+    return files;
+}
+
+std::vector<NamedFile> namedFiles(const Scenario& scenario) {
+    std::vector<NamedFile> files = namedFiles(scenario.file);
+    if (scenario.job == nullptr) return files;
+    const std::string own = workloadPathOf(scenario.file.workload);
+    for (const auto& [name, hash] : scenario.job->files) {
+        const std::string path = (fs::path(scenario.file.baseFolder) / name).string();
+        if (name != own) files.push_back({FileRole::workload, fileHolding(path), isKeptInRun(path) ? path : ""});
+    }
     return files;
 }
 
@@ -101,6 +123,7 @@ const NamedFile* findReplaced(const std::string& path, const std::vector<NamedFi
     const fs::path parent = fs::absolute(path, failed).parent_path();
     const auto replaced = std::find_if(files.begin(), files.end(), [&](const NamedFile& file) {
         std::error_code unknown;
+        if (isOriginalOf(path, file.kept)) return true;
         if (!fs::is_directory(file.path, unknown)) return fs::equivalent(path, file.path, unknown);
         return isTakenFrom(file.role, path) && fs::equivalent(parent, file.path, unknown);
     });

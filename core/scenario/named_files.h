@@ -15,7 +15,8 @@ enum class FileRole : std::uint8_t { input, workload, platform, profile, script,
 
 struct NamedFile {
     FileRole role;
-    std::string path;  // from the current folder; of a file kept in a saved run, that run
+    std::string path;       // from the current folder; of a file kept in a saved run, that run
+    std::string kept = {};  // of a file kept in a saved run, the path into that run
 };
 
 // By its ending: one of those that a real run takes from a folder of images.
@@ -24,9 +25,12 @@ bool isImageName(const std::filesystem::path& path);
 // Workload, platform with its profiles, script, images, the kernel's files, prices, power and the log of failures. Reads the
 // platform's file, if it has one.
 std::vector<NamedFile> namedFiles(const ScenarioFile& file);
+// Also the files that its job has read beside its own: the truth of a label set, the vertices of a graph, the traces of ranks.
+std::vector<NamedFile> namedFiles(const Scenario& scenario);
 
 // The one of `files` whose content would be gone if `path` were written, by whatever spelling or link it is reached; null: none.
-// Of a folder that is read (a rolled log, images) these are the files in it.
+// Of a folder that is read (a rolled log, images) these are the files in it. The original of a file that a saved run keeps is
+// known by its name and its first line.
 const NamedFile* findReplaced(const std::string& path, const std::vector<NamedFile>& files);
 
 // The same as a refusal of `path` in one sentence.

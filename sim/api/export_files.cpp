@@ -29,7 +29,7 @@ std::string formatMeant(const std::string& path, const SaveOptions& options) {
 }
 
 loom::Status checkKeepsInputs(const Run& run, const std::vector<std::string>& outputs, const SaveOptions& options) {
-    std::vector<loom::NamedFile> inputs = loom::namedFiles(RunAccess::inside(run)->scenario->file);
+    std::vector<loom::NamedFile> inputs = loom::namedFiles(*RunAccess::inside(run)->scenario);
     std::vector<std::string> sources = options.inputs;
     sources.push_back(RunAccess::origin(run).file);
     for (const std::string& source : sources)

@@ -244,5 +244,9 @@ def prepare(scenario: ScenarioLike, changes: Mapping[str, Any], schedulers: OwnS
         if error.file or steps or not isinstance(scenario, Scenario):
             raise
         raise Error(source_of(scenario, schedulers), error.place, error.cause) from None
-    _last = _Built(key, stamps, native)
+    # Files that the workload names, such as the truth of a label set, are known only once it has been read.
+    if check and last is None:
+        stamps.update((path, _stamp(path)) for path in native.files() if path not in stamps)
+    if check or last is not None:
+        _last = _Built(key, stamps, native)
     return native

@@ -148,5 +148,12 @@ TEST(ReadWholeFile, RefusesDevices) {
         EXPECT_EQ(readWholeFile(device, 1 << 20).error().text(), std::string(device) + ": is a device, not a file");
 }
 
+TEST(TemporaryFiles, CanBeRemovedFromASignalHandler) {
+    const Result<ReplacementFile> file = ReplacementFile::beside(testing::TempDir() + "interrupted");
+    ASSERT_TRUE(fs::exists(file->path()));
+    removeTemporaryFiles();
+    EXPECT_FALSE(fs::exists(file->path()));
+}
+
 }  // namespace
 }  // namespace loom
