@@ -9,6 +9,7 @@
 
 #include "app/cli/commands.h"
 #include "app/cli/output.h"
+#include "app/cli/programs_report.h"
 #include "app/cli/system_report.h"
 #include "core/base/units.h"
 #include "core/laws/catalog.h"
@@ -134,6 +135,8 @@ int laws(const RunOptions& options) {
         if ((*scenario)->system->ofRanks || hasKeyMeasures(**scenario)) return kDone;  // its tasks have neither work nor edges
         std::printf("\nOf its tasks alone, without the system's overheads and flows:\n");
     }
+    printProgramLaws(**scenario);
+    if ((*scenario)->population != nullptr && (*scenario)->graph->taskCount() == 0) return kDone;
     Table holding({"holds here", "value", "formula", "assumptions"});
     Table broken({"would hold in a simpler scenario", "value", "formula", "assumptions"});
     const std::vector<LawValue> values = scenarioLaws(**scenario);

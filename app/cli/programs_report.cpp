@@ -12,9 +12,9 @@ namespace loom::cli {
 
 namespace {
 
-std::vector<ExpectedFigure> lawsOf(const Run& run, const ProgramInstance& instance) {
+std::vector<ExpectedFigure> lawsOf(const Scenario& scenario, const ProgramInstance& instance) {
     if (instance.program->laws == nullptr) return {};
-    return instance.program->laws(*run.scenario->population, instance, *run.scenario->platform);
+    return instance.program->laws(*scenario.population, instance, *scenario.platform);
 }
 
 // The detector follows the programs of the file.
@@ -40,7 +40,7 @@ nlohmann::ordered_json programsJson(const Run& run) {
         one["processes"] = programs[p].count;
         one["figures"] = nlohmann::ordered_json::object();
         for (const Figure& each : run.figures[p]) one["figures"][figureKey(each.name)] = each.value;
-        for (const ExpectedFigure& law : lawsOf(run, programs[p])) {
+        for (const ExpectedFigure& law : lawsOf(*run.scenario, programs[p])) {
             nlohmann::ordered_json said{{"figure", figureKey(law.figure.name)},
                                         {"value", law.figure.value},
                                         {"formula", law.formula},
@@ -53,13 +53,26 @@ nlohmann::ordered_json programsJson(const Run& run) {
     return all;
 }
 
+void printProgramLaws(const Scenario& scenario) {
+    if (scenario.population == nullptr) return;
+    Table table({"program", "figure", "value", "formula", "source", "note"});
+    bool any = false;
+    for (const ProgramInstance& program : scenario.population->programs)
+        for (const ExpectedFigure& law : lawsOf(scenario, program)) {
+            table.add({program.name, law.figure.name, valueText(law.figure), law.formula, law.source, law.note});
+            any = true;
+        }
+    if (any) table.print();
+    std::printf(any ? "\n" : "No closed form is known for the programs of this scenario.\n\n");
+}
+
 void printPrograms(const Run& run) {
     if (run.scenario->population == nullptr) return;
     const std::vector<ProgramInstance>& programs = run.scenario->population->programs;
     constexpr std::size_t kMostShown = 20;
     std::vector<std::string> notes;
     for (std::size_t p = 0; p < std::min({programs.size(), run.figures.size(), kMostShown}); ++p) {
-        std::vector<ExpectedFigure> laws = lawsOf(run, programs[p]);
+        std::vector<ExpectedFigure> laws = lawsOf(*run.scenario, programs[p]);
         std::printf("%s: %s, %u %s\n", programs[p].name.c_str(), programTextOf(run.scenario->file, p).c_str(), programs[p].count,
                     programs[p].count == 1 ? "process" : "processes");
         Table table({"figure", "simulated", laws.empty() ? "" : "formula", ""});

@@ -232,6 +232,8 @@ bool Params::has(std::string_view name) const { return raw_.find(name) != raw_.e
 
 const std::string& Params::text(std::string_view name) const { return raw(name); }
 
+bool Params::isGiven(std::string_view name) const { return std::find(given_.begin(), given_.end(), name) != given_.end(); }
+
 Result<Params> checkParams(const Spec& spec, const RegistryEntry& entry) {
     std::vector<std::string> known;
     for (const ParamDef& def : entry.params) known.push_back(def.name);
@@ -243,6 +245,7 @@ Result<Params> checkParams(const Spec& spec, const RegistryEntry& entry) {
     Params params;
     for (const ParamDef& def : entry.params) {
         const std::string* given = spec.find(def.name);
+        if (given != nullptr) params.given_.push_back(def.name);
         std::string text = given != nullptr ? *given : def.defaultValue;
         if (def.type == ParamType::boolean || def.type == ParamType::choice || def.type == ParamType::text) {
             Result<std::string> word = knownWord(def, text);

@@ -62,6 +62,8 @@ class Params {
 public:
     // False for a number or quantity without a default that was not given: another parameter decides.
     [[nodiscard]] bool has(std::string_view name) const;
+    // Whether the spec states it, and not its default.
+    [[nodiscard]] bool isGiven(std::string_view name) const;
     [[nodiscard]] std::int64_t integer(std::string_view name) const;
     [[nodiscard]] double number(std::string_view name) const;  // number or quantity, SI base unit
     [[nodiscard]] bool boolean(std::string_view name) const;
@@ -72,6 +74,7 @@ private:
     [[nodiscard]] const std::string& raw(std::string_view name) const;
     std::map<std::string, std::string, std::less<>> raw_;
     std::map<std::string, double, std::less<>> numbers_;
+    std::vector<std::string> given_;
 };
 
 // Fills in defaults and checks every argument; the error names the parameter, its range or choices, or the

@@ -75,6 +75,7 @@ LawFamily queueLaws() {
              {"pooling", "Pooling", "W(c x M/M/1) / W(M/M/c)", "as M/M/c; splitting is blind", "-", "Kleinrock 1976", "MMC_POOL"},
              {"erlang-b", "Erlang B loss", "B(k) = a B(k-1) / (k + a B(k-1))", "no waiting room; Poisson arrivals", "-",
               "Erlang 1917", "ERLANG_B"},
+             {"erlang-c", "Erlang C", "C = B / (1 - rho (1 - B))", "as M/M/c", "-", "Erlang 1917", ""},
              {"erlang-b-traffic", "Traffic at a given loss (Erlang B)", "the offered load a with B(c) = loss",
               "no waiting room; Poisson arrivals", "-", "Erlang 1917", ""},
              {"staffing", "Staffing", "least c with C e^{-(c mu - lambda) t} <= eps", "as M/M/c", "-", "Erlang 1917", "STAFFING"},

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/base/typed_text.h"
 #include "core/ranks/otf2_archive.h"
 #include "core/ranks/otf2_trace.h"
 #include "core/ranks/rank_lua.h"
@@ -36,7 +37,8 @@ std::optional<RankFormat> rankFormatOf(std::string_view content) {
 }
 
 Result<RankJob> makeRankJob(std::string_view content, const RankSource& source) {
-    const RankFormat format = rankFormatOf(content).value_or(source.path.ends_with(".lua") ? RankFormat::lua : RankFormat::text);
+    const RankFormat format =
+        rankFormatOf(content).value_or(lowerCase(source.path).ends_with(".lua") ? RankFormat::lua : RankFormat::text);
     Result<RankJob> job = format == RankFormat::text  ? readRankText(content, source)
                           : format == RankFormat::lua ? readRankLua(content, source)
                                                       : readRankTrace(format, content, source);

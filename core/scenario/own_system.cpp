@@ -4,6 +4,7 @@
 
 #include "core/base/typed_text.h"
 #include "core/platform/crowd_platform.h"
+#include "core/platform/topologies.h"
 #include "core/ranks/rank_job.h"
 #include "core/scenario/job_description.h"
 #include "core/scenario/job_sources.h"
@@ -20,8 +21,11 @@ namespace {
 std::optional<Spec> platformOfJob(const SystemJob& job, const Spec& system) {
     if (job.training.exists()) return clusterForTraining(**job.training.get(), system);
     if (job.ranks.exists())
-        if (const JobForm<RankJob>::Made made = job.ranks.get(); made && (*made)->ranks)
-            return Spec{"star", {{"nodes", std::to_string(*(*made)->ranks)}}};
+        if (const JobForm<RankJob>::Made made = job.ranks.get(); made && (*made)->ranks) {
+            const std::size_t ranks = *(*made)->ranks;
+            if (ranks < kMostNodes) return Spec{"star", {{"nodes", std::to_string(ranks)}}};
+            return Spec{"star", {{"nodes", std::to_string((ranks + 1) / 2)}, {"cores", "2"}}};  // the switch is a node too
+        }
     return std::nullopt;
 }
 

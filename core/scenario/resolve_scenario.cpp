@@ -120,7 +120,7 @@ void warnOfDefaultCluster(Scenario& scenario) {
     const PlatformSource usual = ScenarioFile{}.platform;
     const std::optional<Spec> cluster = clusterOfLog(scenario);
     if (!cluster || scenario.file.platform != usual || *cluster == std::get<Spec>(usual)) return;
-    scenario.warnings.push_back("the platform is the default, '" + std::get<Spec>(usual).text() + "'; --platform '" + cluster->text() +
+    scenario.warnings.push_back("the platform is '" + std::get<Spec>(usual).text() + "'; --platform '" + cluster->text() +
                                 "' has the size of the log's cluster");
 }
 

@@ -23,9 +23,10 @@ void drawDistinct(RandomStream& random, std::uint32_t count, std::uint32_t bound
 }
 
 Result<Shape> shapeOf(const Params& params) {
+    const std::int64_t deps = params.isGiven("deps") ? params.integer("deps") : std::min(params.integer("deps"), params.integer("width"));
     const Shape shape{static_cast<std::uint32_t>(params.integer("tasks")),
                       static_cast<std::uint32_t>(params.integer("width")),
-                      static_cast<std::uint32_t>(params.integer("deps")),
+                      static_cast<std::uint32_t>(deps),
                       static_cast<std::uint32_t>(params.integer("parts")),
                       params.number("min-work"),
                       params.number("max-work"),

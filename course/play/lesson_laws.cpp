@@ -45,6 +45,8 @@ constexpr LessonLaw kLessonLaws[] = {
      [](const double* a) { return laws::mg1(a[0], a[1], a[2]).systemTime; }},
     {"erlang-b", "offered load, servers", "share turned away", "xn", "%",
      [](const double* a) { return laws::erlangB(a[0], static_cast<int>(a[1])); }},
+    {"erlang-c", "offered load, servers", "chance to wait", "xn", "%",
+     [](const double* a) { return laws::erlangC(a[0], static_cast<int>(a[1])); }},
     {"erlang-b-traffic", "servers, loss", "offered load in erlangs", "np", "",
      [](const double* a) { return laws::erlangBTraffic(static_cast<int>(a[0]), a[1]); }},
     {"barrier-exponential", "tasks", "slowest over mean", "n", "",

@@ -924,8 +924,8 @@
             <translation>日志中的作业可以放进 %1</translation>
         </message>
         <message>
-            <source>the platform is the default, %1; --platform %2 has the size of the log's cluster</source>
-            <translation>当前是默认平台 %1；--platform %2 与日志的集群规模相同</translation>
+            <source>the platform is %1; --platform %2 has the size of the log's cluster</source>
+            <translation>当前平台是 %1；--platform %2 与日志的集群规模相同</translation>
         </message>
         <message>
             <source>the machine of the log is one node with all processors; %1 has its nodes</source>
@@ -974,6 +974,18 @@
         <message>
             <source>%1 jobs have cores that do not divide among their GPUs; each GPU gets the whole share, at least one</source>
             <translation>%1 个作业的核数不能被 GPU 数整除；每个 GPU 分到的核数向下取整，至少为一</translation>
+        </message>
+        <message>
+            <source>%1 job asks for a part of a core or GPU and takes a whole one</source>
+            <translation>%1 个作业申请了不足一个的核或 GPU，按整个计算</translation>
+        </message>
+        <message>
+            <source>%1 jobs ask for parts of cores or GPUs and take whole ones</source>
+            <translation>%1 个作业申请了不足一个的核或 GPU，按整个计算</translation>
+        </message>
+        <message>
+            <source>%1 is the time that each job waited</source>
+            <translation>%1 是每个作业的等待时间</translation>
         </message>
         <message>
             <source>%1 job asks for more GPUs than fit; it runs without any for the recorded time</source>
