@@ -114,7 +114,9 @@ public:
         const auto [place, added] = open_.try_emplace(mark.alert, analysis.episodes.size());
         if (added) {
             promql::Labels own = labels;
-            for (const char* name : {"alertname", "severity"}) promql::setLabel(own, name, "");
+            promql::setLabel(own, "alertname", "");
+            if (promql::labelValue(own, "severity") == analysis.plan->rules[mark.rule].spec.severity)
+                promql::setLabel(own, "severity", "");
             analysis.episodes.push_back(
                 {.alert = mark.alert, .rule = mark.rule, .labels = std::move(own), .pending = mark.time, .value = mark.value});
         }

@@ -8,6 +8,13 @@ namespace loom {
 
 promql::QueryOptions queryOptionsOf(const AlertPlan& plan) { return {plan.evaluate, !plan.spec.extrapolate}; }
 
+bool RuleClock::takeTurn(Time now) {
+    if (now < due_) return false;
+    if (const std::int64_t step = interval_.nanoseconds(); step > 0)
+        due_ = Time::fromNanoseconds((now.nanoseconds() / step + 1) * step);
+    return true;
+}
+
 void SeriesWriter::write(Time now, const promql::Vector& elements) {
     const std::vector<promql::StoredSeries*> before = std::exchange(live_, {});
     for (const promql::Element& element : elements) {
@@ -28,14 +35,16 @@ void SeriesWriter::write(Time now, const promql::Vector& elements) {
 
 DerivedSeries::DerivedSeries(const AlertPlan& plan, promql::SeriesStore& store, Time keep) {
     for (const PlannedSeries& series : plan.series)
-        entries_.push_back(
-            {&series, promql::Query(series.expression, store, queryOptionsOf(plan)), SeriesWriter(store, series.name, keep)});
+        entries_.push_back({&series, promql::Query(series.expression, store, queryOptionsOf(plan)),
+                            SeriesWriter(store, series.name, keep), RuleClock(series.timing)});
 }
 
 void DerivedSeries::evaluate(Time now) {
     for (Entry& entry : entries_) {
-        const Result<promql::Vector> result = entry.query.at(now);
-        if (result) entry.writer.write(now, *result);
+        const Time at = entry.clock.queryTime(now);
+        if (!entry.clock.takeTurn(now) || at < Time::zero()) continue;
+        const Result<promql::Vector> result = entry.query.at(at);
+        if (result) entry.writer.write(at, *result);
         if (!result && entry.error.empty()) entry.error = evaluationError(entry.planned->name, now, result.error());
     }
 }
@@ -61,7 +70,8 @@ Time reachOf(const promql::Expression& expression) {
 
 Time reachOf(const AlertPlan& plan) {
     Time most;
-    for (const PlannedSeries& series : plan.series) most = std::max(most, reachOf(series.expression));
+    for (const PlannedSeries& series : plan.series)
+        most = std::max(most, reachOf(series.expression) + Time::fromSeconds(series.timing.queryOffset));
     for (const PlannedRule& rule : plan.rules) {
         most = std::max(most, rule.reach);
         for (const AlertTruth& truth : rule.truths) most = std::max(most, reachOf(truth.expression));

@@ -14,6 +14,19 @@ namespace loom {
 
 promql::QueryOptions queryOptionsOf(const AlertPlan& plan);
 
+// Says at which evaluations a rule has its turn, and for what time.
+class RuleClock {
+public:
+    explicit RuleClock(const RuleTiming& timing)
+        : interval_(Time::fromSeconds(timing.interval)), offset_(Time::fromSeconds(timing.queryOffset)) {}
+    // True once in each interval.
+    bool takeTurn(Time now);
+    [[nodiscard]] Time queryTime(Time now) const { return now - offset_; }
+
+private:
+    Time interval_, offset_, due_;
+};
+
 // Writes the results of one evaluation after another under a name, and marks what is no longer among them.
 class SeriesWriter {
 public:
@@ -43,6 +56,7 @@ private:
         const PlannedSeries* planned;
         promql::Query query;
         SeriesWriter writer;
+        RuleClock clock;
         std::string error = {};
     };
     std::vector<Entry> entries_;

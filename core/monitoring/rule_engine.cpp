@@ -30,7 +30,9 @@ RuleEngine::RuleEngine(const AlertPlan& plan, promql::SeriesStore& store, AlertL
     for (const PlannedRule& rule : plan.rules) {
         const bool acts =
             std::ranges::any_of(rule.actions, [](const PlannedAction& action) { return action.kind != AlertAction::notify; });
-        rules_.push_back({&rule, promql::Query(rule.when, store, options), std::nullopt, sourcesOf(rule.when), acts});
+        const SourceMask sources = rule.spec.timing.queryOffset > 0 ? kEverySource : sourcesOf(rule.when);
+        rules_.push_back(
+            {&rule, promql::Query(rule.when, store, options), std::nullopt, sources, acts, RuleClock(rule.spec.timing)});
         if (rule.holds) rules_.back().holds.emplace(*rule.holds, store, options);
     }
     if (keep || std::ranges::any_of(plan.rules, readsAlerts, &PlannedRule::when) ||
@@ -72,7 +74,10 @@ void RuleEngine::evaluate(Time now) {
     derived_.evaluate(now);
     const SourceMask changed = std::exchange(changed_, 0);
     for (Rule& rule : rules_) {
-        const bool looks = rule.sources == kEverySource || (rule.sources & changed) != 0 || !rule.error.empty();
+        rule.changed |= changed;
+        if (!rule.clock.takeTurn(now)) continue;
+        const bool isStale = (rule.sources & std::exchange(rule.changed, 0)) != 0;
+        const bool looks = rule.sources == kEverySource || isStale || !rule.error.empty();
         if (looks && !look(rule, now)) continue;
         work_ += rule.active.size();
         for (const std::uint32_t number : rule.active) advance(number, now);
@@ -88,7 +93,7 @@ void RuleEngine::evaluate(Time now) {
 bool RuleEngine::look(Rule& rule, Time now) {
     const auto run = [&](promql::Query& query) {
         const std::uint64_t before = query.work();
-        Result<promql::Vector> result = query.at(now);
+        Result<promql::Vector> result = query.at(rule.clock.queryTime(now));
         work_ += query.work() - before;
         if (!result && rule.error.empty()) rule.error = evaluationError(rule.planned->spec.name, now, result.error());
         return result;
@@ -120,11 +125,13 @@ std::uint32_t RuleEngine::alertOf(Rule& rule, promql::LabelsId labels) {
     if (const auto known = rule.alerts.find(labels); known != rule.alerts.end()) return known->second;
     const AlertRuleSpec& spec = rule.planned->spec;
     promql::Labels all = store_.labels(store_.withoutName(labels));
-    for (const auto& [name, value] : spec.labels) promql::setLabel(all, name, value);
     promql::setLabel(all, "alertname", spec.name);
-    promql::setLabel(all, "severity", spec.severity);
-    const auto [place, added] = numbers_.try_emplace(store_.intern(std::move(all)), static_cast<std::uint32_t>(alerts_.size()));
-    if (added) alerts_.push_back({static_cast<std::uint32_t>(&rule - rules_.data()), place->first});
+    for (const auto& [name, value] : spec.labels) promql::setLabel(all, name, value);
+    if (rule.planned->statesSeverity || promql::labelValue(all, "severity").empty())
+        promql::setLabel(all, "severity", spec.severity);
+    const std::pair key(static_cast<std::uint32_t>(&rule - rules_.data()), store_.intern(std::move(all)));
+    const auto [place, added] = numbers_.try_emplace(key, static_cast<std::uint32_t>(alerts_.size()));
+    if (added) alerts_.push_back({key.first, key.second});
     return rule.alerts[labels] = place->second;
 }
 

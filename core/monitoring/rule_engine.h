@@ -8,6 +8,7 @@
 #include <span>
 #include <string>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "core/monitoring/derived_series.h"
@@ -67,6 +68,8 @@ private:
         std::optional<promql::Query> holds;
         SourceMask sources;
         bool acts;
+        RuleClock clock;
+        SourceMask changed = 0;  // since its last turn
         std::vector<std::uint32_t> active = {};
         std::unordered_map<promql::LabelsId, std::uint32_t> alerts = {};  // by the labels of a result; looked up, never walked
         std::string error = {};
@@ -88,7 +91,7 @@ private:
     Notifier notifier_;
     std::vector<Rule> rules_;
     std::vector<Alert> alerts_;
-    std::map<promql::LabelsId, std::uint32_t> numbers_;  // by the labels of an alert
+    std::map<std::pair<std::uint32_t, promql::LabelsId>, std::uint32_t> numbers_;  // by the rule and the labels of an alert
     SourceMask changed_ = kEverySource;
     Time nextEvaluation_, gaveUpAt_ = Time::never();
     std::uint64_t work_ = 0;

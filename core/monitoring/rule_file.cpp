@@ -1,6 +1,8 @@
 #include "core/monitoring/rule_file.h"
 
 #include <algorithm>
+#include <cmath>
+#include <numeric>
 #include <utility>
 
 #include "core/base/file.h"
@@ -14,6 +16,7 @@ namespace loom {
 namespace {
 
 constexpr std::uint64_t kLargestRuleFile = 8U << 20U;
+constexpr double kUsualRuleInterval = 60;  // s; evaluation_interval in the configuration of Prometheus
 
 Status readRuleTime(const TreeValue& value, double& out) {
     if (!value) return Done{};
@@ -23,7 +26,7 @@ Status readRuleTime(const TreeValue& value, double& out) {
     return Done{};
 }
 
-Status readFileRule(const TreeValue& entry, const TreeValue& group, Monitoring& into) {
+Status readFileRule(const TreeValue& entry, const TreeValue& group, const RuleTiming& timing, Monitoring& into) {
     const std::string expression(trim(entry["expr"].text()));
     if (expression.empty() || (!entry["alert"] && !entry["record"]))
         return entry.wrong("a rule has 'expr', and 'alert' or 'record'");
@@ -43,15 +46,18 @@ Status readFileRule(const TreeValue& entry, const TreeValue& group, Monitoring& 
                 value.insert(at, 1, '$');
             rule.when = "label_replace(" + rule.when + "\n, \"" + name + "\", " + promql::quotedLabel(value) + ", \"\", \"\")";
         }
-        into.series.push_back({std::string(entry["record"].text()), std::move(rule.when)});
+        into.series.push_back({std::string(entry["record"].text()), std::move(rule.when), timing});
         return Done{};
     }
     for (const auto& [key, out] : {std::pair("for", &rule.pending), {"keep_firing_for", &rule.keepFiring}})
         if (Status read = readRuleTime(entry[key], *out); !read) return read;
     if (auto severity = rule.labels.extract("severity")) rule.severity = std::move(severity.mapped());
     rule.summary = trim(entry["annotations"]["summary"].text());
+    rule.timing = timing;
+    rule.labels.erase("alertname");
+    // Measures need names that differ, but the alerts keep the name that the file gives.
     if (std::ranges::count(into.rules, rule.name, &AlertRuleSpec::name) > 0)
-        rule.name += "_" + std::to_string(into.rules.size() + 1);
+        rule.labels["alertname"] = std::exchange(rule.name, rule.name + "_" + std::to_string(into.rules.size() + 1));
     into.rules.push_back(std::move(rule));
     return Done{};
 }
@@ -62,18 +68,23 @@ Status parseRuleFile(std::string_view text, Monitoring& into) {
     const Result<DocumentTree> tree = DocumentTree::read(text, {.bytes = kLargestRuleFile});
     if (!tree) return tree.error();
     const std::size_t before = into.rules.size() + into.series.size();
-    double shortest = 0;
+    std::vector<TreeValue> groups;
     for (const TreeValue& document : tree->documents())
-        for (const TreeValue& group : (document["spec"] ? document["spec"] : document)["groups"].items()) {
-            double interval = 0;
-            if (Status read = readRuleTime(group["interval"], interval); !read) return read;
-            if (interval > 0 && (shortest == 0 || interval < shortest)) shortest = interval;
-            for (const TreeValue& entry : group["rules"].items())
-                if (Status read = readFileRule(entry, group, into); !read) return read;
-        }
+        for (const TreeValue& group : (document["spec"] ? document["spec"] : document)["groups"].items()) groups.push_back(group);
+    const bool statesIntervals = std::ranges::any_of(groups, [](const TreeValue& group) { return bool(group["interval"]); });
+    std::int64_t step = 0;  // ms; it divides every interval
+    for (const TreeValue& group : groups) {
+        RuleTiming timing;
+        for (const auto& [key, out] : {std::pair("interval", &timing.interval), {"query_offset", &timing.queryOffset}})
+            if (Status read = readRuleTime(group[key], *out); !read) return read;
+        if (statesIntervals && timing.interval == 0 && into.evaluate == 0) timing.interval = kUsualRuleInterval;
+        step = std::gcd(step, std::llround(timing.interval * 1000));
+        for (const TreeValue& entry : group["rules"].items())
+            if (Status read = readFileRule(entry, group, timing, into); !read) return read;
+    }
     if (into.rules.size() + into.series.size() == before)
         return failure("there are no rules; a rule file of Prometheus has them in 'groups', under 'rules'");
-    if (into.evaluate == 0) into.evaluate = shortest;
+    if (into.evaluate == 0) into.evaluate = static_cast<double>(step) / 1000;
     return Done{};
 }
 

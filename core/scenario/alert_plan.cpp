@@ -146,7 +146,7 @@ private:
                 return failureAt(path + ".name", "there is a series '" + series.name + "' already");
             Result<promql::Expression> expression = scope().parse(series.expression);
             if (!expression) return errorInRule(path + ".expr", expression.error());
-            plan_.series.push_back({series.name, std::move(*expression)});
+            plan_.series.push_back({series.name, std::move(*expression), series.timing});
         }
         return Done{};
     }
@@ -228,6 +228,7 @@ private:
         if (plan_.rules.size() == kMostAlertRules)
             return failureAt(path, "there are more than " + std::to_string(kMostAlertRules) + " rules");
         if (!names_.insert(spec.name).second) return failureAt(path + ".name", "another rule is called '" + spec.name + "'");
+        rule.statesSeverity = !spec.severity.empty() || spec.labels.contains("severity");
         if (spec.severity.empty()) spec.severity = spec.labels.contains("severity") ? spec.labels["severity"] : "warning";
         if (const std::optional<double> threshold = std::exchange(spec.threshold, std::nullopt)) {
             Result<std::string> when = withAlertThreshold(spec.when, *threshold);
@@ -241,6 +242,7 @@ private:
         rule.keepFiring = Time::fromSeconds(spec.keepFiring);
         promql::visitSelectors(rule.when,
                                [&](const promql::Expression&, Time reach, bool) { rule.reach = std::max(rule.reach, reach); });
+        rule.reach += Time::fromSeconds(spec.timing.queryOffset);
         if (const Status set = setHysteresis(rule); !set) return errorInRule(path + ".clear", set.error());
         if (const Status set = setTruths(rule); !set) return errorInRule(path + ".truth", set.error());
         if (spec.actions.empty()) rule.actions.emplace_back();

@@ -51,6 +51,7 @@ struct PlannedRule {
     std::optional<std::size_t> goal = {};  // of a burn-rate alert, with `burn`
     BurnAlertSpec burn = {};
     bool byDefault = false;
+    bool statesSeverity = true;  // false: a series keeps its own
 
     [[nodiscard]] const PlannedAction* action(AlertAction kind) const;
 };
@@ -68,6 +69,7 @@ struct PlannedGoal {
 struct PlannedSeries {
     std::string name;
     promql::Expression expression;
+    RuleTiming timing = {};
 };
 
 // Matchers are over the labels of an alert, with `alertname` and `severity`.

@@ -12,6 +12,13 @@ namespace loom {
 
 struct AlertPlan;
 
+// When a rule is evaluated: what Prometheus states for its group.
+struct RuleTiming {
+    double interval = 0;     // s; 0: at every evaluation
+    double queryOffset = 0;  // s; the expression is evaluated for a time so much earlier
+    friend bool operator==(const RuleTiming&, const RuleTiming&) = default;
+};
+
 // An alerting rule. Expressions are PromQL.
 struct AlertRuleSpec {
     std::string name = {};                 // empty: "rule1", "rule2" ... by its place
@@ -25,6 +32,7 @@ struct AlertRuleSpec {
     std::string summary = {};
     std::vector<Spec> actions = {};  // "do": alertActionRegistry(); empty: notify
     std::string truth = {};          // what it is meant to detect, "EXPRESSION [for TIME]"; empty: chosen by what it reads
+    RuleTiming timing = {};
     friend bool operator==(const AlertRuleSpec&, const AlertRuleSpec&) = default;
 };
 
@@ -55,6 +63,7 @@ struct ServiceGoalSpec {
 // A recording rule: the series `name` is `expression` at every evaluation.
 struct DerivedSeriesSpec {
     std::string name = {}, expression = {};
+    RuleTiming timing = {};
     friend bool operator==(const DerivedSeriesSpec&, const DerivedSeriesSpec&) = default;
 };
 

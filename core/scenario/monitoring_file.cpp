@@ -15,11 +15,11 @@ namespace {
 
 const keys::Keys kMonitoringKeys{"scrape",   "evaluate", "on",    "extrapolate", "buckets",
                                  "defaults", "series",   "rules", "goals",       "notify"};
-const keys::Keys kAlertRuleKeys{"name",     "when",   "for",     "keepFiring", "threshold", "clear",
-                                "severity", "labels", "summary", "do",         "truth"};
+const keys::Keys kAlertRuleKeys{"name",   "when",    "for", "keepFiring", "threshold", "clear",      "severity",
+                                "labels", "summary", "do",  "truth",      "interval",  "queryOffset"};
 const keys::Keys kServiceGoalKeys{"name", "objective", "period", "latency", "workload", "bad", "total", "truth", "alerts"};
 const keys::Keys kBurnAlertKeys{"burn", "long", "short", "for", "severity", "do"};
-const keys::Keys kDerivedSeriesKeys{"name", "expr"};
+const keys::Keys kDerivedSeriesKeys{"name", "expr", "interval", "queryOffset"};
 const keys::Keys kNotifyKeys{"groupBy", "wait", "interval", "repeat", "inhibit", "silences"};
 const keys::Keys kInhibitionKeys{"source", "target", "equal"};
 const keys::Keys kSilenceKeys{"match", "at", "duration"};
@@ -89,6 +89,11 @@ Result<AlertRuleSpec> readRuleSentence(const Json& value, const std::string& pat
     return rule;
 }
 
+void readRuleTiming(ObjectReader& reader, RuleTiming& timing) {
+    monitorTime(reader, "interval", timing.interval);
+    monitorTime(reader, "queryOffset", timing.queryOffset);
+}
+
 // `when` may be a whole sentence; the keys beside it win.
 Result<AlertRuleSpec> readAlertRule(const Json& value, const std::string& path) {
     if (value.is_string()) return readRuleSentence(value, path);
@@ -106,6 +111,7 @@ Result<AlertRuleSpec> readAlertRule(const Json& value, const std::string& path) 
     reader.text("summary", rule.summary);
     readAlertActions(reader, rule.actions);
     reader.text("truth", rule.truth);
+    readRuleTiming(reader, rule.timing);
     if (!reader.ok()) return reader.error();
     return rule;
 }
@@ -151,6 +157,7 @@ Result<DerivedSeriesSpec> readDerivedSeries(const Json& value, const std::string
     reader.require("expr");
     reader.text("name", series.name);
     reader.text("expr", series.expression);
+    readRuleTiming(reader, series.timing);
     if (!reader.ok()) return reader.error();
     return series;
 }
@@ -202,6 +209,11 @@ void putAlertActions(Json& object, const std::vector<Spec>& actions) {
     for (const Spec& action : actions) object["do"].push_back(action.text());
 }
 
+void putRuleTiming(Json& object, const RuleTiming& timing) {
+    putMonitorTime(object, "interval", timing.interval);
+    putMonitorTime(object, "queryOffset", timing.queryOffset);
+}
+
 Json alertRuleJson(const AlertRuleSpec& rule) {
     Json out = Json::object();
     putMonitorText(out, "name", rule.name);
@@ -215,6 +227,7 @@ Json alertRuleJson(const AlertRuleSpec& rule) {
     putMonitorText(out, "summary", rule.summary);
     putAlertActions(out, rule.actions);
     putMonitorText(out, "truth", rule.truth);
+    putRuleTiming(out, rule.timing);
     return out;
 }
 
@@ -298,8 +311,10 @@ void putMonitoring(Json& scenario, const std::optional<Monitoring>& monitoring) 
     if (!monitoring->extrapolate) out["extrapolate"] = false;
     for (const double bound : monitoring->buckets) out["buckets"].push_back(quantityJson(bound, Dimension::time));
     if (monitoring->defaults) out["defaults"] = *monitoring->defaults;
-    for (const DerivedSeriesSpec& series : monitoring->series)
+    for (const DerivedSeriesSpec& series : monitoring->series) {
         out["series"].push_back(Json{{"name", series.name}, {"expr", series.expression}});
+        putRuleTiming(out["series"].back(), series.timing);
+    }
     for (const AlertRuleSpec& rule : monitoring->rules) out["rules"].push_back(alertRuleJson(rule));
     for (const ServiceGoalSpec& goal : monitoring->goals) out["goals"].push_back(serviceGoalJson(goal));
     if (monitoring->notify != NotifySpec{}) out["notify"] = notifyJson(monitoring->notify);

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cmath>
 #include <string>
 
 #include "core/export/series_text.h"
@@ -66,6 +67,41 @@ TEST(Recordings, EveryFormatReadsBackWhateverALabelHolds) {
         writeSeries(courses, format, 1.7e9, [&](std::string_view piece) { text += piece; });
         EXPECT_EQ(recordingText(text), R"(up{node="a\"b\\c\nd} 1 # 节点"} 0=1 0.25=0.1)") << text;
     }
+}
+
+// The times at which each alert began to fire, as "RULE@SECONDS".
+std::string firingsOf(const char* rules, const char* series) {
+    Monitoring monitoring;
+    EXPECT_TRUE(parseRuleFile(rules, monitoring));
+    Result<RecordedSeries> recorded = parseRecordedSeries(series);
+    const auto plan = std::make_shared<const AlertPlan>(*planAlerts(monitoring, nullptr));
+    std::string text;
+    for (const AlertEpisode& episode : analyseAlerts(*recorded, plan).episodes)
+        if (!episode.firing.isNever())
+            text += plan->rules[episode.rule].spec.name + "@" + std::to_string(std::lround(episode.firing.seconds())) + " ";
+    return text;
+}
+
+TEST(RuleFiles, RulesOfOneNameKeepIt) {
+    EXPECT_THAT(firingsOf(R"(groups: [{rules: [{alert: Full, expr: used > 80, labels: {severity: warning}},
+                                               {alert: Full, expr: used > 95, labels: {severity: critical}},
+                                               {alert: Escalate, expr: 'ALERTS{alertname="Full", severity="critical"}'}]}])",
+                          "load 1m\nused 50 99x10\n"),
+                testing::HasSubstr("Escalate@"));
+}
+
+TEST(RuleFiles, ASeriesKeepsItsSeverity) {
+    EXPECT_EQ(firingsOf("groups: [{rules: [{alert: Noisy, expr: lines > 1}]}]",
+                        "load 1m\nlines{severity=\"error\"} 9x5\nlines{severity=\"info\"} 9x5\n"),
+              "Noisy@0 Noisy@0 ");
+}
+
+TEST(RuleFiles, EachGroupHasItsIntervalAndOffset) {
+    EXPECT_EQ(firingsOf(R"(groups: [{rules: [{alert: Often, expr: busy > 5}]},
+                                    {interval: 5m, rules: [{alert: Seldom, expr: busy > 5}]},
+                                    {query_offset: 5m, rules: [{alert: Late, expr: busy > 5}]}])",
+                        "load 1m\nbusy 1 9x2 1x17\n"),
+              "Often@60 Late@360 ");
 }
 
 TEST(RuleFiles, RecordAndAlertOverARecording) {

@@ -33,11 +33,12 @@ inline std::optional<Monitoring> anyMonitoring() {
     Monitoring monitoring{anyMonitoringTime(15), anyMonitoringTime(), anyMonitoringWord(), anyMonitoringChoice()};
     if (anyMonitoringChoice()) monitoring.buckets = {anyMonitoringTime(), 2};
     if (anyMonitoringChoice()) monitoring.defaults = anyMonitoringChoice();
-    if (anyMonitoringChoice()) monitoring.series.push_back({"job:up", "sum(up)"});
+    if (anyMonitoringChoice()) monitoring.series.push_back({"job:up", "sum(up)", {anyMonitoringTime(), 30}});
     for (int count = *rc::gen::inRange(0, 3); count > 0; --count) {
         AlertRuleSpec& rule = monitoring.rules.emplace_back(anyAlertRule());
         if (anyMonitoringChoice()) rule.threshold = *rc::gen::inRange(-100, 100) / 7.0;
         if (anyMonitoringChoice()) rule.labels["team"] = anyMonitoringWord();
+        rule.timing = {anyMonitoringTime(), anyMonitoringTime()};
         rule.summary = anyMonitoringWord();
         rule.truth = anyMonitoringWord();
     }
