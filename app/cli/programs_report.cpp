@@ -24,6 +24,7 @@ std::string programTextOf(const ScenarioFile& file, std::size_t program) {
 
 std::string valueText(const Figure& value) {
     if (value.unit == "s") return seconds(value.value);
+    if (value.unit == kShareUnit) return figure(100 * value.value, 4) + " %";
     return figure(value.value, 4) + (value.unit.empty() ? "" : " " + value.unit);
 }
 

@@ -26,15 +26,12 @@ struct PartFigure {
 MeasureUnit unitCalled(const std::string& symbol) {
     for (const MeasureUnit unit : {MeasureUnit::seconds, MeasureUnit::bytes, MeasureUnit::perSecond})
         if (symbol == unitSymbol(unit)) return unit;
-    return MeasureUnit::number;
+    return symbol == kShareUnit ? MeasureUnit::share : MeasureUnit::number;
 }
 
 PartFigure ofSystemCalled(const char* prefix, const Figure& figure, const Scenario& scenario) {
     const bool isMoney = !figure.unit.empty() && figure.unit == currencyOf(scenario);
-    return {prefix + figure.name, figure.value,
-            isMoney                     ? MeasureUnit::money
-            : figure.unit == kShareUnit ? MeasureUnit::share
-                                        : unitCalled(figure.unit)};
+    return {prefix + figure.name, figure.value, isMoney ? MeasureUnit::money : unitCalled(figure.unit)};
 }
 
 // Closed forms take time to work out, so only who may want one asks for them.

@@ -59,6 +59,7 @@ struct ProcessPlace {
     std::uint32_t program = 0;
     std::uint32_t member = 0;  // of its program
     NodeId node;
+    bool neverRuns = false;  // its node is down from the start, for good
 };
 // What somebody outside the cluster will ask a process for.
 struct ScheduledInput {
@@ -83,6 +84,9 @@ struct Population {
         return programs[processes[process.index()].program];
     }
 };
+
+// The unit of a figure or column that runs from 0 to 1 and is shown in per cent. That of money is SystemPlan::currency.
+inline constexpr const char* kShareUnit = "%";
 
 struct Figure {
     std::string name;  // "elections"; the key in JSON

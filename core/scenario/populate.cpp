@@ -148,6 +148,10 @@ private:
                 if (Status known = checkEndName(*name, where + key); !known) return known;
         }
         population_->messageLoss = messageLoss();
+        for (const NodeCrash& crash : file_.failures.crashes)
+            if (crash == NodeCrash{crash.node, Time::zero()})
+                for (const NodeId node = platform_.find(crash.node); ProcessPlace & place : population_->processes)
+                    place.neverRuns = place.neverRuns || place.node == node;
         return Done{};
     }
     // A scheduler on a node speaks with nodes, processes with each other.

@@ -27,9 +27,6 @@ struct System;
 struct SystemJob;
 struct SystemTotals;
 
-// Of a figure or column that runs from 0 to 1 and is shown in per cent. That of money is SystemPlan::currency.
-inline constexpr const char* kShareUnit = "%";
-
 // Figures by row: of every superstep, of every job of a log, the value of every vertex. A cell that is not a number is empty.
 struct SystemTable {
     struct Column {

@@ -82,7 +82,9 @@ void Server::elapsed(WaitId wait, ProcessContext& context) {
         }
     } else if (wait == electionWait_) {
         electionWait_ = 0;
-        if (role_ != leader && context.now() >= heard_ + timeout_) standForElection();
+        const Time silence = looksPeriodically() ? settings_.electionTimeout : timeout_;
+        if (settings_.periodicTimer) drawTimeout();
+        if (role_ != leader && context.now() >= heard_ + silence) standForElection();
     } else if (wait == heartbeatWait_) {
         heartbeatWait_ = context.after(settings_.heartbeat);
         broadcastHeartbeats();
@@ -154,7 +156,8 @@ void Server::drawTimeout() {
 // One wait is enough: it looks again when it elapses early. Only a shorter timeout needs a new one.
 void Server::awaitElection() {
     if (role_ == leader || !mayLead()) return;
-    const Time due = heard_ + timeout_;
+    if (looksPeriodically() && electionWait_ != 0) return;
+    const Time due = looksPeriodically() ? context_->now() + timeout_ : heard_ + timeout_;
     if (electionWait_ != 0 && due >= electionDue_) return;
     context_->cancel(electionWait_);
     electionWait_ = context_->after(due - context_->now());
@@ -216,7 +219,7 @@ void Server::countBallot() {
             role_ == preCandidate ? campaign() : becomeLeader();
             break;
         case Ballot::lost:
-            becomeFollower(state_.term, 0);
+            if (settings_.concedes) becomeFollower(state_.term, 0);
             break;
         case Ballot::open:
             break;
@@ -249,7 +252,7 @@ void Server::checkQuorum() {
 bool Server::trustsLeader() const {
     if (!settings_.checkQuorum) return false;
     return role_ == leader || context_->now() < promised_ ||
-           (leader_ != 0 && context_->now() < heard_ + settings_.electionTimeout);
+           (leader_ != 0 && (looksPeriodically() || context_->now() < heard_ + settings_.electionTimeout));
 }
 
 // --- What members say

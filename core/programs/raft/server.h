@@ -62,6 +62,7 @@ private:
     void drawTimeout();
     void awaitElection();
     [[nodiscard]] bool mayLead() const { return has(state_.members.deciding(), self_); }
+    [[nodiscard]] bool looksPeriodically() const { return settings_.periodicTimer && role_ == follower && mayLead(); }
     [[nodiscard]] bool trustsLeader() const;
     void checkQuorum();
 

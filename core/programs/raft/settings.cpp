@@ -27,7 +27,7 @@ Settings etcd(double commandBytes) {
     Settings settings;
     settings.electionTimeout = settings.quorumTimeout = seconds(1);
     settings.heartbeat = seconds(0.1);
-    settings.preVote = settings.checkQuorum = settings.tellCommit = true;
+    settings.preVote = settings.checkQuorum = settings.tellCommit = settings.concedes = true;
     settings.snapshotEvery = 10000;
     settings.trailing = 5000;
     settings.mostEntries = static_cast<std::uint64_t>(1024 * 1024 / std::max(1.0, commandBytes));
@@ -36,13 +36,13 @@ Settings etcd(double commandBytes) {
 }
 
 // hashicorp/raft: config.go (DefaultConfig), replication.go (heartbeats every tenth of HeartbeatTimeout or twice that),
-// net_transport.go (DefaultMaxRPCsInFlight).
+// net_transport.go (DefaultMaxRPCsInFlight), raft.go (runFollower, runCandidate, requestVote).
 Settings hashicorp() {
     Settings settings;
     settings.electionTimeout = seconds(1);
     settings.quorumTimeout = seconds(0.5);
     settings.heartbeat = seconds(0.1);
-    settings.preVote = settings.checkQuorum = true;
+    settings.preVote = settings.checkQuorum = settings.periodicTimer = true;
     settings.snapshotEvery = 8192;
     settings.trailing = 10240;
     settings.mostEntries = 64;

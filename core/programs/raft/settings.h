@@ -23,6 +23,8 @@ struct Settings {
     Time work;           // processor time a message
     bool preVote = false;
     bool checkQuorum = false;
+    bool concedes = false;            // a candidate that a majority refuses becomes a follower at once
+    bool periodicTimer = false;       // a follower misses its leader only when a timer ends that messages do not restart
     bool tellCommit = false;          // followers learn of a commit at once, not with the next append or heartbeat
     bool leaveAtOnce = false;         // a removed leader does not wait until the others know
     std::uint64_t snapshotEvery = 0;  // entries; 0: never

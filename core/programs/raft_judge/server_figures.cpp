@@ -60,7 +60,7 @@ public:
                                 {"time without a leader", leaderless, "s"}};
         if (!winnableCampaigns_.empty()) {
             const auto winnable = static_cast<double>(winnableCampaigns_.size());
-            all.push_back({"split votes", (winnable - static_cast<double>(won_)) / winnable, ""});
+            all.push_back({"split votes", (winnable - static_cast<double>(won_)) / winnable, kShareUnit});
         }
         if (successions_ > 0) all.push_back({"election time", succeeding_.seconds() / static_cast<double>(successions_), "s"});
         if (!latencies_.empty()) {

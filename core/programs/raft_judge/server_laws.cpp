@@ -46,7 +46,12 @@ std::vector<ExpectedFigure> serverLaws(const Population& population, const Progr
     const Settings settings = settingsFrom(servers.params);
     const std::size_t count = settings.voters == 0 ? servers.count : std::min(settings.voters, servers.count);
     std::vector<NodeId> nodes;
-    for (std::size_t i = 0; i < count; ++i) nodes.push_back(population.processes[servers.process(i).index()].node);
+    int dead = 0;
+    for (std::size_t i = 0; i < count; ++i) {
+        const ProcessPlace& place = population.processes[servers.process(i).index()];
+        nodes.push_back(place.node);
+        dead += place.neverRuns ? 1 : 0;
+    }
     const double sync = settings.sync.seconds();
     const Means means = meansOver(nodes, sync, platform);
     const bool lossy = population.messageLoss != 0.0;
@@ -59,21 +64,23 @@ std::vector<ExpectedFigure> serverLaws(const Population& population, const Progr
     const double range = (settings.electionTimeoutMax - settings.electionTimeout).seconds();
     if (count < 3 || range <= 0) return all;
 
-    // After the leader's crash. A candidate's own vote is on disk before it asks for others, so that these hear of it later by a
-    // write; with a pre-vote they hear at once, and two more ways and both writes follow.
-    const int live = static_cast<int>(count) - 1, members = static_cast<int>(count);
+    // After the leader's crash, or among the servers that ever run. A candidate's own vote is on disk before it asks for others,
+    // so that these hear of it later by a write; with a pre-vote they hear at once, and two more ways and both writes follow.
+    const int live = static_cast<int>(count) - std::max(1, dead), members = static_cast<int>(count);
     const double way = means.roundTrip / 2 / range, write = sync / range;
     const double heard = settings.preVote ? way : way + write, more = settings.preVote ? 2 * (way + write) : 0;
-    if (heard >= 1) return all;
+    if (heard >= 1 || 2 * live <= members) return all;
     const double heartbeat = settings.heartbeat.seconds() / range;  // half of one is its mean age when the leader crashes
     std::string note = lossy ? kNoLoss : "";
     if (!lossy && settings.electionTimeoutMax != settings.electionTimeout + settings.electionTimeout)
         note = "the formula is for timeouts from T to 2T";
+    if (settings.periodicTimer)
+        note = "the formula is for timers that every heartbeat restarts; those of hashicorp/raft take longer";
     all.push_back({{"election time", range * (laws::raftElectionTime(heard, live, members, more) + 0.25 - heartbeat / 2), "s"},
                    "T ((1 + 1/(s+1) + l) / (1 - P) + l + W) - heartbeat / 2",
                    "Ongaro 2014, chapter 9",
                    note});
-    all.push_back({{"split votes", laws::raftSplitVote(heard, live, members), ""},
+    all.push_back({{"split votes", laws::raftSplitVote(heard, live, members), kShareUnit},
                    "sum C(s,k) l^k (1-l)^(s-k)",
                    "Ongaro 2014, chapter 9",
                    settings.preVote ? "the formula is for elections without a pre-vote, which prevents most" : note});

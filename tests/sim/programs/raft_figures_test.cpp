@@ -39,5 +39,34 @@ TEST(RaftFigures, AgreeWithTheFormulas) {
     }
 }
 
+// Ongaro 2014, chapter 9: 3 of 5 servers and a latency of 0.15 of the range of timeouts.
+TEST(RaftFigures, TheFormulaCountsTheServersThatRun) {
+    const ScenarioPtr scenario = scenarioOf(R"({"clusterloom": 1, "platform": "star[nodes=5,latency=15ms]", "until": 3,
+        "programs": [{"name": "log", "run": "raft[preset=paper,electionTimeout=200ms,sync=0]"}],
+        "failures": {"crashes": [{"node": "n3", "at": 0}, {"node": "n4", "at": 0}]}})");
+    EXPECT_NEAR(lawOf(*scenario, "split votes"), 0.386, 0.001);
+}
+
+// Ongaro and Ousterhout 2014, figure 4: only its timeout ends a candidate's term, so there are 10 s / 150 ms elections.
+TEST(RaftFigures, ACandidateOfThePaperWaitsForItsTimeout) {
+    const ScenarioPtr scenario = scenarioOf(R"({"clusterloom": 1, "platform": "star[nodes=5,latency=5ms]", "until": 10,
+        "programs": [{"name": "log", "run": "raft[preset=paper,electionTimeout=150ms,electionTimeoutMax=150ms]"}]})");
+    EXPECT_EQ(figureOf(*played(scenario, RecordDetail::none), "elections"), 66);
+}
+
+// With three servers of hashicorp/raft 1.1.2 a new leader took 2.9 s on average. Timers that heartbeats restart would give 1.3 s.
+TEST(RaftFigures, HashicorpNoticesALostLeaderLate) {
+    std::string crashes;
+    for (int i = 1; i < 60; ++i)
+        crashes += std::string(i == 1 ? "" : ",") + R"({"repair": 8, "node": "n)" + std::to_string(i % 3) + R"(", "at": )" +
+                   std::to_string(20 * i) + "}";
+    const ScenarioPtr scenario = scenarioOf(R"({"clusterloom": 1, "platform": "star[nodes=3]", "until": 1200,
+        "programs": [{"name": "log", "run": "raft[preset=hashicorp]"}], "failures": {"crashes": [)" +
+                                            crashes + "]}}");
+    const double seconds = figureOf(*played(scenario, RecordDetail::none), "election time");
+    EXPECT_GT(seconds, 1.7);
+    EXPECT_LT(seconds, 3.3);
+}
+
 }  // namespace
 }  // namespace loom::test
