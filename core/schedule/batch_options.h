@@ -20,6 +20,7 @@ struct PriorityWeights {
     double maxAge = 1;    // s after which the age counts in full
     double halfLife = 1;  // s, of past use
     double period = 1;    // s between two computations of all priorities
+    bool fairTree = false;
 };
 
 struct BatchOptions {

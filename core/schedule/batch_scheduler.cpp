@@ -39,7 +39,7 @@ void BatchScheduler::react(const View& view, std::vector<Placement>& placements,
     log_ = log;
     for (const TaskNews& news : view.news) end(news.task, view.now);
     if (options_.order == JobOrder::multifactor && view.now >= reorderAt_) {
-        books_->accounts.reckon(view.now);
+        books_->accounts.reckon(view.now, options_.weights.fairTree);
         queue_.reorder([&](const QueuedJob& each) { return jobs_[each.task.index()].key = keyOf(each, view.now); });
         reorderAt_ = nextMultiple(Time::fromSeconds(options_.weights.period), view.now);
     }

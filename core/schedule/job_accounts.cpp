@@ -69,7 +69,19 @@ void JobAccounts::countUse(User& user, Time now) const {
     user.use = user.use * kept + static_cast<double>(user.running.cores) * halfLife_ / std::numbers::ln2 * (1 - kept);
 }
 
-void JobAccounts::reckon(Time now) {
+// Fair Tree with all users in one account (_calc_tree_fs in Slurm's fair_tree.c): the least use for a share has the highest
+// rank, and users that tie have the same.
+void JobAccounts::rankUsers() {
+    const auto load = [this](std::uint32_t number) { return static_cast<float>(users_[number].use / users_[number].share); };
+    std::vector<float> loads(knownUsers_.size());
+    std::ranges::transform(knownUsers_, loads.begin(), load);
+    std::ranges::sort(loads);
+    for (const std::uint32_t number : knownUsers_)
+        users_[number].factor =
+            static_cast<double>(loads.end() - std::ranges::lower_bound(loads, load(number))) / static_cast<double>(loads.size());
+}
+
+void JobAccounts::reckon(Time now, bool fairTree) {
     double use = 0, shares = 0;
     for (const std::uint32_t number : knownUsers_) {
         countUse(users_[number], now);
@@ -77,6 +89,7 @@ void JobAccounts::reckon(Time now) {
         shares += users_[number].share;
     }
     if (use == 0) return;
+    if (fairTree) return rankUsers();
     // 24 bits hide the last one, in which maths libraries differ.
     for (const std::uint32_t number : knownUsers_)
         users_[number].factor =

@@ -25,9 +25,10 @@ public:
     // The limit that keeps the job from starting now. One that is wider than a limit runs when nothing else counts against it.
     [[nodiscard]] std::optional<Hold> limitOf(const QueuedJob& job) const;
 
-    // Slurm's classic factor 2^(-use / share), both as parts of all users', as of the last reckon().
+    // The factor of the job's user, from 0 to 1, as of the last reckon().
     [[nodiscard]] double fairShare(TaskId task) const { return users_[graph_->user(task)].factor; }
-    void reckon(Time now);
+    // Slurm's classic factor is 2^(-use / share), both as parts of all users'. That of Fair Tree is the user's rank.
+    void reckon(Time now, bool fairTree);
 
 private:
     struct Running {
@@ -46,6 +47,7 @@ private:
         bool known = false;
     };
     void change(const QueuedJob& job, std::int64_t cores, int jobs, Time now);
+    void rankUsers();
     void countUse(User& user, Time now) const;
 
     const TaskGraph* graph_;

@@ -40,6 +40,8 @@ std::vector<ParamDef> multifactorParams() {
             timeOf("max-age", "7 d", 1e-3, 1e9, "of waiting, after which the age counts in full"),
             timeOf("half-life", "7 d", 1e-3, 1e9, "after which past use counts half"),
             timeOf("period", "5 min", 1e-3, 1e9, "between two computations of all priorities"),
+            choiceParam("fairshare", {"classic", "tree"},
+                        "the algorithm of fair share; tree is Fair Tree, the default of Slurm since 19.05"),
             choiceParam("backfill", "easy-count", kBackfillWords, "how later jobs may pass"),
             preemptParam(),
             depthParam()};
@@ -49,7 +51,7 @@ BatchOptions multifactorOptions(const Params& p) {
     return {.backfill = chosenAmong<Backfill>(kBackfillWords, p.text("backfill")),
             .order = JobOrder::multifactor,
             .weights = {p.number("age"), p.number("size"), p.number("share"), p.boolean("small"), p.number("max-age"),
-                        p.number("half-life"), p.number("period")},
+                        p.number("half-life"), p.number("period"), p.text("fairshare") == "tree"},
             .preempts = p.boolean("preempt"),
             .depth = static_cast<std::size_t>(p.integer("depth"))};
 }

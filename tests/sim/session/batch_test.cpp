@@ -88,6 +88,13 @@ TEST(Batch, FairShareLetsTheLightUserGoFirstUntilAgeOutweighsIt) {
     EXPECT_EQ(startsOf(aged), (Starts{0, 1100, 1000}));
 }
 
+// The ranks of two users give the factors 1/2 and 1, whatever they have used. The ages are 0.999 and 0.1.
+TEST(Batch, FairTreeCountsTheRankOfAUser) {
+    const std::vector<RigidJob> jobs{{0, 1, 1000, 0, "heavy"}, {1, 1, 100, 0, "heavy"}, {900, 1, 100, 0, "light"}};
+    EXPECT_EQ(startsOf(jobsOn(jobs, 1, "multifactor[fairshare=tree,max-age=1000,age=5500,period=1]")), (Starts{0, 1100, 1000}));
+    EXPECT_EQ(startsOf(jobsOn(jobs, 1, "multifactor[fairshare=tree,max-age=1000,age=5600,period=1]")), (Starts{0, 1000, 1100}));
+}
+
 TEST(Batch, LimitsHoldTheirOwnJobsAndNobodyElse) {
     for (const char* policy : {"fcfs", "easy-count", "conservative-count", "conservative-machines"}) {
         ScenarioFile file =
