@@ -216,7 +216,11 @@ private:
             table_.cell(nodeList_).starts_with("None") || (instant && (is({"CANCEL", "DEADL"}) || amount(cores_) == 0));
         if (is({"PEND", "REVOK"}) || nowhere || (start_ && std::isnan(job.start) && !(job.runtime > 0)))
             return unstarted_.add(job.name);
-        if (is({"RUNN", "SUSP"}) || (end_ && std::isnan(job.finish))) return running_.add(job.name);
+        if (is({"RUNN", "SUSP"}) || (end_ && std::isnan(job.finish))) {
+            if (!(job.runtime > 0)) return running_.add(job.name);
+            unfinished_.add(job.name);
+            job.finish = LoggedJob::kUnstated;  // sacct may print the expected end
+        }
         if (std::isnan(job.runtime) && job.finish < job.start) return table_.refuse(end_, "the job ends before it starts");
         if (const double eligible = table_.moment(eligible_); eligible > job.submit || (!submit_ && eligible_)) {
             if (submit_) held_.add(job.name);
@@ -247,6 +251,8 @@ private:
                            "attempts were interrupted and are left out; the last one of each job counts");
         draft_.tellDropped(cut_, "cell is cut off and ignored; sacct -P prints it whole",
                            "cells are cut off and ignored; sacct -P prints them whole");
+        draft_.tellAssumed(unfinished_, "job was still running and counts with its time so far",
+                           "jobs were still running and count with their times so far");
         draft_.tellAssumed(ended_, "job failed or was cancelled and counts as any other",
                            "jobs failed or were cancelled and count as any other");
         draft_.tellAssumed(held_, "job was held or waited for another; it is submitted when it became eligible",
@@ -279,7 +285,7 @@ private:
     TextTable lists_;
     std::vector<float> nodesOfList_;  // by number in `lists_`
     std::size_t namesLeft_ = 10 * kMostNodes;
-    CaseTally steps_, unstarted_, running_, repeated_, ended_, held_, components_, cut_;
+    CaseTally steps_, unstarted_, running_, unfinished_, repeated_, ended_, held_, components_, cut_;
 };
 
 class SacctImporter final : public WorkloadImporter {

@@ -75,6 +75,7 @@ void SparkJudge::span() {
 void SparkJudge::addDataflow() {
     std::vector<std::string> warnings;
     DataflowSpec dataflow = dataflowOfLog(log_, begin_, warnings);
+    if (draft_.assume().sizeFactor != 1) warnings.emplace_back("sizeFactor is not used under a system, which takes the log's own sizes");
     if (!dataflow.datasets.empty()) draft_.setDataflow(std::make_shared<const DataflowSpec>(std::move(dataflow)), std::move(warnings));
 }
 
@@ -226,6 +227,10 @@ void SparkJudge::say() {
     tell(&WorkloadDraft::tellDropped, log_.brokenLines, "line is no complete JSON and is ignored", "lines are no complete JSON and are ignored");
     tell(&WorkloadDraft::tellDropped, log_.longLines, "line is longer than 8 MB and is ignored", "lines are longer than 8 MB and are ignored");
     tell(&WorkloadDraft::tellDropped, log_.incompleteEnds, "end of a task names neither task nor stage and is ignored", "ends of tasks name neither task nor stage and are ignored");
+    // Spark numbers its jobs from 0, and compaction discards those that have ended (monitoring.md of Spark).
+    if (const auto first = std::ranges::min_element(log_.jobs, {}, &SparkJob::id); first != log_.jobs.end() && first->id > 0)
+        draft_.tellDropped("the log begins with job " + std::to_string(first->id) +
+                           "; the earlier jobs are missing, because it was compacted or is one part of a rolled log");
     if (const std::uint64_t ended = ends_ + log_.incompleteEnds.count(); log_.started > ended)
         draft_.tellDropped("attempts that had not ended when the log stopped are ignored: " + std::to_string(log_.started - ended));
 }

@@ -57,7 +57,7 @@ TEST(Sacct, AnyDelimiterGivesTheSame) {
 
 TEST(Sacct, ArraysRequeuesGpusAndJobsWithoutAnEnd) {
     const auto workload = imported(sacctImporter(), corpusText("jobLog/sacct-all.txt"));
-    ASSERT_EQ(jobsOf(workload), "job10_1@0+93784x2*2 job11@170+300x2*4 job12+0@60+10x1");
+    ASSERT_EQ(jobsOf(workload), "job10_1@0+93784x2*2 job11@170+300x2*4 job12+0@60+10x1 job13@60+18000x1");
     const TaskGraph& graph = *workload->graph;
     EXPECT_EQ(graph.kindName(graph.kind(TaskId(0))), "a|b");
     EXPECT_EQ(graph.memory(TaskId(0)), 4000.0 * (1 << 20));
