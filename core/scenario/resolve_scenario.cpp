@@ -124,6 +124,17 @@ void warnOfDefaultCluster(Scenario& scenario) {
                                 "' has the size of the log's cluster");
 }
 
+void warnOfTinyTasks(Scenario& scenario) {
+    constexpr double kShortestExact = 1e-8;  // s; rounding to nanoseconds errs by up to 5 % of it
+    double slowest = std::numeric_limits<double>::infinity(), most = 0;
+    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
+        if (const auto& node = scenario.platform->node(NodeId(n)); node.cores > 0) slowest = std::min(slowest, node.speed);
+    for (std::size_t t = 0; t < scenario.graph->taskCount() && most < slowest * kShortestExact; ++t)
+        most = std::max(most, scenario.graph->work(TaskId(t)));
+    if (most > 0 && most < slowest * kShortestExact && !scenario.file.system)
+        scenario.warnings.emplace_back("every task takes less than 10 ns, and times are rounded to whole nanoseconds");
+}
+
 // A platform with all its cores, and who may not use them.
 struct WholePlatform {
     std::shared_ptr<const Platform> platform;
@@ -218,6 +229,7 @@ Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario
         if (const Result<std::uint32_t> again = resolveGraph(*scenario, imports); !again) return again.error();
     scenario->warnings.insert(scenario->warnings.begin(), scenario->platform->warnings().begin(), scenario->platform->warnings().end());
     warnOfDefaultCluster(*scenario);
+    warnOfTinyTasks(*scenario);
     if (const Status status = checkTasks(*scenario->graph, *scenario->platform); !status) return status.error();
     return scenario;
 }

@@ -1092,6 +1092,30 @@
             <translation>%1 个作业从未运行，不算任务</translation>
         </message>
         <message>
+            <source>%1 job was still running and counts with its time so far</source>
+            <translation>%1 个作业仍在运行，按已运行的时间计算</translation>
+        </message>
+        <message>
+            <source>%1 jobs were still running and count with their times so far</source>
+            <translation>%1 个作业仍在运行，按已运行的时间计算</translation>
+        </message>
+        <message>
+            <source>the log begins with job %1; the earlier jobs are missing, because it was compacted or is one part of a rolled log</source>
+            <translation>日志从作业 %1 开始；更早的作业缺失，因为日志已被压缩合并，或只是滚动日志的一部分</translation>
+        </message>
+        <message>
+            <source>sizeFactor is not used under a system, which takes the log's own sizes</source>
+            <translation>在系统下不使用 sizeFactor，系统采用日志本身的大小</translation>
+        </message>
+        <message>
+            <source>every task takes less than 10 ns, and times are rounded to whole nanoseconds</source>
+            <translation>每个任务都不到 10 ns，而时间会舍入为整数纳秒</translation>
+        </message>
+        <message>
+            <source>the plan leaves out the scenario's 'power': its energy is that of the GPUs alone, at their rated watts</source>
+            <translation>规划不考虑场景的“power”：其能耗只计 GPU 本身，按额定功率计算</translation>
+        </message>
+        <message>
             <source>%1 job was still running and is no task</source>
             <translation>%1 个作业仍在运行，不算任务</translation>
         </message>
@@ -4848,6 +4872,10 @@
         <message>
             <source>of waiting, after which the age counts in full</source>
             <translation>等待多久后，等待时间因子达到最大</translation>
+        </message>
+        <message>
+            <source>the algorithm of fair share; tree is Fair Tree, the default of Slurm since 19.05</source>
+            <translation>公平份额的算法；tree 即 Fair Tree，是 Slurm 自 19.05 起的默认算法</translation>
         </message>
         <message>
             <source>after which past use counts half</source>

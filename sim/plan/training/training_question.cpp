@@ -237,6 +237,9 @@ std::vector<std::string> trainingWarnings(const TrainingQuestion& question, cons
         warnings.emplace_back(
             "the plan leaves out the scenario's 'failures', which a simulation of the answer adds; --stops sets how often "
             "servers fail");
+    if (given.billing.power != Billing{}.power)
+        warnings.emplace_back(
+            "the plan leaves out the scenario's 'power': its energy is that of the GPUs alone, at their rated watts");
     if (given.plan.contains("price")) return warnings;
     const std::string price = formatNumber(question.price) + " " + question.currency + " a GPU-hour";
     if (given.billing.prices != Billing{}.prices) {

@@ -91,6 +91,7 @@ std::string commandOfWay(const LabellingStudy& study, const TriedWay& tried) {
     std::vector<std::string> words = study.input.runWords();
     words.insert(words.end(), {"--system", tried.space->systemOf(tried.way).text()});
     PlanInput others = study.input;
+    others.overrides.system.clear();
     std::erase_if(others.overrides.settings,
                   [](const std::string& each) { return each.starts_with("system.") || each.starts_with("system="); });
     for (const Setting& setting : tried.outcome.point)

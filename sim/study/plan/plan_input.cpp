@@ -29,6 +29,7 @@ std::vector<std::string> PlanInput::runWords() const { return {"clusterloom", "r
 std::vector<std::string> PlanInput::optionWords(const PlanPoint& point) const {
     std::vector<std::string> words;
     for (const auto& [key, word] : {std::pair("platform", &overrides.platform),
+                                    {"system", &overrides.system},
                                     {"scheduler", &overrides.scheduler},
                                     {"network", &overrides.network},
                                     {"compute", &overrides.compute}})

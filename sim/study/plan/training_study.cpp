@@ -50,6 +50,7 @@ std::string commandOfTraining(const PlanInput& input, const TrainingPlan& plan) 
     words.insert(words.end(), {"--platform", std::get<Spec>(file.platform).text(), "--system", file.system->text()});
     PlanInput others = input;
     others.overrides.platform.clear();
+    others.overrides.system.clear();
     std::erase_if(others.overrides.settings, [](const std::string& setting) {
         Overrides alone;
         alone.settings = {setting};
