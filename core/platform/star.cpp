@@ -15,9 +15,10 @@ public:
             if (firstLoopback_ > 0) out.emplace_back(firstLoopback_ + from.value);
             return true;
         }
-        out.emplace_back(2 * from.value);
+        const LinkId up(2 * from.value), down(2 * to.value + 1);
+        out.push_back(up);
         if (backbone_.valid()) out.push_back(backbone_);
-        out.emplace_back(2 * to.value + 1);
+        out.push_back(down);
         return true;
     }
 

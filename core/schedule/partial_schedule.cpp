@@ -207,7 +207,8 @@ void PartialSchedule::place(TaskId task, const Candidate& chosen, double priorit
     timelines_[chosen.node.index()].occupy(chosen.start, chosen.finish - chosen.start, taken);
     if (planner_) planner_->taken(chosen.start, chosen.finish, taken.cores);
     finish_[task.index()] = chosen.finish;
-    placements_.push_back({task, chosen.node, chosen.start, chosen.finish});
+    const Placement placement{task, chosen.node, chosen.start, chosen.finish};
+    placements_.push_back(placement);
 }
 
 // Where they go is found anew: a candidate names the first node alone.
