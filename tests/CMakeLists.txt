@@ -55,6 +55,7 @@ endif()
 
 include(python.cmake)
 add_test(NAME "ci: its scripts" COMMAND python3 -m unittest WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/ci)
+add_test(NAME "cli: every option has an effect" COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/cli/options_test.py $<TARGET_FILE:clusterloom>)
 
 # The library as another project uses it, and the programs as they are installed.
 add_test(NAME "library: installed" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/build.sh installed ${PROJECT_BINARY_DIR})

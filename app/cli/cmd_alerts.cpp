@@ -12,6 +12,7 @@
 #include "app/cli/output.h"
 #include "app/cli/report.h"
 #include "app/cli/series_report.h"
+#include "app/cli/unused_options.h"
 #include "app/cli/watched.h"
 #include "core/archive/run_file_open.h"
 #include "core/base/plain_text.h"
@@ -131,8 +132,8 @@ Result<std::shared_ptr<const AlertPlan>> sharedAlertPlan(const Result<Monitoring
 // A saved run stays as it was, whatever the rules are, unless other options change its scenario.
 Result<AlertSubject> simulatedSubject(const AlertsOptions& options) {
     const Overrides& changes = options.overrides;
-    const bool unchanged = changes.settings.empty() && !changes.seed &&
-                           (changes.platform + changes.scheduler + changes.network + changes.compute).empty();
+    const bool unchanged = changes.settings.empty() && !changes.seed && changes.assume.empty() &&
+                           (changes.system + changes.platform + changes.scheduler + changes.network + changes.compute).empty();
     if (unchanged && headOfFile(options.input).starts_with("SQLite format 3")) {
         const Result<RunPtr> run = loadRun(options.input);
         if (!run) return run.error();
@@ -294,6 +295,10 @@ int runAlertsCommand(AlertsOptions options) {
                                checkReplacesNone(options.exportFile, read)})
         if (!fine) return reportError(fine.error());
     const std::optional<Time> at = options.at.empty() ? std::nullopt : std::optional(Time::fromSeconds(seconds));
+    if (!options.query.empty() && options.query.find("ALERTS") == std::string::npos)
+        warnOfUnused(
+            "--rule --rules --goal --truth --steps",
+            "--query prints series instead of alerts; query ALERTS to see them (actions and recording rules still count)");
     Result<std::vector<AlertSubject>> subjects = alertSubjects(options);
     if (!subjects) return reportError(subjects.error());
     if (!subjects->empty() && subjects->front().run != nullptr && subjects->front().run->outcome == Outcome::cancelled &&

@@ -1,4 +1,5 @@
 // convert: a workload, a platform or a saved run for other programs.
+#include <algorithm>
 #include <cstdio>
 #include <filesystem>
 #include <utility>
@@ -7,6 +8,7 @@
 
 #include "app/cli/commands.h"
 #include "app/cli/output.h"
+#include "app/cli/unused_options.h"
 #include "app/common/version.h"
 #include "core/archive/run_file_open.h"
 #include "core/base/file.h"
@@ -44,7 +46,7 @@ Result<ExportSource> sourceOfWorkloadAlone(const std::string& input, bool anonym
 // `read` becomes the files that must outlive the command.
 Result<ExportSource> sourceOf(const std::string& input, const Overrides& overrides, std::vector<NamedFile>& read) {
     ExportSource source;
-    read = filesRead(input, ScenarioFile{});
+    read = {inputRead(input)};
     source.name = fs::path(input).stem().string();
     if (looksLikeRun(input)) {
         if (const Status plain = checkNoSettings(overrides, "a saved run; 'run' takes it with --set and --save"); !plain) return plain.error();
@@ -134,6 +136,9 @@ int convert(const ConvertOptions& options) {
     if (source->run != nullptr && meansFolder(options)) format = "tables";
     const Result<const Exporter*> exporter = chooseExporter(*source, options.output, format);
     if (!exporter) return reportError(exporter.error().in(options.output));
+    if ((*exporter)->subject != ExportSubject::run) warnOfUnused("--fail --table", "a workload or a platform is written, and no run");
+    if (std::ranges::find((*exporter)->extensions, "html") == (*exporter)->extensions.end())
+        warnOfUnused("--language", "only HTML pages have a language");
     const std::vector<std::string> files = filesWritten(**exporter, options.output);
     for (const std::string& file : files)
         if (const Status free = checkReplacesNone(file, read); !free) return reportError(free.error());

@@ -115,6 +115,7 @@ int runFrontier(const FrontierOptions& options) {
     if (options.json && options.csv) return reportError(failure("give either --json or --csv"));
     const Result<ScenarioPtr> scenario = loadScenario(options.input, options.overrides);
     if (!scenario) return reportError(scenario.error());
+    if ((*scenario)->tariff != nullptr) reportWarning(kOnlyPayCounts);
     FrontierPlan plan{.scenario = *scenario, .points = options.points, .repeat = options.repeat};
     if (const Status axis = readFrontierAxis(options.vary, plan); !axis) return reportError(axis.error());
     Progress progress;

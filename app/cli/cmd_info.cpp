@@ -6,9 +6,11 @@
 #include <nlohmann/json.hpp>
 
 #include "app/cli/commands.h"
+#include "app/cli/failure_report.h"
 #include "app/cli/input.h"
 #include "app/cli/output.h"
 #include "app/cli/recorded_report.h"
+#include "app/cli/unused_options.h"
 #include "app/cli/workloads_report.h"
 #include "core/crowd/label_job.h"
 #include "core/dataflow/dataflow.h"
@@ -240,6 +242,7 @@ int infoOfPlatform(const std::string& word, const std::string& format, bool json
 
 int info(const std::string& path, const Overrides& overrides, bool json) {
     if (const std::string format = platformFormat(path); !format.empty()) {
+        warnOfUnused("--assume", "a platform has no tasks");
         const Status plain = checkNoSettings(overrides, "a platform");
         return plain ? infoOfPlatform(path, format, json) : reportError(plain.error().in(path));
     }
@@ -250,6 +253,7 @@ int info(const std::string& path, const Overrides& overrides, bool json) {
         printJson(factsJson(*facts));
         return kDone;
     }
+    if (facts->scenario) printUnderstoodFailures(overrides, facts->scenario->file);
     Table table({facts->kind, facts->format});
     const bool ofRanks = facts->scenario && facts->scenario->system && facts->scenario->system->ofRanks;
     const bool ofItems = facts->scenario && isForPeople(facts->scenario->file.workload);

@@ -20,6 +20,7 @@
 #include "core/text/lines.h"
 #include "core/text/text_escape.h"
 #include "course/catalogue/catalogue.h"
+#include "course/pages/lesson_pages.h"
 #include "course/play/check_lesson.h"
 #include "course/play/fill_lesson.h"
 #include "course/play/new_lesson.h"
@@ -92,7 +93,7 @@ int checkLessons(const LessonCommandOptions& options) {
             status = reportError(bytes.error());
             continue;
         }
-        const LessonCheck check = checkLesson(*bytes, file, options.seconds, &realRuns);
+        const LessonCheck check = checkLesson(*bytes, file, options.seconds, &realRuns, worksheetFaults);
         if (!check.faults.empty()) status = std::max(status, kRunFailed);
         if (options.json) {
             all.push_back(lessonCheckJson(file, check));

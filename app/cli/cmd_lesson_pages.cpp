@@ -45,7 +45,10 @@ Status checkReplacesNoSource(const std::string& out, const Lesson& lesson) {
         if (!scenario) return scenario.error();
         const std::string input =
             block.file.empty() ? lesson.file : (std::filesystem::path(lesson.file).parent_path() / block.file).string();
-        if (Status free = checkReplacesNone(out, filesRead(input, *scenario)); !free) return free;
+        const std::vector<NamedFile> read = filesRead(input, *scenario);
+        if (Status free = checkReplacesNone(out, read); !free) return free;
+        if (const std::string outside = warningOfFilesOutside(lesson.file, read); !outside.empty())
+            reportWarning(lesson.file + ": " + outside);
     }
     return Done{};
 }

@@ -16,6 +16,7 @@
 #include "app/cli/past_report.h"
 #include "app/cli/plan_report.h"
 #include "app/cli/sweep_report.h"
+#include "app/cli/unused_options.h"
 #include "app/cli/usage.h"
 #include "sim/plan/sentence.h"
 #include "sim/plan/training/training_question.h"
@@ -76,6 +77,9 @@ Status keepClusterPlan(const PlanCommandOptions& options, const PlanKeys& keys, 
 
 // `input` has what is assumed of a log.
 int runClusterPlan(const PlanCommandOptions& options, const PlanInput& input, const ScenarioPtr& scenario) {
+    const ScenarioFile& file = scenario->file;
+    if (options.goals.empty() && options.minimise.empty() && file.plan.empty() && file.billing.prices.empty())
+        warnOfUnused("--power", "the question has no goal on energy, and no price of electricity");
     CommandPlanHost host(options);
     ClusterStudy study{.input = input};
     const Status status = studyCluster(options, scenario, host, study, ClusterPrinter(options, study));

@@ -8,6 +8,7 @@
 #include "app/cli/output.h"
 #include "app/cli/sweep_report.h"
 #include "app/cli/training_plan_report.h"
+#include "app/cli/unused_options.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/study/plan/training_json.h"
@@ -45,8 +46,9 @@ Result<ScenarioFile> withOverrides(const ScenarioFile& given, const Overrides& o
 
 int runTrainingPlan(const PlanCommandOptions& options, const ScenarioFile& given) {
     if (const Status suited = checkSuitsTraining(options); !suited) return reportError(suited.error());
-    if (options.farm.shard || !options.farm.results.empty())
-        reportWarning("--shard and --results are not used: training is planned from closed forms, so this is the whole answer");
+    warnOfUnused("--shard --results", "training is planned from closed forms, so this is the whole answer");
+    warnOfUnused("--assume --compute", "a training job has no imported tasks, and each rank has its GPU to itself");
+    if (!options.check) warnOfUnused("--seed --network", "training is planned from closed forms; --check simulates it");
     Result<ScenarioFile> file = withOverrides(given, options.input.overrides);
     if (!file) return reportError(file.error());
     if (const Status keeping = checkKeeping(options, *file); !keeping) return reportError(keeping.error());

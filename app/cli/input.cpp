@@ -12,6 +12,7 @@
 #include "core/scenario/setting_text.h"
 #include "core/scenario/stock_platforms.h"
 #include "core/workloads/registry.h"
+#include "sim/plan/subject.h"
 
 namespace loom::cli {
 
@@ -21,16 +22,20 @@ Result<Spec> parseOption(const std::string& option, const std::string& text) {
     return spec;
 }
 
+// Standard input may have been redirected from a file.
+NamedFile inputRead(const std::string& input) {
+    return {FileRole::input, input.starts_with("/proc/self/fd/") ? "/dev/stdin" : fileHolding(input)};
+}
+
 std::vector<NamedFile> filesRead(const std::string& input, const ScenarioFile& file) {
     std::vector<NamedFile> files = namedFiles(file);
-    // Standard input may have been redirected from a file.
-    files.insert(files.begin(), {FileRole::input, input.starts_with("/proc/self/fd/") ? "/dev/stdin" : fileHolding(input)});
+    files.insert(files.begin(), inputRead(input));
     return files;
 }
 
 std::vector<NamedFile> filesRead(const std::string& input, const Scenario& scenario) {
     std::vector<NamedFile> files = namedFiles(scenario);
-    files.insert(files.begin(), filesRead(input, ScenarioFile{}).front());
+    files.insert(files.begin(), inputRead(input));
     return files;
 }
 
@@ -63,7 +68,10 @@ ScenarioInput openInput(const std::string& path) {
 
 Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides) {
     std::vector<Spec> none;
-    return resolveInput(openInput(path), overrides, none, kCommandLine);
+    Result<ScenarioPtr> scenario = resolveInput(openInput(path), overrides, none, kCommandLine);
+    if (scenario && !overrides.network.empty() && asksPeople((*scenario)->file))
+        reportWarning("--network is not used: items and answers take no time on a network");
+    return scenario;
 }
 
 Result<Platform> loadPlatform(const std::string& word) {

@@ -21,6 +21,8 @@ ScenarioInput openInput(const std::string& path);
 // openInput() and resolveInput(); warnings go to standard error.
 Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides);
 
+// The file behind a command's input word.
+NamedFile inputRead(const std::string& input);
 // What a command reads that was given `input`: that file, and what `file`, made of it, names. No output may take their place.
 std::vector<NamedFile> filesRead(const std::string& input, const ScenarioFile& file);
 std::vector<NamedFile> filesRead(const std::string& input, const Scenario& scenario);

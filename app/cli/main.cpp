@@ -25,6 +25,7 @@
 #include "app/cli/registry_commands.h"
 #include "app/cli/scenario_options.h"
 #include "app/cli/tournament_command.h"
+#include "app/cli/unused_options.h"
 #include "app/cli/usage.h"
 #include "app/cli/watched.h"
 #include "app/common/version.h"
@@ -299,6 +300,7 @@ int parseAndRun(int argc, const char* const* argv) {
     addRegistryCommands(app, status);
     addDocumentCommands(app);
     joinRepeatedLists(app);
+    watchUnusedOptions(app);
     // Set last, or every command would inherit it.
     app.footer(std::string(kWhichStudy) + "Exit status: 0 done; 1 a run failed, was interrupted or did not verify; 2 bad input or usage.");
     std::vector<std::string> words(argv + 1, argv + argc);

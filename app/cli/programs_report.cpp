@@ -64,7 +64,7 @@ void printProgramLaws(const Scenario& scenario) {
             any = true;
         }
     if (any) table.print();
-    std::printf(any ? "\n" : "No closed form is known for the programs of this scenario.\n\n");
+    std::printf(any ? "\n" : "No formula is known for the programs of this scenario.\n\n");
 }
 
 void printPrograms(const Run& run) {

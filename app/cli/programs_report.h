@@ -13,7 +13,7 @@ namespace loom::cli {
 // An object a program; empty without programs.
 nlohmann::ordered_json programsJson(const Run& run);
 void printPrograms(const Run& run);
-// The closed forms alone, without a run.
+// The formulas alone, without a run.
 void printProgramLaws(const Scenario& scenario);
 
 }  // namespace loom::cli

@@ -1,4 +1,4 @@
-// One figure of a run under a system, by its name.
+// Single figures of a run.
 #pragma once
 
 #include <algorithm>
@@ -14,6 +14,15 @@ namespace loom {
 inline std::optional<double> systemFigureOf(const Run& run, std::string_view name) {
     const auto figure = std::ranges::find(run.systemFigures, name, &Figure::name);
     return figure != run.systemFigures.end() && std::isfinite(figure->value) ? std::optional(figure->value) : std::nullopt;
+}
+
+// When the job of a run that has finished was done. A store or a time limit may keep the run going after that.
+inline Time endOfJob(const Run& run) {
+    const Trace& trace = *run.trace;
+    if (run.scenario->system || run.scenario->graph->taskCount() == 0) return trace.end();
+    for (std::size_t i = trace.size(); i-- > 0;)
+        if (trace[i].kind == RecordKind::computeEnd || trace[i].kind == RecordKind::taskDropped) return trace[i].time;
+    return trace.end();
 }
 
 }  // namespace loom

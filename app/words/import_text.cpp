@@ -37,6 +37,8 @@ QString importLine(std::string_view line) {
     const QString said = toQString(line).remove(commandLine);
     const QString format = QStringLiteral("format: ");
     if (said.startsWith(format)) return ImportText::tr("format: %1").arg(said.mid(format.size()));
+    const QString keys = QStringLiteral("these keys are not modelled and are ignored: ");
+    if (said.startsWith(keys)) return QCoreApplication::translate("import", qUtf8Printable(keys + "%1")).arg(said.mid(keys.size()));
     const QRegularExpressionMatch parts = example.match(said);
     if (!parts.hasMatch()) return translated(said);
     return ImportText::tr("%1 (first: %2)").arg(translated(parts.captured(1) + parts.captured(3)), parts.captured(2));

@@ -9,6 +9,7 @@
 #include "core/api/guarded.h"
 #include "core/measures/measures.h"
 #include "core/runfile/run_file.h"
+#include "core/scenario/named_files.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/trace/held_parts.h"
 #include "core/trace/metrics.h"
@@ -217,7 +218,13 @@ std::vector<std::string> Run::nodes() const {
     return names;
 }
 
-std::vector<std::string> Run::warnings() const { return state_->run->scenario->warnings; }
+std::vector<std::string> Run::warnings() const {
+    std::vector<std::string> all = state_->run->scenario->warnings;
+    if (state_->origin.file.empty()) return all;
+    const std::string outside = loom::warningOfFilesOutside(state_->origin.file, loom::namedFiles(*state_->run->scenario));
+    if (!outside.empty()) all.push_back("the scenario " + outside);
+    return all;
+}
 
 std::string Run::scheduler() const {
     return state_->origin.scheduler.empty() ? loom::schedulersText(state_->run->scenario->file) : state_->origin.scheduler;

@@ -39,17 +39,24 @@ void translateClockWords(std::string& text) {
     text = std::string(trim(text));
 }
 
-// "6:30", "6 am", "at 6:30pm", "下午6:"; a bare "6" only where a day was named.
-std::optional<double> timeOfDaySaid(std::string text, bool ofDay, bool late) {
+// "6:30", "6 am", "at 6:30pm", "下午6:"; a bare "6" only where a day was named. A night lasts into the next day, whose hours
+// count on from 24.
+std::optional<double> timeOfDaySaid(std::string text, bool ofDay, bool night) {
+    constexpr double kEndOfNight = 6 * 3600, kOneOClock = kNoonOfDay + 3600;
     takeOuterWord(text, {"at ", " at"});
-    late = takeOuterWord(text, {"pm", "下午", "晚上"}) || late;
-    const bool twelve = takeOuterWord(text, {"am", "上午", "早上", "凌晨"}) || late;
-    takeOuterWord(text, {"at ", "中午"});
-    if ((twelve || ofDay) && text.find(':') == std::string::npos) text += ':';
+    night = takeOuterWord(text, {"晚上"}) || night;
+    const bool pm = takeOuterWord(text, {"pm", "下午"}), am = !pm && takeOuterWord(text, {"am", "上午", "早上", "凌晨"});
+    const bool midday = takeOuterWord(text, {"中午"});
+    takeOuterWord(text, {"at "});
+    if ((night || pm || am || midday || ofDay) && text.find(':') == std::string::npos) text += ':';
     if (text.ends_with(':')) text += "00";
     const Result<double> time = parseTimeOfDay(text);
-    if (!time) return std::nullopt;
-    return twelve && *time < kNoonOfDay + 3600 ? std::fmod(*time, kNoonOfDay) + (late ? kNoonOfDay : 0) : *time;
+    if (!time || (am && *time >= kOneOClock)) return std::nullopt;
+    if (*time >= kOneOClock) return *time;
+    const double onDial = std::fmod(*time, kNoonOfDay);
+    if (night && !pm) return onDial + (am || onDial < kEndOfNight ? kSecondsInDay : kNoonOfDay);
+    if (pm || (midday && onDial < kEndOfNight)) return onDial + kNoonOfDay;
+    return am ? onDial : *time;
 }
 
 std::optional<DueTime> dueTimeSaid(std::string text) {

@@ -226,4 +226,13 @@ Result<std::string> readWholeFile(const std::string& path, std::uint64_t limit) 
 
 std::string folderOf(const std::string& path) { return std::filesystem::path(path).parent_path().string(); }
 
+bool liesWithin(const std::string& path, const std::string& folder) {
+    std::error_code failed;
+    const auto real = [&failed](const std::string& name) {
+        return std::filesystem::weakly_canonical(std::filesystem::absolute(name.empty() ? "." : name, failed), failed);
+    };
+    const std::filesystem::path way = real(path).lexically_relative(real(folder));
+    return !way.empty() && *way.begin() != "..";
+}
+
 }  // namespace loom

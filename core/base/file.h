@@ -50,4 +50,7 @@ Status writeFileAtomically(const std::string& path, const std::function<void(con
 // when nothing comes out of it for a second it is refused, and so are folders and devices. Errors name the file.
 Result<std::string> readWholeFile(const std::string& path, std::uint64_t limit);
 
+// Whether the path leads into the folder or below it, with links followed. An empty folder is the current one.
+bool liesWithin(const std::string& path, const std::string& folder);
+
 }  // namespace loom

@@ -8,6 +8,7 @@
 #include "core/bill/node_leases.h"
 #include "core/bill/power_meter.h"
 #include "core/bill/usage_ledger.h"
+#include "core/scenario/shapes_in_use.h"
 #include "core/systems/system_flows.h"
 #include "core/trace/metrics_series.h"
 
@@ -185,14 +186,6 @@ private:
 };
 
 }  // namespace
-
-bool nodesMayGoDown(const Scenario& scenario) {
-    if (!scenario.file.failures.empty() || scenario.file.autoscaling != Autoscaling{}) return true;
-    if (const GangPlan* gang = gangOf(scenario); gang != nullptr && gang->gang.stopRate > 0) return true;
-    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
-        if (scenario.platform->node(NodeId(n)).stateProfile != Profile{}) return true;
-    return false;
-}
 
 double Bill::costOf(BillPart part) const {
     double sum = 0;

@@ -62,9 +62,6 @@ struct BillCurves {
     Series carbon;  // g so far, the same
 };
 
-// By a failure, a profile or the autoscaler.
-bool nodesMayGoDown(const Scenario& scenario);
-
 // The least detail of records that the scenario's bill can be made of. Payers and `idleCost` need `tasks`.
 RecordDetail detailForBill(const Scenario& scenario);
 // Whether a bill is shown unasked: the scenario has prices, power or an autoscaler.

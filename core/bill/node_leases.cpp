@@ -1,7 +1,8 @@
 #include "core/bill/node_leases.h"
-#include "core/scenario/billing_file.h"
 
 #include <algorithm>
+
+#include "core/platform/gpu_cluster.h"
 
 namespace loom {
 

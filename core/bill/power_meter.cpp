@@ -1,4 +1,5 @@
 #include "core/bill/power_meter.h"
+#include "core/platform/gpu_cluster.h"
 
 #include <algorithm>
 
@@ -13,8 +14,15 @@ PowerMeter::PowerMeter(const Scenario& scenario, const PowerSheet& sheet)
     for (const NodePower& row : sheet.nodes) circuits_.push_back({row.pue, &row.carbon});
     circuits_.push_back({sheet.pue, &sheet.carbon, sheet.base + sheet.perLink * static_cast<double>(platform_->linkCount())});
     watts_ = circuits_.back().watts * sheet.pue;
+    double gpusOfHost = 0;
     for (std::size_t n = 0; n < nodes_.size(); ++n) {
         nodes_[n].row = scenario.tariff->powerRow[n];
+        // A row without figures for devices describes the GPU itself.
+        if (nodes_[n].row != Tariff::kNoRow && sheet.nodes[nodes_[n].row].devicePeak > 0 &&
+            isGpuNode(platform_->node(NodeId(n)))) {
+            if (gpusOfHost == 0) gpusOfHost = gpuClusterOf(*platform_).gpus;
+            nodes_[n].gpusOfHost = gpusOfHost;
+        }
         for (const AcceleratorInfo& devices : platform_->node(NodeId(n)).accelerators) nodes_[n].allDevices += devices.count;
         update(NodeId(n), Time::zero());
     }
@@ -58,12 +66,14 @@ void PowerMeter::fallAsleep() {
 double PowerMeter::wattsOf(NodeId id) const {
     const Node& node = nodes_[id.index()];
     const NodePower& row = sheet_->nodes[node.row];
-    if (node.state == State::off) return row.off;
-    if (node.state == State::asleep) return row.asleep;
-    if (node.state == State::starting) return row.starting + node.allDevices * row.deviceIdle;
     const double load = node.cores > 0 ? static_cast<double>(node.cores) / platform_->node(id).cores : 0;
-    return row.wattsAt(load) + node.allDevices * row.deviceIdle +
-           std::min(node.devices, node.allDevices) * (row.devicePeak - row.deviceIdle);
+    const bool isGpu = node.gpusOfHost > 0;
+    const double sharers = isGpu ? node.gpusOfHost : 1, devices = isGpu ? 1 : node.allDevices;
+    if (node.state == State::off) return row.off / sharers;
+    if (node.state == State::asleep) return row.asleep / sharers;
+    if (node.state == State::starting) return row.starting / sharers + devices * row.deviceIdle;
+    return row.wattsAt(load) / sharers + devices * row.deviceIdle +
+           std::min(isGpu ? load : node.devices, devices) * (row.devicePeak - row.deviceIdle);
 }
 
 void PowerMeter::update(NodeId id, Time now) {

@@ -44,6 +44,7 @@ private:
         std::int64_t cores = 0;  // busy
         double devices = 0;      // busy
         double allDevices = 0;
+        double gpusOfHost = 0;  // above 0: the node is one of so many GPUs of a server, which the row describes
         double watts = 0;
         Time idleSince;
         [[nodiscard]] bool idle() const { return cores == 0 && devices == 0; }

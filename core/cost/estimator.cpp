@@ -31,10 +31,20 @@ inline bool hasCoresAndMemory(const TaskGraph& graph, TaskId task, const NodeInf
     return graph.cores(task) <= node.cores && !(node.memory > 0 && graph.memory(task) > node.memory);
 }
 
+// Whether the parts that must stay together fit the idle node.
+bool holdsPartsPerNode(const TaskGraph& graph, const Platform& platform, TaskId task, NodeId id) {
+    const std::uint32_t parts = graph.terms(task).partsPerNode;
+    if (parts == 1) return true;
+    const NodeInfo& node = platform.node(id);
+    const std::optional<std::size_t> device = deviceFor(graph, platform, task, id);
+    return node.cores / graph.cores(task) >= parts && !(node.memory > 0 && graph.memory(task) * parts > node.memory) &&
+           (!device || node.accelerators[*device].count >= parts);
+}
+
 // Whatever nodes the task asks for.
 double secondsAnywhere(const TaskGraph& graph, const Platform& platform, TaskId task, NodeId id) {
     const NodeInfo& node = platform.node(id);
-    if (!hasCoresAndMemory(graph, task, node)) return kCannotRun;
+    if (!hasCoresAndMemory(graph, task, node) || !holdsPartsPerNode(graph, platform, task, id)) return kCannotRun;
     double speed = node.speed;
     double copies = 0;
     if (!graph.accelerator(task).empty()) {

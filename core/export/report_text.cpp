@@ -206,6 +206,8 @@ constexpr PhraseTable phraseTable() {
         {meanResponse, "Mean response time (release to finish)", "平均周转时间（从释放到完成）"},
         {p99Response, "Response time, 99th percentile", "周转时间的第 99 百分位数"},
         {queueCourse, "Tasks in the queue", "排队的任务数"},
+        {blockNumber, "block %1", "块 %1"},
+        {blocksLost, "Lost: %1 of %2 blocks. A dot is a replica.", "%2 个块中丢失 %1 个。每个圆点是一个副本。"},
         {processStates, "States of the processes", "各进程的状态"},
         {networkCut, "network cut", "网络分区"},
         {lostMessage, "lost message", "丢失的消息"},

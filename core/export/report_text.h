@@ -179,6 +179,8 @@ enum class Phrase : std::uint8_t {
     meanResponse,
     p99Response,
     queueCourse,
+    blockNumber,
+    blocksLost,
     processStates,
     networkCut,
     lostMessage,

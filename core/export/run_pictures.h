@@ -11,6 +11,8 @@ namespace loom {
 std::string timelinePicture(const Run& run, ReportLanguage language, double leastEnd);
 // `most` tasks fill its height.
 std::string queuePicture(const Run& run, ReportLanguage language, double leastEnd, double most);
+// A few blocks of its file system with their replicas at that time, by node and rack.
+std::string replicaPicture(const Run& run, ReportLanguage language, Time at);
 // The work and predecessors of each task, for a graph of a few tasks with edges. It tells nothing of the schedule.
 std::string graphTable(const TaskGraph& graph, ReportLanguage language);
 

@@ -181,7 +181,7 @@ std::vector<std::string> lossesOfSwf(const TaskGraph& graph) {
     for (std::size_t t = 0; t < graph.taskCount(); ++t) {
         joins += graph.predecessors(TaskId(t)).size() > 1 ? 1 : 0;
         TaskTerms terms = graph.terms(TaskId(t));
-        terms.parts = 1;
+        terms.parts = terms.partsPerNode = 1;
         placed += terms.isPlain() ? 0 : 1;
     }
     for (std::size_t e = 0; e < graph.edgeCount(); ++e) carrying += graph.edgeBytes(EdgeId(e)) > 0 ? 1 : 0;

@@ -31,7 +31,12 @@ struct TaskTerms {
     std::string apart;            // no two tasks that name the same word run on one node at a time
     std::string together;         // tasks that name the same word begin in one instant
     SavePoints save;
+    std::uint32_t partsPerNode = 1;  // divides `parts`; so many stay together on a node, as the GPUs of Slurm's --gpus-per-node
 
+    // How many parts a node takes that has room for so many.
+    [[nodiscard]] std::uint32_t partsTaken(std::uint32_t room) const {
+        return partsPerNode == 1 ? room : room - room % partsPerNode;
+    }
     // It runs on one node and may take any.
     [[nodiscard]] bool isPlain() const { return *this == TaskTerms(); }
     friend bool operator==(const TaskTerms&, const TaskTerms&) = default;

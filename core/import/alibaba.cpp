@@ -213,6 +213,9 @@ void AlibabaReader::say() {
     draft_.fact("jobs", static_cast<double>(jobs_.size()));
     draft_.fact("instances", instances_);
     draft_.fact("coreSeconds", coreSeconds_);
+    if (table_.heading().empty()) draft_.ignoreKey("plan_mem");  // a share of a machine whose size is not published
+    for (const std::string_view key : {"plan_mem", "plan_gpu", "gpu_type"})
+        if (table_.heading().find(key) != std::string_view::npos) draft_.ignoreKey(key);
     if (jobs_.size() > 1) draft_.tellRead("a job begins when its first task started, as it was recorded");
     const std::size_t free = draft_.taskCount() - rows_.size();
     if (free > 0)

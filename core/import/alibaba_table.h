@@ -29,6 +29,7 @@ public:
         return columns_[field] < cut_.size() ? cut_[columns_[field]] : std::string_view();
     }
     [[nodiscard]] bool has(Field field) const { return columns_[field] != kNone; }
+    [[nodiscard]] std::string_view heading() const { return heading_; }
     [[nodiscard]] std::size_t width() const { return width_; }
     // The columns are those of 2017, where processors may be counted in ones.
     [[nodiscard]] bool isOf2017() const { return of2017_; }

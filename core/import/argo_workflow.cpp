@@ -4,7 +4,6 @@
 #include <cmath>
 #include <set>
 
-#include "core/base/join.h"
 #include "core/base/trim.h"
 #include "core/import/formats.h"
 #include "core/text/lines.h"
@@ -79,8 +78,7 @@ private:
         if (workflow.others() > 0)
             draft.tellDropped("the file holds " + std::to_string(workflow.others() + 1) + " workflows; only the first is read");
         draft.tellRead("left out: artifacts, GPUs, limits of parallelism, and the time that a pod takes to start");
-        if (const std::vector<std::string> keys = workflow.ignoredKeys(); !keys.empty())
-            draft.tellDropped("these keys are not modelled and are ignored: " + joinTexts(keys, ", "));
+        for (const std::string& key : workflow.ignoredKeys()) draft.ignoreKey(key);
         const std::string_view phase = workflow.status()["phase"].text();
         const bool over = phase != "Running" && phase != "Pending";
         const bool recorded = !workflow.status()["nodes"].items().empty();

@@ -158,6 +158,11 @@ private:
         job.kind = isNumber(written["profile"].text()) ? "job" : kindOfName(std::string(written["profile"].text()));
         job.user = either(written, "user", "user_id").text();
         job.queue = written["queue"].text();
+        // Batsim hands any other key to its scheduler.
+        constexpr std::string_view kRead[]{"id",   "subtime", "res",   "walltime",     "profile",
+                                           "user", "user_id", "queue", "dependencies", "deps"};
+        for (const TreeValue& value : written.items())
+            if (std::ranges::count(kRead, value.key()) == 0) draft_.ignoreKey(value.key());
         const std::uint32_t task = log_.add(job);
         if (ids_.number(id) == taskOfId_.size()) taskOfId_.push_back(task);
         for (const TreeValue& before : either(written, "dependencies", "deps").items()) waits_.emplace_back(task, before.text());

@@ -61,6 +61,8 @@ Status DaxReader::readProfiles(const XmlElement& element, const std::string& who
     for (const XmlElement& child : element.children()) {
         if (child.name() != "profile") continue;
         const std::string space = child.text("namespace"), key = child.text("key");
+        for (const auto& [ignoredSpace, ignoredKey] : kIgnoredPegasusProfiles)
+            if (ignoredSpace == space && ignoredKey == key) draft_.ignoreKey(key);
         for (const PegasusProfileKey& known : kPegasusProfiles)
             if (known.space == space && known.key == key && !(profiles.*known.value))
                 if (const Status read = number(child, key, trim(child.content()), whose, profiles.*known.value); !read) return read;

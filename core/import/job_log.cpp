@@ -16,7 +16,8 @@ std::string nameOfJob(std::string_view id) {
     return (!id.empty() && id[0] >= '0' && id[0] <= '9' ? "job" : "") + std::string(id);
 }
 
-// A part has one device, so a job with GPUs has a part for each; any other has a part for each node, where these are alike.
+// A part has one device, so a job with GPUs has a part for each, and those of one node stay together. Any other job has a
+// part for each node, where these are alike.
 void JobLog::shape(const LoggedJob& job, DraftTask& task) {
     const double nodes = std::ceil(positiveOrNone(job.nodes)), gpus = std::ceil(positiveOrNone(job.gpus));
     const double cores = job.cores > 0 ? std::ceil(job.cores) : std::max(nodes, gpus);
@@ -32,6 +33,8 @@ void JobLog::shape(const LoggedJob& job, DraftTask& task) {
     if (gpus > 0) task.accelerator = "gpu";
     if (std::fmod(cores, parts) != 0) uneven_.add(task.name);
     task.parts = static_cast<std::uint32_t>(parts);
+    if (const double hosts = std::max(nodes, 1.0); std::fmod(gpus, hosts) == 0 && gpus > 0)
+        task.partsPerNode = static_cast<std::uint32_t>(gpus / hosts);
     task.cores = std::max(1.0, std::floor(cores / parts));
     task.memory = std::floor(task.memory / parts);  // whole bytes add up exactly, so that the parts fit where the job did
 }

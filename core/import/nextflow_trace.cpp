@@ -125,6 +125,8 @@ private:
             }
         }
         job.memory = bytes(table_.text(memory_).empty() ? peak_ : memory_);
+        if (const std::string_view asked = table_.text(accelerators_); !asked.empty() && asked != "0")
+            draft_.ignoreKey("accelerator");
         job.estimate = seconds(limit_);
         job.queue = table_.text(queue_);
         job.machine = table_.text(host_);
@@ -140,6 +142,7 @@ private:
     const Column realtime_ = timeColumn("realtime"), duration_ = timeColumn("duration"), limit_ = timeColumn("time");
     const Column cpus_ = table_.column({"cpus"}), memory_ = table_.column({"memory"}), peak_ = table_.column({"peak_rss"});
     const Column queue_ = table_.column({"queue"}), host_ = table_.column({"hostname"}), load_ = table_.column({"%cpu"});
+    const Column accelerators_ = table_.column({"accelerator"});
     CaseTally failed_, cached_, queued_, loaded_;
 };
 

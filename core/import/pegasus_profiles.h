@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string_view>
+#include <utility>
 
 #include "core/import/workload_draft.h"
 
@@ -50,5 +51,11 @@ inline constexpr PegasusProfileKey kPegasusProfiles[] = {{"pegasus", "runtime", 
                                                          {"pegasus", "memory", &PegasusProfiles::memory},
                                                          {"condor", "request_cpus", &PegasusProfiles::condorCores},
                                                          {"condor", "request_memory", &PegasusProfiles::condorMemory}};
+
+// Namespaces and keys of further profiles that change what a job needs or when it runs (Pegasus manual, chapter Profiles).
+inline constexpr std::pair<std::string_view, std::string_view> kIgnoredPegasusProfiles[] = {
+    {"pegasus", "gpus"},    {"condor", "request_gpus"}, {"condor", "requirements"},   {"condor", "priority"},
+    {"dagman", "priority"}, {"dagman", "category"},     {"pegasus", "clusters.size"}, {"pegasus", "clusters.num"},
+    {"globus", "count"},    {"globus", "hostcount"}};
 
 }  // namespace loom

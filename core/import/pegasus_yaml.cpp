@@ -53,6 +53,8 @@ private:
     PegasusProfiles profilesOf(TreeValue owner) {
         constexpr double kMegabyte = 1 << 20;
         PegasusProfiles profiles;
+        for (const auto& [space, key] : kIgnoredPegasusProfiles)
+            if (owner["profiles"][space][key]) draft_.ignoreKey(key);
         for (const PegasusProfileKey& known : kPegasusProfiles) {
             const TreeValue written = owner["profiles"][known.space][known.key];
             if (!written || profiles.*known.value) continue;

@@ -1,6 +1,7 @@
 // What Slurm's sacct prints (slurm.schedmd.com/sacct.html): a row for each job and each of its steps, in the columns that the
 // user chose; between bars (-P, -p), any other --delimiter, or at fixed widths above a line of dashes.
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <cmath>
 #include <map>
@@ -182,6 +183,22 @@ private:
         return nodesOfList_.emplace_back(hosts ? static_cast<float>(hosts->size()) : 0);
     }
 
+    // Of the fields of sacct(1), those that restrict where or when a job runs.
+    void noteIgnoredNeeds(std::string_view tres) {
+        for (const Column& column : restrictions_)
+            if (const std::string_view cell = table_.cell(column); cell.find_first_not_of("0:-") != std::string_view::npos)
+                draft_.ignoreKey(table_.titles()[column.index]);
+        if (const std::string_view qos = table_.cell(qos_); firstQos_.empty())
+            firstQos_ = qos;
+        else if (!qos.empty() && qos != firstQos_)
+            draft_.ignoreKey("QOS");
+        if (tres.find('/') == std::string_view::npos) return;
+        for (const std::string_view entry : slurmList(tres))
+            if (entry.starts_with("license/") || entry.starts_with("bb/") ||
+                (entry.starts_with("gres/") && !entry.starts_with("gres/gpu")))
+                draft_.ignoreKey(entry.substr(0, entry.find('=')));
+    }
+
     void addNeeds(LoggedJob& job) {
         const std::string_view tres = resources();
         job.cores = amount(cores_);
@@ -191,6 +208,7 @@ private:
         if (!(job.nodes > 0)) job.nodes = slurmAmount(trackedResource(tres, "node")).value_or(listed);
         job.gpus = std::max(slurmGpus(tres), slurmGpus(table_.cell(gres_)));
         job.memory = memory(job, tres);
+        noteIgnoredNeeds(tres);
         job.estimate = seconds(limit_);
         job.priority = amount(priority_);
         job.user = table_.cell(user_);
@@ -281,6 +299,10 @@ private:
                  nodes_ = table_.column({"NNodes", "AllocNodes", "ReqNodes"});
     const Column tres_ = table_.column({"AllocTRES", "ReqTRES"}), gres_ = table_.column({"AllocGRES", "ReqGRES"});
     const Column memory_ = table_.column({"ReqMem"}), nodeList_ = table_.column({"NodeList"});
+    const Column qos_ = table_.column({"QOS"});
+    const std::array<Column, 4> restrictions_{table_.column({"Constraints"}), table_.column({"Reservation"}),
+                                              table_.column({"Licenses"}), table_.column({"Suspended"})};
+    std::string firstQos_;
     std::map<std::string, LoggedJob> interrupted_;  // until it is known whether they ran again
     TextTable lists_;
     std::vector<float> nodesOfList_;  // by number in `lists_`

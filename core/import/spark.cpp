@@ -76,6 +76,10 @@ void SparkJudge::addDataflow() {
     std::vector<std::string> warnings;
     DataflowSpec dataflow = dataflowOfLog(log_, begin_, warnings);
     if (draft_.assume().sizeFactor != 1) warnings.emplace_back("sizeFactor is not used under a system, which takes the log's own sizes");
+    if (log_.asksForGpus) {
+        draft_.ignoreKey("spark.task.resource.gpu.amount");
+        warnings.emplace_back("the tasks ask for GPUs, which are not modelled: only cores limit how many run at once");
+    }
     if (!dataflow.datasets.empty()) draft_.setDataflow(std::make_shared<const DataflowSpec>(std::move(dataflow)), std::move(warnings));
 }
 

@@ -21,7 +21,7 @@ const std::vector<std::string_view> kWanted = {
     "Local Bytes Read", "Parent IDs", "Partition ID", "RDD ID", "RDD Info", "Reason", "Remote Bytes Read", "Shuffle Bytes Written",
     "Shuffle Read Metrics", "Shuffle Write Metrics", "Spark Properties", "Spark Version", "Speculative", "Stage ID", "Stage IDs", "Stage Info",
     "Stage Infos", "Submission Time", "Task End Reason", "Task ID", "Task Info", "Task Metrics", "Timestamp", "Total Cores", "spark.task.cpus",
-    "Executor Run Time", "Fetch Wait Time", "Job ID", "Properties", "Shuffle Write Time", "Stage Attempt ID", "spark.scheduler.pool"};
+    "Executor Run Time", "Fetch Wait Time", "Job ID", "Properties", "Shuffle Write Time", "Stage Attempt ID", "spark.scheduler.pool", "spark.task.resource.gpu.amount"};
 // Locality waits and speculation are not among them: what they did is in the recorded times.
 const std::vector<std::string_view> kReplayedSettings = {"spark.scheduler.mode", "spark.task.maxFailures", "spark.shuffle.service.enabled",
                                                          "spark.network.timeout", "spark.reducer.maxSizeInFlight"};
@@ -143,6 +143,7 @@ void Gatherer::jobStart(const JsonValue& event) {
 
 void Gatherer::environment(const JsonValue& properties) {
     log_.taskCores = finiteNumber(properties["spark.task.cpus"].text()).value_or(0);
+    log_.asksForGpus = !properties["spark.task.resource.gpu.amount"].text().empty();
     log_.settings.clear();
     for (const std::string_view name : kReplayedSettings)
         if (const std::string value = properties[name].text(); !value.empty()) log_.settings.emplace_back(name, value.substr(0, kLongestSetting));

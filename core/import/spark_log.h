@@ -61,6 +61,7 @@ struct SparkLog {
     double begin = std::numeric_limits<double>::quiet_NaN(), end = std::numeric_limits<double>::quiet_NaN();  // of the application
     double firstTime = std::numeric_limits<double>::infinity(), lastTime = -std::numeric_limits<double>::infinity();  // of any event
     double taskCores = 0;  // spark.task.cpus; 0 = not stated
+    bool asksForGpus = false;  // spark.task.resource.gpu.amount is set
     std::vector<std::pair<std::string, std::string>> settings;  // those that a replay goes by
     std::vector<SparkJob> jobs;
     std::map<SparkStageTry, SparkStageTimes> stageTimes;

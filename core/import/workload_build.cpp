@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/join.h"
 #include "core/base/units.h"
 #include "core/graph/graph_measures.h"
 #include "core/import/workload_draft.h"
@@ -115,6 +116,7 @@ void WorkloadDraft::addTasks() {
             const JobColumns& job = jobs_[t];
             attributes.priority = job.priority;
             attributes.terms.parts = job.parts;
+            attributes.terms.partsPerNode = job.partsPerNode;
             attributes.job = {job.estimate, job.deadline, owners_.text(job.user), owners_.text(job.queue)};
         }
         if (assume_.deadline && attributes.job.deadline == 0) {
@@ -190,6 +192,7 @@ void WorkloadDraft::addFiles() {
     if (negative_.count() > 0)
         tellAssumed(negative_.line("file size is negative and counts as unknown", "file sizes are negative and count as unknown"));
     if (assume_.sizeFactor != 1 && result_.fileCount > 0) tellAssumed("sizes count " + exactNumber(assume_.sizeFactor) + " times as written");
+    if (assume_.sizeFactor != 1 && result_.fileCount == 0) tellDropped("sizeFactor is not used: the file states no sizes of data");
     const std::string zero = assume_.size ? formatQuantity(*assume_.size, Dimension::bytes) : "0 bytes";
     if (unsized_.count() > 0)
         tellAssumed(unsized_.line("file has no size and counts as " + zero, "files have no size and count as " + zero,
@@ -239,6 +242,7 @@ Result<ImportedWorkload> WorkloadDraft::build() {
     result_.graph = std::make_shared<const TaskGraph>(std::move(*graph));
     compareDeclared();
     closeRecord();
+    if (!ignoredKeys_.empty()) tellDropped("these keys are not modelled and are ignored: " + joinTexts(ignoredKeys_, ", "));
     if (garbled_.count() > 0)
         tellAssumed(garbled_.line("task has a name that is no UTF-8; save the file as UTF-8", "tasks have names that are no UTF-8; save the file as UTF-8"));
     if (dependent_ && result_.graph->edgeCount() == 0 && taskCount() > 1)

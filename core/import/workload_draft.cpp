@@ -42,6 +42,11 @@ void WorkloadDraft::tellDropped(const CaseTally& tally, const char* one, const c
     if (tally.count() > 0) tellDropped(tally.line(one, many));
 }
 
+void WorkloadDraft::ignoreKey(std::string_view key) {
+    constexpr std::size_t kMostNamed = 20, kLongestKey = 60;
+    if (ignoredKeys_.size() < kMostNamed && !ignoredKeys_.contains(key)) ignoredKeys_.emplace(key.substr(0, kLongestKey));
+}
+
 void WorkloadDraft::setCluster(const LoggedCluster& cluster) {
     result_.cluster = cluster;
     tellRead(cluster.sentence());
@@ -92,7 +97,7 @@ void WorkloadDraft::addJobColumns(std::uint32_t id, const DraftTask& task) {
     if (task.parts == 1 && task.priority == 0 && task.estimate == 0 && task.deadline == 0 && task.user.empty() && task.queue.empty()) return;
     const auto owner = [&](std::string_view name) { return name.empty() ? TextTable::kNone : owners_.number(name); };
     jobs_.resize(id);
-    jobs_.push_back({task.priority, task.estimate, task.deadline, task.parts, owner(task.user), owner(task.queue)});
+    jobs_.push_back({task.priority, task.estimate, task.deadline, task.parts, task.partsPerNode, owner(task.user), owner(task.queue)});
 }
 
 void WorkloadDraft::releaseAt(std::uint32_t task, double seconds) {

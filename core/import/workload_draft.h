@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,6 +28,7 @@ struct DraftTask {
     double release = RecordedRun::kUnknown;  // s on the file's own clock: when it was submitted; NaN = not stated
     std::string_view accelerator = {};       // kind of device it needs
     std::uint32_t parts = 1;                 // so many times its cores, memory and device: one part a node, or a device
+    std::uint32_t partsPerNode = 1;
     double priority = 0;                     // greater goes first
     double estimate = 0, deadline = 0;       // see JobFacts
     std::string_view user = {}, queue = {};
@@ -110,6 +112,8 @@ public:
     // Nothing where the tally is empty.
     void tellAssumed(const CaseTally& tally, const char* one, const char* many);
     void tellDropped(const CaseTally& tally, const char* one, const char* many);
+    // A key or column that changes what a task needs or when it runs, and is not modelled. All of them make one warning.
+    void ignoreKey(std::string_view key);
 
     Result<ImportedWorkload> build();
 
@@ -123,7 +127,7 @@ private:
     // What only jobs have.
     struct JobColumns {
         double priority = 0, estimate = 0, deadline = 0;
-        std::uint32_t parts = 1, user = TextTable::kNone, queue = TextTable::kNone;  // into `owners_`
+        std::uint32_t parts = 1, partsPerNode = 1, user = TextTable::kNone, queue = TextTable::kNone;  // into `owners_`
     };
 
     void addJobColumns(std::uint32_t id, const DraftTask& task);
@@ -168,6 +172,7 @@ private:
     std::vector<std::uint64_t> sizes_;  // B
     std::vector<bool> sized_;           // whether the size is known
     std::vector<Access> accesses_;
+    std::set<std::string, std::less<>> ignoredKeys_;
     CaseTally sizeConflicts_, unsized_, shared_, garbled_, negative_, fractional_;
     TextTable machineNames_;
 };

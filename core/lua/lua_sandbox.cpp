@@ -95,13 +95,19 @@ void LuaSandbox::count(lua_State* state, lua_Debug* where) {
     lua_sethook(state, &LuaSandbox::count, LUA_MASKCOUNT, 1);
     lua_getinfo(state, "Sl", where);
     if (stopped) lua_pushfstring(state, "%s:%d: cancelled", where->short_src, where->currentline);
+    else if (sandbox.isShortOfCredit_)
+        lua_pushfstring(state, "%s:%d: the script has used up its time: %d million instructions in all, and %d million more for each call",
+                        where->short_src, where->currentline, static_cast<int>(kInstructionsInAll / 1'000'000),
+                        static_cast<int>(kAllowanceOfCall / 1'000'000));
     else lua_pushfstring(state, "%s:%d: the script did not end within %d million instructions", where->short_src, where->currentline,
                     static_cast<int>(sandbox.instructionsGiven_ / 1'000'000));
     lua_error(state);
 }
 
 Status LuaSandbox::call(int arguments, std::uint64_t mostInstructions) {
-    instructionsLeft_ = instructionsGiven_ = mostInstructions;
+    creditLeft_ += kAllowanceOfCall;
+    isShortOfCredit_ = creditLeft_ < mostInstructions;
+    instructionsLeft_ = instructionsGiven_ = std::min(mostInstructions, creditLeft_);
     const int handler = lua_gettop(state_) - arguments;  // below the function
     lua_pushcfunction(state_, nameTheLine);
     lua_insert(state_, handler);
@@ -109,6 +115,7 @@ Status LuaSandbox::call(int arguments, std::uint64_t mostInstructions) {
     const int outcome = lua_pcall(state_, arguments, 0, handler);
     lua_sethook(state_, nullptr, 0, 0);
     lua_remove(state_, handler);
+    creditLeft_ -= instructionsUsed();
     if (outcome == LUA_OK) return Done{};
     const char* text = lua_type(state_, -1) == LUA_TSTRING ? lua_tostring(state_, -1) : nullptr;
     Error error = errorOf(outcome == LUA_ERRMEM ? "the script needs more than " + std::to_string(kMostMemory >> 20) + " MB"

@@ -23,6 +23,9 @@ public:
     static constexpr std::size_t kMostText = std::size_t{1} << 20;     // B of source
     static constexpr std::size_t kMostMemory = std::size_t{256} << 20;  // B
 
+    // All calls together may take so many instructions, and a further allowance for each call.
+    static constexpr std::uint64_t kInstructionsInAll = 4'000'000'000, kAllowanceOfCall = 1'000'000;
+
     // Compiles the script and runs its top level, after `prepare` (which may be null) has added functions. `name` stands in
     // error messages; `context` is what contextOf() returns.
     static Result<std::unique_ptr<LuaSandbox>> load(const std::string& name, std::string_view text, void* context,
@@ -56,6 +59,8 @@ private:
     std::size_t memory_ = 0;            // B in use
     std::uint64_t instructionsLeft_ = 0;
     std::uint64_t instructionsGiven_ = 0;
+    std::uint64_t creditLeft_ = kInstructionsInAll;
+    bool isShortOfCredit_ = false;  // the running call got less than its own limit
     const Progress* progress_ = nullptr;
     RandomStream stream_{1, Purpose::scheduler, 0};
 };

@@ -18,12 +18,16 @@ std::optional<double> ofFates(const RunMeasures& of) {
 
 std::optional<double> readAmplification(const RunMeasures& of) { return of.fates().amplification(); }
 
+std::optional<double> readWrongResults(const RunMeasures& of) {
+    return of.fates().knowsWrong ? ofDrops<&TaskFates::wrong>(of) : std::nullopt;
+}
+
 std::optional<double> readGoodput(const RunMeasures& of) {
-    return of.run().detail == RecordDetail::none ? std::nullopt : std::optional(of.fates().goodput());
+    return of.fates().knowsWrong ? std::optional(of.fates().goodput()) : std::nullopt;
 }
 
 std::optional<double> readSuccessRate(const RunMeasures& of) {
-    if (of.run().detail == RecordDetail::none || of.fates().tasks == 0) return std::nullopt;
+    if (!of.fates().knowsWrong || of.fates().tasks == 0) return std::nullopt;
     return static_cast<double>(of.fates().good) / static_cast<double>(of.fates().tasks);
 }
 
@@ -51,8 +55,7 @@ constexpr MeasureDef kAttemptMeasures[] = {
     attemptMeasure("breakerOpenings", MeasureUnit::count, "times a circuit breaker opened", ofFates<&TaskFates::breakerOpenings>),
     attemptMeasure("breakerRefusals", MeasureUnit::count, "tries that a circuit breaker refused or held back",
                    ofFates<&TaskFates::refused>),
-    attemptMeasure("wrongResults", MeasureUnit::count, "finished tasks whose result is wrong, unnoticed",
-                   ofFates<&TaskFates::wrong>),
+    attemptMeasure("wrongResults", MeasureUnit::count, "finished tasks whose result is wrong, unnoticed", readWrongResults),
     attemptMeasure("caughtResults", MeasureUnit::count, "corrupt results that a checksum or a vote kept out",
                    ofFates<&TaskFates::caught>),
     attemptMeasure("abandonedSeconds", MeasureUnit::coreSeconds, "core time of tries after their timeout",

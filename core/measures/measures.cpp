@@ -207,6 +207,18 @@ std::vector<std::string> measureNames() {
     return all;
 }
 
+Status checkMeasureName(const Scenario& scenario, const std::string& name) {
+    if (parseTaskStatistic(name)) return Done{};
+    std::vector<std::string> known = measureNames();
+    if (const std::size_t dot = name.rfind('.'); dot != std::string::npos) {
+        if (scenario.population == nullptr || scenario.population->find(name.substr(0, dot)) == nullptr) return Done{};
+        known.clear();
+        for (const Program& program : programRegistry())
+            for (const std::string& figure : program.words.figures) known.push_back(name.substr(0, dot + 1) + figureKey(figure));
+    }
+    return std::ranges::find(known, name) != known.end() ? Status(Done{}) : failure(unknownWord("measure", name, known));
+}
+
 bool statesJobFacts(const TaskGraph& graph) {
     return graph.userCount() > 0 || graph.queueCount() > 0 || graph.hasDeadlines() || statesEstimates(graph);
 }

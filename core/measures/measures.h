@@ -72,6 +72,8 @@ struct MeasureDef {
 std::span<const MeasureDef> measureTable();
 // Its names and aliases.
 std::vector<std::string> measureNames();
+// Refuses a name that no run of the scenario or of a variation of it can have. Figures of systems, workloads and alerts pass.
+Status checkMeasureName(const Scenario& scenario, const std::string& name);
 
 struct MeasureValue {
     double value = 0;  // SI base unit

@@ -1,4 +1,5 @@
-// Peaks, memory and watts are those of the makers' data sheets, for the SXM or OAM boards, without sparsity.
+// Peaks and watts are those of the makers' data sheets, for the SXM or OAM boards, without sparsity. The memory is the total that
+// nvidia-smi or rocm-smi reports.
 //
 // Launch time and efficiencies are measured for A100 and H100 (the matrix products in data/profiling of microsoft/vidur). Older
 // GPUs are given the A100's, newer ones the H100's. The H100's sustained efficiency is calibrated on one figure: the 430 Tflop/s
@@ -12,10 +13,10 @@ namespace loom {
 
 namespace {
 
-// In Tflop/s, GB, GB/s and W; the port in Gb/s.
+// In Tflop/s, GB, GB/s and W; the port in Gb/s, and the reported memory in MiB.
 struct GpuSheet {
     const char* name;
-    double peak32, peak16, peak8, memory, memoryBandwidth, watts, link, port;
+    double peak32, peak16, peak8, memory, memoryBandwidth, watts, link, port, reportedMemory;
 };
 struct GpuLosses {
     double launch, compute, memory, sustained;
@@ -27,7 +28,8 @@ Gpu gpuOfSheet(const GpuSheet& sheet, const GpuLosses& losses) {
             .peak32 = sheet.peak32 * 1e12,
             .peak16 = sheet.peak16 * 1e12,
             .peak8 = sheet.peak8 * 1e12,
-            .memory = sheet.memory * 1e9,
+            .memory = sheet.reportedMemory * 0x1p20,
+            .memoryBeyondSheet = sheet.reportedMemory * 0x1p20 - sheet.memory * 1e9,
             .memoryBandwidth = sheet.memoryBandwidth * 1e9,
             .launch = losses.launch,
             .computeEfficiency = losses.compute,
@@ -42,15 +44,16 @@ Gpu gpuOfSheet(const GpuSheet& sheet, const GpuLosses& losses) {
 
 const std::vector<Gpu>& gpuCatalogue() {
     static const std::vector<Gpu> gpus{
-        gpuOfSheet({"h100", 67, 989, 1979, 80, 3350, 700, 450, 400}, kHopperLosses),
-        gpuOfSheet({"h200", 67, 989, 1979, 141, 4800, 700, 450, 400}, kHopperLosses),
-        gpuOfSheet({"b200", 75, 2250, 4500, 180, 7700, 1000, 900, 400}, kHopperLosses),
-        gpuOfSheet({"mi300x", 163, 1307, 2615, 192, 5300, 750, 448, 400}, kHopperLosses),
-        gpuOfSheet({"a100", 19.5, 312, 0, 80, 2039, 400, 300, 200}, kAmpereLosses),
-        gpuOfSheet({"a100-40", 19.5, 312, 0, 40, 1555, 400, 300, 200}, kAmpereLosses),
-        gpuOfSheet({"v100", 15.7, 125, 0, 32, 900, 300, 150, 100}, kAmpereLosses),
-        gpuOfSheet({"p100", 10.6, 21.2, 0, 16, 732, 300, 80, 100}, kAmpereLosses),
-        gpuOfSheet({"k80", 4.37, 4.37, 0, 12, 240, 150, 15.75, 10}, kAmpereLosses),  // one of the board's two GPUs, on PCIe 3
+        gpuOfSheet({"h100", 67, 989, 1979, 80, 3350, 700, 450, 400, 81559}, kHopperLosses),
+        gpuOfSheet({"h200", 67, 989, 1979, 141, 4800, 700, 450, 400, 143771}, kHopperLosses),
+        gpuOfSheet({"b200", 75, 2250, 4500, 180, 7700, 1000, 900, 400, 183359}, kHopperLosses),
+        gpuOfSheet({"mi300x", 163, 1307, 2615, 192, 5300, 750, 448, 400, 196592}, kHopperLosses),
+        gpuOfSheet({"a100", 19.5, 312, 0, 80, 2039, 400, 300, 200, 81920}, kAmpereLosses),
+        gpuOfSheet({"a100-40", 19.5, 312, 0, 40, 1555, 400, 300, 200, 40960}, kAmpereLosses),
+        gpuOfSheet({"v100", 15.7, 125, 0, 32, 900, 300, 150, 100, 32768}, kAmpereLosses),
+        gpuOfSheet({"p100", 10.6, 21.2, 0, 16, 732, 300, 80, 100, 16384}, kAmpereLosses),
+        gpuOfSheet({"k80", 4.37, 4.37, 0, 12, 240, 150, 15.75, 10, 11441},
+                   kAmpereLosses),  // one of the board's two GPUs, on PCIe 3
     };
     return gpus;
 }

@@ -11,10 +11,11 @@ struct Gpu {
     std::string name;
     // flop/s of dense matrix products. peak16 is the node's speed; of a GPU without 16-bit arithmetic it is peak32.
     double peak32 = 0, peak16 = 0;
-    double peak8 = 0;            // 0: it has no 8-bit floating point
-    double memory = 0;           // B; 0: unlimited
-    double memoryBandwidth = 0;  // B/s; 0: unlimited
-    double launch = 0;           // s that a kernel takes at least
+    double peak8 = 0;              // 0: it has no 8-bit floating point
+    double memory = 0;             // B; 0: unlimited
+    double memoryBeyondSheet = 0;  // B of that: a card of "80 GB" has about 80 GiB
+    double memoryBandwidth = 0;    // B/s; 0: unlimited
+    double launch = 0;             // s that a kernel takes at least
     // Shares of the peaks that one large product reaches.
     double computeEfficiency = 1, memoryEfficiency = 1;
     double sustainedEfficiency = 1;  // computeEfficiency over weeks, under the power limit

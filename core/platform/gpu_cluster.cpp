@@ -140,6 +140,10 @@ GpuCluster gpuClusterOf(const Platform& platform) {
     return cluster;
 }
 
+bool isGpuNode(const NodeInfo& node) {
+    return node.accelerators.empty() && std::ranges::any_of(node.labels, [](const std::string& label) { return findGpu(label); });
+}
+
 Result<Platform> gpuClusterPlatform(const GpuCluster& cluster, std::string description) {
     PlatformDraft draft;
     addGpuNodes(draft, cluster);

@@ -35,6 +35,9 @@ Result<GpuCluster> gpuClusterOf(const Spec& spec);
 // and memory and no losses, unless a label names a GPU of the catalogue; equal groups are the servers, else each node is one.
 GpuCluster gpuClusterOf(const Platform& platform);
 
+// A node of a GPU cluster has no devices: it is itself the GPU.
+bool isGpuNode(const NodeInfo& node);
+
 Result<Platform> gpuClusterPlatform(const GpuCluster& cluster, std::string description);
 
 }  // namespace loom

@@ -15,6 +15,7 @@ public:
             if (firstLoopback_ > 0) out.emplace_back(firstLoopback_ + from.value);
             return true;
         }
+        // With lvalues, g++ inlines push_back here; emplace_back was a call in the innermost loop of routing.
         const LinkId up(2 * from.value), down(2 * to.value + 1);
         out.push_back(up);
         if (backbone_.valid()) out.push_back(backbone_);

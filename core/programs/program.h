@@ -33,6 +33,7 @@ struct ProgramWords {
     std::vector<std::string> values;
     std::vector<std::string> lists;
     std::vector<ProgramWord> messages;  // Tone::quiet and Tone::answer are hidden at first
+    std::vector<std::string> figures;   // all that a run of it may have
 };
 
 struct Program;

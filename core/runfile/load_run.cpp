@@ -16,6 +16,7 @@
 #include "core/runfile/run_file_rows.h"
 #include "core/runfile/run_input_files.h"
 #include "core/scenario/compute_models.h"
+#include "core/scenario/former_gpu_memory.h"
 #include "core/trace/words.h"
 
 namespace loom {
@@ -124,6 +125,7 @@ std::shared_ptr<Scenario> unchanged(const ScenarioPtr& present, const RunParts& 
 Result<RestoredRun> readScenarioAndRecords(OpenedRun& opened, const RunParts& parts, const std::string& path) {
     Result<ScenarioFile> file = scenarioFileOf(parts, path);
     if (!file) return file.error();
+    file->formerGpuMemory = dependsOnGpuMemory(*file) && !metaOf(parts, kGpuMemoryKey);
     const Result<std::uint64_t> count = numberOf<std::uint64_t>(parts, "records");
     if (!count) return count.error();
     if (*count == 0) return failureAt("meta records", "a saved run has records");

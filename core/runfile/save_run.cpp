@@ -14,6 +14,7 @@
 #include "core/runfile/run_input_files.h"
 #include "core/scenario/billing_tariff.h"
 #include "core/scenario/failures_file.h"
+#include "core/scenario/former_gpu_memory.h"
 #include "core/scenario/inline_form.h"
 #include "core/scenario/job_sources.h"
 #include "core/scenario/workload_sources.h"
@@ -79,6 +80,7 @@ Result<StandingAlone> inlined(const Scenario& scenario, const std::string& folde
     Result<ScenarioFile> read = parseScenario(text, "");
     if (!read) return read.error();
     read->baseFolder = file.baseFolder;  // a job may name its graph
+    read->formerGpuMemory = file.formerGpuMemory;
     if (const Status same = remakes(std::move(*read), scenario); !same) return same.error();
     Result<std::vector<RunInputFile>> scripts = takeInputFiles(file, scenario.job.get());
     if (scripts && !scripts->empty()) return StandingAlone{formatScenario(file), std::move(*scripts), false};
@@ -130,6 +132,7 @@ Result<RunParts> partsOf(const Run& run, const std::string& path, std::vector<Ru
                   {"fingerprint", fingerprint(trace)},
                   {"workloadHash", workloadHash(*run.scenario->graph)},
                   {"platformHash", platformHash(*run.scenario->platform)}};
+    if (dependsOnGpuMemory(run.scenario->file) && !run.scenario->file.formerGpuMemory) parts.meta.emplace_back(kGpuMemoryKey, "2");
     if (run.search) {
         parts.incumbents = run.search->incumbents;
         parts.meta.emplace_back("searchEvaluations", std::to_string(run.search->evaluations));

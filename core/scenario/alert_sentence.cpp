@@ -46,7 +46,7 @@ Spec readAlertAction(std::string_view text, promql::Scanner& scan) {
     std::string written = readWordOrString(scan, "an action: notify, scale, drain, fail-over or stop");
     if (written == "fail" || written == "failover") {
         scan.take("-");
-        scan.takeWord("over");
+        if (!scan.takeWord("over") && written == "fail") scan.failExpecting("'fail over', or 'stop' to end the run");
         written = "fail-over";
     }
     if (const bool by = scan.takeWord("by"); by || scan.takeWord("to")) {
@@ -63,17 +63,35 @@ Spec readAlertAction(std::string_view text, promql::Scanner& scan) {
     return {};
 }
 
-void readAlertClause(std::string_view text, promql::Scanner& scan, AlertRuleSpec& rule) {
+// "clear below" suits a rule that fires above its threshold, and "clear above" one that fires below.
+void readClearDirection(promql::Scanner& scan, const promql::Expression& when) {
+    const std::size_t begin = scan.next();
+    const bool below = scan.takeWord("below");
+    if (!below && !scan.takeWord("above")) return;
+    const std::optional<promql::Threshold> threshold = promql::thresholdOf(when);
+    if (threshold && below != (threshold->comparison == promql::Op::greater || threshold->comparison == promql::Op::atLeast))
+        scan.fail(begin, std::string("this rule clears ") + (below ? "above" : "below") + " a number");
+}
+
+void readAlertClause(std::string_view text, promql::Scanner& scan, const promql::Expression& when, AlertRuleSpec& rule) {
+    const std::size_t begin = scan.next();
+    const auto once = [&](bool stated) {
+        if (stated) scan.fail(begin, "this clause stands twice");
+    };
     if (scan.takeWord("for")) {
+        once(rule.pending > 0);
         rule.pending = scan.number(true);
     } else if (scan.takeWord("keep_firing_for") || scan.takeWord("keep")) {
+        once(rule.keepFiring > 0);
         scan.takeWord("firing");
         scan.takeWord("for");
         rule.keepFiring = scan.number(true);
     } else if (scan.takeWord("clear")) {
-        if (!scan.takeWord("at") && !scan.takeWord("below")) scan.takeWord("above");
+        once(rule.clear.has_value());
+        if (!scan.takeWord("at")) readClearDirection(scan, when);
         rule.clear = readSignedNumber(scan);
     } else if (scan.takeWord("severity")) {
+        once(!rule.severity.empty());
         rule.severity = readWordOrString(scan, "a severity such as page");
     } else if (scan.takeWord("then")) {
         do rule.actions.push_back(readAlertAction(text, scan));
@@ -100,9 +118,9 @@ Result<AlertRuleSpec> parseAlertSentence(std::string_view text) {
     const promql::Expression when = promql::readExpression(scan);
     if (when.type != promql::Type::vector) scan.fail(begin, "a rule needs series, as in 'utilisation > 0.9'; this is a number");
     if (scan.ok()) rule.when = text.substr(begin, scan.last() - begin);
-    while (!scan.atEnd()) {
+    while (scan.ok() && !scan.atEnd()) {
         scan.take(",");
-        readAlertClause(text, scan, rule);
+        readAlertClause(text, scan, when, rule);
     }
     if (!scan.ok()) return scan.error();
     return rule;

@@ -8,7 +8,7 @@
 #include "core/base/file.h"
 #include "core/base/join.h"
 #include "core/base/plain_text.h"
-#include "core/platform/gpu_catalogue.h"
+#include "core/platform/gpu_cluster.h"
 #include "core/scenario/billing_examples.h"
 #include "core/scenario/billing_sheets.h"
 #include "core/scenario/managed_nodes.h"
@@ -182,10 +182,6 @@ void fitPower(Scenario& scenario, Tariff& tariff, const PowerSheet& power) {
 }
 
 }  // namespace
-
-bool isGpuNode(const NodeInfo& node) {
-    return node.accelerators.empty() && std::ranges::any_of(node.labels, [](const std::string& label) { return findGpu(label); });
-}
 
 void readBilling(ObjectReader& scenario, Billing& out) {
     readSheetSource(scenario, "prices", out.prices, readPriceList);

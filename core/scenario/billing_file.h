@@ -14,7 +14,4 @@ std::vector<KeyTable> billingKeyTables();
 // The platform is built.
 Status resolveBilling(Scenario& scenario);
 
-// A node of a GPU cluster has no devices: it is itself the GPU that `perDeviceHour` is paid for.
-bool isGpuNode(const NodeInfo& node);
-
 }  // namespace loom

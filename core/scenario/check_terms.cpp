@@ -75,7 +75,7 @@ std::uint64_t roomFor(const TaskGraph& graph, const Platform& platform, TaskId t
         room = static_cast<std::uint64_t>(std::min(static_cast<double>(room), node.memory / graph.memory(task)));
     if (const auto device = deviceFor(graph, platform, task, id))
         room = std::min<std::uint64_t>(room, node.accelerators[*device].count);
-    return room;
+    return graph.terms(task).partsTaken(static_cast<std::uint32_t>(room));
 }
 
 Status checkParts(const TaskGraph& graph, const Platform& platform, TaskId task) {
@@ -92,6 +92,10 @@ Status checkCombination(const TaskGraph& graph, const Platform& platform, TaskId
     if (!terms.near.empty() && !terms.together.empty())
         return failureAt(called(graph, task) + ", near",
                          "cannot be used with 'together': the group might never fit near the data; name the nodes with 'on'");
+    if (terms.parts % terms.partsPerNode != 0)
+        return failureAt(called(graph, task) + ", partsPerNode", "must divide the task's 'parts'");
+    if (terms.partsPerNode > 1 && (terms.wholeNodes || !terms.together.empty()))
+        return failureAt(called(graph, task) + ", partsPerNode", "cannot be used with 'wholeNodes' or 'together'");
     const char* key = terms.parts > 1 ? "parts" : terms.wholeNodes ? "wholeNodes" : terms.save.isOn() ? "save" : nullptr;
     return key == nullptr ? Status(Done{}) : checkOwnCores(platform, called(graph, task) + ", " + key);
 }

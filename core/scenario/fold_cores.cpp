@@ -21,7 +21,7 @@ public:
             const NodeInfo& node = platform.node(NodeId(i));
             const auto gpu = std::ranges::find(node.accelerators, "gpu", &AcceleratorInfo::kind);
             const bool hasGpus = gpu != node.accelerators.end();
-            ++nodes_[{node.cores, hasGpus ? gpu->count : 0}];
+            ++nodes_[{node.cores, hasGpus ? gpu->count : 0, node.memory}];
             if (hasGpus && (gpuSpeed_ == 0 || gpu->speed < gpuSpeed_)) gpuSpeed_ = gpu->speed;
         }
     }
@@ -35,9 +35,13 @@ public:
         const bool onGpus = logged_ && !task.accelerator.empty();
         if (onGpus && holds(task.terms.parts, task.cores, true)) {
             task.work *= gpuSpeed_ / kRecordedSpeed;  // the recorded time is that on the slowest GPU
+            std::uint32_t& together = task.terms.partsPerNode;
+            spread += together > 1 && !holdsTogether(task) ? 1 : 0;
+            while (together > 1 && (task.terms.parts % together != 0 || !holdsTogether(task))) --together;
             return;
         }
         if (onGpus) {
+            task.terms.partsPerNode = 1;
             task.accelerator.clear();
             ++withoutGpus;
         } else if (task.cores <= widest_ && holds(task.terms.parts, task.cores, false)) {
@@ -57,7 +61,7 @@ public:
 
     [[nodiscard]] bool inParts() const { return inParts_; }
 
-    std::size_t folded = 0, withoutGpus = 0;
+    std::size_t folded = 0, withoutGpus = 0, spread = 0;
 
 private:
     static constexpr double kRecordedSpeed = 1e9;  // flop/s at which imported runtimes are true
@@ -66,13 +70,29 @@ private:
         if (parts == 1 && !withGpus) return true;
         if (parts > 1 && !inParts_) return false;
         std::uint64_t room = 0;
-        for (const auto& [shape, count] : nodes_) room += count * std::min(shape.first / cores, withGpus ? shape.second : shape.first);
+        for (const auto& [shape, count] : nodes_) room += count * std::min(shape.cores / cores, withGpus ? shape.gpus : shape.cores);
         return room >= parts;
     }
 
+    [[nodiscard]] bool holdsTogether(const TaskAttributes& task) const {
+        std::uint64_t room = 0;
+        for (const auto& [shape, count] : nodes_) {
+            double parts = std::min(shape.cores / task.cores, shape.gpus);
+            if (shape.memory > 0 && task.memory > 0) parts = std::min(parts, shape.memory / task.memory);
+            room += count * task.terms.partsTaken(static_cast<std::uint32_t>(parts));
+        }
+        return room >= task.terms.parts;
+    }
+
+    struct NodeShape {
+        std::uint32_t cores, gpus;
+        double memory;  // B; 0: unlimited
+        auto operator<=>(const NodeShape&) const = default;
+    };
+
     bool logged_, inParts_;
     std::uint32_t widest_, all_;
-    std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint64_t> nodes_;  // how many have so many cores and GPUs
+    std::map<NodeShape, std::uint64_t> nodes_;  // how many there are of each
     double gpuSpeed_ = 0;
 };
 
@@ -116,6 +136,9 @@ std::shared_ptr<const TaskGraph> foldCores(const TaskGraph& graph, const Platfor
     Result<TaskGraph> built = builder.build();
     if (!built) return nullptr;  // the same structure was built before; were it refused, the checks that follow say so
     if (room.folded > 0) warnings.push_back(foldedWarning(room.folded, room.inParts()));
+    if (room.spread > 0)
+        warnings.push_back(std::to_string(room.spread) + (room.spread == 1 ? " job asks for more GPUs on a node than fit; it is" : " jobs ask for more GPUs on a node than fit; they are") +
+                           " spread over more nodes");
     if (room.withoutGpus > 0)
         warnings.push_back(std::to_string(room.withoutGpus) + (room.withoutGpus == 1 ? " job asks for more GPUs than fit; it runs" : " jobs ask for more GPUs than fit; they run") +
                            " without any for the recorded time");

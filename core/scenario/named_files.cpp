@@ -9,6 +9,7 @@
 
 #include "core/archive/input_file.h"
 #include "core/base/file.h"
+#include "core/base/join.h"
 #include "core/base/typed_text.h"
 #include "core/import/importer.h"
 #include "core/import/simgrid_xml.h"
@@ -115,6 +116,25 @@ std::vector<NamedFile> namedFiles(const Scenario& scenario) {
         if (name != own) files.push_back({FileRole::workload, fileHolding(path), isKeptInRun(path) ? path : ""});
     }
     return files;
+}
+
+std::vector<std::string> filesOutside(const std::string& own, const std::vector<NamedFile>& files) {
+    std::vector<std::string> paths;
+    std::error_code failed;
+    if (own.starts_with("/proc/") || own.starts_with("/dev/") || !fs::is_regular_file(own, failed))
+        return paths;  // a pipe or a generator has no folder
+    for (const NamedFile& file : files) {
+        if (!fs::exists(file.path, failed) || liesWithin(file.path, folderOf(own))) continue;
+        const std::string path = fs::weakly_canonical(file.path, failed).string();
+        if (std::ranges::count(paths, path) == 0) paths.push_back(path);
+    }
+    return paths;
+}
+
+std::string warningOfFilesOutside(const std::string& own, const std::vector<NamedFile>& files) {
+    const std::vector<std::string> paths = filesOutside(own, files);
+    if (paths.empty()) return {};
+    return "reads files outside its folder, and a saved run or an export holds their content: " + joinTexts(paths, ", ");
 }
 
 const NamedFile* findReplaced(const std::string& path, const std::vector<NamedFile>& files) {

@@ -22,6 +22,7 @@ Result<SavePoints> readSavePoints(const Json& value, const std::string& path) {
 
 void readTerms(ObjectReader& task, TaskTerms& terms) {
     task.whole("parts", terms.parts, 1, kMostParts);
+    task.whole("partsPerNode", terms.partsPerNode, 1, kMostParts);
     task.boolean("wholeNodes", terms.wholeNodes);
     if (const Json* on = task.find("on"); on != nullptr && on->is_string())
         task.text("on", terms.on.emplace_back());

@@ -10,6 +10,7 @@
 #include "core/scenario/check_scenario.h"
 #include "core/scenario/check_terms.h"
 #include "core/scenario/compute_models.h"
+#include "core/scenario/former_gpu_memory.h"
 #include "core/scenario/failures_file.h"
 #include "core/scenario/fold_cores.h"
 #include "core/scenario/import_cache.h"
@@ -96,7 +97,7 @@ Status checkTasks(const TaskGraph& graph, const Platform& platform) {
 bool samePlatform(const ScenarioFile& file, const ScenarioFile& like) {
     if ((takesRecordedWorkers(file) || takesRecordedWorkers(like)) && file.workload != like.workload) return false;
     return file.platform == like.platform && file.compute == like.compute && file.baseFolder == like.baseFolder &&
-           (file.seed == like.seed || !std::holds_alternative<Spec>(file.platform));
+           file.formerGpuMemory == like.formerGpuMemory && (file.seed == like.seed || !std::holds_alternative<Spec>(file.platform));
 }
 
 // Whether `like` has the graph that `file` describes. A generator draws from the seed; runtimes of inline and imported
@@ -144,6 +145,7 @@ struct WholePlatform {
 Result<WholePlatform> wholePlatform(const ScenarioFile& file) {
     WholePlatform whole;
     Result<Platform> platform = makePlatform(file.platform, file.baseFolder, file.seed, whole.bystanders);
+    if (platform && file.formerGpuMemory) platform = withFormerGpuMemory(file, std::move(*platform));
     if (!platform) return platform.error();
     const Status shared = platform->shareCores(multiprogrammingDegree(file.compute));
     if (!shared) return failureAt("compute", shared.error().cause);

@@ -39,7 +39,8 @@ SystemSetting settingOf(const Scenario& scenario) {
             .begins = scenario.begins().value_or(WallTime{}),
             .yourAnswers = scenario.file.yourAnswers,
             .read = [&scenario](const std::string& path) { return readJobFile(scenario.file.baseFolder, path); },
-            .crashesOf = [&scenario](const std::vector<NodeId>& seats) { return gangCrashesOf(scenario, seats); }};
+            .crashesOf = [&scenario](const std::vector<NodeId>& seats) { return gangCrashesOf(scenario, seats); },
+            .formerGpuMemory = scenario.file.formerGpuMemory};
 }
 
 Status checkGangStops(const Scenario& scenario) {
@@ -90,6 +91,9 @@ Status resolveSystem(Scenario& scenario, const Scenario* like) {
     // A recording goes by the tasks of the imported graph.
     if (scenario.recorded != nullptr && *scenario.job->tasks.get() != scenario.graph) scenario.recorded = nullptr;
     scenario.warnings = scenario.platform->warnings();
+    if (file.formerGpuMemory)
+        scenario.warnings.emplace_back(
+            "GPU memory is estimated as in the version that saved the run; a new scenario has today's estimate");
     for (const std::vector<std::string>* more : {&scenario.job->warnings, &scenario.system->warnings})
         scenario.warnings.insert(scenario.warnings.end(), more->begin(), more->end());
     return Done{};

@@ -253,6 +253,7 @@ struct ScenarioFile {
     std::map<std::string, std::string> plan{};  // the capacity question (deadline, price ...) by key; no run depends on it
     std::string baseFolder;  // where file references start; not saved
     std::shared_ptr<const OwnSchedulers> ownSchedulers{};  // those that the calling program brings; may be null; not saved
+    bool formerGpuMemory = false;  // of a run that 1.7.0 or earlier saved: see former_gpu_memory.h; not saved
 
     // These functions reach some hundred members, so they are compiled once and not in every file that copies a scenario.
     ScenarioFile();

@@ -25,7 +25,7 @@ const Keys workloadFile{"file", "assume"};
 const Keys assume{"runtime", "size", "cores", "sizeFactor", "deadline"};
 const Keys workload{"tasks", "edges", "files"};
 const Keys task{"id", "kind", "work", "runtimes", "cores", "serialFraction", "efficiency", "memory", "accelerator", "firstItem", "itemCount", "release", "priority",
-                "parts", "wholeNodes", "on", "near", "apart", "together", "save", "estimate", "deadline", "user", "queue"};
+                "parts", "partsPerNode", "wholeNodes", "on", "near", "apart", "together", "save", "estimate", "deadline", "user", "queue"};
 const Keys save{"every", "cost", "bytes", "to", "restart", "last"};
 const Keys edge{"from", "to", "bytes"};
 const Keys dataFile{"id", "bytes", "producer", "consumers"};

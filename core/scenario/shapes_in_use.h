@@ -26,6 +26,9 @@ struct ShapesInUse {
 // Looks at no task where all are plain.
 ShapesInUse shapesInUse(const Scenario& scenario);
 
+// By a failure, a profile or the autoscaler.
+bool nodesMayGoDown(const Scenario& scenario);
+
 // Whether any process takes cores.
 bool takesCores(const Population& population);
 

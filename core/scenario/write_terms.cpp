@@ -7,6 +7,7 @@ namespace loom {
 
 void putTerms(Json& task, const TaskTerms& terms) {
     if (terms.parts != 1) task["parts"] = terms.parts;
+    if (terms.partsPerNode != 1) task["partsPerNode"] = terms.partsPerNode;
     if (terms.wholeNodes) task["wholeNodes"] = true;
     if (!terms.on.empty()) task["on"] = terms.on;
     if (!terms.near.empty()) task["near"] = terms.near;

@@ -17,6 +17,7 @@ void BatchScheduler::open(const View& view) {
                          QueueNodes(view.estimate), View::kUnlimited, 0});
     for (const NodeId node : view.estimate.workers()) {
         books_->fewestLanes = std::min(books_->fewestLanes, view.estimate.platform().lanes(node));
+        books_->mostLanes = std::max(books_->mostLanes, view.estimate.platform().lanes(node));
         books_->cores += view.estimate.platform().lanes(node);
     }
     jobs_.resize(graph.taskCount());
@@ -129,7 +130,15 @@ double BatchScheduler::keyOf(const QueuedJob& job, Time now) const {
     }
     const PriorityWeights& weights = options_.weights;
     const double age = std::clamp((now.seconds() - graph.release(job.task)) / weights.maxAge, 0.0, 1.0);
-    const double size = std::min(1.0, static_cast<double>(job.width) / books_->cores);
+    // Slurm's size factor is the mean of the job's shares of the nodes and of the cores (priority_multifactor.c). Parts of one
+    // core stand for a job that names no number of nodes.
+    const TaskTerms& terms = graph.terms(job.task);
+    const bool namesNodes = terms.wholeNodes || graph.cores(job.task) > 1 || terms.partsPerNode > 1;
+    const std::uint32_t nodes =
+        std::max(namesNodes ? terms.parts / terms.partsPerNode : 1, (job.width - 1) / books_->mostLanes + 1);
+    const double size = std::min(1.0, (static_cast<double>(nodes) / static_cast<double>(view().estimate.workers().size()) +
+                                       static_cast<double>(job.width) / books_->cores) /
+                                          2);
     return -(weights.age * age + weights.size * (weights.favourSmall ? 1 - size : size) +
              weights.share * books_->accounts.fairShare(job.task));
 }
@@ -175,11 +184,12 @@ JobSeat BatchScheduler::findSeat(TaskId task, const PartsAllowed& allowed) const
         return findGangSeat(task, nodes);
     }
     TaskSeat seat{task, {}};
-    std::uint32_t missing = view().estimate.graph().terms(task).parts;
+    const TaskTerms& terms = view().estimate.graph().terms(task);
+    std::uint32_t missing = terms.parts;
     const auto take = [&](NodeId node) {
         if (!partitions().allows(task, node)) return;
         std::uint32_t parts = allowed ? std::min(missing, allowed(task, node)) : missing;
-        if (parts > 0) parts = std::min(parts, left_.room(task, node));
+        if (parts > 0) parts = terms.partsTaken(std::min(parts, left_.room(task, node)));
         if (parts > 0) seat.nodes.push_back({node, parts});
         missing -= parts;
     };

@@ -90,6 +90,7 @@ private:
         GangIndex gangs;
         QueueNodes partitions;
         std::uint32_t fewestLanes = 0, cores = 0;  // of a worker, and of all
+        std::uint32_t mostLanes = 1;
     };
     struct Pool {
         std::uint32_t free = 0, waiting = 0;  // cores, jobs

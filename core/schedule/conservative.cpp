@@ -100,7 +100,8 @@ private:
     // The lowest nodes that have room from `start` for the whole estimate. Else `next` is when that may first be otherwise.
     std::vector<NodeParts> nodesFrom(const QueuedJob& waiting, Time start, Time& next) const {
         const Estimator& estimate = view().estimate;
-        std::uint32_t missing = estimate.graph().terms(waiting.task).parts;
+        const TaskTerms& terms = estimate.graph().terms(waiting.task);
+        std::uint32_t missing = terms.parts;
         std::vector<NodeParts> nodes;
         for (const NodeId node : estimate.workers()) {
             if (!partitions().allows(waiting.task, node)) continue;
@@ -110,8 +111,8 @@ private:
             if (free == 0) continue;
             const std::uint64_t fitting = free / coresOfPart(estimate, waiting.task, node);
             if (fitting == 0) continue;
-            const auto parts = static_cast<std::uint32_t>(
-                std::min<std::uint64_t>({missing, fitting, partsOnIdle(estimate, waiting.task, node)}));
+            const std::uint32_t parts = terms.partsTaken(static_cast<std::uint32_t>(
+                std::min<std::uint64_t>({missing, fitting, partsOnIdle(estimate, waiting.task, node)})));
             if (parts > 0) nodes.push_back({node, parts});
             if ((missing -= parts) == 0) return nodes;
         }

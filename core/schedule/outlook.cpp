@@ -16,6 +16,7 @@ void Outlook::begin(const NodesLeft& now, const QueueNodes& partitions, TaskId t
     memory_ = gang ? 0 : graph.memory(task);
     device_ = gang ? std::string_view() : graph.accelerator(task);
     parts_ = gang ? width : graph.terms(task).parts;
+    partsPerNode_ = gang ? 1 : graph.terms(task).partsPerNode;
     width_ = width;
     room_ = cores_ = 0;
     isReserved_ = false;
@@ -50,6 +51,7 @@ Outlook::Stock& Outlook::stockOf(NodeId node) {
 void Outlook::recount(Stock& stock) {
     std::int64_t room = stock.part == 0 ? 0 : std::min(stock.part == 1 ? stock.cores : stock.cores / stock.part, stock.devices);
     if (memory_ > 0) room = static_cast<std::int64_t>(std::min(static_cast<double>(room), stock.memory / memory_));
+    if (partsPerNode_ > 1) room -= room % partsPerNode_;
     room_ -= stock.room;
     stock.room = static_cast<std::uint32_t>(std::max<std::int64_t>(room, 0));
     room_ += stock.room;

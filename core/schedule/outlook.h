@@ -47,7 +47,7 @@ private:
     bool gang_ = false;
     double memory_ = 0;  // of a part
     std::string_view device_;
-    std::int64_t parts_ = 0, width_ = 0, room_ = 0, cores_ = 0;
+    std::int64_t partsPerNode_ = 1, parts_ = 0, width_ = 0, room_ = 0, cores_ = 0;
     std::uint64_t looks_ = 0;
     std::vector<Stock> stocks_;  // by node
     std::vector<NodeId> reserved_;

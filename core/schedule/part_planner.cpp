@@ -29,6 +29,8 @@ void PartPlanner::look(const PartialSchedule& schedule, TaskId task) {
     if (task_ == task) return;
     task_ = task;
     parts_ = schedule.parts(task);
+    const TaskTerms& terms = schedule.graph().terms(task);
+    perNode_ = terms.partsPerNode;
     most_ = 0;
     leastCores_ = ~std::uint32_t{0};
     needs_.clear();
@@ -39,7 +41,7 @@ void PartPlanner::look(const PartialSchedule& schedule, TaskId task) {
         lasts_.push_back(computes ? schedule.estimate().computeTime(task, node) : Time::never());
         needs_.push_back(lasts_[n].isNever() ? Needs(0) : schedule.needs(task, node));
         if (lasts_[n].isNever()) continue;
-        most_ += schedule.timeline(node).mostParts(needs_[n]);
+        most_ += terms.partsTaken(schedule.timeline(node).mostParts(needs_[n]));
         leastCores_ = std::min(leastCores_, needs_[n].cores);
     }
     seen_ = ~placed_;
@@ -73,6 +75,11 @@ void PartPlanner::lookAtStarts(const PartialSchedule& schedule) {
     for (std::size_t n = 0; n < nodes_; ++n) {
         firstStart_.push_back(starts_.size());
         if (!lasts_[n].isNever()) schedule.timeline(NodeId(n)).appendStarts(needs_[n], parts_, starts_);
+        // Parts that stay together start with the last of them.
+        const std::size_t first = firstStart_.back();
+        starts_.resize(starts_.size() - (starts_.size() - first) % perNode_);
+        for (std::size_t part = 0; perNode_ > 1 && first + part < starts_.size(); ++part)
+            starts_[first + part] = starts_[first + part - part % perNode_ + perNode_ - 1];
     }
     firstStart_.push_back(starts_.size());
     std::vector<Time> all = starts_;
@@ -101,7 +108,7 @@ void PartPlanner::findGap(const PartialSchedule& schedule, NodeId first, Time re
     while (true) {
         // Of what is free for a moment the sum over all nodes does not tell.
         if (own > Time::zero()) start = slots_.earliest(start, own, std::uint64_t{parts_} * leastCores_);
-        const Time fits = schedule.timeline(first).earliest(start, own, needs_[first.index()]);
+        const Time fits = schedule.timeline(first).earliest(start, own, needs_[first.index()].times(perNode_));
         if (fits == start && fitsAt(schedule, first, start)) break;
         if (fits > start) {
             start = fits;
@@ -120,7 +127,8 @@ void PartPlanner::findGap(const PartialSchedule& schedule, NodeId first, Time re
 bool PartPlanner::fitsAt(const PartialSchedule& schedule, NodeId first, Time start) {
     Time lasts = lasts_[first.index()];
     const auto room = [&](NodeId node) {
-        return lasts_[node.index()].isNever() ? 0 : schedule.timeline(node).partsDuring(start, lasts, needs_[node.index()]);
+        if (lasts_[node.index()].isNever()) return 0U;
+        return schedule.graph().terms(task_).partsTaken(schedule.timeline(node).partsDuring(start, lasts, needs_[node.index()]));
     };
     while (spreadParts(parts_, first, nodes_, room, found_.nodes)) {
         const Time longest = slowest();

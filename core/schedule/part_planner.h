@@ -49,7 +49,7 @@ private:
     // Of the task last looked at.
     TaskId task_;
     std::uint64_t seen_ = 0;  // placed_ when its starts were looked at
-    std::uint32_t parts_ = 0;
+    std::uint32_t parts_ = 0, perNode_ = 1;
     std::uint64_t most_ = 0;               // parts that idle nodes hold
     std::uint32_t leastCores_ = 0;         // of a part on any node
     std::vector<Needs> needs_;             // by node, of a part

@@ -20,7 +20,7 @@ inline std::uint32_t partsIn(const Estimator& estimate, TaskId task, NodeId node
     if (bytes > memory) return 0;
     std::uint32_t parts = cores / coresOfPart(estimate, task, node);
     if (bytes > 0) parts = static_cast<std::uint32_t>(std::min<double>(parts, memory / bytes));
-    return estimate.graph().accelerator(task).empty() ? parts : std::min(parts, devices);
+    return estimate.graph().terms(task).partsTaken(estimate.graph().accelerator(task).empty() ? parts : std::min(parts, devices));
 }
 
 // On the node while it is idle, at most as many as the task has; 0 where it cannot run.

@@ -207,7 +207,7 @@ void PartialSchedule::place(TaskId task, const Candidate& chosen, double priorit
     timelines_[chosen.node.index()].occupy(chosen.start, chosen.finish - chosen.start, taken);
     if (planner_) planner_->taken(chosen.start, chosen.finish, taken.cores);
     finish_[task.index()] = chosen.finish;
-    const Placement placement{task, chosen.node, chosen.start, chosen.finish};
+    const Placement placement{task, chosen.node, chosen.start, chosen.finish};  // g++ inlines push_back only of an lvalue
     placements_.push_back(placement);
 }
 

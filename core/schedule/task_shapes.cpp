@@ -18,12 +18,15 @@ std::uint32_t cappedWidth(std::uint64_t cores) {
 }  // namespace
 
 std::vector<std::uint32_t> termShapes(const TaskGraph& graph) {
-    std::map<std::tuple<std::uint32_t, bool, std::vector<std::string>, std::string_view, std::string_view>, std::uint32_t> lowest;
+    std::map<std::tuple<std::uint32_t, std::uint32_t, bool, std::vector<std::string>, std::string_view, std::string_view>,
+             std::uint32_t>
+        lowest;
     std::vector<std::uint32_t> shapes;
     for (const TaskTerms& terms : graph.distinctTerms()) {
         const auto own = static_cast<std::uint32_t>(shapes.size());
         shapes.push_back(
-            lowest.try_emplace({terms.parts, terms.wholeNodes, terms.on, terms.near, terms.apart}, own).first->second);
+            lowest.try_emplace({terms.parts, terms.partsPerNode, terms.wholeNodes, terms.on, terms.near, terms.apart}, own)
+                .first->second);
     }
     if (shapes.empty()) shapes.push_back(0);
     return shapes;

@@ -88,6 +88,7 @@ struct SystemSetting {
     std::function<Result<std::string>(const std::string& path)> read = {};
     // What the failure plan does to these nodes. Empty: there is none.
     std::function<GangCrashes(const std::vector<NodeId>&)> crashesOf = {};
+    bool formerGpuMemory = false;  // as in ScenarioFile
 };
 
 struct SystemInput {

@@ -21,6 +21,7 @@ struct StageTotals {
     std::uint32_t submissions = 0;
     std::uint64_t attempts = 0, commits = 0, failed = 0, stopped = 0;
     std::uint64_t redone = 0;                                 // commits of tasks that had committed before
+    std::uint64_t repeated = 0;                               // these, and commits of tasks that had failed before
     double busySeconds = 0, longestSeconds = 0;               // of the attempts that committed: their sum and the longest
     double wastedSeconds = 0;                                 // of the others
     std::array<double, kAttemptPhases> phaseSeconds{};        // of all attempts
@@ -76,7 +77,7 @@ private:
     const SystemPlan& plan_;
     SystemTotals totals_;
     std::map<std::pair<std::uint32_t, std::uint16_t>, OpenAttempt> attempts_;  // by task and number
-    std::vector<bool> committed_;                                              // ever, by task
+    std::vector<bool> committed_, failed_;                                     // ever, by task
     std::map<std::uint32_t, OpenFlow> flows_;
     OpenFlow next_;
     std::size_t records_ = 0;

@@ -35,7 +35,7 @@ void addArrival(StageTotals& row, std::size_t purpose, double bytes, Time begun,
 
 }  // namespace
 
-SystemTally::SystemTally(const SystemPlan& plan) : plan_(plan), committed_(plan.graph->taskCount()) {
+SystemTally::SystemTally(const SystemPlan& plan) : plan_(plan), committed_(plan.graph->taskCount()), failed_(committed_) {
     totals_.stages.resize(plan.graph->kindCount());
     totals_.jobs.resize(plan.jobs.size());
     totals_.applied.resize(plan.system->words.rules.size());
@@ -121,6 +121,7 @@ void SystemTally::endAttempt(const Record& record, double seconds) {
             row.busySeconds += seconds;
             row.longestSeconds = std::max(row.longestSeconds, seconds);
         });
+    if (record.kind == RecordKind::computeFailed) failed_[record.subject] = true;
     if (record.kind != RecordKind::computeEnd)
         return change(record.subject, [&](StageTotals& row) {
             ++(record.kind == RecordKind::computeFailed ? row.failed : row.stopped);
@@ -129,6 +130,7 @@ void SystemTally::endAttempt(const Record& record, double seconds) {
     change(record.subject, [&](StageTotals& row) {
         ++row.commits;
         row.redone += committed_[record.subject] ? 1U : 0U;
+        row.repeated += committed_[record.subject] || failed_[record.subject] ? 1U : 0U;
         row.busySeconds += seconds;
         row.longestSeconds = std::max(row.longestSeconds, seconds);
         row.lastCommit = record.time;

@@ -162,4 +162,13 @@ std::string pajeText(std::string_view text) {
 
 std::string finiteNumber(double value) { return std::isfinite(value) ? exactNumber(value) : "0"; }
 
+std::string base64(std::string_view bytes) {
+    constexpr std::string_view kDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    const auto byteAt = [bytes](std::size_t at) { return at < bytes.size() ? static_cast<unsigned char>(bytes[at]) : 0U; };
+    std::string out;
+    for (std::size_t bit = 0; bit < 8 * bytes.size(); bit += 6)
+        out += kDigits[((byteAt(bit / 8) << 8 | byteAt(bit / 8 + 1)) >> (10 - bit % 8)) & 63];
+    return out.append((4 - out.size() % 4) % 4, '=');
+}
+
 }  // namespace loom

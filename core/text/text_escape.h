@@ -28,4 +28,7 @@ std::string pajeText(std::string_view text);
 // A number that JSON, DOT and the others read: not finite becomes 0 (nothing that is written is).
 std::string finiteNumber(double value);
 
+// RFC 4648, with padding.
+std::string base64(std::string_view bytes);
+
 }  // namespace loom

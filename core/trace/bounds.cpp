@@ -45,7 +45,7 @@ public:
 
 private:
     // What makes two nodes with an accelerator of one kind equal for every task without runtimes of its own.
-    using DeviceNode = std::tuple<double, double, double, std::uint32_t, double>;
+    using DeviceNode = std::tuple<double, double, double, std::uint32_t, double, std::uint32_t>;
 
     // One node of each kind of node that has such a device. The fastest device need not be the best: copies take their time, too.
     const std::vector<NodeId>& nodesWith(std::string_view accelerator) {
@@ -58,7 +58,7 @@ private:
             const auto device = std::find_if(info.accelerators.begin(), info.accelerators.end(),
                                              [&](const AcceleratorInfo& one) { return one.kind == accelerator; });
             if (device != info.accelerators.end() &&
-                seen.insert({device->speed, device->bandwidth, factors_[node.index()], info.cores, info.memory}).second)
+                seen.insert({device->speed, device->bandwidth, factors_[node.index()], info.cores, info.memory, device->count}).second)
                 nodes.push_back(node);
         }
         return withDevice_.emplace(std::string(accelerator), std::move(nodes)).first->second;

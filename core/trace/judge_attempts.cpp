@@ -43,6 +43,9 @@ void Judge::checkParts(const Record& record, std::span<const HeldLanes> lanes) {
         if (part == 0 || count % part != 0)
             return blame("parts", name(task) + " has " + std::to_string(count) + " lanes of " + name(node) +
                                       ", where each of its parts takes " + std::to_string(part));
+        if (count / part % terms.partsPerNode != 0)
+            return blame("parts", name(task) + " has " + std::to_string(count / part) + " parts on " + name(node) + ", where " +
+                                      std::to_string(terms.partsPerNode) + " must stay together");
         parts += count / part;
     }
     if (parts != terms.parts)

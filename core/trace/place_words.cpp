@@ -63,6 +63,7 @@ std::vector<Sentence> placeSentences(const Scenario& scenario, TaskId task) {
                         {std::to_string(terms.parts)}});
     else if (terms.wholeNodes)
         said.push_back({"It needs a node to itself.", {}});
+    if (terms.partsPerNode > 1) said.push_back({"It needs %1 of them on one node.", {std::to_string(terms.partsPerNode)}});
     if (const auto others = othersOf(graph, task, &TaskTerms::apart); !others.empty())
         said.push_back({"It never shares a node with %1.", {listedNames(others)}});
     if (const auto others = othersOf(graph, task, &TaskTerms::together); !others.empty())

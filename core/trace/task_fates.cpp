@@ -1,5 +1,6 @@
 #include "core/trace/task_fates.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <set>
 #include <utility>
@@ -142,6 +143,11 @@ TaskFates taskFates(const Run& run) {
     TaskFates fates = FateReader(run).read();
     if (run.detail == RecordDetail::none)
         fates.committed = run.complete() ? fates.tasks - fates.dropped : static_cast<std::size_t>(run.totals.commits);
+    const auto isOfTransfers = [](const Corruption& each) { return each.what == Corruption::Of::transfers; };
+    fates.knowsWrong =
+        run.detail == RecordDetail::full ||
+        (run.detail == RecordDetail::tasks && std::ranges::none_of(run.scenario->file.failures.corruption, isOfTransfers));
+    if (!fates.knowsWrong) fates.wrong = 0;
     return fates;
 }
 

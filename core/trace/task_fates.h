@@ -19,6 +19,7 @@ struct TaskFates {
     std::size_t good = 0;       // of the committed: right, and in time where they have a deadline
     std::size_t dropped = 0;
     std::size_t shedForGood = 0, givenUp = 0, failedForGood = 0, droppedWithOthers = 0;  // the dropped by cause
+    bool knowsWrong = true;  // false without the records of corrupt transfers; then `wrong` is 0 and `good` is too high
     // Tries.
     std::size_t tries = 0;    // that the circuit breaker let through
     std::size_t retries = 0;  // of these: after a counted failure

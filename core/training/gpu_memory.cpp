@@ -1,4 +1,5 @@
-// Bytes a weight and the terms of the activations are those of megatron/training/theoretical_memory_usage.py in Megatron-LM.
+// The 16 bytes a weight are those of Rajbhandari et al. 2020, section 3.1. The terms of the activations are those of
+// megatron/training/theoretical_memory_usage.py in Megatron-LM.
 #include "core/training/gpu_memory.h"
 
 #include <algorithm>
@@ -10,31 +11,42 @@ namespace loom {
 
 namespace {
 
-// In 16 bits; in 32 bits; Adam's copy in 32 bits with its two moments.
-constexpr double kBytesOfWeight = 2, kBytesOfGradient = 4, kBytesOfOptimiser = 12;
+// Weights and gradients have 16 bits, in memory as on the wire. Adam keeps a copy in 32 bits and its two moments.
+constexpr double kBytesOfWeight = 2, kBytesOfGradient = 2, kFormerBytesOfGradient = 4, kBytesOfOptimiser = 12;
 
 double firstStageLayers(const TransformerSetup& setup) {
     return std::ceil(static_cast<double>(setup.model.layers) / setup.split.pipeline);
 }
 
 // Of a layer of GPT these are the 34 h bytes a token of Korthikanti et al., section 4.1. Gated models are trained without
-// dropout, and so keep no masks; the inputs of products are kept in the products' precision.
+// dropout, and so keep no masks; the inputs of products are kept in the products' precision. A gated block keeps both
+// projections and their product (Megatron-LM, fused_bias_swiglu.py).
 double activationsOfLayer(const TransformerSetup& setup, Recomputation recomputation) {
     const Transformer& model = setup.model;
     const double tokens = setup.tokensOfPass(), width = model.width, tensor = setup.split.tensor;
-    if (recomputation == Recomputation::full) return 2 * tokens * width;
+    const double sharers = setup.method.sequenceParallel ? tensor : 1;  // of a layer's input
+    const bool former = setup.method.formerMemory;
+    if (recomputation == Recomputation::full) return 2 * tokens * width / (former ? 1 : sharers);
     const double input = setup.method.eightBits ? 1 : 2, mask = model.gated ? 0 : 1;
-    const double borders = 2 * (2 + input + mask) * width / (setup.method.sequenceParallel ? tensor : 1);
+    const double borders = 2 * (2 + input + mask) * width / sharers;
     const double attention = (2 + 4.0 * model.keyHeads / model.heads + input) * width;
-    const double feedForward = (2 + input) * model.feedForward * model.expertsPerToken * setup.expertLoad();
+    const double projections = model.gated && !former ? 4 : 2;
+    const double feedForward = (projections + input) * model.feedForward * model.expertsPerToken * setup.expertLoad();
     const bool keepsScores = !setup.method.fusedAttention && recomputation == Recomputation::none;
     const double scores = keepsScores ? 5.0 * model.heads * model.sequence : 0;
     return tokens * (borders + (attention + feedForward + scores) / tensor);
 }
 
+// Where the embedding and the loss each take the place of a layer (The Llama 3 Herd of Models, section 3.3.2), the first stage
+// has one layer less, and the second can be the fullest.
 double activationsOfStage(const TransformerSetup& setup, double ofLayer) {
     const ParallelSplit& split = setup.split;
-    double bytes = ofLayer * firstStageLayers(setup) / split.chunks * static_cast<double>(mostChunksHeld(setup.pipeline(), 0));
+    const auto held = [&](std::uint32_t stage, double layers) {
+        return ofLayer * layers / split.chunks * static_cast<double>(mostChunksHeld(setup.pipeline(), stage));
+    };
+    const double layers = firstStageLayers(setup);
+    const bool shortEnds = !setup.method.formerMemory && split.pipeline > 2 && layers * split.pipeline == setup.model.layers + 2;
+    double bytes = shortEnds ? std::max(held(0, layers - 1), held(1, layers)) : held(0, layers);
     if (split.recomputation == Recomputation::full) bytes += activationsOfLayer(setup, Recomputation::none);
     if (split.pipeline == 1) bytes += 4 * setup.tokensOfPass() * setup.model.vocabulary / split.tensor;  // the logits
     return bytes;
@@ -54,12 +66,12 @@ StageWeights stageWeightsOf(const TransformerSetup& setup) {
     const double layers = firstStageLayers(setup);
     const double embeddings = (split.pipeline == 1 && !model.tied ? 2 : 1) * embeddingWeights(model);
     const double shared = (layers * attentionWeights(model) + embeddings) / split.tensor;
-    const double experts = layers * expertWeights(model) * model.experts / split.expert / split.tensor;
+    const double experts = layers * expertWeights(model) * model.experts / split.expert / split.expertTensor();
     return model.experts == 1 ? StageWeights{shared + experts, 0} : StageWeights{shared, experts};
 }
 
 double StageWeights::spreadOver(const ParallelSplit& split) const {
-    return (shared + experts * split.expert) / (static_cast<double>(split.data) * split.context);
+    return (shared + experts * split.expertSpread()) / (static_cast<double>(split.data) * split.context);
 }
 
 GpuMemory gpuMemoryOf(const TransformerSetup& setup) {
@@ -70,12 +82,13 @@ GpuMemory gpuMemoryOf(const TransformerSetup& setup) {
     const double held = std::max(2 / firstStageLayers(setup), split.chunks > 1 ? 1.0 / split.chunks : 0);
     const double atWork = std::min(whole, spread + held * whole);
     const double ofLayer = activationsOfLayer(setup, split.recomputation);
+    const bool former = setup.method.formerMemory;
     return {.weights = (setup.method.eightBits ? 1 : kBytesOfWeight) * (split.zero >= 3 ? atWork : whole),
-            .gradients = kBytesOfGradient * (split.zero >= 2 ? atWork : whole),
+            .gradients = (former ? kFormerBytesOfGradient : kBytesOfGradient) * (split.zero >= 2 ? atWork : whole),
             .optimiser = kBytesOfOptimiser * (split.zero >= 1 ? spread : whole),
             .activations = activationsOfStage(setup, ofLayer),
             .layerActivations = ofLayer,
-            .capacity = setup.cluster.gpu.memory};
+            .capacity = setup.cluster.gpu.memory - (former ? setup.cluster.gpu.memoryBeyondSheet : 0)};
 }
 
 Status checkGpuMemory(const TransformerSetup& setup) {

@@ -27,7 +27,7 @@ Status checkGpuMemory(const TransformerSetup& setup);
 // The weights that a GPU of the first stage computes with, before ZeRO spreads them.
 struct StageWeights {
     double shared = 0;   // the same on all data and context ranks
-    double experts = 0;  // the same on every `expert`th of them; 0 in a dense model
+    double experts = 0;  // the same on one in expertSpread() of them; 0 in a dense model
     // What is left to each GPU of that which ZeRO spreads.
     [[nodiscard]] double spreadOver(const ParallelSplit& split) const;
 };

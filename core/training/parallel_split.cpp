@@ -44,8 +44,9 @@ Status checkSplitOfModel(const Transformer& model, const ParallelSplit& split) {
 
 Status checkSplitOfBatch(const ParallelSplit& split) {
     using std::to_string;
-    if (split.data % split.expert != 0)
-        return failure("expert=" + to_string(split.expert) + " does not divide data=" + to_string(split.data));
+    if (std::uint64_t{split.tensor} * split.context * split.data % split.expert != 0)
+        return failure("expert=" + to_string(split.expert) + " does not divide data=" + to_string(split.data) +
+                       ", nor the GPUs of a stage");
     if (split.batch % (std::uint64_t{split.data} * split.microBatch) != 0)
         return failure("data=" + to_string(split.data) + " times microBatch=" + to_string(split.microBatch) +
                        " does not divide the batch of " + to_string(split.batch) + " sequences");

@@ -14,10 +14,11 @@
 namespace loom {
 
 // Ranks are numbered as in Megatron-LM: tensor runs fastest, then context, then data, then pipeline. An expert group is `expert`
-// neighbouring data ranks.
+// neighbouring data ranks, and each expert is cut by `tensor`. Where `expert` does not divide `data`, the group is `expert`
+// neighbouring GPUs with whole experts: Megatron-LM's parallel folding with expert_tensor_parallel_size 1.
 struct ParallelSplit {
     std::uint32_t tensor = 1, context = 1, data = 1, pipeline = 1;
-    std::uint32_t expert = 1;      // divides data
+    std::uint32_t expert = 1;      // divides the GPUs of a stage
     std::uint32_t chunks = 1;      // of layers, on each GPU
     std::uint32_t microBatch = 1;  // sequences
     std::uint32_t batch = 1;       // sequences a step
@@ -27,6 +28,12 @@ struct ParallelSplit {
     Recomputation recomputation = Recomputation::none;
 
     [[nodiscard]] std::uint32_t gpus() const { return tensor * context * data * pipeline; }
+    [[nodiscard]] bool hasWholeExperts() const { return data % expert != 0; }
+    // The GPUs that share one expert, and the distance in ranks between the members of an expert group.
+    [[nodiscard]] std::uint32_t expertTensor() const { return hasWholeExperts() ? 1 : tensor; }
+    [[nodiscard]] std::uint32_t expertStride() const { return hasWholeExperts() ? 1 : tensor * context; }
+    // How many times as many GPUs hold the same shared weights as hold the same expert.
+    [[nodiscard]] double expertSpread() const { return static_cast<double>(expert) * expertTensor() / tensor; }
     [[nodiscard]] std::uint32_t microBatches() const { return batch / (data * microBatch); }
     friend bool operator==(const ParallelSplit&, const ParallelSplit&) = default;
 };
@@ -41,6 +48,7 @@ struct TrainingMethod {
     double overlap = 0.9;                              // share of the exchange of gradients and weights that computing may hide
     double imbalance = 1;                              // tokens of the fullest expert over the mean
     AttentionCount counting = AttentionCount::causal;  // in the figures of flop/s; no time depends on it
+    bool formerMemory = false;                         // the estimate of 1.7.0, for the runs that it saved
 };
 
 // A split of which any part may be left open.

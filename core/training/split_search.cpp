@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <optional>
 #include <utility>
 
@@ -53,10 +54,13 @@ public:
 
     Result<TransformerSetup> run() {
         setup_.split = leastWished();
+        // Whole experts are taken only where the wished expert group has no room among the data ranks.
+        wholeExperts_ = setup_.split.hasWholeExperts() || gpusOfCopy() * setup_.split.data > request_.gpus;
+        setup_.split = leastWished();
         if (const Status divides = checkSplit(setup_); !divides) return divides.error();
         if (const double needed = gpusOfCopy() * setup_.split.data; needed > request_.gpus)
-            return failure("tensor x context x pipeline x data needs " + formatNumber(needed) + " GPUs, and there are " +
-                           std::to_string(request_.gpus));
+            return failure((wishes_.data || setup_.split.data == 1 ? "tensor x context x pipeline x data" : "pipeline x expert") +
+                           (" needs " + formatNumber(needed)) + " GPUs, and there are " + std::to_string(request_.gpus));
         tryAll();
         for (const Reach reach : {Reach::sharded, Reach::context}) {
             if (best_ && best_->idle <= kMostIdleShare && (reach == Reach::context || best_->bubble <= kMostPlainBubble)) break;
@@ -83,15 +87,19 @@ private:
     [[nodiscard]] ParallelSplit leastWished() const {
         ParallelSplit split{.tensor = wishes_.tensor.value_or(1),
                             .context = wishes_.context.value_or(1),
-                            .data = wishes_.data.value_or(wishes_.expert.value_or(1)),
                             .pipeline = wishes_.pipeline.value_or(wishes_.chunks.value_or(1) > 1 ? 2 : 1),
                             .expert = wishes_.expert.value_or(1),
                             .chunks = wishes_.chunks.value_or(1),
                             .microBatch = wishes_.microBatch.value_or(1)};
+        split.data = wishes_.data.value_or(copiesOfExpertGroup(split));
         split.batch = batchFor(split.data * sequencesOfCopy(split)).value_or(request_.batch);
         return split;
     }
 
+    // `data` must be a multiple of this.
+    [[nodiscard]] std::uint32_t copiesOfExpertGroup(const ParallelSplit& split) const {
+        return split.expert / (wholeExperts_ && wishes_.expert ? std::gcd(split.expert, split.tensor * split.context) : 1);
+    }
     // The fewest that one copy of the model can take in a step.
     static double sequencesOfCopy(const ParallelSplit& split) {
         return static_cast<double>(split.microBatch) * (split.chunks > 1 ? split.pipeline : 1);
@@ -112,8 +120,9 @@ private:
     bool chooseCopies() {
         ParallelSplit& split = setup_.split;
         const double unit = sequencesOfCopy(split), largest = request_.batch + leeway();
+        const std::uint32_t group = copiesOfExpertGroup(split);
         const auto takes = [&](std::uint32_t data) {
-            const std::optional<std::uint32_t> batch = data % split.expert == 0 ? batchFor(data * unit) : std::nullopt;
+            const std::optional<std::uint32_t> batch = data % group == 0 ? batchFor(data * unit) : std::nullopt;
             split.data = data;
             split.batch = batch.value_or(0);
             return batch.has_value();
@@ -123,7 +132,7 @@ private:
         if (!request_.roughBatch)
             return std::any_of(divisorsOfBatch_.begin(), divisorsOfBatch_.end(),
                                [&](std::uint32_t data) { return data <= most && takes(data); });
-        while ((most -= most % split.expert) > 0) {
+        while ((most -= most % group) > 0) {
             if (takes(most)) return true;
             // Fewer copies, each with one unit more.
             const double units = std::floor(request_.batch / (most * unit)) + 1;
@@ -243,6 +252,7 @@ private:
     TransformerSetup setup_;       // with the split being tried
     SplitValues divisorsOfBatch_;  // falling
     Reach reach_ = Reach::plain;
+    bool wholeExperts_ = false;
     std::optional<Candidate> best_;
     std::optional<ParallelSplit> leanest_;  // of those that do not fit
     double leanestBytes_ = 0;

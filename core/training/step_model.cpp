@@ -27,8 +27,9 @@ double productsOfLayer(const TransformerSetup& setup) {
     };
     const double queriesKeysValues = width * (1 + 2.0 * model.keyHeads / model.heads) / tensor;
     const double attention = time(tokens, width, queriesKeysValues) + time(tokens, width / tensor, width);
-    const double experts = static_cast<double>(model.experts) / setup.split.expert, inner = model.feedForward / tensor;
-    const double routed = tokens * model.expertsPerToken * setup.expertLoad() / experts;
+    const double experts = static_cast<double>(model.experts) / setup.split.expert, sharers = setup.split.expertTensor();
+    const double inner = model.feedForward / sharers;
+    const double routed = tokens * model.expertsPerToken * setup.expertLoad() / experts * (sharers / tensor);
     return attention + experts * (time(routed, width, (model.gated ? 2 : 1) * inner) + time(routed, inner, width));
 }
 
@@ -67,7 +68,7 @@ StepMessages messagesOfLayer(const TransformerSetup& setup) {
     if (split.expert > 1) {
         const double bytes =
             activations * model.expertsPerToken * setup.expertLoad() / (setup.method.sequenceParallel ? tensor : 1);
-        const GpuGroup group{static_cast<double>(split.expert), tensor * context};
+        const GpuGroup group{static_cast<double>(split.expert), static_cast<double>(split.expertStride())};
         messages.expert = {bytes, 2, 2 * again, groupAllToAllTime(setup.cluster, group, bytes)};
     }
     if (split.pipeline > 1) {
@@ -145,7 +146,7 @@ void scaleLayerToChunk(StepModel& step, const TransformerSetup& setup) {
 void setGradientExchange(StepMessages& messages, const TransformerSetup& setup, const StageWeights& weights) {
     const ParallelSplit& split = setup.split;
     const GpuGroup copies{static_cast<double>(split.data) * split.context, static_cast<double>(split.tensor)};
-    const GpuGroup expertCopies{copies.size / split.expert, copies.stride * split.expert};
+    const GpuGroup expertCopies{copies.size / split.expertSpread(), copies.stride * split.expertSpread()};
     if (copies.size == 1) return;
     messages.gradientBytes = 2 * weights.shared;
     messages.gradientTime = groupAllReduceTime(setup.cluster, copies, messages.gradientBytes);

@@ -33,7 +33,8 @@ struct StepMessages {
     PassMessages expert;   // all-to-alls over the expert group
     // From each GPU to its peer in the next or the previous stage, after every pass.
     double borderBytes = 0, borderTime = 0;
-    // Once a step, an all-reduce over the data and context ranks; of the experts' gradients over every `expert`th of them.
+    // Once a step, an all-reduce over the data and context ranks; of the experts' gradients over the GPUs that hold the same
+    // expert.
     double gradientBytes = 0, expertGradientBytes = 0;
     // Of that exchange, with all that ZeRO 2 and 3 add for each micro-batch, hidden or not.
     double gradientTime = 0;

@@ -21,7 +21,8 @@ constexpr std::size_t kLongestStrayValue = 20;  // bytes; a longer "word: ..." w
 constexpr std::size_t kMostChoices = 9;         // one key of the keyboard each
 
 bool mayRepeat(const std::string& key) {
-    return key == "-" || key == "hint" || key == "tempting" || key == "change" || key == "try" || key == "note";
+    return key == "-" || key == "hint" || key == "tempting" || key == "change" || key == "try" || key == "note" ||
+           key == "figure";
 }
 
 bool endsSentence(std::string_view text) {
@@ -166,7 +167,7 @@ RunBlock BlockReader::run() {
 
 ViewBlock BlockReader::view() {
     ViewBlock block{fence_.first.number};
-    for (const KeyedLine& line : lines({"open", "show", "at"})) {
+    for (const KeyedLine& line : lines({"open", "show", "at", "curves"})) {
         if (line.key == "open") {
             block.open = line.value;
             block.openLine = line.number;
@@ -176,6 +177,8 @@ ViewBlock BlockReader::view() {
                 if (std::count(lessonViews().begin(), lessonViews().end(), key) == 0)
                     refuse(line.number, unknownWord("view", name, lessonViews()));
             }
+        } else if (line.key == "curves") {
+            for (const std::string_view name : commaParts(line.value)) block.curves.emplace_back(name);
         } else if (const Result<double> at = parseQuantity(line.value, Dimension::time)) {
             block.at = *at;
         } else {
@@ -208,12 +211,16 @@ LessonControl BlockReader::control(const KeyedLine& line) {
 
 DoBlock BlockReader::request() {
     DoBlock block{fence_.first.number};
-    for (const KeyedLine& line : lines({"until", "play", "change", "hint"}, &block.request)) {
+    for (const KeyedLine& line : lines({"until", "play", "change", "hint", "figure"}, &block.request)) {
         if (line.key == "until") block.until = {line.number, std::string(line.value)};
         if (line.key == "play") block.play = recipe(line.number, line.value);
         if (line.key == "=") addSetting(block.play, line.number, line.value);
         if (line.key == "change") block.controls.push_back(control(line));
         if (line.key == "hint") block.hints.push_back(remarkOf(line));
+        if (line.key != "figure") continue;
+        const auto [words, code] = splitAtBar(line.value, BarSide::first);
+        if (words.empty() || code.empty()) refuse(line.number, "a figure is written 'figure: words | EXPRESSION'");
+        block.figures.push_back({std::string(words), {line.number, std::string(code)}});
     }
     require(!block.request.empty(), "the block does not say what the student is to do");
     require(block.until.line != 0, "'until: CONDITION' is missing: nothing tells when the request is done");

@@ -62,8 +62,9 @@ struct ViewBlock {
     int line = 0;
     std::string open{};  // a run; without `open:` the one that was open before
     int openLine = 0;
-    std::vector<std::string> show{};  // of lessonViews(); may be empty
-    std::optional<double> at{};       // s
+    std::vector<std::string> show{};    // of lessonViews(); may be empty
+    std::optional<double> at{};         // s
+    std::vector<std::string> curves{};  // the gauges that the view `system` shows; empty: its usual charts
 };
 
 // A value that the student may change.
@@ -74,6 +75,12 @@ struct LessonControl {
     std::vector<std::string> values{};  // to choose from; empty: any
 };
 
+// A figure of the student's run that a request shows.
+struct RequestFigure {
+    std::string words{};
+    LessonExpression value{};  // with its format, as in the comment of a figure in the text
+};
+
 struct DoBlock {
     int line = 0;
     std::string request{};
@@ -82,7 +89,8 @@ struct DoBlock {
     std::vector<LessonControl> controls{};  // the `change:` lines; without any, the paths that `play` sets
     bool restricted = false;                // it has `change:` lines: nothing else may differ from `play`
     std::vector<LessonRemark> hints{};
-    std::string opened{};  // the run of the last `view`, or the first of the last `reveal`; may be empty
+    std::string opened{};                  // the run of the last `view`, or the first of the last `reveal`; may be empty
+    std::vector<RequestFigure> figures{};  // empty: the measures that `until` reads
 };
 
 struct AskChoice {

@@ -13,6 +13,7 @@
 #include "core/text/text_escape.h"
 #include "course/format/block_reader.h"
 #include "course/format/lesson.h"
+#include "course/format/lesson_pictures.h"
 
 namespace loom {
 
@@ -305,6 +306,7 @@ LessonDraft draftLesson(std::string bytes, const std::string& file) {
     } else {
         draft.lesson.text = std::move(*text);
         LessonReader(draft).read();
+        embedPictures(draft);
         sortFaults(draft.faults);
     }
     return draft;

@@ -56,21 +56,6 @@ bool isAuthorsRemark(std::string_view comment) {
     return comment.substr(0, comment.find('|')).find_first_not_of("0123456789.e+-*/^() ") != std::string_view::npos;
 }
 
-TextFigure figureOfComment(std::string_view comment, int line) {
-    TextFigure figure;
-    std::size_t bar = comment.rfind('|');
-    if (bar != std::string_view::npos && comment.find_first_of("\"')", bar) != std::string_view::npos)
-        bar = std::string_view::npos;
-    std::string_view code = comment.substr(0, bar);
-    if (code.ends_with('\\')) code.remove_suffix(1);  // in a table the bar is escaped
-    figure.value = {line, std::string(trim(code))};
-    if (bar == std::string_view::npos) return figure;
-    const std::string_view format = trim(comment.substr(bar + 1)), digits = format.substr(0, format.find_first_not_of("0."));
-    if (!digits.empty()) figure.decimals = static_cast<int>(std::clamp<std::size_t>(digits.size(), 2, 14)) - 2;
-    figure.unit = trim(format.substr(digits.size()));
-    return figure;
-}
-
 // Where each code span of a line ends, by where it begins.
 std::map<std::size_t, std::size_t> codeSpans(std::string_view line) {
     std::map<std::size_t, std::size_t> spans, lastOfLength;
@@ -123,6 +108,21 @@ std::string unsignedFigure(const TextFigure& figure, double value, std::string_v
 }
 
 }  // namespace
+
+TextFigure figureOfComment(std::string_view comment, int line) {
+    TextFigure figure;
+    std::size_t bar = comment.rfind('|');
+    if (bar != std::string_view::npos && comment.find_first_of("\"')", bar) != std::string_view::npos)
+        bar = std::string_view::npos;
+    std::string_view code = comment.substr(0, bar);
+    if (code.ends_with('\\')) code.remove_suffix(1);  // in a table the bar is escaped
+    figure.value = {line, std::string(trim(code))};
+    if (bar == std::string_view::npos) return figure;
+    const std::string_view format = trim(comment.substr(bar + 1)), digits = format.substr(0, format.find_first_not_of("0."));
+    if (!digits.empty()) figure.decimals = static_cast<int>(std::clamp<std::size_t>(digits.size(), 2, 14)) - 2;
+    figure.unit = trim(format.substr(digits.size()));
+    return figure;
+}
 
 std::vector<TextFigure> findFigures(std::string_view markdown) {
     std::vector<TextFigure> figures;

@@ -22,6 +22,8 @@ struct TextFigure {
     [[nodiscard]] bool placed() const { return begin < comment; }
 };
 
+// Of "EXPRESSION" or "EXPRESSION | FORMAT". It has no offsets.
+TextFigure figureOfComment(std::string_view comment, int line);
 // In order; none from code or scenarios.
 std::vector<TextFigure> findFigures(std::string_view markdown);
 

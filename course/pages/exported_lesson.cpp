@@ -10,6 +10,7 @@
 #include "core/export/player/player_data.h"
 #include "core/export/player/player_files.h"
 #include "core/export/run_pictures.h"
+#include "core/text/text_escape.h"
 #include "course/format/lesson_units.h"
 #include "course/pages/lesson_pages.h"
 #include "course/pages/markdown.h"
@@ -27,16 +28,12 @@ constexpr std::size_t kMostExplainedTasks = 500;
 constexpr const char* kLessonScripts[]{"dom.js",         "words.js", "lesson_words.js", "lesson_answers.js",
                                        "lesson_runs.js", "lesson.js"};
 
-// The zlib format in Base64 without padding, as atob() and DecompressionStream("deflate") read it.
+// The zlib format in Base64, as atob() and DecompressionStream("deflate") read it.
 std::string deflatedText(const std::string& text) {
-    constexpr std::string_view kDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     uLongf size = compressBound(text.size());
-    std::vector<Bytef> bytes(size + 1);
-    compress(bytes.data(), &size, reinterpret_cast<const Bytef*>(text.data()), text.size());
-    std::string out;
-    for (std::size_t bit = 0; bit < 8 * size; bit += 6)
-        out += kDigits[((bytes[bit / 8] << 8 | bytes[bit / 8 + 1]) >> (10 - bit % 8)) & 63];
-    return out;
+    std::string bytes(size, '\0');
+    compress(reinterpret_cast<Bytef*>(bytes.data()), &size, reinterpret_cast<const Bytef*>(text.data()), text.size());
+    return base64(std::string_view(bytes).substr(0, size));
 }
 
 // The other units that a guess may be typed in, with their size in the question's.

@@ -1,3 +1,5 @@
+#include <algorithm>
+#include <map>
 #include <set>
 #include <vector>
 
@@ -32,7 +34,10 @@ public:
         for (const LessonStop& stop : lessonStops(lesson_))
             for (std::size_t i = stop.first; i < stop.end; ++i) {
                 if (progress_.cancelled()) return failure("cancelled");
+                const std::size_t before = sheet_.size();
                 if (onSheet[i]) addToSheet(stop, i);
+                if (sheet_.find("<svg", before) != std::string::npos || sheet_.find("<img", before) != std::string::npos)
+                    illustrated_.insert(lesson_.steps[stop.step].heading);
                 if (!solved_) continue;
                 if (const Status added = addToSolutions(stop, lesson_.parts[i], onSheet[i]); !added) return added.error();
             }
@@ -43,7 +48,22 @@ public:
         return html + "</body>\n</html>\n";
     }
 
+    // After page().
+    [[nodiscard]] std::vector<Error> faults() const {
+        std::vector<Error> faults;
+        for (const auto& [heading, line] : mentions_)
+            if (!illustrated_.contains(heading))
+                faults.push_back(
+                    lesson_.faultAt(line, "this text speaks of a picture, and the worksheet has none in its section"));
+        return faults;
+    }
+
 private:
+    static bool speaksOfPicture(std::string_view text) {
+        constexpr std::string_view kWords[]{"he picture ", "he picture,", "he picture.", "his picture", "图中", "图上", "这幅图"};
+        return std::ranges::any_of(kWords, [text](std::string_view words) { return text.find(words) != std::string_view::npos; });
+    }
+
     [[nodiscard]] std::string say(const std::string& english, const std::string& chinese) const {
         return language_ == ReportLanguage::chinese ? chinese : english;
     }
@@ -73,7 +93,9 @@ private:
             const std::string seeds = std::to_string(each->setup.repeat);
             html += "<figure><figcaption>" + (each->label.empty() ? say("One solution", "一种解法") : words(each->label));
             if (each->setup.repeat > 1) html += say(" (the first of " + seeds + " runs)", "（" + seeds + " 次运行中的第一次）");
-            html += "</figcaption>" + timelinePicture(*each->run, language_, end);
+            html += "</figcaption>";
+            if (viewShows(view, "replicas")) html += replicaPicture(*each->run, language_, Time::never());
+            html += timelinePicture(*each->run, language_, end);
             if (queue > 0) html += queuePicture(*each->run, language_, end, queue);
             html += "</figure>\n";
         }
@@ -87,11 +109,16 @@ private:
             if (each.sight != RunSight::hidden && secrets_.mayDraw(each.name) && drawn_.insert(each.name).second)
                 runs.push_back(played_.run(each.name));
         sheet_ += pictures(runs, stop.view);
+        // The window shows the replicas of a hidden run as they are at the curtain.
+        if (!viewShows(stop.view, "replicas") || !stop.view->at || drawn_.contains(stop.view->open)) return;
+        if (const LessonRunPtr open = played_.run(stop.view->open); open && open->run && stop.ask != nullptr)
+            sheet_ += "<figure>" + replicaPicture(*open->run, language_, Time::fromSeconds(*stop.view->at)) + "</figure>\n";
     }
 
     void addToSheet(const LessonStop& stop, std::size_t index) {
         const LessonPart& part = lesson_.parts[index];
         if (const auto* prose = std::get_if<ProseBlock>(&part)) {
+            if (speaksOfPicture(prose->markdown)) mentions_.emplace(lesson_.steps[stop.step].heading, prose->line);
             const bool title = index == 0 && trim(prose->markdown).starts_with("# ");
             sheet_ += markdownHtml(played_.filled(secrets_.masked(title ? withoutHeading(prose->markdown) : prose->markdown)));
         } else if (const auto* view = std::get_if<ViewBlock>(&part)) {
@@ -180,7 +207,9 @@ private:
     bool solved_;
     WorksheetSecrets secrets_;
     std::set<std::string> drawn_;
-    int number_ = 0;  // of the last question or puzzle
+    std::map<std::string, int> mentions_;  // by heading: the line of a text that speaks of a picture
+    std::set<std::string> illustrated_;    // headings
+    int number_ = 0;                       // of the last question or puzzle
     std::string sheet_, solutions_;
 };
 
@@ -188,6 +217,13 @@ private:
 
 Result<std::string> printedLesson(const PlayedLesson& played, PrintedAnswers answers, const Progress& progress) {
     return LessonPrinter(played, answers, progress).page();
+}
+
+std::vector<Error> worksheetFaults(const PlayedLesson& played) {
+    const Progress progress;
+    LessonPrinter printer(played, PrintedAnswers::none, progress);
+    const Result<std::string> page = printer.page();
+    return page ? printer.faults() : std::vector{page.error()};
 }
 
 }  // namespace loom

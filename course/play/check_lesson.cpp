@@ -7,10 +7,13 @@
 #include <utility>
 
 #include "core/base/join.h"
+#include "core/base/nearest.h"
+#include "core/systems/system.h"
 #include "core/text/lines.h"
 #include "course/format/lesson_units.h"
 #include "course/play/choice_coverage.h"
 #include "course/play/expressions.h"
+#include "course/play/lesson_views.h"
 #include "course/play/rehearsal.h"
 #include "course/play/translations.h"
 
@@ -44,10 +47,9 @@ public:
         return std::move(result_);
     }
     [[nodiscard]] const Lesson& lesson() const { return played().lesson(); }
-
-private:
     [[nodiscard]] const PlayedLesson& played() const { return rehearsal_.played(); }
 
+private:
     // True if there is a value; else the error, which names its line, becomes a fault.
     template <class T>
     bool accept(const Result<T>& result) {
@@ -97,7 +99,21 @@ private:
     }
 
     void checkBlock(const ProseBlock&) {}
-    void checkBlock(const ViewBlock& view) { visible_ = {played().run(view.open)}; }
+    void checkBlock(const ViewBlock& view) {
+        visible_ = {played().run(view.open)};
+        if (visible_.front() == nullptr || visible_.front()->run == nullptr) return;
+        const Scenario& scenario = *visible_.front()->run->scenario;
+        for (const std::string& key : view.show)
+            if (const char* lack = lackOfView(key, scenario))
+                rehearsal_.fault(view.line, "the view " + shown(key) + " will be empty: it needs " + lack);
+        if (view.curves.empty()) return;
+        if (scenario.system == nullptr || std::ranges::count(view.show, "system") == 0)
+            return rehearsal_.fault(view.line, "'curves' is for the view 'system' of a run under a system");
+        std::vector<std::string> gauges;
+        for (const GaugeWords& gauge : scenario.system->system->words.gauges) gauges.emplace_back(gauge.words.name);
+        for (const std::string& name : view.curves)
+            if (std::ranges::count(gauges, name) == 0) rehearsal_.fault(view.line, unknownWord("curve", name, gauges));
+    }
 
     void checkBlock(const RevealBlock& reveal) {
         visible_.clear();
@@ -154,6 +170,8 @@ private:
         for (const LessonControl& control : request.controls)
             usable = (!request.restricted || checkControl(control, request.play, variation)) && usable;
         if (!usable) return;
+        for (const RequestFigure& figure : request.figures)
+            accept(played().figureOf(figure, {solved, true, request.play.select}));
         const Result<bool> after = played().isDone(request, {solved, true, request.play.select});
         if (!accept(after) || differsByComputer(request.until.code, played().runs())) return;
         if (holdsAtOnce(request)) rehearsal_.fault(request.line, "the condition holds before anything is done");
@@ -234,11 +252,14 @@ private:
 
 }  // namespace
 
-LessonCheck checkLesson(std::string bytes, const std::string& file, double mostSeconds, RealRunCache* cache) {
+LessonCheck checkLesson(std::string bytes, const std::string& file, double mostSeconds, RealRunCache* cache,
+                        std::vector<Error> (*more)(const PlayedLesson&)) {
     LessonDraft draft = draftLesson(std::move(bytes), file);
     std::vector<Error> others = draft.faults.empty() ? translationFaults(draft.lesson) : std::vector<Error>();
     others.insert(others.end(), draft.objections.begin(), draft.objections.end());
-    LessonCheck check = LessonChecker(std::move(draft), mostSeconds, cache).check();
+    LessonChecker checker(std::move(draft), mostSeconds, cache);
+    LessonCheck check = checker.check();
+    if (check.faults.empty() && more != nullptr) check.faults = more(checker.played());
     check.faults.insert(check.faults.end(), others.begin(), others.end());
     sortFaults(check.faults);
     return check;

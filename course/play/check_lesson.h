@@ -6,6 +6,7 @@
 
 #include "core/base/result.h"
 #include "course/play/lesson_run.h"
+#include "course/play/played_lesson.h"
 
 namespace loom {
 
@@ -25,6 +26,8 @@ struct LessonCheck {
 };
 
 // `mostSeconds`: the processor time that its simulated runs may take together, and each `play` and `try`; 0: no limit.
-LessonCheck checkLesson(std::string bytes, const std::string& file, double mostSeconds, RealRunCache* cache = nullptr);
+// `more` finds further faults of a lesson that has no other; it may be null.
+LessonCheck checkLesson(std::string bytes, const std::string& file, double mostSeconds, RealRunCache* cache = nullptr,
+                        std::vector<Error> (*more)(const PlayedLesson&) = nullptr);
 
 }  // namespace loom

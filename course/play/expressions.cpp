@@ -148,7 +148,7 @@ Evaluated lawValue(ExpressionArguments arguments, const ExpressionScope& scope) 
 
 Evaluated globalValue(const std::string& name, const ExpressionScope& scope) {
     const auto found = scope.runs->find(name);
-    if (name == "shown" && scope.shown == nullptr) return failure("'shown' has a meaning only after 'until:'");
+    if (name == "shown" && scope.shown == nullptr) return failure("'shown' has a meaning only after 'until:' and 'figure:'");
     if (name == "shown" || found != scope.runs->end()) {
         const RunInScope run{&scope, name == "shown" ? scope.shown->run : found->second, name};
         return objectValue({[run](const std::string& key) { return run.member(key); }});
@@ -169,7 +169,7 @@ Evaluated evaluateIn(const std::string& code, const ExpressionScope& scope) {
 
 // The power of `unit` in the value, from how the value grows when all measures of that unit grow. They grow so far that added
 // constants vanish, and by slightly different factors so that no difference is 0. None if it cannot be told.
-std::optional<double> powerOfUnit(const std::string& code, const LessonRuns& runs, const std::string& unit) {
+std::optional<double> powerOfUnit(const std::string& code, const ExpressionScope& scope, const std::string& unit) {
     constexpr int kBits = 40;
     double size[2] = {};
     for (int i = 0; i < 2; ++i) {
@@ -177,17 +177,17 @@ std::optional<double> powerOfUnit(const std::string& code, const LessonRuns& run
         const auto grown = [&](const std::string&, const std::string&, const LessonMeasure& measure) {
             return measure.unit == unit ? std::ldexp(std::sqrt(++reads + 1.5), kBits * (i + 1)) : measure.value;
         };
-        const Evaluated value = evaluateIn(code, {&runs, nullptr, grown});
+        const Evaluated value = evaluateIn(code, {scope.runs, scope.shown, grown});
         if (value && std::holds_alternative<double>(*value)) size[i] = std::fabs(std::get<double>(*value));
         if (!std::isnormal(size[i])) return {};
     }
     return std::round(4 * std::log2(size[1] / size[0]) / kBits) / 4;
 }
 
-std::string unitOfExpression(const std::string& code, const LessonRuns& runs, const std::set<std::string>& read) {
+std::string unitOfExpression(const std::string& code, const ExpressionScope& scope, const std::set<std::string>& read) {
     std::map<std::string, double> powers;
     for (const char* unit : {"s", "B"})
-        if (const double power = read.contains(unit) ? powerOfUnit(code, runs, unit).value_or(0) : 0; power != 0)
+        if (const double power = read.contains(unit) ? powerOfUnit(code, scope, unit).value_or(0) : 0; power != 0)
             powers[unit] = power;
     if (powers.size() == 1 && powers.begin()->second == 1) return powers.begin()->first;
     return powers.empty() && read.contains("%") && code.find_first_of("*/") == std::string::npos ? "%" : "";
@@ -214,18 +214,18 @@ Result<bool> conditionHolds(const std::string& code, const ExpressionScope& scop
     return failure(shown(code) + " is not a condition: it must compare something, and be true or false");
 }
 
-Result<LessonMeasure> numberOf(const std::string& code, const LessonRuns& runs) {
+Result<LessonMeasure> numberOf(const std::string& code, const LessonRuns& runs, const ShownLessonRun* inWindow) {
     std::set<std::string> units;
     const auto noted = [&](const std::string&, const std::string&, const LessonMeasure& measure) {
         units.insert(measure.unit);
         return measure.value;
     };
-    const Evaluated value = evaluateIn(code, {&runs, nullptr, noted});
+    const Evaluated value = evaluateIn(code, {&runs, inWindow, noted});
     if (!value) return value.error();
     const auto* number = std::get_if<double>(&*value);
     if (number == nullptr) return failure(shown(code) + " is not a number");
     if (!std::isfinite(*number)) return failure(shown(code) + " has no finite value");
-    return LessonMeasure{*number, unitOfExpression(code, runs, units)};
+    return LessonMeasure{*number, unitOfExpression(code, {&runs, inWindow}, units)};
 }
 
 std::vector<NameUse> namesIn(std::string_view code) {

@@ -20,7 +20,7 @@ struct ExpressionScope {
 
 Result<bool> conditionHolds(const std::string& code, const ExpressionScope& scope);
 // A finite number, with the unit that follows from those of the measures in it.
-Result<LessonMeasure> numberOf(const std::string& code, const LessonRuns& runs);
+Result<LessonMeasure> numberOf(const std::string& code, const LessonRuns& runs, const ShownLessonRun* inWindow = nullptr);
 
 // A global name in an expression, and what follows it behind a dot, if anything does.
 struct NameUse {

@@ -4,6 +4,7 @@
 #include <cctype>
 #include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 
 namespace loom {
@@ -120,9 +121,10 @@ private:
             for (std::size_t at = 0; (at = text.find("<!--")) != std::string_view::npos;) {
                 text.remove_prefix(at + 4);
                 const std::string_view figure = text.substr(0, text.find_first_of(" -<")), rest = text.substr(figure.size());
-                const bool tells = figure.ends_with(".makespan") || next.code.find(figure) != std::string::npos;
-                if (tells && (rest.starts_with("-->") || rest.starts_with(" |")))
-                    printed_.emplace(figure.substr(0, figure.find('.')));
+                if (!rest.starts_with("-->") && !rest.starts_with(" |")) continue;
+                const bool isAsked = next.code.find(figure) != std::string::npos;
+                if (isAsked || figure.ends_with(".makespan")) printed_.emplace(figure.substr(0, figure.find('.')));
+                if (isAsked) answered_.emplace(figure.substr(0, figure.find('.')));
             }
         }
         return viewed;
@@ -142,7 +144,8 @@ private:
     [[nodiscard]] std::string answerRun(const Answer& answer) const {
         if (answer.reveal == nullptr || answer.reveal->show.empty()) return {};
         std::string name = std::ranges::min(answer.reveal->show, {}, [&](const std::string& each) {
-            return (seen_.contains(each) ? 4 : 0) + (answer.asked.contains(each) ? 0 : 2) + (printed_.contains(each) ? 1 : 0);
+            return std::tuple(seen_.contains(each), !answer.asked.contains(each), printed_.contains(each),
+                              answered_.contains(each));
         });
         return seen_.contains(name) ? std::string() : name;
     }
@@ -173,6 +176,7 @@ private:
     std::map<std::string, std::string> families_;  // by run: the scenario that it varies
     std::map<std::string, std::size_t> lastAsked_;
     std::set<std::string> seen_, printed_;
+    std::set<std::string> answered_;  // of the printed: with a measure that a question reads
     std::vector<std::string> open_;
 };
 

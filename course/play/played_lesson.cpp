@@ -160,6 +160,14 @@ std::string PlayedLesson::filled(std::string_view markdown) const {
     return text.append(markdown.substr(from));
 }
 
+Result<std::string> PlayedLesson::figureOf(const RequestFigure& figure, const ShownLessonRun& inWindow) const {
+    const TextFigure written = figureOfComment(figure.value.code, figure.value.line);
+    const Result<LessonMeasure> value = numberOf(written.value.code, runs_, &inWindow);
+    Result<std::string> text = value ? figureText(written, value->value, value->unit) : value.error();
+    if (!text) return lesson_->faultAt(figure.value.line, text.error().cause);
+    return text;
+}
+
 Result<RunSetup> PlayedLesson::setupOf(const RunRecipe& recipe) const {
     const Result<RunSetup> base = baseOf(recipe, false);
     return base ? applyRecipe(*lesson_, *base, recipe) : base;

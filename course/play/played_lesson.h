@@ -64,6 +64,9 @@ public:
     // as one of a missing real run, stays as written.
     [[nodiscard]] std::string filled(std::string_view markdown) const;
 
+    // The value of a request's figure in the student's run, with its unit.
+    [[nodiscard]] Result<std::string> figureOf(const RequestFigure& figure, const ShownLessonRun& inWindow) const;
+
     // Whether the right answer differs from computer to computer.
     [[nodiscard]] bool isMeasured(const AskBlock& ask) const;
     // Both fail while a real run of the question is missing. `guess`: as AskSolution::right; see parseGuess().

@@ -47,6 +47,7 @@ struct LessonLogic {
         begin(view.line, "view");
         add(std::max(view.line, view.openLine), "open: " + view.open);
         for (const std::string& name : view.show) add(view.line, "show: " + name);
+        for (const std::string& name : view.curves) add(view.line, "curves: " + name);
         if (view.at) add(view.line, "at: " + exactNumber(*view.at) + " s");
     }
     void operator()(const DoBlock& request) {
@@ -57,6 +58,8 @@ struct LessonLogic {
             if (request.restricted) add(control.line, "change: " + control.path);
             for (const std::string& value : control.values) add(control.line, value);
         }
+        for (const RequestFigure& figure : request.figures)
+            add(figure.value.line, "figure: " + figureOfComment(figure.value.code, 0).value.code);
         add("hint", request.hints);
     }
     void operator()(const AskBlock& ask) {

@@ -1861,6 +1861,14 @@
 <context>
     <name>FaultMarks</name>
     <message>
+        <source>%1 fail at %2</source>
+        <translation>%1 在 %2 时故障</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
         <source>%1 is taken back at %2</source>
         <translation>%1 在 %2 被回收</translation>
     </message>
@@ -3941,6 +3949,14 @@
     <message>
         <source>With %1 the share lies between %2 and %3 (95 % interval).</source>
         <translation>使用 %1 时，达标比例在 %2 到 %3 之间（95% 置信区间）。</translation>
+    </message>
+    <message>
+        <source>The true share may be below the %1 asked for.</source>
+        <translation>真实比例可能低于所要求的 %1。</translation>
+    </message>
+    <message>
+        <source>The cost is for %1.</source>
+        <translation>该费用对应 %1。</translation>
     </message>
     <message>
         <source>%1 %2 simulated</source>
@@ -7985,6 +8001,10 @@
 </context>
 <context>
     <name>SystemCosts</name>
+    <message>
+        <source>Tasks done again: %1, of which %2 had finished before.</source>
+        <translation>重做的任务：%1，其中 %2 个此前已完成。</translation>
+    </message>
     <message>
         <source>Its tasks compute %1 of their time.</source>
         <translation>任务有 %1 的时间在计算。</translation>
@@ -17399,6 +17419,10 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
         <translation>未打开：%1。要一起打开两个文件，只能是一个工作负载加一个平台。</translation>
     </message>
     <message>
+        <source>It reads files outside its folder, and a saved run or an export holds their content: %1</source>
+        <translation>它会读取自身文件夹之外的文件，保存的运行记录或导出结果将包含这些文件的内容：%1</translation>
+    </message>
+    <message>
         <source>platform %1</source>
         <translation>平台 %1</translation>
     </message>
@@ -18852,6 +18876,33 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
     <message>
         <source>Digits for a model and people</source>
         <translation>由模型和人共同识别的数字</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ReplicaMap</name>
+    <message>
+        <source>Replicas of blocks by node and rack</source>
+        <translation>各节点与机架上的数据块副本</translation>
+    </message>
+    <message>
+        <source>block %1</source>
+        <translation>块 %1</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>丢失</translation>
+    </message>
+    <message>
+        <source>Lost: %1 of %2 blocks. A dot is a replica.</source>
+        <translation>%2 个块中丢失 %1 个。每个圆点是一个副本。</translation>
+    </message>
+    <message>
+        <source>Block</source>
+        <translation>块</translation>
+    </message>
+    <message>
+        <source>Readable on</source>
+        <translation>可读取的节点</translation>
     </message>
 </context>
 </TS>

@@ -4326,6 +4326,10 @@
             <translation>它分成 %1 份，需要同时都有空位。</translation>
         </message>
         <message>
+            <source>It needs %1 of them on one node.</source>
+            <translation>其中每 %1 份必须在同一个节点上。</translation>
+        </message>
+        <message>
             <source>It needs a node to itself.</source>
             <translation>它需要独占一个节点。</translation>
         </message>
@@ -7024,6 +7028,10 @@
         <message>
             <source>Rate of copying into the object store; by version.</source>
             <translation>复制到对象存储的速率；随版本而定。</translation>
+        </message>
+        <message>
+            <source>The same into memory that the store has not used yet; empty: 3 GB/s, or putRate where that is given.</source>
+            <translation>写入对象存储尚未用过的内存时的速率；留空：3 GB/s，若给出 putRate 则取其值。</translation>
         </message>
         <message>
             <source>What ray.get of stored objects costs; by version.</source>

@@ -10,7 +10,8 @@ template <class Room>
 bool SeatFinder::spread(TaskId task, NodeId first, Room room) {
     const auto roomOn = [&](NodeId node) {
         const std::uint32_t parts = bookings_->isUp(node) && bookings_->laneCount(node) > 0 ? room(node) : 0;
-        return parts > 0 && (node == first || estimate_->canRun(task, node)) ? parts : 0;
+        return parts > 0 && (node == first || estimate_->canRun(task, node)) ? estimate_->graph().terms(task).partsTaken(parts)
+                                                                             : 0;
     };
     return spreadParts(estimate_->graph().terms(task).parts, first, estimate_->platform().nodeCount(), roomOn, spread_);
 }

@@ -11,6 +11,10 @@
 
 namespace loom {
 
+// The warning for a scenario of people that has prices or power figures.
+inline constexpr const char* kOnlyPayCounts =
+    "the cost here is what people are paid; the scenario's 'prices' and 'power' are left out, and 'run' shows their bill";
+
 struct FrontierPlan {
     ScenarioPtr scenario;
     std::string parameter = {};            // of the system; empty: frontierParameter()

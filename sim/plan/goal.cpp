@@ -50,22 +50,24 @@ std::string currencyCode(std::string_view word) {
     return code;
 }
 
-// "100 core-hours", "3 node h": a time with the word before its unit.
-Result<double> parseTimeOfMany(std::string_view text) {
+// "100 core-hours", "3 node h": a time with the word `of` before its unit.
+Result<double> parseTimeOfMany(std::string_view text, const std::string& of) {
     std::string time = lowerCase(text);
-    for (const std::string_view word : {"core-", "node-", "core", "node"})
+    for (const std::string& word : {of + "-", of})
         if (const std::size_t at = time.find(word); at != std::string::npos) time.erase(at, word.size());
+    if (time.find("core") != std::string::npos || time.find("node") != std::string::npos)
+        return failure("this measure counts " + of + "-hours, which '" + std::string(text) + "' does not");
     return parseQuantity(time, Dimension::time);
 }
 
 Result<double> parseCostLimit(std::string_view text, const std::string& currency) {
     if (currency.empty() && lowerCase(text).find("node") != std::string::npos) {
-        const Result<double> time = parseTimeOfMany(text);
+        const Result<double> time = parseTimeOfMany(text, "node");
         return time ? Result<double>(*time / 3600) : time;
     }
     if (currency.empty())
         return failure("a cost needs 'prices' in the scenario or the price of a node for an hour; or write node-hours");
-    const Result<MoneyAmount> money = parseMoneyAmount(text);
+    const Result<MoneyAmount> money = parseMoneySum(text);
     if (!money) return money.error();
     if (!money->currency.empty() && money->currency != currencyCode(currency))
         return failure("the prices are in " + currency + ", not in " + money->currency);
@@ -90,7 +92,8 @@ Result<double> parseMeasureLimit(std::string_view text, MeasureUnit unit) {
         case MeasureUnit::coreSeconds:
         case MeasureUnit::nodeSeconds:
             if (unitless) return failure("'" + std::string(text) + "' needs a unit, such as s, min or h");
-            return parseTimeOfMany(text);
+            if (unit == MeasureUnit::seconds) return parseQuantity(text, Dimension::time);
+            return parseTimeOfMany(text, unit == MeasureUnit::coreSeconds ? "core" : "node");
         case MeasureUnit::bytes:
             return parseQuantity(text, Dimension::bytes);
         case MeasureUnit::share:
@@ -110,7 +113,9 @@ Result<double> parseMeasureLimit(std::string_view text, MeasureUnit unit) {
         case MeasureUnit::watts:
             return parseScaled(text, {{"W", 1}, {"kW", 1e3}, {"MW", 1e6}});
         case MeasureUnit::grams:
-            return parseScaled(trim(text.substr(0, lowerCase(text).find("co2"))), {{"g", 1}, {"kg", 1e3}, {"t", 1e6}});
+            for (const std::string_view gas : {"co2e", "co2eq", "co2-eq", "co2"})
+                if (lowerCase(text).ends_with(gas)) text.remove_suffix(gas.size());
+            return parseScaled(trim(text), {{"g", 1}, {"kg", 1e3}, {"t", 1e6}});
         default:
             if (unit == MeasureUnit::count && text.ends_with('%')) return failure("this measure is a count, not a share");
             return bare;
@@ -213,6 +218,7 @@ Result<MoneyAmount> parseMoneyAmount(std::string_view typed) {
     std::string_view text = plain;
     for (const std::string_view rate : {"/h", "/hour", " an hour", " per hour", "/GPU-hour", " a GPU-hour", " per GPU-hour"})
         if (text.ends_with(rate)) text.remove_suffix(rate.size());
+    const bool hourly = text.size() < plain.size();
     const std::size_t first = text.find_first_of("0123456789.-");
     std::size_t last = text.find_last_of("0123456789");
     if (last == std::string_view::npos) return failure("'" + plain.substr(0, 80) + "' is no amount of money, such as 50 EUR");
@@ -230,7 +236,13 @@ Result<MoneyAmount> parseMoneyAmount(std::string_view typed) {
     if (scale > 1) after = trim(after.substr(word.size()));
     if ((!before.empty() && !after.empty()) || after.find_first_of("/ %") != std::string_view::npos)
         return failure("'" + plain.substr(0, 80) + "' is no amount of money, such as 50 EUR");
-    return MoneyAmount{*amount * scale, currencyCode(before.empty() ? after : before)};
+    return MoneyAmount{*amount * scale, currencyCode(before.empty() ? after : before), hourly};
+}
+
+Result<MoneyAmount> parseMoneySum(std::string_view text) {
+    Result<MoneyAmount> money = parseMoneyAmount(text);
+    if (money && money->hourly) return failure("'" + std::string(text) + "' is a rate, and the limit is for the whole run");
+    return money;
 }
 
 std::string clockFace(WallTime time) {

@@ -55,9 +55,12 @@ Result<PlanGoal> withDueTime(PlanGoal goal, const DueTime& due, std::optional<Wa
 struct MoneyAmount {
     double amount = 0;
     std::string currency{};  // "EUR" also for "€"; may be empty
+    bool hourly = false;     // it was written as a rate
 };
 // "50", "50 EUR", "$50", "0.48 EUR/h".
 Result<MoneyAmount> parseMoneyAmount(std::string_view text);
+// The same for a budget, which refuses a rate.
+Result<MoneyAmount> parseMoneySum(std::string_view text);
 
 // "6:00", without a leading zero and without seconds.
 std::string clockFace(WallTime time);

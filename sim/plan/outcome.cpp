@@ -78,6 +78,7 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
     outcome.nodes = page.nodes;
     outcome.time = quantilesOfRuns(times);
     outcome.cost = meanOfFinite(valuesOf({kPlanCost}));
+    outcome.length = meanOfFinite(valuesOf(end));
     if (question.objective) outcome.objective = meanOfFinite(valuesOf(*question.objective));
     for (const PlanMeasure& measure : question.observed)
         outcome.observed.push_back(observedIn(valuesOf(measure), question.share));

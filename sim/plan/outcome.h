@@ -43,6 +43,7 @@ struct PlanOutcome {
     RunQuantiles time{};                  // s, of PlanQuestion::timeGoal
     std::vector<GoalOutcome> goals{};
     double cost = kNone, objective = kNone;  // means over the runs that finish
+    double length = kNone;                   // s, the same; `cost` is for this period
     std::size_t usualRun = 0, worstRun = 0;  // by `time`
     std::string failure{};                   // of the first run that does not finish
     std::vector<ObservedOutcome> observed{};

@@ -197,8 +197,10 @@ private:
     }
 
     // Nodes that fail faster than tasks end would never let a run finish. A power of ten keeps runs of use across deadlines.
+    // A run with stored data or programs goes on until its time limit even when its tasks are done, so it gets none.
     void limitFailingRuns() {
         if (!failsAtRandom() || !subject_.file->until.isNever()) return;
+        if (subject_.scenario->storage != nullptr || !subject_.file->programs.empty()) return;
         double longest = subject_.makespan * (subject_.p95Wait ? 3 : 1);
         for (const PlanGoal& goal : question_.goals)
             if (goal.measure.isTime()) longest = std::max(longest, goal.limit);

@@ -92,11 +92,15 @@ std::string enoughSentence(const PlanResult& result) {
     std::string text = cellPhrase(result, result.chosen) + " " + listPhrase(goals);
     if (text.starts_with("nodes ")) text.front() = 'N';
     const std::string cost = planValueText(cell.cost, {kPlanCost}, question);
+    // The cost of a stream of jobs means nothing without its period.
+    const std::string period = question.subject->p95Wait ? " over " + formatQuantity(cell.length, Dimension::time)
+                               : cell.fixed              ? ""
+                                                         : " a " + runNoun(question, false);
     if (cell.fixed)
-        text += ", for " + cost;
+        text += ", for " + cost + period;
     else
         text += " in " + percentPhrase(cell.share()) + " of " + runNoun(question, true) + " (" + intervalPhrase(cell.interval) +
-                doubtPhrase(question, cell) + "), " + cost + " a " + runNoun(question, false);
+                doubtPhrase(question, cell) + "), " + cost + period;
     if (const std::optional<PlanMeasure>& least = question.objective; least && !least->isCost() && least->name != "nodes")
         text += ", with the least " + least->name + " (" + planValueText(cell.objective, *least, question) + ")";
     return text + rivalPhrase(result) + ".";

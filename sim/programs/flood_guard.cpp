@@ -11,21 +11,44 @@ namespace {
 constexpr std::uint64_t kMostAtOneInstant = 1'000'000;      // or a hundred for each process, where that is more
 constexpr std::uint64_t kMostWithoutProgress = 20'000'000;  // in a run without a time limit
 
+Time partedForGoodFrom(const Scenario& scenario) {
+    FailurePlan others = scenario.file.failures;
+    if (scenario.graph->taskCount() > 0 || (others.partitions.empty() && others.cuts.empty())) return Time::never();
+    Time last;
+    const auto staysForGood = [&last](const auto& fault, Time end) {
+        last = std::max(last, fault.at);
+        return end.isNever() && fault.moment == FaultMoment{};
+    };
+    std::erase_if(others.partitions, [&](const Partition& each) { return staysForGood(each, each.duration) && each.every == 0; });
+    std::erase_if(others.cuts, [&](const LinkCut& each) { return staysForGood(each, each.repair); });
+    std::erase_if(others.crashes, [&](const NodeCrash& each) { return staysForGood(each, each.repair); });
+    for (const ScheduledInput& input : scenario.population->inputs) last = std::max(last, input.at);
+    return others.empty() ? last : Time::never();
+}
+
 }  // namespace
 
-FloodGuard::FloodGuard(std::size_t processes, bool hasTimeLimit)
-    : mostAtOneInstant_(std::max<std::uint64_t>(kMostAtOneInstant, 100 * processes)), hasTimeLimit_(hasTimeLimit) {}
+FloodGuard::FloodGuard(const Scenario& scenario)
+    : mostAtOneInstant_(std::max<std::uint64_t>(kMostAtOneInstant, 100 * scenario.population->processes.size())),
+      hasTimeLimit_(!scenario.file.until.isNever()),
+      partedFrom_(partedForGoodFrom(scenario)) {}
 
 bool FloodGuard::countMessage(Time now) {
+    if (instant_ < partedFrom_ && now >= partedFrom_) noteProgress();
     if (std::exchange(instant_, now) != now) atThisInstant_ = 0;
     ++messages_;
-    return ++atThisInstant_ >= mostAtOneInstant_ || (!hasTimeLimit_ && messages_ - atProgress_ >= kMostWithoutProgress);
+    const std::uint64_t most = now >= partedFrom_ ? mostAtOneInstant_ : kMostWithoutProgress;
+    return ++atThisInstant_ >= mostAtOneInstant_ || (!hasTimeLimit_ && messages_ - atProgress_ >= most);
 }
 
 std::string FloodGuard::failure(const std::string& process, bool isDetector) const {
     if (atThisInstant_ >= mostAtOneInstant_)
         return "the process '" + process + "' and those it speaks with have sent " + std::to_string(mostAtOneInstant_) +
                " messages without any time passing";
+    if (instant_ >= partedFrom_)
+        return "the network is parted for good, and processes such as '" + process + "' have sent " +
+               std::to_string(mostAtOneInstant_) +
+               " messages without getting on; give the partition a 'duration', or the run a time limit (\"until\")";
     if (isDetector)
         return "the failure detector has sent 20,000,000 messages while no task began, saved or ended; give it a longer interval";
     return "processes such as '" + process +

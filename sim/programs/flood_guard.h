@@ -4,13 +4,14 @@
 #include <cstdint>
 #include <string>
 
-#include "core/base/time.h"
+#include "core/scenario/scenario.h"
 
 namespace loom {
 
 class FloodGuard {
 public:
-    FloodGuard(std::size_t processes, bool hasTimeLimit);
+    // The scenario has programs.
+    explicit FloodGuard(const Scenario& scenario);
 
     // Counts one message, and returns whether it is one too many.
     [[nodiscard]] bool countMessage(Time now);
@@ -23,6 +24,7 @@ public:
 private:
     std::uint64_t mostAtOneInstant_;
     bool hasTimeLimit_;
+    Time partedFrom_;  // from then on the network is parted for good and nothing else is due; never(): not so
     std::uint64_t messages_ = 0;
     std::uint64_t atProgress_ = 0;  // the value of messages_ at the last progress
     std::uint64_t atThisInstant_ = 0;

@@ -33,7 +33,7 @@ ProgramHost::ProgramHost(const Scenario& scenario, Bookings& bookings, MessageLo
               [this](const std::string& name) { return processesCalled(name, population_); }),
       work_(population_, bookings),
       figures_(population_),
-      flood_(population_.processes.size(), !scenario.file.until.isNever()),
+      flood_(scenario),
       onNode_(scenario.platform->nodeCount()) {
     residents_.reserve(population_.processes.size());
     for (std::uint32_t i = 0; i < population_.processes.size(); ++i) {

@@ -64,6 +64,7 @@ Result<TaskGraph> onOneNodeEach(const TaskGraph& graph, const Platform& platform
     const std::uint32_t widest = widestNode(platform);
     return rebuilt(graph, [widest](TaskId, TaskAttributes& task) {
         const std::uint32_t parts = std::min(std::exchange(task.terms.parts, 1), std::max(1u, widest / task.cores));
+        task.terms.partsPerNode = 1;
         task.cores *= parts;
         task.memory *= parts;
     });

@@ -243,6 +243,9 @@ Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides
                                  const Caller& caller) {
     if (!input.file) return input.file.error();
     ScenarioFile file = std::move(*input.file);
+    // What the options name, the user knows of.
+    std::vector<NamedFile> named = namedFiles(file);
+    const bool keepsWorkload = !overrides.sets("workload");
     Status changed = overrideDecider(file, overrides, schedulers, caller);
     if (changed) changed = overrideSurroundings(file, overrides, caller);
     if (changed) changed = overridePaths(file, input, overrides, !schedulers.empty(), caller);
@@ -252,6 +255,11 @@ Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides
     for (const Spec& scheduler : schedulersInUse((*scenario)->file))
         if (namesScript(scheduler))
             if (const auto script = openScheduler(scheduler, (*scenario)->file.baseFolder); !script) return script.error();
+    if (keepsWorkload && (*scenario)->job != nullptr)
+        for (NamedFile& each : namedFiles(**scenario))
+            if (each.role == FileRole::workload) named.push_back(std::move(each));
+    if (const std::string outside = warningOfFilesOutside(input.path, named); !outside.empty())
+        caller.warn(input.label + ": " + outside);
     tellWarnings(**scenario, input.label, overrides, caller);
     warnOfNamesakes(**scenario, schedulers, caller);
     return scenario;

@@ -10,10 +10,8 @@
 #include <utility>
 
 #include "core/base/hash.h"
-#include "core/base/nearest.h"
 #include "core/measures/key_measures.h"
 #include "core/measures/storage_measures.h"
-#include "core/measures/task_statistic.h"
 #include "core/platform/computing_nodes.h"
 #include "core/scenario/attempts_file.h"
 #include "core/scenario/scheduler_choice.h"
@@ -62,10 +60,8 @@ std::vector<std::string> measuresToSweep(const SweepPlan& plan, const Scenario& 
 
 // Figures of programs and workloads are known only to a run.
 Status checkSweptMeasures(const SweepPlan& plan) {
-    const std::vector<std::string> known = measureNames();
     for (const std::string& name : plan.measures)
-        if (std::ranges::find(known, name) == known.end() && !parseTaskStatistic(name) && name.find('.') == std::string::npos)
-            return failureAt("measure", unknownWord("measure", name, known));
+        if (const Status known = checkMeasureName(*plan.base, name); !known) return failureAt("measure", known.error().cause);
     return Done{};
 }
 

@@ -50,6 +50,12 @@ TEST_F(BillCli, AGpuIsPaidForOrNamedAsFree) {
     EXPECT_THAT(call("run s.json --prices gpus.json").errors, testing::HasSubstr("so it costs nothing"));
 }
 
+TEST_F(BillCli, TheGpusOfAServerDrawTheirOwnPowerAndShareItsHost) {
+    const nlohmann::json run =
+        jsonOf("run 'transformer[model=llama3-8b,steps=2]' --platform 'gpu-cluster[servers=1]' --power example:server");
+    EXPECT_NEAR(run["metrics"]["peakPower"].get<double>(), 1.4 * (350 + 8 * 700), 1e-6);
+}
+
 TEST_F(BillCli, SaysWhatIsMissing) {
     EXPECT_THAT(call("run s.json --measure cost").errors, testing::HasSubstr("--prices"));
     EXPECT_THAT(call("run s.json --prices example:clod").errors, testing::HasSubstr("example:cloud"));

@@ -19,6 +19,17 @@ TEST(InputsKeptCli, TheTruthOfALabelSet) {
     EXPECT_EQ(readFile(folder.path() / "truth.csv"), truth);
 }
 
+TEST(InputsKeptCli, AScenarioThatReadsOutsideItsFolderSaysSo) {
+    const ScratchFolder folder;
+    std::filesystem::create_directory(folder.path() / "given");
+    for (const char* name : {"private.csv", "given/own.csv"}) folder.write(name, "name,duration\na,1 s\n");
+    folder.write("given/a.json", R"({"clusterloom": 1, "workload": {"file": "../private.csv"}})");
+    folder.write("given/b.json", R"({"clusterloom": 1, "workload": {"file": "own.csv"}})");
+    EXPECT_THAT(clusterloom("run given/a.json --save a.loom", folder.path()).errors,
+                testing::AllOf(testing::HasSubstr("outside its folder"), testing::HasSubstr("private.csv")));
+    EXPECT_EQ(clusterloom("run given/b.json --save b.loom", folder.path()).errors, "");
+}
+
 TEST(InputsKeptCli, TheOriginalOfWhatASavedRunKeeps) {
     const ScratchFolder folder;
     const std::string tasks = "name,duration\na,1 s\nb,2 s\n";

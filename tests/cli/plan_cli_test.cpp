@@ -49,6 +49,16 @@ TEST_F(PlanCli, TheCommandOfACellRepeatsItsRun) {
     }
 }
 
+TEST_F(PlanCli, TheBillOfAClusterWithStoredDataDoesNotDependOnTheDeadline) {
+    const auto costBy = [this](const std::string& deadline) {
+        const std::string question =
+            "plan s.json --json --vary nodes=4 --runs 3 --no-assumptions --prices example:cloud --set "
+            "storage=hdfs --set cluster.mttf=1y --deadline ";
+        return nlohmann::json::parse(call(question + deadline).output).at("cells").at(0).at("cost");
+    };
+    EXPECT_EQ(costBy("1d"), costBy("30d"));
+}
+
 TEST_F(PlanCli, AKeptQuestionIsAskedAgain) {
     const CommandResult first =
         call("plan s.json --goal 'end before 1:30' --goal 'cost < 9 EUR' --vary nodes=2..6 --price 0.5 --keep");

@@ -4,6 +4,8 @@
 #include <cmath>
 
 #include <QBoxLayout>
+#include <QBuffer>
+#include <QImageReader>
 #include <QLabel>
 #include <QMouseEvent>
 #include <QPainter>
@@ -30,6 +32,18 @@ QLabel* htmlLabel(QString html) {
     return label;
 }
 
+// Qt's rich text knows no max-width, so a wide picture gets its width stated.
+QString withPicturesFitted(QString html, int most) {
+    const QString tag = QStringLiteral("<img src=\"");
+    for (qsizetype at = 0; (at = html.indexOf(tag, at)) >= 0; at += tag.size()) {
+        const qsizetype data = html.indexOf(u',', at) + 1;
+        QByteArray bytes = QByteArray::fromBase64(html.mid(data, html.indexOf(u'"', data) - data).toLatin1());
+        QBuffer buffer(&bytes);
+        if (QImageReader(&buffer).size().width() > most) html.insert(at + 4, QStringLiteral(" width=%1").arg(most));
+    }
+    return html;
+}
+
 }  // namespace
 
 QFont boldLessonFont(const QFont& base, double factor) {
@@ -47,8 +61,11 @@ QLabel* proseLabel(std::string_view markdown, const QFont& base) {
             "td, th { padding: 3px 8px } blockquote { margin-left: 18px; margin-right: 0 } "
             ".heading { font-size: %1px; font-weight: bold; line-height: 100% }</style>")
             .arg(QFontInfo(base).pixelSize() * 3 / 2);
-    return htmlLabel(style +
-                     toQString(markdownHtml(markdown)).replace(opening, "<p class=heading>").replace(closing, "</p>").trimmed());
+    constexpr int kPictureWidth = 22;  // in heights of the font; the column has room for it in the smallest window
+    return htmlLabel(style + withPicturesFitted(toQString(markdownHtml(markdown)), kPictureWidth * QFontInfo(base).pixelSize())
+                                 .replace(opening, "<p class=heading>")
+                                 .replace(closing, "</p>")
+                                 .trimmed());
 }
 
 QLabel* phraseLabel(std::string_view markdown) { return htmlLabel(toQString(markdownInlineHtml(markdown))); }

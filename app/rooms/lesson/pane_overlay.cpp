@@ -11,6 +11,7 @@
 #include "app/rooms/lesson/run_pane.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
+#include "app/state/run_figure.h"
 #include "app/style/theme.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/timecanvas/time_canvas.h"
@@ -164,7 +165,7 @@ void PaneOverlay::paintEnd(QPainter& painter) const {
     const RunPtr& run = pane_->canvas()->state()->run();
     const TimeLayout& now = timeLayout();
     if (!run || pane_->showsPrograms() || pane_->canvas()->source().outline().ends) return;
-    const Time end = run->trace->end();
+    const Time end = run->complete() ? endOfJob(*run) : run->trace->end();
     if (end > player_->stage().curtainOf(pane_->index()) || !now.shows(end)) return;
     const ThemeColors& colors = Theme::instance().colors();
     const double x = std::round(now.scale.x(end));

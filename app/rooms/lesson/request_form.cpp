@@ -18,6 +18,7 @@
 #include "app/views/form/quantity_edit.h"
 #include "app/words/marks.h"
 #include "app/words/text.h"
+#include "course/play/expressions.h"
 
 namespace loom {
 
@@ -113,7 +114,11 @@ QWidget* RequestForm::makeList(const LessonControl& control) {
         const std::optional<ScenarioNumber> number = findNumber(file, control.path);
         const std::string text = number ? std::string() : settingOfFile(file, control.path);
         const auto found = std::ranges::find_if(control.values, [&](const std::string& value) {
-            if (!number) return value == text;
+            if (!number) {  // the scenario may spell it differently: "120 s" for "2 min"
+                const Setting setting{control.path, value};
+                const Result<ScenarioFile> chosen = ScenarioVariation(file).with({&setting, 1});
+                return chosen && settingOfFile(*chosen, control.path) == text;
+            }
             const Result<double> offered = parseQuantity(value, number->range.dimension);
             return offered && *offered == number->value;
         });
@@ -159,7 +164,7 @@ void RequestForm::apply(const Setting& setting) {
         emit player_->message(toQString(file.error().cause));
 }
 
-// The measures that the condition reads, as they are in the student's run.
+// The request's own figures, or else the measures that its condition reads, as they are in the student's run.
 QStringList RequestForm::figures() const {
     static const QRegularExpression read("\\bshown\\.([\\w.]+)"), capital("([A-Z])");
     const QHash<QString, QString> titles{{"makespan", tr("Time to finish")},
@@ -183,15 +188,17 @@ QStringList RequestForm::figures() const {
     if (!attempt || !player_->stage().watched()) return lines;
     if (!attempt->failure.empty() && !player_->fulfilled() && studio_->document().modified())
         return {tr("This run cannot finish. Choose “Undo my changes” and try again.")};
-    for (const QRegularExpressionMatch& match : read.globalMatch(toQString(player_->stop()->request->until.code))) {
+    const DoBlock& request = *player_->stop()->request;
+    const ShownLessonRun inWindow{attempt};
+    for (const RequestFigure& figure : request.figures) {
+        const Result<std::string> value = player_->played().figureOf(figure, inWindow);
+        lines << labelled(plainLessonWords(figure.words), value ? toQString(*value) : QStringLiteral("–"));
+    }
+    for (const QRegularExpressionMatch& match : read.globalMatch(toQString(request.figures.empty() ? request.until.code : ""))) {
         const QString name = match.captured(1), words = name.section('.', -1).replace(capital, " \\1").toLower();
-        auto measure = attempt->measures.find(name.toStdString());
-        if (measure == attempt->measures.end())  // a program's figure, named without the program
-            measure = std::ranges::find_if(attempt->measures,
-                                           [&](const auto& each) { return each.first.ends_with('.' + name.toStdString()); });
-        if (measure == attempt->measures.end()) continue;
-        const QString value =
-            name == "neverTold" ? percentText(measure->second.value * 100, 1) : lessonMeasureText(measure->second);
+        const Result<LessonMeasure> measure = numberOf(match.captured().toStdString(), player_->played().runs(), &inWindow);
+        if (!measure) continue;
+        const QString value = name == "neverTold" ? percentText(measure->value * 100, 1) : lessonMeasureText(*measure);
         lines << labelled(titles.value(name, registryText(words.toStdString())), value);
     }
     lines.removeDuplicates();

@@ -15,6 +15,7 @@
 #include "app/session/studio/network_cuts.h"
 #include "app/state/run_figure.h"
 #include "app/style/widget_style.h"
+#include "app/views/cluster/replica_map.h"
 #include "app/views/crowd/crowd_text.h"
 #include "app/views/programs/moment_sentence.h"
 #include "app/views/programs/programs_view.h"
@@ -22,6 +23,7 @@
 #include "app/views/timeline/schedule_canvas.h"
 #include "app/words/text.h"
 #include "core/systems/system.h"
+#include "course/play/lesson_views.h"
 
 namespace loom {
 
@@ -37,7 +39,9 @@ RunPane::RunPane(LessonPlayer* player, std::size_t index, bool selectable, QWidg
     const Scenario* scenario = staged.run ? staged.run->scenario.get() : nullptr;
     const bool programs = scenario != nullptr && scenario->population &&
                           (scenario->graph->taskCount() == 0 || player->stop()->views.contains("programs"));
-    picture_ = programs ? makePrograms() : makeSchedule();
+    const bool replicas =
+        scenario != nullptr && player->stop()->views.contains("replicas") && lackOfView("replicas", *scenario) == nullptr;
+    picture_ = programs ? makePrograms() : replicas ? makeReplicas() : makeSchedule();
     picture_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     canvas_->setEmptyText({});
     canvas_->setMarksMovable(!stage_->studio().document().locked());
@@ -81,6 +85,18 @@ QWidget* RunPane::makeSchedule() {
     canvas_ = new ScheduleCanvas(&stage_->stateOf(index_));
     connect(canvas_, &TimeCanvas::markMoved, &stage_->studio(), &Studio::moveCrash);
     return canvas_;
+}
+
+QWidget* RunPane::makeReplicas() {
+    auto* picture = new QWidget;
+    auto* row = new QHBoxLayout(picture);
+    row->setContentsMargins(0, 0, 0, 0);
+    for (const auto& [view, share] :
+         {std::pair<QWidget*, int>(new ReplicaMap(&stage_->stateOf(index_)), 3), {makeSchedule(), 2}}) {
+        view->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+        row->addWidget(view, share);
+    }
+    return picture;
 }
 
 QWidget* RunPane::makePrograms() {

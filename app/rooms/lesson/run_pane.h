@@ -50,6 +50,7 @@ protected:
 
 private:
     QWidget* makeSchedule();
+    QWidget* makeReplicas();
     QWidget* makePrograms();
     [[nodiscard]] QString remark() const;
     void refresh();

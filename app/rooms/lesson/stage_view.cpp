@@ -16,7 +16,6 @@
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
 #include "app/session/studio/network_cuts.h"
-#include "app/state/rank_records.h"
 #include "app/views/answers/laws_panel.h"
 #include "app/views/charts/charts_panel.h"
 #include "app/views/cluster/cluster_view.h"
@@ -41,6 +40,7 @@
 #include "app/views/topology/topology_view.h"
 #include "app/views/whatif/whatif_panel.h"
 #include "app/words/marks.h"
+#include "course/play/lesson_views.h"
 
 namespace loom {
 
@@ -105,21 +105,12 @@ QStringList StageView::companionKeys(bool compact) const {
     const StagedRun& focus = stage_->runs()[stage_->focus()];
     const bool hidden = focus.sight == RunSight::hidden;
     if (!focus.run || focus.run->world == WorldKind::real || (hidden && !focus.opened)) return {};
-    const bool tasks = focus.run->scenario->graph->taskCount() > 0, alone = stage_->runs().size() == 1;
-    QStringList allowed{"network", "tables", "log"};
-    if (tasks && !focus.run->trace->empty()) allowed << "charts";
-    if (tasks && (stage_->runs().size() <= 2 || !compact)) allowed << "graph";
-    if (focus.run->scenario->system && !focus.run->trace->empty()) allowed << "system";
-    if (isOfRanks(*focus.run->scenario) && !hidden)
-        allowed << "breakdown"
-                << "loss";
-    if (FrontierView::canShow(*focus.run->scenario)) allowed << "frontier";
-    if (isOfCrowd(*focus.run->scenario)) {
-        allowed += {"crowd", "crowd-people"};
-        if (!hidden) allowed << "crowd-dial";
-        if (!hidden && !player_->stop()->ask) allowed << "crowd-frontier";
-    }
-    if (tasks && alone) allowed << "cluster";
+    QStringList allowed{"network", "tables", "log", "frontier", "crowd", "crowd-people"};
+    if (!focus.run->trace->empty()) allowed += {"charts", "system"};
+    if (stage_->runs().size() <= 2 || !compact) allowed << "graph";
+    if (stage_->runs().size() == 1) allowed << "cluster";
+    if (!hidden) allowed += {"breakdown", "loss", "crowd-dial"};
+    if (!hidden && !player_->stop()->ask) allowed << "crowd-frontier";
     // These compute from the scenario, so a shortened trace does not keep them from telling the answer.
     if (!hidden && !player_->stop()->ask)
         allowed << "inspector"
@@ -129,7 +120,9 @@ QStringList StageView::companionKeys(bool compact) const {
         allowed << "what-if"
                 << "runs";
     QStringList keys = player_->stop()->views;
-    keys.removeIf([&](const QString& key) { return !allowed.contains(key); });
+    keys.removeIf([&](const QString& key) {
+        return !allowed.contains(key) || lackOfView(key.toStdString(), *focus.run->scenario) != nullptr;
+    });
     keys.removeDuplicates();
     return keys;
 }
@@ -139,7 +132,13 @@ QWidget* StageView::makeCompanion(const QString& key) {
     if (key == "graph") return new DagView(&studio->view());
     if (key == "cluster") return new ClusterView(&studio->view());
     if (key == "network") return new TopologyView(&studio->view(), &studio->network());
-    if (key == "system") return new SystemCurves(studio);
+    if (key == "system") {
+        auto* curves = new SystemCurves(studio);
+        FigureOptions options;
+        options["curves"] = player_->stop()->curves.join(u',');
+        curves->setFigureOptions(options);
+        return curves;
+    }
     if (key == "frontier") return new FrontierView(&studio->view());
     if (key == "breakdown" || key == "loss") return makeRankCharts(key == "loss");
     if (key == "crowd") return new ItemWall(&studio->view());

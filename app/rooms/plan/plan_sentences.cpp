@@ -166,6 +166,15 @@ Headline PlanSentences::nothingEnough(const PlanAnswer& answer) {
     return {sentences({lead, shortfall(answer, answer.chosen)}), sentences({limit(answer), tenMore(answer)})};
 }
 
+QString PlanSentences::cautions(const PlanAnswer& answer) {
+    const PlanOutcome& chosen = answer.answer();
+    QStringList parts;
+    if (!chosen.fixed && chosen.interval.low < answer.question.share)
+        parts << tr("The true share may be below the %1 asked for.").arg(PlanText::share(answer.question.share));
+    if (answer.basis->p95Wait) parts << tr("The cost is for %1.").arg(secondsText(chosen.length));
+    return sentences(parts);
+}
+
 // What whoever has a log asks first.
 QString PlanSentences::tenMore(const PlanAnswer& answer) {
     if (!answer.basis->p95Wait || answer.inputs.axis.path != kClusterNodes) return {};
@@ -217,6 +226,7 @@ Headline PlanSentences::headline(const PlanAnswer& answer, std::size_t selected)
         }
         said.detail = answer.basis->p95Wait ? sentences({tenMore(answer), said.detail, neighbours(answer)})
                                             : sentences({PlanText::nodeSize(answer), neighbours(answer), said.detail});
+        said.detail = sentences({said.detail, cautions(answer)});
     }
     if (!answer.settled) said.text = tr("So far: %1").arg(said.text);
     return {withoutGapsInChinese(said.text), said.detail};

@@ -40,6 +40,8 @@ private:
     static QString shortfall(const PlanAnswer& answer, std::size_t column);
     static QString limit(const PlanAnswer& answer);
     static Headline nothingEnough(const PlanAnswer& answer);
+    // The period of the cost, and whether the share may be below the goal.
+    static QString cautions(const PlanAnswer& answer);
     static QString tenMore(const PlanAnswer& answer);
     static QString neighbours(const PlanAnswer& answer);
 };

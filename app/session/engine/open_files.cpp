@@ -13,6 +13,7 @@
 #include "core/runfile/run_file.h"
 #include "core/scenario/fold_cores.h"
 #include "core/scenario/input_kind.h"
+#include "core/scenario/named_files.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/unfinished.h"
@@ -75,6 +76,9 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
     }
     if (opened.workload && isSparkLog(path)) useSystem(*read, {"spark", {}});
     Result<ScenarioPtr> scenario = resolveScenario(*read);
+    if (!opened.workload)
+        for (const std::string& file : filesOutside(path, scenario ? namedFiles(**scenario) : namedFiles(*read)))
+            opened.outside << QString::fromStdString(file);
     if (!scenario && opened.workload && !read->system) {
         if (Result<ScenarioPtr> graph = resolveAsGraph(*read, path)) {
             *read = (*graph)->file;

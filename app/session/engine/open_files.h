@@ -28,6 +28,7 @@ struct OpenedFiles {
     QByteArray mark = {};  // contentMark() of `path` as it was read
     QStringList ignored;  // files that have no place beside the others
     std::shared_ptr<const Tournament> tournament{};  // in place of all three: what stands at `path`
+    QStringList outside{};  // files that a scenario reads outside its own folder
 };
 using OpenedFilesPtr = std::shared_ptr<const OpenedFiles>;
 

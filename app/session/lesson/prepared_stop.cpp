@@ -161,8 +161,10 @@ PreparedStop prepareStop(const PlayedLesson& played, const LessonStop& stop, con
         else if (!std::holds_alternative<ViewBlock>(lesson.parts[i]))
             text = &out.after;
     }
-    if (stop.view != nullptr)
+    if (stop.view != nullptr) {
         for (const std::string& key : stop.view->show) out.views << toQString(key);
+        for (const std::string& key : stop.view->curves) out.curves << toQString(key);
+    }
     for (const StopRun& run : stop.runs) {
         const bool opened = stop.view != nullptr && stop.view->open == run.name;
         const bool timed = opened && stop.view->at && stop.reveal == nullptr;

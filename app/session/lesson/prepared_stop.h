@@ -43,7 +43,8 @@ struct PreparedStop {
     std::vector<double> choiceSeconds{};
 
     std::vector<StagedRun> runs{};
-    QStringList views{};  // keys of the view table
+    QStringList views{};   // keys of the view table
+    QStringList curves{};  // see ViewBlock
     std::optional<Time> at{};
     std::optional<RunSetup> solution{};  // of the request
     QString startHash{};                 // of the scenario that the request starts from

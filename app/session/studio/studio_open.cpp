@@ -75,6 +75,9 @@ void Studio::take(quint64 request, const OpenedFilesPtr& files) {
             if (!lines.isEmpty()) emit notice(lines.join(QStringLiteral(" · ")));
         }
     }
+    if (!files->outside.isEmpty())
+        emit notice(tr("It reads files outside its folder, and a saved run or an export holds their content: %1")
+                        .arg(files->outside.join(QStringLiteral(", "))));
     if (files->ignored.isEmpty()) return;
     QStringList names;
     for (const QString& path : files->ignored) names << QFileInfo(path).fileName();

@@ -61,6 +61,8 @@ QString Studio::whyKept(const QString& path, const QString& own) const {
     add(document_.model().file);
     add(document_.state().saved.file);
     for (const RunEntry& run : runs_.entries()) add(run.model.file);
+    if (const ScenarioPtr resolved = scenario())  // its job may have read more files
+        for (NamedFile& named : namedFiles(*resolved)) files.push_back(std::move(named));
     const NamedFile* replaced = findReplaced(path.toStdString(), files);
     if (replaced == nullptr) {
         QStringList held{document_.path(), script_.path()};

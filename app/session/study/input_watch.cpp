@@ -47,9 +47,10 @@ FilePtr InputWatch::ownFile() const { return showsVariant(*studio_) ? studio_->o
 
 void InputWatch::look() {
     if (studio_->document().empty() || studio_->document().locked()) return;
-    job_.start([this, file = ownFile()](Progress&, const StudyJob::Post& post) {
+    const ScenarioPtr resolved = showsVariant(*studio_) ? nullptr : studio_->scenario();  // it knows the files that its job reads
+    job_.start([this, file = ownFile(), resolved](Progress&, const StudyJob::Post& post) {
         Marks marks;
-        for (const NamedFile& named : namedFiles(*file)) {
+        for (const NamedFile& named : resolved && resolved->job ? namedFiles(*resolved) : namedFiles(*file)) {
             if (named.role == FileRole::images || named.role == FileRole::kernel) continue;  // no simulation reads them
             const QString path = QFileInfo(toQString(named.path)).absoluteFilePath();
             marks[path] = inputMark(path);

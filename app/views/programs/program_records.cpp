@@ -140,7 +140,8 @@ QStringList ProgramRecords::wordsFor(ProcessId process, const ProcessHistory::St
     const ProgramWords* words = wordsOf(process);
     if (state.state == Record::kNone || words == nullptr || state.state >= words->states.size()) return {tr("up")};
     const StateNames& names = names_[population_->processes[process.index()].program];
-    if (names.detail.isEmpty()) return {names.states[state.state]};
+    // A detail is recorded when its state begins, so 0 says nothing about what happens in the state.
+    if (names.detail.isEmpty() || state.detail == 0) return {names.states[state.state]};
     return {names.states[state.state], QStringLiteral("%1 %2").arg(names.detail).arg(state.detail)};
 }
 

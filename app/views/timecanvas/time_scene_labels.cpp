@@ -39,6 +39,17 @@ std::vector<double> flagShifts(const std::vector<QRectF>& flags, double width) {
     return shifts;
 }
 
+// Whether a flag, once shifted, covers another or stands above the line of another.
+bool areCrowded(const std::vector<QRectF>& flags, const std::vector<double>& shifts) {
+    for (std::size_t i = 0; i < flags.size(); ++i)
+        for (std::size_t j = 0; j < flags.size() && !flags[i].isEmpty(); ++j) {
+            if (i == j || flags[j].isEmpty()) continue;
+            const QRectF flag = flags[i].translated(shifts[i], 0);
+            if (flag.intersects(flags[j].translated(shifts[j], 0)) || flag.contains(flags[j].center())) return true;
+        }
+    return false;
+}
+
 // Of a bar between its inlays, which follow it in order of time.
 QRectF widestStretchOf(const std::vector<TimeScene::PlacedBar>& bars, std::size_t bar) {
     const QRectF& whole = bars[bar].box;
@@ -94,18 +105,27 @@ void TimeScene::placeHeadLabels() {
         if (layout.shows(ends->main)) mainEndLabel = beside(main, ends->mainText, layout.boldFont, main >= thin);
         if (layout.shows(ends->thin)) thinEndLabel = beside(thin, ends->thinText, layout.font, main < thin);
     }
+    for (const TimeMark& mark : source.marks(layout.scale)) marks.push_back({mark, {}});
     std::vector<QRectF> flags;
-    for (const TimeMark& mark : source.marks(layout.scale)) {
-        marks.push_back({mark, {}});
-        flags.push_back(mark.text.isEmpty() ? QRectF() : plate(layout.scale.x(mark.at), flagTop, mark.text));
+    std::vector<double> shifts;
+    const auto measureFlags = [&] {
+        flags.clear();
+        for (const auto& [mark, flag] : marks)
+            flags.push_back(mark.text.isEmpty() ? QRectF() : plate(layout.scale.x(mark.at), flagTop, mark.text));
+        shifts = flagShifts(flags, layout.size.width());
+    };
+    measureFlags();
+    if (areCrowded(flags, shifts)) {
+        for (auto& [mark, flag] : marks)
+            if (!mark.brief.isEmpty()) mark.text = mark.brief;
+        measureFlags();
     }
-    const std::vector<double> shifts = flagShifts(flags, layout.size.width());
     for (std::size_t i = 0; i < flags.size(); ++i) {
         if (flags[i].isEmpty()) continue;
         const QRectF flag = flags[i], raised = flag.translated(0, upper - flagTop);
         const QPointF aside(flag.width() / 2 - kFlagOverhang, 0);
         marks[i].flag = claim({flag.translated(shifts[i], 0), flag, flag.translated(-aside), flag.translated(aside), raised,
-                               raised.translated(-aside), raised.translated(-2 * aside)});
+                               raised.translated(-aside), raised.translated(aside)});
     }
     for (const TimeRegion& region : source.outline().regions) {
         const Time begin = std::max(region.begin, layout.scale.begin), end = std::min(region.end, layout.scale.end);

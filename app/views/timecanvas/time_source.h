@@ -156,6 +156,7 @@ struct TimeMark {
     QString text{};
     std::optional<std::size_t> handle{};  // set if the mark may be dragged
     bool isFailure = true;
+    QString brief{};  // in place of `text` where flags would stand on each other's lines; may be empty
 };
 
 // A framed remark in a row, with arrows to the bars it speaks of.

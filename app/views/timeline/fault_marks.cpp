@@ -7,6 +7,7 @@
 
 #include "app/style/theme.h"
 #include "app/words/job_words.h"
+#include "app/words/marks.h"
 #include "app/words/run_words.h"
 #include "app/words/text.h"
 #include "core/scenario/failures_file.h"
@@ -33,14 +34,33 @@ QString crashForm(FaultScope scope) {
                                         : FaultMarkWords::tr("%1 fails at %2"));
 }
 
-QString outageFlag(const NodeOutage& outage, const Run& run) {
+// One flag for all that fail in one instant. `form` is for a single one.
+TimeMark failureMark(const QString& form, QStringList names, Time at, const Run& run) {
+    constexpr qsizetype kMostNamed = 3;
+    names.removeDuplicates();
+    const QString glyph = Theme::instance().colors().down.glyph + QLatin1Char(' ');
+    const QString all = names.size() <= kMostNamed
+                            ? listed(names)
+                            : FaultMarkWords::tr("%1 and %2 more").arg(names.front(), countText(names.size() - 1));
+    return {.at = at,
+            .text = flagText(names.size() == 1 ? form : glyph + FaultMarkWords::tr("%1 fail at %2"), all.toStdString(), at, run),
+            .brief = glyph + all};
+}
+
+// The outages are of one instant.
+TimeMark outageMark(std::span<const NodeOutage> outages, const Run& run) {
     const Platform& platform = *run.scenario->platform;
-    if (const std::string whole = failedWhole(outage, platform); !whole.empty())
-        return flagText(crashForm(FaultScope::rack), whole, outage.at, run);
-    const QString form = outage.reason == Reason::reclaimed   ? FaultMarkWords::tr("%1 is taken back at %2")
-                         : outage.reason == Reason::restarted ? FaultMarkWords::tr("%1 restarts at %2")
-                                                              : crashForm(FaultScope::node);
-    return flagText(form, platform.node(outage.node).name, outage.at, run);
+    QStringList names;
+    for (const NodeOutage& outage : outages) {
+        const std::string whole = failedWhole(outage, platform);
+        names << toQString(whole.empty() ? platform.node(outage.node).name : whole);
+    }
+    const NodeOutage& first = outages.front();
+    const QString form = !failedWhole(first, platform).empty() ? crashForm(FaultScope::rack)
+                         : first.reason == Reason::reclaimed   ? FaultMarkWords::tr("%1 is taken back at %2")
+                         : first.reason == Reason::restarted   ? FaultMarkWords::tr("%1 restarts at %2")
+                                                               : crashForm(FaultScope::node);
+    return failureMark(form, names, first.at, run);
 }
 
 // When it first comes; never() for what comes at random times.
@@ -67,8 +87,14 @@ void addPlanned(const std::vector<Fault>& faults, const Run& run, const TimeScal
 void addPlan(const Run& run, const TimeScale& range, std::vector<TimeMark>& marks, std::set<Time>& crashTimes) {
     const FailurePlan& plan = run.scenario->file.failures;
     addPlanned(plan.crashes, run, range, marks, [&](const NodeCrash& crash, Time at, std::size_t index) {
-        if (crash.scope != FaultScope::disk) crashTimes.insert(at);
-        return TimeMark{at, flagText(crashForm(crash.scope), crash.node, at, run), index};
+        if (crash.scope == FaultScope::disk) return TimeMark{at, flagText(crashForm(crash.scope), crash.node, at, run), index};
+        if (!crashTimes.insert(at).second) return TimeMark{at};
+        QStringList names;
+        for (const NodeCrash& each : plan.crashes)
+            if (each.scope != FaultScope::disk && plannedTime(each, run) == at) names << toQString(each.node);
+        TimeMark mark = failureMark(crashForm(crash.scope), names, at, run);
+        mark.handle = index;
+        return mark;
     });
     addPlanned(plan.slowdowns, run, range, marks, [&](const Slowdown& slow, Time at, std::size_t) {
         return TimeMark{at, flagText(FaultMarkWords::tr("%1 slows down at %2"), slow.node, at, run), std::nullopt, false};
@@ -99,7 +125,10 @@ std::vector<TimeMark> faultMarks(const Run& run, const TimeScale& range, std::sp
     const auto end = std::ranges::upper_bound(outage, outages.end(), range.end, {}, &NodeOutage::at);
     const bool areFew = !incidentsOf({outage, end}, kMostFlags).empty();
     while (outage != end) {
-        if (!flagged.contains(outage->at)) marks.push_back({outage->at, areFew ? outageFlag(*outage, run) : QString()});
+        if (!flagged.contains(outage->at))
+            marks.push_back(
+                areFew ? outageMark({outage, std::ranges::upper_bound(outage, end, outage->at, {}, &NodeOutage::at)}, run)
+                       : TimeMark{outage->at});
         outage = std::ranges::lower_bound(outage + 1, end, range.time(range.x(outage->at) + 3), {}, &NodeOutage::at);
     }
     return marks;

@@ -95,7 +95,9 @@ void ScheduleIndex::countWaiting(const Record& record) {
     // A job that starts at once has not waited.
     if (std::exchange(waitingSince_, record.time) < record.time) mostWaiting_ = std::max(mostWaiting_, nowWaiting_);
     const bool joins = record.kind == RecordKind::taskReady;
-    if (!joins && record.kind != RecordKind::computeBegin) return;
+    const bool leaves =
+        record.kind == RecordKind::computeBegin || record.kind == RecordKind::taskRetry || record.kind == RecordKind::taskDropped;
+    if (!joins && !leaves) return;
     if (record.subject >= waits_.size() || waits_[record.subject] == joins) return;
     waits_[record.subject] = joins;
     nowWaiting_ += joins ? 1 : -1;

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "app/models/record_text.h"
+#include "app/state/run_figure.h"
 #include "app/style/theme.h"
 #include "app/views/canvas/pixels.h"
 #include "app/views/canvas/state_glyph.h"
@@ -143,7 +144,10 @@ std::optional<TimeEnds> ScheduleSource::ends() const {
     const std::optional<Outcome> before = recordedOutcome(*thin_->model().run()->trace),
                                  now = recordedOutcome(*model()->run()->trace);
     if (!before || !now) return std::nullopt;
-    TimeEnds found{thin_->model().run()->trace->end(), model()->run()->trace->end()};
+    const auto endOf = [](const Run& run, Outcome outcome) {
+        return outcome == Outcome::finished ? endOfJob(run) : run.trace->end();
+    };
+    TimeEnds found{endOf(*thin_->model().run(), *before), endOf(*model()->run(), *now)};
     const auto endText = [](Outcome outcome, Time end, Time other) {
         const QString time = briefSeconds(end.seconds(), other.seconds());
         return outcome == Outcome::finished ? time : tr("stops at %1").arg(time);

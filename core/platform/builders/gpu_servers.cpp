@@ -10,6 +10,7 @@ namespace {
 Gpu gpuOfParams(const Params& params) {
     Gpu gpu = *findGpu(params.text("gpu"));
     if (params.has("speed")) gpu.peak8 *= params.number("speed") / gpu.peak16;  // unless speed8 states it
+    if (params.has("memory")) gpu.memoryBeyondSheet = 0;
     const std::pair<const char*, double Gpu::*> values[]{{"speed", &Gpu::peak16},
                                                          {"speed8", &Gpu::peak8},
                                                          {"memory", &Gpu::memory},

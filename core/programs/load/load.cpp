@@ -88,6 +88,7 @@ Program loadProgram() {
         }};
     program.words.states = {{"resting", Tone::quiet}, {"busy", Tone::active}};
     program.words.detail = "round";
+    program.words.figures = {"rounds", "meanResponse"};
     program.ends = true;
     program.cores = 1;
     program.background = true;

@@ -6,6 +6,15 @@ namespace loom::membership {
 
 ProgramWords words() {
     ProgramWords words;
+    words.figures = {"false suspicions",
+                     "false deaths",
+                     "time to first suspicion",
+                     "time to first declared dead",
+                     "time until all know",
+                     "messages a member a second",
+                     "probe periods to the first ping",
+                     "probes",
+                     "failed probes"};
     words.states = {{"sees all alive", Tone::quiet}, {"suspects some", Tone::active}, {"misses some", Tone::trouble}};
     words.values = {"incarnation meant", "alive again", "suspected", "declared dead", "did not answer"};
     return words;

@@ -21,6 +21,9 @@ ProgramWords serverWords() {
                     {"leader", Tone::strong},
                     {"learner", Tone::quiet}};
     words.detail = "term";
+    words.figures = {"elections",          "time without a leader", "split votes",
+                     "election time",      "median commit latency", "99 % commit latency",
+                     "messages a command", "commands committed"};
     words.values = {"commit", "vote", "first index", "leader", "voters", "outgoing voters", "learners", "last read"};
     words.lists = {"terms", "commands"};
     words.messages = messageWords();
@@ -31,6 +34,7 @@ ProgramWords clientWords() {
     ProgramWords words;
     words.states = {{"busy", Tone::active}, {"done", Tone::quiet}};
     words.detail = "answered";
+    words.figures = {"commands answered", "median latency", "99 % latency", "requests a command"};
     words.values = {"answered after, ns"};
     words.messages = messageWords();
     return words;

@@ -51,6 +51,7 @@ struct DataParallelSettings {
     double compression = 1;
     double codecRate = 0;  // B/s; 0: it takes no time
     WorkerStragglers stragglers = {};
+    bool formerGpuMemory = false;  // as in SystemSetting
     // Of ddp.
     CollectiveAlgorithm algorithm = CollectiveAlgorithm::automatic;
     CollectiveLibrary library = CollectiveLibrary::nccl;

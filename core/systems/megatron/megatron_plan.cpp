@@ -127,7 +127,7 @@ Result<std::shared_ptr<SystemPlan>> planMegatron(const SystemInput& input) {
     plan->gang = *gang;
     const auto gpus = static_cast<std::uint32_t>(nodes->size());
     const GpuCluster cluster = megatronClusterOf(input);
-    if (const Status split = splitMegatronJob(**job, params, cluster, gpus, *plan); !split)
+    if (const Status split = splitMegatronJob(**job, input, cluster, gpus, *plan); !split)
         return failure("megatron: " + split.error().cause);
     // A group whose collectives are inside a layer would be slow for good with a GPU in another server.
     plan->gang.keepsServersWhole = plan->split.tensor * plan->split.context * plan->split.expert > 1;

@@ -88,9 +88,10 @@ StepModel timedStepOf(const TimedModel& model, const MegatronPlan& plan, const S
 
 }  // namespace
 
-Status splitMegatronJob(const TrainingJob& job, const Params& params, const GpuCluster& cluster, std::uint32_t gpus,
+Status splitMegatronJob(const TrainingJob& job, const SystemInput& input, const GpuCluster& cluster, std::uint32_t gpus,
                         MegatronPlan& plan) {
-    const SplitWishes wishes = splitWishesOf(params);
+    SplitWishes wishes = splitWishesOf(input.params);
+    wishes.method.formerMemory = input.setting.formerGpuMemory;
     if (const auto* shape = std::get_if<Transformer>(&job.model))
         return splitMegatronTransformer(job, {*shape, cluster, gpus, job.batch.value_or(1), job.roughBatch, wishes}, plan);
     if (!job.steps) return failure("a model of measured times needs a number of steps");
@@ -100,7 +101,7 @@ Status splitMegatronJob(const TrainingJob& job, const Params& params, const GpuC
     plan.weights = model.weights;
     plan.split = *split;
     plan.shape = {split->pipeline, split->microBatches(), split->chunks, wishes.method.schedule};
-    plan.step = timedStepOf(model, plan, timedMessagesOf(model, *split, cluster, params.number("activationBytes")),
+    plan.step = timedStepOf(model, plan, timedMessagesOf(model, *split, cluster, input.params.number("activationBytes")),
                             wishes.method.overlap);
     plan.steps = *job.steps;
     return Done{};

@@ -9,7 +9,7 @@
 namespace loom {
 
 // Sets transformer, weights, split, shape, step and steps, for at most so many GPUs.
-Status splitMegatronJob(const TrainingJob& job, const Params& params, const GpuCluster& cluster, std::uint32_t gpus,
+Status splitMegatronJob(const TrainingJob& job, const SystemInput& input, const GpuCluster& cluster, std::uint32_t gpus,
                         MegatronPlan& plan);
 
 }  // namespace loom

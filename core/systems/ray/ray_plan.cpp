@@ -132,6 +132,11 @@ Result<std::shared_ptr<SystemPlan>> planRay(const SystemInput& input) {
     for (const RemoteFunction& function : plan->job->functions) plan->needs.push_back(rayUseOf(function.needs));
     if (Status calls = checkRayCalls(*plan, input.platform); !calls) return calls.error();
     markRayStored(*plan, input.platform);
+    const auto asksForLess = [](const RemoteFunction& each) { return each.needs.cpus > 0 && each.needs.cpus < 1; };
+    if (const auto small = std::ranges::find_if(plan->job->functions, asksForLess); small != plan->job->functions.end())
+        plan->warnings.push_back("'" + small->name +
+                                 "' reserves a part of a CPU, but computes on a whole core; calls that mostly "
+                                 "wait would end sooner in Ray, so give the nodes more cores to model them");
     return std::shared_ptr<SystemPlan>(std::move(plan));
 }
 

@@ -53,6 +53,8 @@ RegistryEntry rayEntry() {
          rayTime("executeCost", "", "The part of that round trip for which a call occupies its worker; by version."),
          rayTime("putCost", "", "What storing one object costs, besides copying it; by version."),
          quantityParam("putRate", "", Dimension::bandwidth, 1, 1e18, "Rate of copying into the object store; by version."),
+         quantityParam("firstPutRate", "", Dimension::bandwidth, 1, 1e18,
+                       "The same into memory that the store has not used yet; empty: 3 GB/s, or putRate where that is given."),
          rayTime("getCost", "", "What ray.get of stored objects costs; by version."),
          rayTime("actorCost", "1.52 ms", "What creating one actor costs the GCS, which does one at a time."),
          numberParam("spreadThreshold", "0.5", 0, 1, "Utilisation up to which nodes are packed (scheduler_spread_threshold)."),
@@ -107,6 +109,8 @@ Result<RaySettings> raySettings(const Params& params) {
     if (settings.executeCost > settings.rpcTime) return failure("executeCost is a part of rpcTime, and cannot be longer");
     settings.putCost = time("putCost", 1 / preset.puts);
     settings.putRate = number("putRate", preset.gigabytes * 1'048'576'000);
+    // Page faults in shared memory: ray-project/ray issue 30711 measured 3.0 GB/s.
+    settings.firstPutRate = number("firstPutRate", number("putRate", 3e9));
     settings.getCost = time("getCost", 1 / preset.gets);
     settings.actorCost = time("actorCost");
     settings.spreadThreshold = number("spreadThreshold");

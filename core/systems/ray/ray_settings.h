@@ -18,7 +18,7 @@ struct RaySettings {
     bool headWorks = true;
 
     Time submitCost, rpcTime, executeCost, putCost, getCost, actorCost;
-    double putRate = 0;
+    double putRate = 0, firstPutRate = 0;
 
     double spreadThreshold = 0, topFraction = 0;
     Time viewDelay, leaseTimeout;

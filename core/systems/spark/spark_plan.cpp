@@ -149,6 +149,9 @@ Result<std::shared_ptr<SystemPlan>> planSpark(const SystemInput& input) {
     for (const DataflowAction& action : plan->flow->actions) plan->jobs.push_back(action.name);
     if (!plan->settings.fair && !plan->flow->spec.pools.empty())
         plan->warnings.emplace_back("the job's pools count only with spark[mode=fair]");
+    for (const std::string name : {"executorMemory", "memoryFraction", "storageFraction", "expansion"})
+        if (plan->flow->spec.recorded && input.params.isGiven(name))
+            plan->warnings.push_back(name + " is not used for a log: its tasks spill and cache as they did when it was recorded");
     return std::shared_ptr<SystemPlan>(std::move(plan));
 }
 

@@ -149,7 +149,7 @@ private:
         if (Status read = readPositive("waiting", Dimension::number, question_.waiting); !read) return read;
         if (question_.waiting >= 1) return failureAt("waiting", "expected a share of the time, such as 1 %");
         if (member("budget") == nullptr) return Done{};
-        const Result<MoneyAmount> budget = parseMoneyAmount(*member("budget"));
+        const Result<MoneyAmount> budget = parseMoneySum(*member("budget"));
         if (!budget) return failureAt("budget", budget.error().cause);
         if (!budget->currency.empty() && budget->currency != question_.currency)
             return failureAt("budget", "the price is in " + question_.currency + ", not in " + budget->currency +

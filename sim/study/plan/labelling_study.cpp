@@ -5,6 +5,7 @@
 
 #include "core/base/join.h"
 #include "core/base/shell_text.h"
+#include "sim/crowd/frontier.h"
 #include "sim/plan/labelling/labelling_words.h"
 
 namespace loom {
@@ -56,6 +57,7 @@ Status qualifyLabelling(const PlanRequest& request, RunBook& book, PlanHost& hos
 Status studyLabelling(const PlanRequest& request, const ScenarioPtr& scenario, PlanHost& host, LabellingStudy& study,
                       const PlanListener& listener) {
     if (Status suited = checkSuitsPeople(request); !suited) return suited;
+    if (scenario->tariff != nullptr) host.warn(kOnlyPayCounts);
     Progress& progress = host.progress();
     const std::shared_ptr<const ScenarioFile> file(scenario, &scenario->file);
     Result<PlanSubject> subject = host.step("simulating", [&] { return planSubjectOf(file, progress); });

@@ -59,7 +59,8 @@ void MegatronBuckets::sendFolded(std::uint32_t rank) {
     const double part = share() * (kind == CollectiveKind::allReduce ? 1 : 0.5);
     const double copies = static_cast<double>(plan_.split.context) * plan_.split.data;
     const double bytes =
-        2 * part * (messages.gradientBytes * (1 - 1 / copies) + messages.expertGradientBytes * (1 - plan_.split.expert / copies));
+        2 * part *
+        (messages.gradientBytes * (1 - 1 / copies) + messages.expertGradientBytes * (1 - plan_.split.expertSpread() / copies));
     const double slowness =
         std::max(conditions_.slowness(stage, StageTraffic::copies), conditions_.slowness(stage, StageTraffic::distantCopies));
     const double seconds =
@@ -79,10 +80,11 @@ void MegatronBuckets::sendFolded(std::uint32_t rank) {
 // Ascending. The weights of an expert are on those copies that have the same place in their expert groups.
 std::vector<std::uint32_t> MegatronBuckets::copiesOf(std::uint32_t rank, bool ofExperts) const {
     const ParallelSplit& split = plan_.split;
-    const auto placeOf = [&](std::uint32_t each) { return each / (split.tensor * split.context) % split.expert; };
+    const auto placeOf = [&](std::uint32_t each) { return each / split.expertStride() % split.expert; };
     const std::uint32_t first = plan_.stageOf(rank) * plan_.stageSize();
     std::vector<std::uint32_t> copies;
-    for (std::uint32_t each = first + rank % split.tensor; each < first + plan_.stageSize(); each += split.tensor)
+    const std::uint32_t sharers = ofExperts ? split.expertTensor() : split.tensor;
+    for (std::uint32_t each = first + rank % sharers; each < first + plan_.stageSize(); each += sharers)
         if (!ofExperts || placeOf(each) == placeOf(rank)) copies.push_back(each);
     return copies;
 }

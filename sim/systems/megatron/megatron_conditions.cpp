@@ -20,7 +20,9 @@ MegatronConditions::MegatronConditions(const SystemRuntime& runtime, const Megat
     : runtime_(runtime),
       plan_(plan),
       gang_(gang),
-      teamSize_(plan.isFolded() ? plan.stageSize() : plan.split.tensor * plan.split.context * plan.split.expert),
+      teamSize_(plan.isFolded()
+                    ? plan.stageSize()
+                    : std::lcm(plan.split.tensor * plan.split.context, plan.split.expertStride() * plan.split.expert)),
       nearCopies_(std::gcd(std::max(1U, plan.ranks() / plan.servers / plan.split.tensor), plan.split.context * plan.split.data)),
       nodes_(plan.seats),
       links_(runtime.platform().linkCount()) {
@@ -41,7 +43,7 @@ std::uint32_t MegatronConditions::peer(std::uint32_t rank, StageTraffic traffic)
         case StageTraffic::context:
             return ahead(split.context, split.tensor, 1);
         case StageTraffic::expert:
-            return ahead(split.expert, split.tensor * split.context, split.expert / 2);
+            return ahead(split.expert, split.expertStride(), split.expert / 2);
         case StageTraffic::copies:
             return ahead(nearCopies_ > 1 ? nearCopies_ : split.context * split.data, split.tensor, 1);
         case StageTraffic::distantCopies:

@@ -190,7 +190,15 @@ Time RayExecutor::copyTime(DataId data) const {
     return ray_.settings.putCost + Time::fromSeconds(ray_.graph.dataBytes(data) / ray_.settings.putRate);
 }
 
-void RayExecutor::copyObject(Run& run) { spend<&RayExecutor::act>(run, copyTime(DataId(opOf(run).of.first))); }
+Time RayExecutor::pageFaultTime(NodeId node, double bytes) {
+    const double perByte = std::max(0.0, 1 / ray_.settings.firstPutRate - 1 / ray_.settings.putRate);
+    return Time::fromSeconds(ray_.store->touch(node, bytes) * perByte);
+}
+
+void RayExecutor::copyObject(Run& run) {
+    const DataId data(opOf(run).of.first);
+    spend<&RayExecutor::act>(run, copyTime(data) + pageFaultTime(run.node, ray_.graph.dataBytes(data)));
+}
 
 // The step has been paid for. It may end the run itself.
 void RayExecutor::act(Run& run) {
@@ -282,7 +290,7 @@ void RayExecutor::storeResults(Run& run) {
 void RayExecutor::copyResults(Run& run) {
     Time time;
     for (const DataId result : ray_.job.results(run.of.call))
-        if (ray_.plan.stored[result.index()]) time += copyTime(result);
+        if (ray_.plan.stored[result.index()]) time += copyTime(result) + pageFaultTime(run.node, ray_.graph.dataBytes(result));
     spend<&RayExecutor::writeFiles>(run, time);
 }
 

@@ -82,6 +82,8 @@ private:
     void commit(Run& run);
     void reply(Run& run, const RayFault& fault);
     [[nodiscard]] Time copyTime(DataId data) const;
+    // What copying so many bytes into the node's reserved room takes longer, where that memory is used for the first time.
+    Time pageFaultTime(NodeId node, double bytes);
 
     RayCluster& ray_;
     GraphFiles files_;

@@ -75,6 +75,7 @@ void RayStore::forget(DataId data, NodeId node) {
 void RayStore::add(DataId data, NodeId node, bool primary) {
     table_.add(data, node);
     table_.unspill(data, node);
+    if (!primary) touch(node, ray_.graph.dataBytes(data));  // the transfer has paid for it
     const Role role = stores_[node.index()].copies[data].role;
     setRole(data, node, primary && role == Role::secondary ? Role::primary : role);
 }
@@ -89,6 +90,13 @@ void RayStore::pin(DataId data, NodeId node, int by) {
     store.pins.erase(data);
     list(data, node);
     stir(node);
+}
+
+double RayStore::touch(NodeId node, double bytes) {
+    double& touched = stores_[node.index()].touched;
+    const double fresh = std::clamp(bytesOn(node) - touched, 0.0, bytes);
+    touched += fresh;
+    return fresh;
 }
 
 void RayStore::free(DataId data) {
@@ -115,6 +123,7 @@ void RayStore::nodeLost(NodeId node) {
     Store& store = stores_[node.index()];
     ++store.life;
     store.spills = 0;
+    store.touched = kWarmBytes;
     store.fullSince = Time::never();
     const std::vector<DataId> lost = table_.loseNode(node);
     for (const DataId data : lost) forget(data, node);

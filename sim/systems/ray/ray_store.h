@@ -27,6 +27,8 @@ public:
     void add(DataId data, NodeId node, bool primary);
     // Also before the node has a copy. `by` is 1 or -1.
     void pin(DataId data, NodeId node, int by);
+    // Of so many bytes that are written into reserved room, those that the store uses for the first time.
+    double touch(NodeId node, double bytes);
     void free(DataId data);
     void nodeLost(NodeId node);
     void diskLost(NodeId node);
@@ -41,6 +43,8 @@ public:
     [[nodiscard]] double bytesOn(NodeId node) const { return table_.memoryBytes(node) + stores_[node.index()].reserved; }
 
 private:
+    // Ray's benchmark of putRate writes 800 MB again and again, so that rate is taken to hold for the first GiB.
+    static constexpr double kWarmBytes = 0x1p30;
     enum class Role : std::uint8_t { secondary, primary, spilling, saved };  // saved: primary, and on disk
     struct Copy {
         Role role = Role::secondary;
@@ -57,6 +61,7 @@ private:
         std::map<RayRoomId, Room> asked, granted;
         double reserved = 0, pinned = 0;  // B
         double primary = 0;               // B that are only in memory
+        double touched = kWarmBytes;
         std::uint32_t spills = 0, life = 0;
         Time fullSince = Time::never();
         Time diskRests = {};  // until then, after a spill has failed

@@ -50,12 +50,18 @@ TEST(DueTime, CountsFromTheBeginning) {
                                       {"明天 9:00", 16},
                                       {"明天９：００", 16},
                                       {"后天上午9点半", 40.5},
+                                      {"今晚12点", 7},
+                                      {"tonight at 2", 9},
+                                      {"tonight 1 am", 8},
+                                      {"晚上1点", 8},
+                                      {"明晚12点", 31},
+                                      {"明天中午1点", 20},
                                       {"周五下午5点前", 48}}) {
         const Result<DueTime> due = parseDeadline(text);
         ASSERT_TRUE(due.ok()) << text << ": " << due.error().cause;
         EXPECT_EQ(*due->after(wednesday), hours * 3600) << text;
     }
-    for (const char* text : {"", "soon", "tomorrow", "25:00", "tomorrow 9:61", "yesterday 9:00", "Fri soon"})
+    for (const char* text : {"", "soon", "tomorrow", "25:00", "tomorrow 9:61", "yesterday 9:00", "Fri soon", "18 am"})
         EXPECT_FALSE(parseDeadline(text).ok()) << text;
     EXPECT_FALSE(parseDeadline("today 9:00")->after(wednesday).ok());
     EXPECT_FALSE(parseDeadline("2026-03-06 05:00")->after(WallTime{}).ok());

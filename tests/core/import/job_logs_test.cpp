@@ -26,6 +26,26 @@ TEST(Sacct, RoundedMemoryFitsTheNodeThatItWasRoundedFrom) {
     EXPECT_EQ(workload->graph->memory(TaskId(0)), 256'999.0 * (1 << 20));  // of a node with 257,000 MB
 }
 
+TEST(JobLogs, WhatRestrictsAJobAndIsNotModelledIsNamed) {
+    const std::string ignored = "these keys are not modelled and are ignored: ";
+    const auto slurm = imported(sacctImporter(),
+                                "JobID|Submit|Elapsed|AllocTRES|Constraints|Reservation|Suspended|QOS\n"
+                                "1|2026-03-02T09:00:00|01:00|cpu=1,license/matlab=1|skylake||00:00:00|normal\n"
+                                "2|2026-03-02T09:00:00|01:00|cpu=1,gres/gpu=1,gres/shard=2|||00:00:00|high\n");
+    EXPECT_TRUE(says(slurm->warnings, ignored + "Constraints, QOS, gres/shard, license/matlab"));
+    const auto batsim = imported(batsimImporter(), R"({"nb_res": 1, "profiles": {"p": {"type": "delay", "delay": 1}},
+                                                       "jobs": [{"id": 1, "subtime": 0, "res": 1, "profile": "p", "gpus": 2}]})");
+    EXPECT_TRUE(says(batsim->warnings, ignored + "gpus"));
+    EXPECT_TRUE(says(imported(nextflowImporter(), "name\trealtime\taccelerator\na\t1s\t1\n")->warnings, ignored + "accelerator"));
+}
+
+TEST(Sacct, TheGpusOfOneNodeStayTogether) {
+    const auto workload =
+        imported(sacctImporter(), "JobID|Submit|Elapsed|AllocTRES\n1|2026-03-02T09:00:00|01:00|cpu=8,gres/gpu=8,node=2\n");
+    EXPECT_EQ(workload->graph->terms(TaskId(0)).parts, 8U);
+    EXPECT_EQ(workload->graph->terms(TaskId(0)).partsPerNode, 4U);
+}
+
 TEST(Sacct, BarsInTheNameOrInTheCommand) {
     EXPECT_EQ(jobsOf(imported(sacctImporter(),
                               "JobID|JobName|NCPUS|Submit|SubmitLine|Elapsed\n"

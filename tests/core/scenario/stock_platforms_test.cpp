@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "core/runfile/run_file_parts.h"
+#include "core/scenario/former_gpu_memory.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
@@ -19,7 +20,7 @@ TEST(StockPlatforms, StayWhatTheyAre) {
         {"dumbbell", "2768f8bbeb158920"},         {"edge-fog-cloud", "9e17c4723d36322d"}, {"fat-tree", "d037c4607adf475c"},
         {"four-servers", "5c1d9d401a38a46b"},     {"leaf-spine", "4207b085bf5fd3c5"},     {"mixed-speeds", "1827a296c6f13538"},
         {"rack-row", "608443a18be78038"},         {"three-regions", "3ff207abd3f0f50c"},  {"torus", "eceff81ffe489ef4"},
-        {"two-sites", "fe8aff8509275f1e"},        {"gpu-servers", "fcc4e0a96d0144e2"},    {"crowd-in-shifts", "0c5ff631a385b05a"},
+        {"two-sites", "fe8aff8509275f1e"},        {"gpu-servers", "f2acf53e666ba53d"},    {"crowd-in-shifts", "0c5ff631a385b05a"},
     };
     for (const auto& [name, hash] : hashes) {
         const Result<Platform> platform = resolvePlatform(stock(name), "", 1);
@@ -28,6 +29,13 @@ TEST(StockPlatforms, StayWhatTheyAre) {
     }
     for (const StockPlatform& each : stockPlatforms())
         EXPECT_TRUE(hashes.contains(each.name)) << each.name << " needs a row here";
+}
+
+TEST(StockPlatforms, RunsSavedWithTheDataSheetsGpuMemoryKeepIt) {
+    ScenarioFile file;
+    file.platform = stock("gpu-servers");
+    EXPECT_TRUE(dependsOnGpuMemory(file));
+    EXPECT_EQ(platformHash(*withFormerGpuMemory(file, *resolvePlatform(file.platform, "", 1))), "fcc4e0a96d0144e2");
 }
 
 TEST(StockPlatforms, ScenariosNameThem) {

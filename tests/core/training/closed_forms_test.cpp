@@ -101,7 +101,7 @@ TEST(TrainingCluster, HasRoomForTheSystem) {
     const auto sizeFor = [](const std::string& job, const std::string& system) {
         return clusterForTraining(*trainingJobOf(job), *parseSpec(system)).arguments.front().second;
     };
-    EXPECT_EQ(sizeFor("transformer[model=llama3-70b]", "megatron"), "4");  // 18 bytes a weight are 1.27 TB
+    EXPECT_EQ(sizeFor("transformer[model=llama3-70b]", "megatron"), "2");  // 16 bytes a weight are 1.13 TB
     EXPECT_EQ(sizeFor("transformer[model=llama3-70b]", "megatron[tensor=8,pipeline=4,data=4,spares=2]"), "18");
     EXPECT_EQ(sizeFor("training", "ddp[workers=6,spares=1]"), "7");
     EXPECT_EQ(sizeFor("transformer", "megatron[tensor=x,gpus=1e30]"), "1");
@@ -182,10 +182,42 @@ TEST(GpuMemory, IsThePublishedFormula) {
     EXPECT_EQ(memoryUnder(8, "recompute=none,tensor=8,sequenceParallel=false").layerActivations, sbh * (10 + (24 + scores) / 8));
     EXPECT_EQ(memoryUnder(8, "recompute=none,tensor=8").layerActivations, sbh * (34 + scores) / 8);
     EXPECT_EQ(memoryUnder(8, "recompute=selective,tensor=8").layerActivations, sbh * 34 / 8);
-    EXPECT_EQ(memoryUnder(8, "recompute=full,tensor=8").layerActivations, sbh * 2);
+    EXPECT_EQ(memoryUnder(8, "recompute=full,tensor=8,sequenceParallel=false").layerActivations, sbh * 2);
+    EXPECT_EQ(memoryUnder(8, "recompute=full,tensor=8").layerActivations, sbh * 2 / 8);
     const double weights = (12 * 12 * 12288.0 + 51200) * 12288 / 8;
-    EXPECT_EQ(memoryUnder(64, "tensor=8,pipeline=8").states(), 18 * weights);
-    EXPECT_EQ(memoryUnder(1024, "tensor=8,pipeline=8,data=16").states(), (6 + 12.0 / 16) * weights);
+    EXPECT_EQ(memoryUnder(64, "tensor=8,pipeline=8").states(), 16 * weights);  // Rajbhandari et al. 2020, figure 1
+    EXPECT_EQ(memoryUnder(1024, "tensor=8,pipeline=8,data=16").states(), (4 + 12.0 / 16) * weights);
+}
+
+// Both projections and their product: 8 + 5 + 6 x 3.5 times the width.
+TEST(GpuMemory, AGatedBlockKeepsSixBytesAUnit) {
+    const Result<TransformerSetup> setup = setupOf("model=llama3-8b", "", 8, "tensor=8,microBatch=1,recompute=none");
+    ASSERT_TRUE(setup.ok());
+    EXPECT_EQ(gpuMemoryOf(*setup).layerActivations, 8192.0 * 4096 * 34 / 8);
+}
+
+// The H100 recipes of Megatron-Bridge, and the benchmarks of llm-foundry (MPT-7B) and torchtitan (on cards of 95 GiB).
+TEST(GpuMemory, SplitsThatReallyRanFit) {
+    const std::tuple<const char*, const char*, std::uint32_t, const char*> runs[]{
+        {"model=llama3-8b,batch=128", "", 8, "tensor=1,pipeline=1,context=2,microBatch=1,zero=1,recompute=none"},
+        {"model=llama3-405b,batch=512", "", 1024, "tensor=8,pipeline=8,context=2,chunks=8,microBatch=1,zero=1,recompute=none"},
+        {"layers=32,width=4096,heads=32,vocabulary=50368,sequence=2048,batch=48", "", 8,
+         "tensor=1,pipeline=1,context=1,microBatch=6,zero=3,recompute=none"},
+        {"model=llama3-70b,batch=512", "memory=95GiB", 256,
+         "tensor=8,pipeline=1,microBatch=16,zero=3,recompute=full,precision=8"}};
+    for (const auto& [model, cluster, gpus, split] : runs) {
+        const Result<TransformerSetup> setup = setupOf(model, cluster, gpus, split);
+        EXPECT_TRUE(setup.ok()) << setup.error().text();
+    }
+}
+
+TEST(SplitSearch, SpreadsWholeExpertsOverTensorRanksWhereDataRanksAreTooFew) {
+    const Result<TransformerSetup> setup = setupOf("model=mixtral-8x7b", "memory=0", 16, "tensor=2,pipeline=2,expert=8");
+    ASSERT_TRUE(setup.ok()) << setup.error().text();
+    EXPECT_EQ(setup->split.data, 4U);
+    EXPECT_EQ(stageWeightsOf(*setup).experts, 16 * 3.0 * 4096 * 14336);  // one expert of each of 16 layers
+    EXPECT_EQ(stepModelOf(*setup).messages.expertGradientBytes, 0);
+    expectRefusal(setupOf("model=mixtral-8x7b", "memory=0", 8, "pipeline=2,expert=8"), "pipeline x expert needs 16 GPUs");
 }
 
 TEST(GroupTimes, AnAllReduceGoesInsideAndBetweenServers) {

@@ -3,6 +3,7 @@
 
 #include <gmock/gmock.h>
 
+#include "course/pages/lesson_pages.h"
 #include "course/play/new_lesson.h"
 #include "course/play/played_lesson.h"
 #include "tests/course/play/small_lesson.h"
@@ -26,6 +27,23 @@ testing::Matcher<const std::string&> complaint(int line, const std::string& word
     return AllOf(HasSubstr(".md:" + std::to_string(line) + ": "), HasSubstr(words));
 }
 
+TEST(LessonCheck, AWorksheetHasThePictureThatItSpeaksOf) {
+    const auto faults = [](const std::string& text) {
+        return checkLesson(text, "none/a.en.md", 0, nullptr, worksheetFaults).faults;
+    };
+    EXPECT_THAT(faults(edited("Four need", "The picture shows that four need")), IsEmpty());
+    EXPECT_THAT(faults(edited("## Numbers", "## Numbers\nThe picture shows it.")), testing::SizeIs(1));
+}
+
+TEST(LessonCheck, APictureBesideTheLessonIsEmbedded) {
+    const ScratchFolder folder;
+    folder.write("a b.png", "\x89PNG");
+    const LessonDraft draft =
+        draftLesson(edited("Four need", "![nodes](a%20b.png) Four need"), (folder.path() / "a.en.md").string());
+    EXPECT_THAT(draft.objections, IsEmpty());
+    EXPECT_THAT(std::get<ProseBlock>(draft.lesson.parts.at(1)).markdown, HasSubstr("![nodes](data:image/png;base64,iVBORw==)"));
+}
+
 struct LessonMistake {
     const char *from = "", *to = "";
     int line = 0;
@@ -35,6 +53,11 @@ struct LessonMistake {
 constexpr LessonMistake kMistakes[] = {
     {"And five?", "colour: red\nAnd five?", 24, "unknown key 'colour'"},
     {"Beat it.", "Beat it\ncolour: red", 39, "unknown key 'colour'"},
+    {"show: timeline", "show: timeline, replicas", 18, "will be empty: it needs a file system"},
+    {"show: timeline", "show: timeline\ncurves: memory", 18, "'curves' is for the view 'system'"},
+    {"Four need", "![nodes](none.png) Four need", 22, "the picture 'none.png' is not shown"},
+    {"Four need", "![nodes](../up.png) Four need", 22, "outside the lesson's folder"},
+    {"play: jobs", "figure: Time | shown.makespn\nplay: jobs", 40, "did you mean 'makespan'"},
     {"width=12", "width=3000000", 8, "at most 500000 tasks"},
     {"seed = 2", "workload.width = 3000000", 14, "at most 500000 tasks"},
     {"jobs, platform.nodes = 6", "jobs\nseed = 2\nplatform.ndoes = 6", 42, "did you mean 'nodes'"},

@@ -9,6 +9,7 @@
 
 #include "core/base/units.h"
 #include "course/catalogue/catalogue.h"
+#include "course/pages/lesson_pages.h"
 #include "course/play/check_lesson.h"
 #include "tests/support/paths.h"
 #include "tests/support/run_command.h"
@@ -31,7 +32,7 @@ TEST_P(ShippedLessonAnswers, HoldAndAreThePinnedOnes) {
         const std::string file = std::string(kShippedLessonFolder) + GetParam() + language;
         const Result<std::string> bytes = lessonBytes(file);
         ASSERT_TRUE(bytes) << file;
-        const LessonCheck check = checkLesson(*bytes, file, 0, &realRuns);
+        const LessonCheck check = checkLesson(*bytes, file, 0, &realRuns, worksheetFaults);
         for (const Error& fault : check.faults) ADD_FAILURE() << fault.text();
         std::string answers;
         for (const CheckedAnswer& answer : check.answers)

@@ -35,6 +35,12 @@ TEST(MonitoringKeys, SentencesTakeWords) {
         "Too hot: when utilization > 90% for 5 min keep firing 1 min clear at 0.7 then scale[by=2], fail-over");
 }
 
+TEST(MonitoringKeys, NoWordOfASentenceIsPassedOver) {
+    for (const char* text : {"up < 1 for 5m for 10m", "utilisation > 0.9 clear above 0.5", "up < 1 clear below 2",
+                             "up < 1 then fail", "up < 1 severity page severity ticket"})
+        EXPECT_FALSE(parseAlertSentence(text).ok()) << text;
+}
+
 TEST(MonitoringKeys, ErrorsNamePlaceAndCause) {
     const auto error = [](const std::string& rule) {
         return tryScaled(quietHour(R"({"rules": [)" + rule + "]}")).error().text();

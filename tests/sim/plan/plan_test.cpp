@@ -80,6 +80,10 @@ TEST(PlanGoals, AreReadAsPeopleTypeThem) {
                                                           {"utilisation > 80", "'80 %'"},
                                                           {"end before 6:00", "--begins"},
                                                           {"end before 26:00", "no time of day"},
+                                                          {"cost < 5 EUR per hour", "is a rate"},
+                                                          {"wasted < 2 node-hours", "counts core-hours"},
+                                                          {"wait < 2 node h", "unknown unit"},
+                                                          {"carbon < 1 kg CO2 a day", "kg CO"},
                                                           {"fast", "compares a measure"},
                                                           {"<", "write it as"}}) {
         const Result<PlanGoal> goal = parsePlanGoal(text, *subject, std::nullopt, "EUR");

@@ -92,5 +92,13 @@ TEST(Gossip, AveragingAgreesOnTheMean) {
     EXPECT_LT(factor, 4.5);
 }
 
+TEST(Gossip, APartitionThatNeverHealsEndsTheRunEarly) {
+    const RunPtr run =
+        played(scenarioOf(R"({"clusterloom": 1, "platform": "star[nodes=8]", "programs": [{"name": "news", "run": "gossip"}],
+                                             "failures": {"partitions": [{"groups": [["n5", "n6"], ["*"]]}]}})"),
+               RecordDetail::none);
+    EXPECT_NE(run->failure.find("parted for good"), std::string::npos) << run->failure;
+}
+
 }  // namespace
 }  // namespace loom::test

@@ -4,6 +4,7 @@
 #include "core/cost/places.h"
 #include "core/scenario/scenario.h"
 #include "core/schedule/scheduler.h"
+#include "core/trace/checker.h"
 #include "sim/session/session.h"
 
 namespace loom::test {
@@ -45,6 +46,41 @@ TEST(Places, EverySchedulerPutsTasksWhereTheyAskTo) {
                 << scenario->graph->name(record.task()) << " on " << scenario->platform->node(record.node()).name;
         }
         EXPECT_EQ(begun, 18u);
+    }
+}
+
+// Jobs of one or two groups of 1 to 4 GPUs, on nodes of 1, 3, 4 and 4. The checker blames a group that is torn apart.
+TEST(Places, EverySchedulerKeepsThePartsOfANodeTogether) {
+    InlinePlatform platform{.nodes = {}, .bandwidth = {1e9}, .latency = {0}};
+    for (const std::uint32_t gpus : {1U, 3U, 4U, 4U}) {
+        InlineNode& node = platform.nodes.emplace_back();
+        node.id = "n" + std::to_string(platform.nodes.size());
+        node.cores = 8;
+        AcceleratorInfo& device = node.accelerators.emplace_back();
+        device.kind = "gpu";
+        device.count = gpus;
+        device.speed = 1e9;
+    }
+    InlineWorkload workload;
+    for (std::uint32_t t = 0; t < 12; ++t) {
+        InlineTask& task = workload.tasks.emplace_back();
+        task.id = "t" + std::to_string(t);
+        task.work = 1e9 * (1 + t % 5);
+        task.accelerator = "gpu";
+        task.terms.partsPerNode = 1 + t * 7 % 4;
+        task.terms.parts = task.terms.partsPerNode * (t % 3 == 0 ? 2 : 1);
+    }
+    ScenarioFile file;
+    file.workload = std::move(workload);
+    file.platform = std::move(platform);
+    for (const RegistryEntry& entry : schedulerRegistry()) {
+        SCOPED_TRACE(entry.name);
+        file.scheduler = Spec{entry.name, {}};
+        RunControl control;
+        const Result<RunPtr> run = simulate(resolveScenario(file).value(), control);
+        ASSERT_TRUE(run.ok()) << run.error().text();
+        EXPECT_EQ((*run)->outcome, Outcome::finished) << (*run)->failure;
+        for (const auto& violation : checkTrace(**run, 1)) ADD_FAILURE() << violation.text;
     }
 }
 

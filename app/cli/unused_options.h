@@ -1,0 +1,22 @@
+// Warnings about options that a command accepts and does not use. tests/cli/options_test.py finds those that are missing here.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include <CLI/CLI.hpp>
+
+namespace loom::cli {
+
+// Makes every command of `app` warn, before it runs, of the options that it never uses or that others make pointless.
+// `app` must outlive all calls of warnOfUnused().
+void watchUnusedOptions(CLI::App& app);
+
+// For what depends on the input: warns of those among `options` ("--prices --power") that were given.
+void warnOfUnused(std::string_view options, const std::string& reason);
+
+// The options that change a scenario.
+inline constexpr std::string_view kScenarioOptions =
+    "--system --scheduler --platform --network --compute --seed --assume --set --fail --begins --anonymise --prices --power";
+
+}  // namespace loom::cli

@@ -1,0 +1,116 @@
+"""Every option of every command changes what the command does, or the command says that it does not.
+
+Usage: options_test.py PROGRAM. The options are read from --help, so a new one fails here until it has a sample value.
+"""
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+PROGRAM = str(Path(sys.argv.pop(1)).resolve())
+FILES = {
+    "jobs.csv": "id,submit,runtime,cores,user\n" + "".join(f"{n},{n * 50},{300 + n % 3 * 200},2,ann\n" for n in range(40)),
+    "labels.csv": "worker,item,label\n"
+    + "".join(f"w{w},i{i},{(i + (w * i % 5 == 1)) % 2}\n" for w in range(4) for i in range(12)),
+    "truth.csv": "item,label\n" + "".join(f"i{i},{i % 2}\n" for i in range(12)),
+    "rules.yml": "groups:\n- name: g\n  rules:\n  - alert: Down\n    expr: up == 0\n",
+    "recorded.txt": "up 1 0\nup 0 60000\n",
+    "tasks.json": """{"clusterloom": 1, "workload": "layered[tasks=12,width=4,min-work=20Gf,max-work=40Gf,max-bytes=9GB]",
+        "platform": "star[nodes=3]"}""",
+}
+PLAN = " --runs 4 --no-assumptions"
+DURABILITY = "durability --nodes 12 --racks 3 --data 1GB --layout 3 --trials 50"
+COMMANDS = [
+    "run tasks.json", "run jobs.csv", "run labelling[items=20]", "run transformer[model=gpt2,steps=2]",
+    "schedule tasks.json", "laws tasks.json", "laws erlang-b 25 30", "compare tasks.json --schedulers heft,fifo",
+    "sweep tasks.json --vary platform.nodes=2,3", "plan tasks.json --deadline 1h" + PLAN,
+    "plan labelling[items=5] --accuracy 60%" + PLAN, "plan transformer[model=llama3-8b,tokens=100B] --deadline 9d",
+    DURABILITY, DURABILITY + " --repair 1h",
+    "labels labels.csv", "alerts tasks.json --rule rate(node_attempts_total[1m])>0",
+    "alerts tasks.json --query rate(node_attempts_total[1m])", "alerts --series 'up 1x3 2x3 0x8' --rule increase(up[2m])>1.5",
+    "frontier labelling[items=20] --points 2 --repeat 1", "tournament tasks.json --schedulers heft,fifo",
+    "explain tasks.json --task t11", "diverge tasks.json heft fifo", "ties tasks.json --orders 3",
+    "adversary heft cpop --evaluations 40", "failures tasks.json --fail 'a node fails every 1 h, back after 1 min' --until 3d",
+    "info tasks.json", "info jobs.csv", "info star", "generate layered[tasks=5] -", "convert tasks.json - --to dot",
+    "route star n0 n1",
+]
+# The value of each option; None: it is a flag. "COMMAND --option" comes before "--option".
+SAMPLES = {
+    "--system": "dask", "--systems": "dask,ray", "--scheduler": "round-robin", "--schedulers": "cpop,min-min",
+    "--platform": "star[nodes=2,speed=3Gf]", "--platforms": "star[nodes=2,speed=3Gf]", "--network": "max-min[tcp=lv08]",
+    "--networks": "max-min[tcp=lv08]", "--compute": "sharing", "--seed": "7", "--assume": "sizeFactor=2",
+    "--set": "workload.tasks=9", "--fail": "n1 crashes at 1 s", "--begins": "22:00", "--anonymise": None,
+    "--prices": "example:cloud", "--power": "example:server", "--trace": "t.json", "--save": "r.loom", "--report": "r.html",
+    "--player": "p.html", "--language": "zh", "--record": "none", "--measure": "meanWait", "--steps": None, "--table": "jobs",
+    "--remedies": None, "--json": None, "--csv": None, "--repeat": "3", "--times": None, "--vary": "seed=1,2", "--deadline": "2s",
+    "--price": "2EUR", "--shard": "1/2", "--results": "kept", "--goal": "end<2s", "--accuracy": "99%", "--share": "50%",
+    "--minimise": "makespan", "--runs": "2", "--check": None, "--fit": None, "--fit-share": "30%", "--fit-fixed": "cluster.nodes",
+    "--keep": None, "--keep-as": "k.json", "--no-assumptions": None, "--all": None, "--budget": "1USD", "--gpus": "64",
+    "--stops": "50", "--save-time": "5min", "--save-every": "10min", "--restart": "1h", "--repair": "3d", "--spares": "2",
+    "--waiting": "30%", "--batch": "exact", "--measured": "200Tf",
+    "--layout": "2", "--placement": "random", "--nodes": "6", "--racks": "4", "--data": "9GB", "--blocks": "100",
+    "--block": "1MB",
+    "--period": "5y", "--mttf": "30d", "--afr": "40%", "--rack-mttf": "1y", "--cut-every": "1y", "--cut-nodes": "50%",
+    "--burst": "3", "--serial": None, "--detection": "5h", "--rate": "1MB/s", "--streams": "1",
+    "--down": "30%", "--rack-down": "30%", "--lose-nodes": "3", "--lose-racks": "2", "--trials": "200", "--place": "2",
+    "labels --truth": "truth.csv", "--worker": "item", "--item": "worker", "--label": "item", "--truth-column": "label",
+    "--wide": None, "--models": "w1", "--model-truth": None, "--smoothing": "3", "--iterations": "1", "--more": "3",
+    "--pay": "0.5", "--fee": "90%", "--rows": "1", "--confusion": "w1", "labels --table": "items",
+    "--rule": "utilisation>0.1", "--rules": "rules.yml", "--truth": "up==0", "alerts --goal": "99%", "--latency": "1s",
+    "--bad": "up", "--total": "up", "--burn": "2:1h", "--recorded": "recorded.txt", "--series": "x 1 2 3", "--interval": "7s",
+    "--scrape": "0.3s", "--evaluate": "7s", "--anchored": None, "--query": "up", "--at": "1s", "--export": "e.csv",
+    "--format": "csv", "--list": None, "--points": "3", "--name": "other", "--out": "out.json", "--again": "none.json",
+    "--replace": None, "--verify": None, "tournament --table": "ranks", "--task": "t4", "--orders": "5", "--tasks": "9..9",
+    "adversary --nodes": "5..5", "--work": "5..9", "--bytes": "5e9", "adversary --bytes": "5..9", "--speed": "5..9",
+    "--bandwidth": "5..9", "--evaluations": "300", "--restarts": "1", "--until": "1h", "--to": "graphml",
+    "failures --set": "platform.nodes=5",
+}
+# The number of threads must not change a result. These inputs have no user names to hide and nothing that follows the clock,
+# and their lists are so short that they are printed in full anyway.
+WITHOUT_EFFECT = {"--help", "--jobs", "--anonymise", "--begins", "--all", "--steps"}
+# Two schedulers differ in their first decision, before which nothing has run, failed or been sent.
+TOO_LATE = {"diverge": {"--compute", "--fail", "--network"}}
+CLOCKED = re.compile(r"wall|took|simulated in|computed in")
+
+
+def outcome(words):
+    """The status, both streams and the names of all files. Printed commands repeat their options, so they are left out."""
+    with tempfile.TemporaryDirectory() as folder:
+        for name, text in FILES.items():
+            Path(folder, name).write_text(text)
+        done = subprocess.run([PROGRAM, *words], cwd=folder, capture_output=True, text=True, stdin=subprocess.DEVNULL)
+        printed = [line for line in done.stdout.splitlines() if "clusterloom " not in line and not CLOCKED.search(line)]
+        errors = [line for line in done.stderr.splitlines() if line.startswith(("warning", "error"))]
+        files = {path.name: path.is_dir() or path.stat().st_size for path in Path(folder).iterdir()}
+        return done.returncode, printed, errors, files
+
+
+def idle_options(command):
+    words = shlex.split(command)
+    usage = subprocess.run([PROGRAM, words[0], "--help"], capture_output=True, text=True).stdout
+    usual = outcome(words)
+    assert usual[0] != 2 and usual == outcome(words), f"{command} is refused, or does not repeat itself: {usual[2]}"
+    idle = []
+    options = set(re.findall(r"^  (?:-\w,)?(--[a-z-]+)", usage, re.M))
+    for option in sorted(options - WITHOUT_EFFECT - TOO_LATE.get(words[0], set()) - set(words)):
+        value = SAMPLES[f"{words[0]} {option}" if f"{words[0]} {option}" in SAMPLES else option]
+        if outcome(words + [option] + ([] if value is None else [value])) == usual:
+            idle.append(option)
+    return idle
+
+
+class Options(unittest.TestCase):
+    maxDiff = None
+
+    def test_each_has_an_effect_or_is_reported(self):
+        with ThreadPoolExecutor(2) as pool:
+            idle = dict(zip(COMMANDS, pool.map(idle_options, COMMANDS)))
+        self.assertEqual({command: " ".join(options) for command, options in idle.items() if options}, {})
+
+
+if __name__ == "__main__":
+    unittest.main()
