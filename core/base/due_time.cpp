@@ -33,7 +33,7 @@ void translateClockWords(std::string& text) {
         {"周四", "thu "},      {"周五", "fri "},     {"周六", "sat "},     {"周日", "sun "},    {"周天", "sun "},
         {"今晚", "tonight "},  {"明早", "明天早上"}, {"明晚", "明天晚上"}, {"点半", ":30"},     {"点钟", ":"},
         {"点", ":"},           {"分", ""},           {" o'clock", ":"},    {"afternoon", "pm"}, {"noon", "12:00"},
-        {"midnight", "24:00"}, {"morning", "am"},    {"evening", "pm"},    {",", " "}};
+        {"midnight", "24:00"}, {"morning", "am"},    {"evening", "晚上"},  {",", " "}};
     for (const auto& [word, plain] : kClockWords)
         if (const std::size_t at = text.find(word); at != std::string::npos) text.replace(at, word.size(), plain);
     text = std::string(trim(text));
@@ -42,19 +42,20 @@ void translateClockWords(std::string& text) {
 // "6:30", "6 am", "at 6:30pm", "下午6:"; a bare "6" only where a day was named. A night lasts into the next day, whose hours
 // count on from 24.
 std::optional<double> timeOfDaySaid(std::string text, bool ofDay, bool night) {
-    constexpr double kEndOfNight = 6 * 3600, kOneOClock = kNoonOfDay + 3600;
+    constexpr double kEndOfNight = 5 * 3600, kOneOClock = kNoonOfDay + 3600;
     takeOuterWord(text, {"at ", " at"});
     night = takeOuterWord(text, {"晚上"}) || night;
-    const bool pm = takeOuterWord(text, {"pm", "下午"}), am = !pm && takeOuterWord(text, {"am", "上午", "早上", "凌晨"});
+    const bool pm = takeOuterWord(text, {"pm", "下午"}), forenoon = !pm && takeOuterWord(text, {"上午"});
+    const bool am = forenoon || (!pm && takeOuterWord(text, {"am", "早上", "凌晨"}));
     const bool midday = takeOuterWord(text, {"中午"});
     takeOuterWord(text, {"at "});
     if ((night || pm || am || midday || ofDay) && text.find(':') == std::string::npos) text += ':';
     if (text.ends_with(':')) text += "00";
     const Result<double> time = parseTimeOfDay(text);
     if (!time || (am && *time >= kOneOClock)) return std::nullopt;
-    if (*time >= kOneOClock) return *time;
+    if (*time >= kOneOClock || forenoon) return *time;
     const double onDial = std::fmod(*time, kNoonOfDay);
-    if (night && !pm) return onDial + (am || onDial < kEndOfNight ? kSecondsInDay : kNoonOfDay);
+    if (night && !pm) return onDial + (am || text.starts_with('0') || onDial < kEndOfNight ? kSecondsInDay : kNoonOfDay);
     if (pm || (midday && onDial < kEndOfNight)) return onDial + kNoonOfDay;
     return am ? onDial : *time;
 }
@@ -67,7 +68,11 @@ std::optional<DueTime> dueTimeSaid(std::string text) {
         return day.dated ? DueTime{DueTime::From::epoch, day.seconds} : DueTime{DueTime::From::anyWeek, day.secondsOfWeek()};
     };
     if (const std::optional<double> time = timeOfDaySaid(text, false, false)) return at(DueTime::From::anyDay, 0, time);
-    if (takeOuterWord(text, {"tonight"})) return at(DueTime::From::firstDay, 0, timeOfDaySaid(text, true, true));
+    if (takeOuterWord(text, {"tonight"})) {
+        const std::optional<double> time = timeOfDaySaid(text, true, true);
+        // The night may have begun the day before the scenario does.
+        return time >= kSecondsInDay ? at(DueTime::From::anyDay, -kSecondsInDay, time) : at(DueTime::From::firstDay, 0, time);
+    }
     const int days = takeOuterWord(text, {"the day after tomorrow", "day after tomorrow", "后天"}) ? 2
                      : takeOuterWord(text, {"tomorrow", "明天"})                                   ? 1
                      : takeOuterWord(text, {"today", "今天"})                                      ? 0

@@ -56,6 +56,10 @@ TEST(DueTime, CountsFromTheBeginning) {
                                       {"晚上1点", 8},
                                       {"明晚12点", 31},
                                       {"明天中午1点", 20},
+                                      {"明天上午12点", 19},
+                                      {"tomorrow evening at 12", 31},
+                                      {"今晚5点半", 0.5},
+                                      {"tonight at 06:00", 13},
                                       {"周五下午5点前", 48}}) {
         const Result<DueTime> due = parseDeadline(text);
         ASSERT_TRUE(due.ok()) << text << ": " << due.error().cause;
@@ -63,6 +67,7 @@ TEST(DueTime, CountsFromTheBeginning) {
     }
     for (const char* text : {"", "soon", "tomorrow", "25:00", "tomorrow 9:61", "yesterday 9:00", "Fri soon", "18 am"})
         EXPECT_FALSE(parseDeadline(text).ok()) << text;
+    EXPECT_EQ(*parseDeadline("tonight at 2")->after(*parseWallTime("01:00")), 3600);
     EXPECT_FALSE(parseDeadline("today 9:00")->after(wednesday).ok());
     EXPECT_FALSE(parseDeadline("2026-03-06 05:00")->after(WallTime{}).ok());
 }
