@@ -40,6 +40,8 @@ PlayedLesson withRecordedRealRuns(const PlayedLesson& played) {
 Status checkReplacesNoSource(const std::string& out, const Lesson& lesson) {
     if (std::error_code ignored; out.ends_with(".md") && std::filesystem::exists(out, ignored))
         return Error{out, "", "a Markdown file is not replaced by a page; give the page another name"};
+    if (std::error_code ignored; isImageName(out) && std::filesystem::exists(out, ignored))
+        return Error{out, "", "a picture is not replaced by a page; give the page another name"};
     for (const ScenarioBlock& block : lesson.scenarios) {
         const Result<ScenarioFile> scenario = scenarioOfBlock(lesson, block);
         if (!scenario) return scenario.error();

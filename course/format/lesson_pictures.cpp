@@ -16,7 +16,8 @@ namespace {
 // Of `(<a b.png> "title")` or `(a%20b.png)`, without the brackets.
 std::string pathOfTarget(std::string_view target) {
     target = trim(target);
-    target = target.starts_with('<') ? target.substr(1, target.find('>') - 1) : target.substr(0, target.find(" \""));
+    target = target.starts_with('<') ? target.substr(1, target.find('>') - 1)
+                                     : target.substr(0, std::min(target.find(" \""), target.find(" '")));
     std::string path;
     for (std::size_t at = 0; at < target.size(); ++at) {
         unsigned char byte = 0;
@@ -42,27 +43,48 @@ Result<std::string> dataAddressOf(const std::string& path, const std::string& fo
     return std::string("data:image/") + type + ";base64," + base64(*bytes);
 }
 
+// The last backtick of the code span that begins at `at`, or of the backticks there if nothing closes them.
+std::size_t endOfCode(std::string_view text, std::size_t at) {
+    const std::size_t ticks = std::min(text.find_first_not_of('`', at), text.size()) - at;
+    const std::string_view span = ticks < 3 ? text.substr(0, text.find("\n\n", at)) : text;
+    const std::size_t end = span.find(text.substr(at, ticks), at + ticks);
+    return (end == std::string_view::npos ? at : end) + ticks - 1;
+}
+
+// The bracket that closes the one at `at`; the size of the text if there is none.
+std::size_t closingBracket(std::string_view text, std::size_t at, char closing) {
+    const char opening = text[at];
+    for (int depth = 0; at < text.size(); ++at) {
+        depth += text[at] == opening ? 1 : 0;
+        if (text[at] == closing && --depth == 0) break;
+    }
+    return at;
+}
+
 void embedIn(ProseBlock& prose, LessonDraft& draft, std::uint64_t& room) {
     const std::string_view text = prose.markdown;
+    const auto object = [&](std::size_t at, const std::string& cause) {
+        if (draft.objections.size() < kMostLessonFaults)
+            draft.objections.push_back(
+                draft.lesson.faultAt(prose.line + static_cast<int>(std::ranges::count(text.substr(0, at), '\n')), cause));
+    };
     std::string out;
     std::size_t done = 0;
-    int line = prose.line;
-    bool inCode = false;
     for (std::size_t at = 0; at < text.size(); ++at) {
-        line += text[at] == '\n' ? 1 : 0;
-        inCode = inCode != (text[at] == '`');
-        if (inCode || !text.substr(at).starts_with("![")) continue;
-        const std::size_t open = text.find(']', at), close = text.find(')', open);
-        if (close == std::string_view::npos) break;
-        if (text[open + 1] != '(') continue;
-        const std::string path = pathOfTarget(text.substr(open + 2, close - open - 2));
-        if (!path.starts_with("data:")) {
+        if (text[at] == '`') at = endOfCode(text, at);
+        if (!text.substr(at).starts_with("![")) continue;
+        const std::size_t open = closingBracket(text, at + 1, ']') + 1;
+        if (open >= text.size()) break;
+        if (text[open] == '[') object(at, "the picture is not shown: write its file in round brackets behind its text");
+        const std::size_t close = text[open] == '(' ? closingBracket(text, open, ')') : open - 1;
+        if (close == text.size()) break;
+        const std::string path = close > open ? pathOfTarget(text.substr(open + 1, close - open - 1)) : "";
+        if (close > open && !path.starts_with("data:")) {
             if (const Result<std::string> address = dataAddressOf(path, folderOf(draft.lesson.file), room)) {
-                out.append(text.substr(done, open + 2 - done)).append(*address);
+                out.append(text.substr(done, open + 1 - done)).append(*address);
                 done = close;
-            } else if (draft.objections.size() < kMostLessonFaults) {
-                draft.objections.push_back(draft.lesson.faultAt(
-                    line, "the picture '" + path.substr(0, 200) + "' is not shown: " + address.error().cause));
+            } else {
+                object(at, "the picture '" + path.substr(0, 200) + "' is not shown: " + address.error().cause);
             }
         }
         at = close;

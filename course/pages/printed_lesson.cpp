@@ -60,7 +60,16 @@ public:
 
 private:
     static bool speaksOfPicture(std::string_view text) {
-        constexpr std::string_view kWords[]{"he picture ", "he picture,", "he picture.", "his picture", "图中", "图上", "这幅图"};
+        constexpr std::string_view kWords[]{"n the picture",
+                                            "t the picture",
+                                            "he picture shows",
+                                            "he picture above",
+                                            "he picture below",
+                                            "this picture",
+                                            "This picture",
+                                            "图中",
+                                            "图上",
+                                            "这幅图"};
         return std::ranges::any_of(kWords, [text](std::string_view words) { return text.find(words) != std::string_view::npos; });
     }
 

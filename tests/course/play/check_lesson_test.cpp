@@ -55,6 +55,8 @@ constexpr LessonMistake kMistakes[] = {
     {"Beat it.", "Beat it\ncolour: red", 39, "unknown key 'colour'"},
     {"show: timeline", "show: timeline, replicas", 18, "will be empty: it needs a file system"},
     {"show: timeline", "show: timeline\ncurves: memory", 18, "'curves' is for the view 'system'"},
+    {"Four need", "` ![a [b]](<p (1).png> 'title') Four need", 22, "the picture 'p (1).png' is not shown"},
+    {"Four need", "![nodes][below] Four need", 22, "in round brackets"},
     {"Four need", "![nodes](none.png) Four need", 22, "the picture 'none.png' is not shown"},
     {"Four need", "![nodes](../up.png) Four need", 22, "outside the lesson's folder"},
     {"play: jobs", "figure: Time | shown.makespn\nplay: jobs", 40, "did you mean 'makespan'"},
