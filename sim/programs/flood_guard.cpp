@@ -11,7 +11,9 @@ namespace {
 constexpr std::uint64_t kMostAtOneInstant = 1'000'000;      // or a hundred for each process, where that is more
 constexpr std::uint64_t kMostWithoutProgress = 20'000'000;  // in a run without a time limit
 
+// Of several programs, one may rightly wait for hours while another sends.
 Time partedForGoodFrom(const Scenario& scenario) {
+    if (scenario.file.programs.size() > 1) return Time::never();
     FailurePlan others = scenario.file.failures;
     if (scenario.graph->taskCount() > 0 || (others.partitions.empty() && others.cuts.empty())) return Time::never();
     Time last;
@@ -46,9 +48,9 @@ std::string FloodGuard::failure(const std::string& process, bool isDetector) con
         return "the process '" + process + "' and those it speaks with have sent " + std::to_string(mostAtOneInstant_) +
                " messages without any time passing";
     if (instant_ >= partedFrom_)
-        return "the network is parted for good, and processes such as '" + process + "' have sent " +
+        return "the network is partitioned for good, and processes such as '" + process + "' have sent " +
                std::to_string(mostAtOneInstant_) +
-               " messages without getting on; give the partition a 'duration', or the run a time limit (\"until\")";
+               " messages without progress; give the partition a 'duration', or the run a time limit (\"until\")";
     if (isDetector)
         return "the failure detector has sent 20,000,000 messages while no task began, saved or ended; give it a longer interval";
     return "processes such as '" + process +
