@@ -250,6 +250,8 @@ Status reportAlerts(const AlertsOptions& options, std::vector<AlertSubject>& sub
 
 Status reportGoalsAlone(const AlertsOptions& options) {
     if (options.goals.empty()) return failure("name a scenario, a saved run or a recording; or give --series, --goal or --list");
+    warnOfUnused("--rule --rules --at --scrape --evaluate --anchored --truth --steps --query --export --latency --bad --total",
+                 "without a scenario or series, only the error budget of a goal is shown");
     const auto plan = sharedAlertPlan(withAlertOptions(options, {}), nullptr);
     if (!plan) return plan.error();
     if (options.json)

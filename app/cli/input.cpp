@@ -71,6 +71,8 @@ Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overr
     Result<ScenarioPtr> scenario = resolveInput(openInput(path), overrides, none, kCommandLine);
     if (scenario && !overrides.network.empty() && asksPeople((*scenario)->file))
         reportWarning("--network is not used: items and answers take no time on a network");
+    if (scenario && !overrides.scheduler.empty() && (*scenario)->graph->taskCount() == 0)
+        reportWarning("--scheduler is not used: the scenario has no tasks");
     return scenario;
 }
 

@@ -33,8 +33,12 @@ void JobLog::shape(const LoggedJob& job, DraftTask& task) {
     if (gpus > 0) task.accelerator = "gpu";
     if (std::fmod(cores, parts) != 0) uneven_.add(task.name);
     task.parts = static_cast<std::uint32_t>(parts);
-    if (const double hosts = std::max(nodes, 1.0); std::fmod(gpus, hosts) == 0 && gpus > 0)
-        task.partsPerNode = static_cast<std::uint32_t>(gpus / hosts);
+    if (const double hosts = width_ == Width::oneNode ? 1 : nodes; hosts > 0 && gpus > 0) {
+        if (std::fmod(gpus, hosts) == 0)
+            task.partsPerNode = static_cast<std::uint32_t>(gpus / hosts);
+        else
+            lopsided_.add(task.name);
+    }
     task.cores = std::max(1.0, std::floor(cores / parts));
     task.memory = std::floor(task.memory / parts);  // whole bytes add up exactly, so that the parts fit where the job did
 }
@@ -90,6 +94,8 @@ Status JobLog::finish(const std::optional<LoggedCluster>& stated) {
                        "jobs state no cores and take one for each node or GPU");
     draft_.tellAssumed(uneven_, "job has cores that do not divide among its GPUs; each GPU gets the whole share, at least one",
                        "jobs have cores that do not divide among their GPUs; each GPU gets the whole share, at least one");
+    draft_.tellDropped(lopsided_, "job has GPUs that do not divide among its nodes and may run on any number of nodes",
+                       "jobs have GPUs that do not divide among their nodes and may run on any number of nodes");
     draft_.tellDropped(fractional_, "job asks for a part of a core or GPU and takes a whole one",
                        "jobs ask for parts of cores or GPUs and take whole ones");
     draft_.tellAssumed(names_.repeated(), "job id is used again; the job is kept under another name",

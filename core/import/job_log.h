@@ -46,7 +46,7 @@ private:
     ClusterUse use_;
     TextTable nodes_;
     double coreSeconds_ = 0, widest_ = 0;
-    CaseTally unsubmitted_, early_, uneven_, coreless_, fractional_;
+    CaseTally unsubmitted_, early_, uneven_, coreless_, fractional_, lopsided_;
 };
 
 // "job12" for an id that begins with a digit, as jobs of SWF are called; any other id as it is.

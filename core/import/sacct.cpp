@@ -183,19 +183,26 @@ private:
         return nodesOfList_.emplace_back(hosts ? static_cast<float>(hosts->size()) : 0);
     }
 
+    // A field that is the same for all jobs restricts none of them.
+    void noteIfMixed(std::string_view key, std::string_view value, std::string& first) {
+        if (first.empty()) first = value;
+        if (!value.empty() && value != first) draft_.ignoreKey(key);
+    }
+
     // Of the fields of sacct(1), those that restrict where or when a job runs.
     void noteIgnoredNeeds(std::string_view tres) {
         for (const Column& column : restrictions_)
             if (const std::string_view cell = table_.cell(column); cell.find_first_not_of("0:-") != std::string_view::npos)
                 draft_.ignoreKey(table_.titles()[column.index]);
-        if (const std::string_view qos = table_.cell(qos_); firstQos_.empty())
-            firstQos_ = qos;
-        else if (!qos.empty() && qos != firstQos_)
-            draft_.ignoreKey("QOS");
+        noteIfMixed("QOS", table_.cell(qos_), firstQos_);
+        noteIfMixed("Cluster", table_.cell(cluster_), firstCluster_);
+        if (table_.cell(submitLine_).find("--dependency") != std::string_view::npos) draft_.ignoreKey("--dependency");
         if (tres.find('/') == std::string_view::npos) return;
         for (const std::string_view entry : slurmList(tres))
-            if (entry.starts_with("license/") || entry.starts_with("bb/") ||
-                (entry.starts_with("gres/") && !entry.starts_with("gres/gpu")))
+            if (entry.starts_with("gres/gpu:"))
+                noteIfMixed("gres/gpu:TYPE", entry.substr(0, entry.find('=')), firstGpuType_);
+            else if (entry.starts_with("license/") || entry.starts_with("bb/") ||
+                     (entry.starts_with("gres/") && !entry.starts_with("gres/gpu")))
                 draft_.ignoreKey(entry.substr(0, entry.find('=')));
     }
 
@@ -299,10 +306,11 @@ private:
                  nodes_ = table_.column({"NNodes", "AllocNodes", "ReqNodes"});
     const Column tres_ = table_.column({"AllocTRES", "ReqTRES"}), gres_ = table_.column({"AllocGRES", "ReqGRES"});
     const Column memory_ = table_.column({"ReqMem"}), nodeList_ = table_.column({"NodeList"});
-    const Column qos_ = table_.column({"QOS"});
-    const std::array<Column, 4> restrictions_{table_.column({"Constraints"}), table_.column({"Reservation"}),
+    const Column qos_ = table_.column({"QOS"}), cluster_ = table_.column({"Cluster"}),
+                 submitLine_ = table_.column({"SubmitLine"});
+    const std::array<Column, 4> restrictions_{table_.column({"Constraints"}), table_.column({"Reservation", "ReservationId"}),
                                               table_.column({"Licenses"}), table_.column({"Suspended"})};
-    std::string firstQos_;
+    std::string firstQos_, firstCluster_, firstGpuType_;
     std::map<std::string, LoggedJob> interrupted_;  // until it is known whether they ran again
     TextTable lists_;
     std::vector<float> nodesOfList_;  // by number in `lists_`

@@ -127,6 +127,7 @@ void Judge::addDependencies() {
         for (const std::uint32_t child : document_.tasks[t].children)
             if (!draft_.failed()) connect(t, child, SharedNames::Side::children);
     }
+    if (document_.prioritiesDiffer) draft_.ignoreKey("priority");
     if (idle_.count() > 0)
         draft_.tellDropped(idle_.line("dependency names a process of which no task ran and is ignored",
                                       "dependencies name processes of which no task ran and are ignored"));

@@ -62,6 +62,8 @@ struct WfDocument {
     std::vector<WfExecution> executions;
     std::vector<WfMachine> machines;
     std::optional<double> makespan;  // s
+    std::optional<double> firstPriority;
+    bool prioritiesDiffer = false;
 };
 
 // Parses in one pass. Errors carry line:column for broken JSON, the JSON path for a value of the wrong type.

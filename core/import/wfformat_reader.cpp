@@ -266,6 +266,10 @@ bool Reader::measure(WfMeasures& measures, const std::string& key, const Scalar&
     if (key == "memoryInBytes") return take(measures.memory, value);
     // KB of Linux, up to 1.3; files that were migrated keep it beside memoryInBytes.
     if (key == "memory" && !measures.memory) return take(measures.memory, value, 1024);
+    if (key == "priority" && value.kind == Scalar::Kind::number) {
+        if (!document.firstPriority) document.firstPriority = value.number;
+        if (value.number != *document.firstPriority) document.prioritiesDiffer = true;
+    }
     return true;
 }
 

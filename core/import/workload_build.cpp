@@ -35,6 +35,7 @@ void WorkloadDraft::fillRuntimes() {
     for (std::uint32_t t = 0; t < work_.size(); ++t)
         if (std::isnan(work_[t])) unknown.add(nameOf(t));
     result_.unknown.runtimes = unknown.count();
+    if (unknown.count() == 0 && assume_.runtime) tellDropped("the assumed runtime is not used: every task states its own");
     if (unknown.count() == 0) return;
     const auto rule = assume_.runtime.value_or(Assumptions::RuntimeRule{});
     const bool drawn = rule.of != Assumptions::RuntimeRule::Of::seconds;
@@ -73,6 +74,7 @@ void WorkloadDraft::fillCores() {
     for (std::uint32_t t = 0; t < cores_.size(); ++t)
         if (cores_[t] == 0) unknown.add(nameOf(t));
     result_.unknown.cores = unknown.count();
+    if (unknown.count() == 0 && assume_.cores) tellDropped("the assumed cores are not used: every task states its own");
     if (unknown.count() == 0) return;
     const std::uint32_t cores = assume_.cores.value_or(1);
     for (std::uint32_t& count : cores_) count = count == 0 ? cores : count;
@@ -193,6 +195,7 @@ void WorkloadDraft::addFiles() {
         tellAssumed(negative_.line("file size is negative and counts as unknown", "file sizes are negative and count as unknown"));
     if (assume_.sizeFactor != 1 && result_.fileCount > 0) tellAssumed("sizes count " + exactNumber(assume_.sizeFactor) + " times as written");
     if (assume_.sizeFactor != 1 && result_.fileCount == 0) tellDropped("sizeFactor is not used: the file states no sizes of data");
+    if (assume_.size && unsized_.count() == 0) tellDropped("the assumed size is not used: no file lacks a size");
     const std::string zero = assume_.size ? formatQuantity(*assume_.size, Dimension::bytes) : "0 bytes";
     if (unsized_.count() > 0)
         tellAssumed(unsized_.line("file has no size and counts as " + zero, "files have no size and count as " + zero,

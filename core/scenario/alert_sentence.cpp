@@ -70,13 +70,13 @@ void readClearDirection(promql::Scanner& scan, const promql::Expression& when) {
     if (!below && !scan.takeWord("above")) return;
     const std::optional<promql::Threshold> threshold = promql::thresholdOf(when);
     if (threshold && below != (threshold->comparison == promql::Op::greater || threshold->comparison == promql::Op::atLeast))
-        scan.fail(begin, std::string("this rule clears ") + (below ? "above" : "below") + " a number");
+        scan.fail(begin, std::string("this rule can only clear ") + (below ? "above" : "below") + " a threshold");
 }
 
 void readAlertClause(std::string_view text, promql::Scanner& scan, const promql::Expression& when, AlertRuleSpec& rule) {
     const std::size_t begin = scan.next();
     const auto once = [&](bool stated) {
-        if (stated) scan.fail(begin, "this clause stands twice");
+        if (stated) scan.fail(begin, "this clause appears twice");
     };
     if (scan.takeWord("for")) {
         once(rule.pending > 0);

@@ -179,6 +179,15 @@ void fitPower(Scenario& scenario, Tariff& tariff, const PowerSheet& power) {
     tariff.powerRow = rowsOfNodes(scenario, power.nodes);
     warnOfNodesWithoutRow(scenario, tariff.powerRow, "power", "draws nothing");
     warnOfUnknownWords(scenario, "power", wordsOfRows(power.nodes));
+    // A user's watts for the one core of a GPU node are those of the GPU.
+    for (std::size_t n = 0; n < tariff.powerRow.size(); ++n) {
+        if (tariff.powerRow[n] == Tariff::kNoRow || power.nodes[tariff.powerRow[n]].devicePeak > 0) continue;
+        const NodeInfo& node = scenario.platform->node(NodeId(n));
+        if (!node.accelerators.empty() || (isGpuNode(node) && power.origin.example))
+            return scenario.warnings.push_back(
+                "power: node '" + node.name +
+                "' has no watts for its GPUs or other devices, so they draw nothing; state 'devicePeak'");
+    }
 }
 
 }  // namespace

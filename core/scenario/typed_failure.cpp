@@ -103,6 +103,8 @@ private:
     // "1.5 % of disks fail every year" is the share that exponential lifetimes give.
     void randomFailures() {
         RandomFailures entry;
+        if (said_.about("a random node|a random machine|a random server|a random disk|a random rack|随机一个|随机某个|随机一台"))
+            said_.complain("“A random node” may be one of the whole cluster. Say how often each node fails.");
         entry.distributions = lifetimes();
         const bool drawsOthers = said_.accept("burst*|with it|along|连带") || said_.has(Role::within);
         const bool annual = said_.has(Role::share) && said_.accept("afr|annual*|年故障率");

@@ -984,6 +984,30 @@
             <translation>%1 个作业申请了不足一个的核或 GPU，按整个计算</translation>
         </message>
         <message>
+            <source>%1 job has GPUs that do not divide among its nodes and may run on any number of nodes</source>
+            <translation>%1 个作业的 GPU 不能均分到其节点上，可在任意数量的节点上运行</translation>
+        </message>
+        <message>
+            <source>%1 jobs have GPUs that do not divide among their nodes and may run on any number of nodes</source>
+            <translation>%1 个作业的 GPU 不能均分到其节点上，可在任意数量的节点上运行</translation>
+        </message>
+        <message>
+            <source>the assumed runtime is not used: every task states its own</source>
+            <translation>未使用假定的运行时间：每个任务都已给出</translation>
+        </message>
+        <message>
+            <source>the assumed cores are not used: every task states its own</source>
+            <translation>未使用假定的核数：每个任务都已给出</translation>
+        </message>
+        <message>
+            <source>the assumed size is not used: no file lacks a size</source>
+            <translation>未使用假定的大小：没有缺少大小的文件</translation>
+        </message>
+        <message>
+            <source>sizeFactor is not used: the file states no sizes of data</source>
+            <translation>未使用 sizeFactor：文件中没有数据大小</translation>
+        </message>
+        <message>
             <source>%1 is the time that each job waited</source>
             <translation>%1 是每个作业的等待时间</translation>
         </message>
@@ -6292,6 +6316,10 @@
         <message>
             <source>This cluster has no racks.</source>
             <translation>这个集群没有机架。</translation>
+        </message>
+        <message>
+            <source>“A random node” may be one of the whole cluster. Say how often each node fails.</source>
+            <translation>“随机一个节点”可能指整个集群中的一个。请说明每个节点多久故障一次。</translation>
         </message>
         <message>
             <source>This cluster has no regions.</source>

@@ -243,7 +243,7 @@ Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides
                                  const Caller& caller) {
     if (!input.file) return input.file.error();
     ScenarioFile file = std::move(*input.file);
-    // What the options name, the user knows of.
+    // The user knows the files that the options name, so only those of the scenario count.
     std::vector<NamedFile> named = namedFiles(file);
     const bool keepsWorkload = !overrides.sets("workload");
     Status changed = overrideDecider(file, overrides, schedulers, caller);
@@ -255,6 +255,10 @@ Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides
     for (const Spec& scheduler : schedulersInUse((*scenario)->file))
         if (namesScript(scheduler))
             if (const auto script = openScheduler(scheduler, (*scenario)->file.baseFolder); !script) return script.error();
+    std::erase_if(named, [&](const NamedFile& each) {
+        return (each.role == FileRole::workload && !keepsWorkload) ||
+               (each.role == FileRole::platform && !overrides.platform.empty());
+    });
     if (keepsWorkload && (*scenario)->job != nullptr)
         for (NamedFile& each : namedFiles(**scenario))
             if (each.role == FileRole::workload) named.push_back(std::move(each));

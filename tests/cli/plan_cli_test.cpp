@@ -32,8 +32,8 @@ TEST_F(PlanCli, TheExitStatusSaysWhetherTheGoalsCanBeMet) {
     const CommandResult missed = call("plan s.json --goal 'end before 22:30'");
     EXPECT_EQ(missed.status, 1);
     EXPECT_THAT(missed.output, HasSubstr("longest chain"));
-    for (const char* wrong :
-         {"--goal 'p95(wiat) < 1 h'", "--vary nodse=1..2", "--share 95", "--minimise costt", "--price x", "--fit"})
+    for (const char* wrong : {"--goal 'p95(wiat) < 1 h'", "--vary nodse=1..2", "--share 95", "--minimise costt", "--price x",
+                              "--price '1 EUR/GPU-hour'", "--fit"})
         EXPECT_EQ(call(std::string("plan s.json ") + wrong).status, 2) << wrong;
 }
 

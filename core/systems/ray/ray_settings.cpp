@@ -111,6 +111,7 @@ Result<RaySettings> raySettings(const Params& params) {
     settings.putRate = number("putRate", preset.gigabytes * 1'048'576'000);
     // Page faults in shared memory: ray-project/ray issue 30711 measured 3.0 GB/s.
     settings.firstPutRate = number("firstPutRate", number("putRate", 3e9));
+    if (number("firstPutRate", 0) > settings.putRate) return failure("firstPutRate cannot be above putRate");
     settings.getCost = time("getCost", 1 / preset.gets);
     settings.actorCost = time("actorCost");
     settings.spreadThreshold = number("spreadThreshold");

@@ -33,8 +33,9 @@ PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file) {
     if (!request.vary.empty()) keys.erase("axis");
     if (request.input.overrides.sets("begins")) keys.erase("starts");
     if (!request.input.overrides.scheduler.empty()) keys.erase("scheduler");
-    // The key "plan" holds a price as a number.
-    if (const Result<MoneyAmount> price = parseMoneyAmount(request.price)) {
+    // The key "plan" holds a price as a number. A price of a GPU stays text for a question about nodes, which refuses it.
+    const bool isMisplaced = request.price.ends_with("GPU-hour") && !asksAboutTraining(file);
+    if (const Result<MoneyAmount> price = parseMoneyAmount(request.price); price && !isMisplaced) {
         keys["price"] = exactNumber(price->amount);
         if (!price->currency.empty()) keys["currency"] = price->currency;
     }

@@ -33,9 +33,18 @@ TEST(JobLogs, WhatRestrictsAJobAndIsNotModelledIsNamed) {
                                 "1|2026-03-02T09:00:00|01:00|cpu=1,license/matlab=1|skylake||00:00:00|normal\n"
                                 "2|2026-03-02T09:00:00|01:00|cpu=1,gres/gpu=1,gres/shard=2|||00:00:00|high\n");
     EXPECT_TRUE(says(slurm->warnings, ignored + "Constraints, QOS, gres/shard, license/matlab"));
+    const auto mixed = imported(sacctImporter(),
+                                "JobID|Submit|Elapsed|AllocTRES|Cluster\n"
+                                "1|2026-03-02T09:00:00|01:00|cpu=3,node=2,gres/gpu:a100=3,gres/gpu=3|east\n"
+                                "2|2026-03-02T09:00:00|01:00|cpu=1,node=1,gres/gpu:v100=1,gres/gpu=1|west\n");
+    EXPECT_TRUE(says(mixed->warnings, ignored + "Cluster, gres/gpu:TYPE"));
+    EXPECT_TRUE(says(mixed->warnings, "1 job has GPUs that do not divide among its nodes"));
     const auto batsim = imported(batsimImporter(), R"({"nb_res": 1, "profiles": {"p": {"type": "delay", "delay": 1}},
                                                        "jobs": [{"id": 1, "subtime": 0, "res": 1, "profile": "p", "gpus": 2}]})");
     EXPECT_TRUE(says(batsim->warnings, ignored + "gpus"));
+    const auto workflow = imported(wfformatImporter(), R"({"schemaVersion": "1.3", "workflow": {"tasks": [
+        {"name": "a", "runtime": 1, "priority": 20}, {"name": "b", "runtime": 1, "priority": 30}]}})");
+    EXPECT_TRUE(says(workflow->warnings, ignored + "priority"));
     EXPECT_TRUE(says(imported(nextflowImporter(), "name\trealtime\taccelerator\na\t1s\t1\n")->warnings, ignored + "accelerator"));
 }
 

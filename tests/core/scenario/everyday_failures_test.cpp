@@ -130,6 +130,8 @@ constexpr std::pair<const char*, const char*> kRefusals[]{
     {"a node fails every day during office hours", "during office hours"},
     {"a node fails less than once a day", "less than"},
     {"one node fails every day", "'1'"},
+    {"a random node fails every 3 hours for 20 minutes", "random node"},
+    {"随机一个节点每 3 小时宕机", "random node"},
     {"the cluster has a node failure every day", "cluster"},
     {"n1 fails every hour, 3 times", "'3'"},
     {"a random node crashes at 5 s", "random"},

@@ -88,6 +88,14 @@ TEST(Batch, FairShareLetsTheLightUserGoFirstUntilAgeOutweighsIt) {
     EXPECT_EQ(startsOf(aged), (Starts{0, 1100, 1000}));
 }
 
+// On 4 nodes of 4 cores, 10 single cores have the size (3/4 + 10/16) / 2, and 4 parts of 2 cores (4/4 + 8/16) / 2.
+TEST(Batch, TheSizeOfAJobCountsItsNodesAndItsCores) {
+    ScenarioFile file = jobsOn({{0, 16, 100}, {1, 10, 100}, {2, 4, 100}}, 4, "multifactor[age=0,share=0]");
+    file.platform = parseSpec("star[nodes=4,cores=4]").value();
+    std::get<InlineWorkload>(file.workload).tasks[2].cores = 2;
+    EXPECT_EQ(startsOf(file), (Starts{0, 200, 100}));
+}
+
 // The ranks of two users give the factors 1/2 and 1, whatever they have used. The ages are 0.999 and 0.1.
 TEST(Batch, FairTreeCountsTheRankOfAUser) {
     const std::vector<RigidJob> jobs{{0, 1, 1000, 0, "heavy"}, {1, 1, 100, 0, "heavy"}, {900, 1, 100, 0, "light"}};

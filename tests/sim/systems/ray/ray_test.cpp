@@ -54,6 +54,15 @@ TEST(RayCases, MeetTheirClosedForms) {
     }
 }
 
+TEST(RayStoreMemory, IsSlowOnlyWhenItIsUsedForTheFirstTime) {
+    const auto secondsOf = [](const std::string& firstRate, const std::string& puts) {
+        return raySeconds(*rayRun("objectStore=20GB,putRate=10GB/s,firstPutRate=" + firstRate, kRayMachine, puts));
+    };
+    const std::string kept = "puts[count=10,bytes=1GB,keep=true]", freed = "puts[count=10,bytes=200MB]";
+    EXPECT_NEAR(secondsOf("2GB/s", kept) - secondsOf("10GB/s", kept), (10e9 - 0x1p30) * (1 / 2e9 - 1 / 10e9), 1e-3);
+    EXPECT_EQ(secondsOf("2GB/s", freed), secondsOf("10GB/s", freed));
+}
+
 // The vector RAY_HYBRID: actors hold the shares of the nodes.
 TEST(RayLeases, FollowTheHybridPolicy) {
     const auto nodeAt = [](const std::string& local) {
