@@ -79,17 +79,18 @@ private:
 
     // How many are in each state in which something happens.
     [[nodiscard]] QStringList counts() const {
-        QStringList parts;
+        QStringList parts, none;  // "0 of 8 informed" is said only if there is nothing else to say
         const std::vector<ProgramWord>& states = program_.program->words.states;
         for (std::uint32_t state = 0; state < states.size(); ++state) {
             const auto count = std::count_if(members_.begin(), members_.end(), [&](const Member& member) {
                 return member.state.up && member.state.state == state;
             });
             if (states[state].tone == Tone::quiet || (count == 0 && states[state].tone != Tone::strong)) continue;
-            parts << SentenceWords::tr("%1 of %2 %3")
-                         .arg(countText(static_cast<qulonglong>(count)), countText(members_.size()),
-                              registryText(states[state].name));
+            (count > 0 ? parts : none) << SentenceWords::tr("%1 of %2 %3")
+                                              .arg(countText(static_cast<qulonglong>(count)), countText(members_.size()),
+                                                   registryText(states[state].name));
         }
+        if (parts.isEmpty()) parts = none;
         return parts.isEmpty() ? QStringList()
                                : QStringList{SentenceWords::tr("%1.").arg(labelled(toQString(program_.name), listed(parts)))};
     }
