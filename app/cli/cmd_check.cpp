@@ -6,6 +6,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/output.h"
 #include "core/scenario/models_in_use.h"
+#include "core/scenario/named_files.h"
 #include "sim/flow/network.h"
 #include "sim/session/can_begin.h"
 
@@ -41,8 +42,10 @@ Result<nlohmann::ordered_json> checkScenario(const std::string& path, const Over
     const Result<ScenarioPtr> scenario = resolveScenario(*file);
     if (!scenario) return scenario.error();
     if (const Status possible = checkRunCanBegin(**scenario); !possible) return possible.error();
+    std::vector<std::string> warnings = (*scenario)->warnings;
+    if (std::string outside = warningOfFilesOutside(path, namedFiles(**scenario)); !outside.empty()) warnings.push_back(std::move(outside));
     return nlohmann::ordered_json{{"tasks", (*scenario)->graph->taskCount()}, {"nodes", (*scenario)->platform->nodeCount()},
-                                  {"warnings", (*scenario)->warnings}, {"models", modelsInUse(**scenario)}};
+                                  {"warnings", warnings}, {"models", modelsInUse(**scenario)}};
 }
 
 std::string counted(const nlohmann::ordered_json& count, const std::string& what) {

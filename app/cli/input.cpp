@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "app/cli/output.h"
+#include "app/cli/unused_options.h"
 #include "app/cli/usage.h"
 #include "core/archive/input_file.h"
 #include "core/import/importer.h"
@@ -69,10 +69,8 @@ ScenarioInput openInput(const std::string& path) {
 Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides) {
     std::vector<Spec> none;
     Result<ScenarioPtr> scenario = resolveInput(openInput(path), overrides, none, kCommandLine);
-    if (scenario && !overrides.network.empty() && asksPeople((*scenario)->file))
-        reportWarning("--network is not used: items and answers take no time on a network");
-    if (scenario && !overrides.scheduler.empty() && (*scenario)->graph->taskCount() == 0)
-        reportWarning("--scheduler is not used: the scenario has no tasks");
+    if (scenario && asksPeople((*scenario)->file)) warnOfUnused("--network", "items and answers take no time on a network");
+    if (scenario && (*scenario)->graph->taskCount() == 0) warnOfUnused("--scheduler", "the scenario has no tasks");
     return scenario;
 }
 

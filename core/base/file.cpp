@@ -235,4 +235,8 @@ bool liesWithin(const std::string& path, const std::string& folder) {
     return !way.empty() && *way.begin() != "..";
 }
 
+bool isPipe(const std::string& path) {
+    return path.starts_with("/proc/self/fd/") || path.starts_with("/dev/fd/") || path == "/dev/stdin";
+}
+
 }  // namespace loom

@@ -53,4 +53,7 @@ Result<std::string> readWholeFile(const std::string& path, std::uint64_t limit);
 // Whether the path leads into the folder or below it, with links followed. An empty folder is the current one.
 bool liesWithin(const std::string& path, const std::string& folder);
 
+// Whether the path stands for standard input or the `<(...)` of a shell. The files that such input names lie in the current folder.
+bool isPipe(const std::string& path);
+
 }  // namespace loom

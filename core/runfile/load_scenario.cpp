@@ -77,7 +77,7 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path) {
         return aroundWorkload(path);
     }
     Result<ScenarioFile> file = parseScenario(*text, path);
-    if (file.ok()) file->baseFolder = folderOf(path);
+    if (file.ok()) file->baseFolder = isPipe(path) ? "" : folderOf(path);
     if (file.ok()) followWorkloadFile(*file, *text);
     return file;
 }

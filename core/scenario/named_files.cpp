@@ -121,10 +121,10 @@ std::vector<NamedFile> namedFiles(const Scenario& scenario) {
 std::vector<std::string> filesOutside(const std::string& own, const std::vector<NamedFile>& files) {
     std::vector<std::string> paths;
     std::error_code failed;
-    if (own.starts_with("/proc/") || own.starts_with("/dev/") || !fs::is_regular_file(own, failed))
-        return paths;  // a pipe or a generator has no folder
+    const bool piped = isPipe(own);
+    if (!piped && !fs::is_regular_file(own, failed)) return paths;  // a generator names only what the user typed
     for (const NamedFile& file : files) {
-        if (!fs::exists(file.path, failed) || liesWithin(file.path, folderOf(own))) continue;
+        if (file.path == own || !fs::exists(file.path, failed) || liesWithin(file.path, piped ? "." : folderOf(own))) continue;
         const std::string path = fs::weakly_canonical(file.path, failed).string();
         if (std::ranges::count(paths, path) == 0) paths.push_back(path);
     }

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "core/scenario/json_document.h"
+#include "core/scenario/named_files.h"
 #include "core/scenario/scenario_paths.h"
 #include "core/schedule/scheduler.h"
 #include "core/tournament/tournament_file.h"
@@ -18,6 +19,8 @@ namespace {
 Result<ScenarioFile> askedWorkflow(ScenarioInput input, const TournamentRequest& request, const Caller& caller) {
     if (!input.file) return input.file.error();
     ScenarioFile& file = *input.file;
+    if (const std::string outside = warningOfFilesOutside(input.path, namedFiles(file)); !outside.empty())
+        caller.warn(input.label + ": " + outside);
     for (const auto& [name, text, model] :
          {std::tuple("network", &request.network, &file.network), {"compute", &request.compute, &file.compute}}) {
         const Result<Spec> spec = caller.parse(name, text->empty() ? model->text() : *text);

@@ -25,9 +25,19 @@ TEST(InputsKeptCli, AScenarioThatReadsOutsideItsFolderSaysSo) {
     for (const char* name : {"private.csv", "given/own.csv"}) folder.write(name, "name,duration\na,1 s\n");
     folder.write("given/a.json", R"({"clusterloom": 1, "workload": {"file": "../private.csv"}})");
     folder.write("given/b.json", R"({"clusterloom": 1, "workload": {"file": "own.csv"}})");
-    EXPECT_THAT(clusterloom("run given/a.json --save a.loom", folder.path()).errors,
-                testing::AllOf(testing::HasSubstr("outside its folder"), testing::HasSubstr("private.csv")));
+    const auto namesTheFile = testing::AllOf(testing::HasSubstr("outside its folder"), testing::HasSubstr("private.csv"));
+    for (const char* command : {"run given/a.json --save a.loom", "validate given/a.json", "tournament given/a.json"})
+        EXPECT_THAT(clusterloom(command, folder.path()).errors, namesTheFile) << command;
+    EXPECT_THAT(clusterloom("run - --save c.loom < a.json", folder.path() / "given").errors, namesTheFile);
     EXPECT_EQ(clusterloom("run given/b.json --save b.loom", folder.path()).errors, "");
+    EXPECT_EQ(clusterloom("run - --save d.loom < ../private.csv", folder.path() / "given").errors, "");
+}
+
+TEST(InputsKeptCli, ThePageOfALessonReplacesNoPicture) {
+    const ScratchFolder folder;
+    folder.write("racks.png", "a picture");
+    EXPECT_THAT(clusterloom("lesson print 1 --out racks.png", folder.path()).errors, testing::HasSubstr("is not replaced"));
+    EXPECT_EQ(readFile(folder.path() / "racks.png"), "a picture");
 }
 
 TEST(InputsKeptCli, TheOriginalOfWhatASavedRunKeeps) {
