@@ -46,9 +46,9 @@ Result<ScenarioFile> withOverrides(const ScenarioFile& given, const Overrides& o
 
 int runTrainingPlan(const PlanCommandOptions& options, const ScenarioFile& given) {
     if (const Status suited = checkSuitsTraining(options); !suited) return reportError(suited.error());
-    warnOfUnused("--shard --results", "training is planned from closed forms, so this is the whole answer");
+    warnOfUnused("--shard --results", "training is planned from formulas, so this is the whole answer");
     warnOfUnused("--assume --compute", "a training job has no imported tasks, and each rank has its GPU to itself");
-    if (!options.check) warnOfUnused("--seed --network", "training is planned from closed forms; --check simulates it");
+    if (!options.check) warnOfUnused("--seed --network", "training is planned from formulas; --check simulates it");
     Result<ScenarioFile> file = withOverrides(given, options.input.overrides);
     if (!file) return reportError(file.error());
     if (const Status keeping = checkKeeping(options, *file); !keeping) return reportError(keeping.error());

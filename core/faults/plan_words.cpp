@@ -140,8 +140,8 @@ std::vector<std::string> failurePlanSentences(const FailurePlan& plan, bool besi
     for (const RandomCuts& random : plan.randomCuts) out.push_back(faultSubject("link", random.links) + meansInWords(random));
     addOutagesInWords(plan, besideAList, out);
     for (const RollingRestart& restart : plan.restarts)
-        out.push_back((restart.nodes == "*" ? "the nodes" : restart.nodes) + " are restarted, " + std::to_string(restart.batch) +
-                      " at a time for " + faultTime(restart.down) + " each" +
+        out.push_back("a rolling restart of " + (restart.nodes == "*" ? "the nodes" : restart.nodes) + ", " +
+                      std::to_string(restart.batch) + " at a time for " + faultTime(restart.down) + " each" +
                       (restart.gap > 0 ? ", " + faultTime(restart.gap) + " apart" : "") + ", starting" +
                       startInWords(restart.at, restart.moment) + repeatInWords(restart.moment));
     addAttemptsInWords(plan, out);

@@ -90,6 +90,7 @@ Status checkRolledLog(const std::string& folder);
 Result<std::string> readContent(const std::string& path, const ImportLimits& limits = {});
 // By the beginning of a file or rolled log; false if it cannot be read.
 bool isSparkLog(const std::string& path);
+bool isDaskStream(const std::string& path);
 // Detects and reads. Errors name the file, the place and the cause; an unknown format lists the known ones.
 Result<ImportedWorkload> importWorkload(const std::string& path, const Assumptions& assume = {}, const ImportLimits& limits = {});
 

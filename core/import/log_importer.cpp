@@ -135,6 +135,8 @@ bool isSparkLog(const std::string& path) {
     return importerOf(readBeginning(path)) == &sparkImporter();
 }
 
+bool isDaskStream(const std::string& path) { return importerOf(readBeginning(path)) == &daskImporter(); }
+
 Result<ImportedWorkload> LogImporter::read(TextWindow& text, const ImportLimits& limits, const Assumptions& assume) const {
     WorkloadDraft draft(name(), limits, assume);
     if (const Status filled = fill(text, draft); !filled) return filled.error();

@@ -23,7 +23,8 @@ struct CoordinatorFeature {
 void useRecordedExecutors(ScenarioFile& file) {
     const auto* log = std::get_if<FileReference>(&file.workload);
     if (log == nullptr || file.platform != ScenarioFile{}.platform) return;
-    if (isSparkLog((std::filesystem::path(file.baseFolder) / log->path).string())) file.platform = FileReference{log->path};
+    const std::string path = (std::filesystem::path(file.baseFolder) / log->path).string();
+    if (isSparkLog(path) || isDaskStream(path)) file.platform = FileReference{log->path};
 }
 
 void visitSystemPath(std::optional<Spec>& system, const PathVisitor& visit) {

@@ -9,7 +9,8 @@ namespace loom {
 // The network of a scenario that has a system and names none: a shuffle needs links that are shared.
 inline Spec networkOfSystems() { return Spec{"max-min", {}}; }
 
-// Where the workload is a Spark event log and the platform is the default, the log's executors become the platform.
+// Where the workload is a Spark event log or a Dask task stream and the platform is the default, the recorded executors or
+// workers become the platform.
 void useRecordedExecutors(ScenarioFile& file);
 
 // Visits the path of the file that the system names, such as the script of crowd[ask=policy.lua], if there is one.

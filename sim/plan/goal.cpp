@@ -236,7 +236,7 @@ Result<MoneyAmount> parseMoneyAmount(std::string_view typed) {
     if (scale > 1) after = trim(after.substr(word.size()));
     if ((!before.empty() && !after.empty()) || after.find_first_of("/ %") != std::string_view::npos)
         return failure("'" + plain.substr(0, 80) + "' is no amount of money, such as 50 EUR");
-    return MoneyAmount{*amount * scale, currencyCode(before.empty() ? after : before), hourly};
+    return MoneyAmount{*amount * scale, currencyCode(before.empty() ? after : before), hourly, plain.ends_with("GPU-hour")};
 }
 
 Result<MoneyAmount> parseMoneySum(std::string_view text) {

@@ -56,6 +56,7 @@ struct MoneyAmount {
     double amount = 0;
     std::string currency{};  // "EUR" also for "€"; may be empty
     bool hourly = false;     // it was written as a rate
+    bool perGpu = false;     // and that of one GPU
 };
 // "50", "50 EUR", "$50", "0.48 EUR/h".
 Result<MoneyAmount> parseMoneyAmount(std::string_view text);

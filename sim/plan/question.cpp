@@ -68,7 +68,7 @@ private:
         if (subject_.priced || text("price").empty()) return Done{};
         const Result<MoneyAmount> price = parseMoneyAmount(text("price"));
         if (!price) return failureAt("price", price.error().cause);
-        if (text("price").ends_with("GPU-hour"))
+        if (price->perGpu)
             return failureAt("price", "this is the price of a node; multiply it by the GPUs of a node, or state 'prices'");
         question_.price = price->amount;
         question_.currency = !price->currency.empty() ? price->currency : !text("currency").empty() ? text("currency") : "EUR";

@@ -4,6 +4,7 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "core/base/join.h"
 #include "core/measures/key_measures.h"
 #include "core/scenario/own_system.h"
 #include "core/systems/crowd/crowd_settings.h"
@@ -83,9 +84,11 @@ bool comparesSystems(const ScenarioInput& first, const ComparisonRequest& reques
 
 Result<SystemComparison> planSystemComparison(const std::vector<ScenarioInput>& inputs, const ComparisonRequest& request,
                                               const Caller& caller) {
-    if (inputs.size() > 1 || request.platforms.size() > 1 || request.grid.networks.size() > 1)
-        return failure("systems are compared on one input, platform and network; 'sweep " + caller.option("vary") +
-                       " system=a,b' takes more");
+    if (inputs.size() > 1) return failure("systems are compared on one input; compare the inputs one after the other");
+    for (const auto& [key, values] : {std::pair("platform", &request.platforms), {"network", &request.grid.networks}})
+        if (values->size() > 1)
+            return failure("systems are compared on one " + std::string(key) + "; 'sweep' compares several with " +
+                           caller.option("vary") + " '" + key + "=" + joinTexts(*values, ",") + "'");
     const Result<std::vector<SystemEntrant>> entrants = systemEntrants(inputs.front(), request, caller);
     if (!entrants) return entrants.error();
     Overrides overrides = request.grid.overrides;

@@ -34,8 +34,7 @@ PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file) {
     if (request.input.overrides.sets("begins")) keys.erase("starts");
     if (!request.input.overrides.scheduler.empty()) keys.erase("scheduler");
     // The key "plan" holds a price as a number. A price of a GPU stays text for a question about nodes, which refuses it.
-    const bool isMisplaced = request.price.ends_with("GPU-hour") && !asksAboutTraining(file);
-    if (const Result<MoneyAmount> price = parseMoneyAmount(request.price); price && !isMisplaced) {
+    if (const Result<MoneyAmount> price = parseMoneyAmount(request.price); price && (!price->perGpu || asksAboutTraining(file))) {
         keys["price"] = exactNumber(price->amount);
         if (!price->currency.empty()) keys["currency"] = price->currency;
     }

@@ -1,0 +1,46 @@
+// What a file or an assumption states has an effect, or a warning names it. options_test.py does the same for options.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/support/run_command.h"
+
+namespace loom::test {
+namespace {
+
+using testing::HasSubstr;
+
+TEST(UnusedInputCli, AnAssumptionThatNoTaskNeeds) {
+    const ScratchFolder folder;
+    folder.write("tasks.csv", "name,duration,cores,output size\na,1 s,1,1 MB\n");
+    EXPECT_EQ(clusterloom("run tasks.csv", folder.path()).errors, "");
+    for (const char* assumption : {"runtime=5s", "cores=2", "size=1MB"})
+        EXPECT_THAT(clusterloom(std::string("run tasks.csv --assume ") + assumption, folder.path()).errors, HasSubstr("not used"))
+            << assumption;
+}
+
+TEST(UnusedInputCli, GpusWithoutWatts) {
+    const ScratchFolder folder;
+    folder.write("power.json", R"({"nodes": [{"idle": 100, "peak": 350}]})");
+    EXPECT_THAT(clusterloom("run chain --platform 'star[gpus=1]' --power power.json", folder.path()).errors,
+                HasSubstr("no watts for its GPUs"));
+    EXPECT_EQ(clusterloom("run chain --platform star --power power.json", folder.path()).errors, "");
+}
+
+TEST(UnusedInputCli, TheThreadsOfADaskWorker) {
+    const ScratchFolder folder;
+    folder.write("stream.json", R"([
+        {"key": "a-1", "worker": "w", "thread": 1, "startstops": [{"action": "compute", "start": 0, "stop": 10}]},
+        {"key": "a-2", "worker": "w", "thread": 2, "startstops": [{"action": "compute", "start": 0, "stop": 10}]}])");
+    const CommandResult run =
+        clusterloom("run stream.json --system dask --set cluster.nodes=1 --measure makespan", folder.path());
+    EXPECT_NEAR(std::stod(run.output), 10, 0.1);
+}
+
+TEST(UnusedInputCli, SeveralPlatformsForASystem) {
+    const std::string errors = clusterloom("compare chain --systems dask,ray --platforms 'star[nodes=2],star[nodes=3]'").errors;
+    EXPECT_THAT(errors, HasSubstr("--vary 'platform=star[nodes=2],star[nodes=3]'"));
+    EXPECT_EQ(clusterloom("sweep chain --system dask --vary 'platform=star[nodes=2],star[nodes=3]'").status, 0);
+}
+
+}  // namespace
+}  // namespace loom::test
