@@ -25,6 +25,7 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/dataflow/system_job.h"
 #include "core/systems/system.h"
+#include "core/training/transformer.h"
 
 namespace loom::cli {
 
@@ -112,6 +113,16 @@ void addLabelFacts(const Scenario& scenario, bool standsAlone, WorkloadFacts& fa
     if (job->recorded != nullptr) add("recordedAnswers", job->recorded->votes.size());
 }
 
+void addModelFacts(const Scenario& scenario, WorkloadFacts& facts) {
+    if (scenario.job == nullptr || !scenario.job->training.exists()) return;
+    const std::shared_ptr<const TrainingJob> job = *scenario.job->training.get();
+    const auto* model = std::get_if<Transformer>(&job->model);
+    if (model == nullptr) return;
+    facts.special = {{"ranks", static_cast<double>(facts.summary.tasks)}, {"transformerWeights", std::round(totalWeights(*model))},
+                     {"activeWeights", std::round(activeWeights(*model))}, {"layers", model->layers}, {"width", model->width},
+                     {"heads", model->heads}, {"experts", model->experts}, {"sequence", model->sequence}};
+}
+
 Result<WorkloadFacts> gather(const std::string& path, const Overrides& overrides) {
     Result<ScenarioFile> file = scenarioOfWord(path);
     if (!file) return file.error().in(path);
@@ -137,6 +148,7 @@ Result<WorkloadFacts> gather(const std::string& path, const Overrides& overrides
     facts.warnings = (*scenario)->warnings;
     addRankFacts(**scenario, isWorkloadAlone(*file, path), facts);
     addLabelFacts(**scenario, isWorkloadAlone(*file, path), facts);
+    addModelFacts(**scenario, facts);
     return facts;
 }
 
@@ -259,7 +271,7 @@ int info(const std::string& path, const Overrides& overrides, bool json) {
     const bool ofItems = facts->scenario && isForPeople(facts->scenario->file.workload);
     if (!ofRanks && !ofItems) addGraphRows(table, *facts);
     else if (facts->special.empty()) table.add({"ranks", std::to_string(facts->summary.tasks)});
-    for (const auto& [name, value] : facts->special) table.add({inWords(name), formatNumber(value, 9)});
+    for (const auto& [name, value] : facts->special) table.add({inWords(name), formatNumber(value, 13)});
     if (facts->begins) table.add({"begins", formatWallTime(*facts->begins)});
     if (facts->recordedMakespan) addRecordedRows(table, facts->recorded.get(), *facts->recordedMakespan, {});
     if (facts->scenario) {

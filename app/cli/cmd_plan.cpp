@@ -39,7 +39,9 @@ public:
             std::puts("");
         } else if (stage == PlanStage::fitted && study_.fit) {
             printPastFit(*study_.fit);
-            std::puts(study_.fit->helps ? "The plan counts with the fitted values.\n" : "The plan counts without them.\n");
+            std::puts(study_.fit->ofBatchModel ? "The plan learns these settings again from the whole log.\n"
+                      : study_.fit->helps      ? "The plan counts with the fitted values.\n"
+                                               : "The plan counts without them.\n");
         } else if (stage == PlanStage::answered) {
             printPlanAnswer(study_);
         } else if (stage == PlanStage::checked) {
@@ -92,7 +94,7 @@ int runClusterPlan(const PlanCommandOptions& options, const PlanInput& input, co
     if (interrupted) return reportError(failure("interrupted; this is the answer so far"), kRunFailed);
     if (const Status kept = keepClusterPlan(options, study.keys, *study.result); !kept)
         return reportError(kept.error(), kRunFailed);
-    return study.result->answer().enough && (!study.check || study.check->holds) ? kDone : kRunFailed;
+    return study.result->promises() && (!study.check || study.check->holds) ? kDone : kRunFailed;
 }
 
 int runPlanCommand(const PlanCommandOptions& options) {
@@ -100,7 +102,8 @@ int runPlanCommand(const PlanCommandOptions& options) {
     if (const Result<ScenarioFile> file = scenarioOfWord(options.input.name); file && asksAboutTraining(*file))
         return runTrainingPlan(options, *file);
     PlanInput input = options.input;
-    if (const std::string warning = assumeSurroundingsOfLog(input, Progress()); !warning.empty()) reportWarning(warning);
+    if (const std::string warning = assumeSurroundingsOfLog(input, options.vary, Progress()); !warning.empty())
+        reportWarning(warning);
     input.overrides.variesCores = true;
     const Result<ScenarioPtr> scenario = loadScenario(input.name, input.overrides);
     if (!scenario) return reportError(scenario.error());
@@ -141,6 +144,7 @@ void addPlanCommand(CLI::App& app, int& status, const std::function<void(CLI::Ap
     addText("--fit-share", options.fitShare, "of the jobs that the fit sees (default: 50 %)")->needs(fit);
     addList("--fit-fixed", options.fitFixed, "a path that the fit leaves as it is, such as cluster.nodes; repeatable")
         ->needs(fit);
+    addList("--also", options.also, "a further Spark log of the same job, on another number of executors; repeatable");
     command->add_flag("--keep", options.keep, "write question and answer into the scenario");
     command->add_option("--keep-as", options.keepAs, "write the scenario with question and answer to this file")
         ->transform(outputFile());

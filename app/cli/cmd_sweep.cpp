@@ -56,7 +56,8 @@ int sweep(const SweepOptions& options) {
         if (!axis) return reportError(failure("--vary: " + axis.error().text()));
         axes.push_back(std::move(*axis));
     }
-    const GridRequest request{options.overrides, wordsOfList(options.schedulers), wordsOfList(options.networks), options.repeat, options.measures};
+    GridRequest request{options.overrides, wordsOfList(options.schedulers), wordsOfList(options.networks), options.repeat, options.measures};
+    if (options.schedulers.empty() && takesSystemOfLog(options.input, options.overrides, options.vary)) request.overrides.system = "spark";
     const Result<SweepPlan> plan = planSweep(openInput(options.input), request, std::move(axes), kCommandLine);
     return plan ? runAndPrint(*plan, options) : reportError(plan.error());
 }

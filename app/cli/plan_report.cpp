@@ -1,11 +1,13 @@
 #include "app/cli/plan_report.h"
 
 #include <algorithm>
+#include <cmath>
 #include <cstdio>
 #include <set>
 #include <utility>
 
 #include "app/cli/output.h"
+#include "sim/plan/round_values.h"
 #include "sim/plan/sentence.h"
 
 namespace loom::cli {
@@ -35,6 +37,11 @@ void printTableOfCells(const PlanResult& result, const std::set<std::size_t>& sh
     for (const Axis& axis : question.axes) heading.push_back(axis.path == kClusterNodes ? "nodes" : axis.path);
     heading.push_back((random ? "usual " : "") + titleOfMeasure(time));
     if (random) heading.emplace_back("1 in 20 beyond");
+    const auto timeGoal =
+        static_cast<std::size_t>(std::ranges::find(question.goals, time, &PlanGoal::measure) - question.goals.begin());
+    const bool corrected = time.error.recorded != time.error.replayed;
+    if (time.error.isKnown()) heading.emplace_back("range");
+    if (corrected) heading.emplace_back("as simulated");
     for (const PlanGoal& goal : question.goals)
         if (hasColumn(goal.measure)) heading.push_back(titleOfMeasure(goal.measure));
     if (ofObjective && hasColumn(*question.objective)) heading.push_back(titleOfMeasure(*question.objective));
@@ -48,6 +55,12 @@ void printTableOfCells(const PlanResult& result, const std::set<std::size_t>& sh
         if (cell.runs > 0 && cell.nodes > 0) {
             row.push_back(planValueText(cell.median(), time, question));
             if (random) row.push_back(planValueText(cell.time.back(), time, question));
+            if (time.error.isKnown()) {
+                const Prediction value = result.predicted(index, timeGoal);
+                row.push_back(std::isfinite(value.high) ? roughDuration(value.low) + " to " + roughDuration(value.high)
+                                                        : kNoFigure);
+            }
+            if (corrected) row.push_back(planValueText(cell.goals[timeGoal].simulated, time, question));
             for (std::size_t i = 0; i < question.goals.size(); ++i)
                 if (hasColumn(question.goals[i].measure))
                     row.push_back(planValueText(cell.goals[i].median(), question.goals[i].measure, question));
@@ -94,6 +107,7 @@ void printPlanAnswer(const ClusterStudy& plan) {
     printPlanLine(planSentence(*plan.result));
     if (plan.limit) printPlanLine(limitSentence(*plan.result, *plan.limit));
     for (const std::string& note : notesOfPlan(plan)) printPlanLine(note);
+    for (const std::string& sentence : plan.evidence.sentences()) printPlanLine("  " + sentence);
 }
 
 void printPlanCells(const ClusterStudy& plan, bool all) {

@@ -48,6 +48,23 @@ void addRecordedRows(Table& table, const RecordedRun* run, double makespan, std:
     if (const std::size_t timed = run->timedTasks(); timed > 0) table.add({"tasks with recorded times", std::to_string(timed)});
 }
 
+void addPastJson(nlohmann::ordered_json& json, const PastComparison& past) {
+    const auto pair = [](double recorded, double simulated) { return nlohmann::ordered_json{{"recorded", recorded}, {"simulated", simulated}}; };
+    json["meanWait"] = pair(past.all.recordedWait, past.all.simulatedWait);
+    json["p95Wait"] = pair(past.all.recordedP95Wait, past.all.simulatedP95Wait);
+    if (past.onGpus.jobs > 0) json["meanWaitForGpus"] = pair(past.onGpus.recordedWait, past.onGpus.simulatedWait);
+    json["utilisation"] = pair(past.recordedUtilisation, past.simulatedUtilisation);
+}
+
+void addPastRows(Table& table, const PastComparison& past) {
+    const auto waits = [](double recorded, double simulated) { return seconds(recorded) + " (simulated: " + seconds(simulated) + ")"; };
+    const auto percent = [](double share) { return formatNumber(100 * share, 3) + " %"; };
+    table.add({"recorded mean wait", waits(past.all.recordedWait, past.all.simulatedWait)});
+    table.add({"recorded wait, 95th percentile", waits(past.all.recordedP95Wait, past.all.simulatedP95Wait)});
+    if (past.onGpus.jobs > 0) table.add({"recorded mean wait of jobs with GPUs", waits(past.onGpus.recordedWait, past.onGpus.simulatedWait)});
+    table.add({"recorded utilisation", percent(past.recordedUtilisation) + " (simulated: " + percent(past.simulatedUtilisation) + ")"});
+}
+
 nlohmann::ordered_json reportJson(const ImportReport& report) {
     return {{"read", report.read}, {"assumed", report.assumed}, {"dropped", report.dropped}};
 }

@@ -7,6 +7,7 @@
 
 #include "core/import/import_report.h"
 #include "core/import/recorded_run.h"
+#include "sim/calibrate/past_replay.h"
 
 namespace loom::cli {
 
@@ -17,6 +18,10 @@ class Table;
 nlohmann::ordered_json recordedJson(const RecordedRun& run, std::optional<double> simulated);
 // "recorded makespan", and beside a simulated one the difference. `makespan` in seconds.
 void addRecordedRows(Table& table, const RecordedRun* run, double makespan, std::optional<double> simulated);
+
+// Waits and utilisation beside the record.
+void addPastJson(nlohmann::ordered_json& json, const PastComparison& past);
+void addPastRows(Table& table, const PastComparison& past);
 
 nlohmann::ordered_json reportJson(const ImportReport& report);
 // The lines under their headings; nothing for an empty report.

@@ -60,6 +60,7 @@ void printMetrics(const RunMeasures& measures) {
     table.add({"attempts (failed)", std::to_string(m.attempts) + " (" + std::to_string(m.failedAttempts) + ")"});
     if (known("throughput")) table.add({"throughput", ratio(m.throughput) + " tasks/s"});
     if (known("utilisation")) table.add({"utilisation", ratio(m.utilisation * 100) + " %"});
+    if (const Result<MeasureValue> gpus = measures.value("gpuUtilisation")) table.add({"GPU utilisation", ratio(gpus->value * 100) + " %"});
     table.add({"bytes moved", formatQuantity(m.bytesMoved, Dimension::bytes) + " in " + std::to_string(m.transfers) + " transfers"});
     if (known("wastedSeconds")) table.add({"wasted core time", seconds(m.wastedSeconds)});
     if (m.stoppedAttempts > 0)

@@ -28,12 +28,18 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/systems/system.h"
 #include "sim/study/scenario_json.h"
+#include "sim/study/plan/cluster_json.h"
+#include "sim/plan/round_values.h"
 
 namespace loom::cli {
 
 namespace {
 
 constexpr std::size_t kMostIncumbents = 12;  // lines for people
+
+bool isWhatIf(const Run& run) {
+    return run.complete() && run.scenario->system != nullptr && !run.scenario->system->evidence.recorded.empty();
+}
 
 }  // namespace
 
@@ -87,6 +93,11 @@ nlohmann::ordered_json runJson(const RunMeasures& measures) {
     json["makespan"] = metrics.makespan;
     if (scenario.recordedMakespan) json["recordedMakespan"] = *scenario.recordedMakespan;
     if (scenario.recorded) json["recorded"] = recordedJson(*scenario.recorded, metrics.makespan);
+    if (const std::optional<PastComparison> past = compareWithPast(run)) addPastJson(json["recorded"], *past);
+    if (isWhatIf(run)) {
+        json["range"] = {{"low", metrics.makespan / scenario.system->errorFactor}, {"high", metrics.makespan * scenario.system->errorFactor}};
+        json["evidence"] = evidenceJson(scenario.system->evidence);
+    }
     json["tasks"] = metrics.tasks;
     json["records"] = run.trace->size();
     json["record"] = wordOf(run.detail);
@@ -152,8 +163,17 @@ void printRun(const RunMeasures& measures, bool everyStep, const RemedySearch* r
         std::printf("\n");
         Table table({"in reality", ""});
         addRecordedRows(table, scenario.recorded.get(), *scenario.recordedMakespan, metrics.makespan);
+        if (const std::optional<PastComparison> past = compareWithPast(run)) addPastRows(table, *past);
         table.print();
     }
+    if (isWhatIf(run)) {
+        const double factor = scenario.system->errorFactor;
+        std::printf("\nWith the model's error, the time lies between %s and %s.\n", roughDuration(metrics.makespan / factor).c_str(),
+                    roughDuration(metrics.makespan * factor).c_str());
+        for (const std::string& sentence : scenario.system->evidence.sentences()) std::printf("  %s\n", sentence.c_str());
+    }
+    if (scenario.system == nullptr && !scenario.report.read.empty() && scenario.report.read.front().starts_with("format: Spark"))
+        std::printf("\nThis ran the log's tasks under a scheduler. --system spark runs them as Spark does, on the log's executors.\n");
     if (run.search) {
         std::printf("\n");
         printSearch(*run.search);

@@ -26,6 +26,8 @@ std::string transformerText(const Transformer& model) {
     std::string text = to_string(model.layers) + " layers, width " + to_string(model.width) + ", " + to_string(model.heads) +
                        " heads, feed-forward " + to_string(model.feedForward);
     if (model.experts > 1) text += ", " + to_string(model.expertsPerToken) + " of " + to_string(model.experts) + " experts";
+    if (model.sharedExperts > 0) text += " and " + to_string(model.sharedExperts) + " shared";
+    if (model.keyValueRank > 0) text += ", latent attention";
     return text + ", vocabulary " + to_string(model.vocabulary);
 }
 
@@ -70,9 +72,6 @@ void printTrainingFacts(const TrainingPlan& plan) {
     printTrainingFact("cost", largeNumberText(answer.gpuHours) + " GPU-hours with the spares, at " +
                                   formatNumber(plan.question.price) + " " + plan.question.currency + "; the GPUs use " +
                                   wattHoursText(answer.energy));
-    printTrainingFact("band", "steps " + formatNumber(plan.low.factor) +
-                                  " times as long, as the model errs on published runs, to " + formatNumber(plan.high.factor) +
-                                  " times, as in Meta's GPU-hours for Llama 3 70B");
 }
 
 void printTrainingShares(const TrainingPlan& plan) {
@@ -138,13 +137,14 @@ void printTrainingPlan(const TrainingPlan& plan, const std::string& command, boo
     for (const std::string& sentence :
          {trainingSentence(plan), trainingBandSentence(plan), decidingTermSentence(plan), cheaperSizeSentence(plan)})
         if (!sentence.empty()) std::puts(oneLine(sentence).c_str());
+    for (const std::string& sentence : plan.evidence.sentences()) std::printf("  %s\n", sentence.c_str());
     std::puts("");
     printTrainingFacts(plan);
     printTrainingShares(plan);
     if (!brief) printTrainingSensitivities(plan);
     printSpareRows(plan);
     printTrainingFrontier(plan);
-    std::printf("\nThese figures come from closed forms. This simulates the answer, as --check does:\n  %s\n",
+    std::printf("\nThese figures come from formulas. This simulates the answer, as --check does:\n  %s\n",
                 oneLine(command).c_str());
 }
 

@@ -32,7 +32,8 @@ PlanOptions planOptionsOf(const py::dict& given) {
             .fitShare = text("fit_share"),
             .fitFixed = texts("fit_fixed"),
             .input = text("input"),
-            .threads = given["jobs"].cast<unsigned>()};
+            .threads = given["jobs"].cast<unsigned>(),
+            .also = texts("also")};
 }
 
 py::dict planScenario(const Scenario& scenario, const py::dict& schedulers, const py::dict& given, py::object progress) {

@@ -1,8 +1,10 @@
 #include "core/bill/node_leases.h"
 
 #include <algorithm>
+#include <span>
 
 #include "core/platform/gpu_cluster.h"
+#include "core/systems/system.h"
 
 namespace loom {
 
@@ -17,6 +19,10 @@ Time billedLength(Time length, const NodePrice& price) {
     if (const std::int64_t over = step > 0 ? length.nanoseconds() % step : 0; over > 0)
         length += Time::fromNanoseconds(step - over);
     return std::max(length, price.minimum);
+}
+
+std::span<const NodeStay> staysOf(const Scenario& scenario) {
+    return scenario.system != nullptr ? scenario.system->stays : std::span<const NodeStay>();
 }
 
 bool givesNodeBack(Reason why) { return why == Reason::scaledIn || why == Reason::reclaimed || why == Reason::switchedOff; }
@@ -102,9 +108,20 @@ void NodeLeases::close(NodeId node, Time now, Reason why) {
     closed_ += rate * seconds + price.perStart;
 }
 
-double NodeLeases::spentUntil(Time now) const { return closed_ + std::max(0.0, rate_ * now.seconds() - backdated_); }
+double NodeLeases::spentUntil(Time now) const {
+    double open = rate_ * now.seconds() - backdated_;
+    for (const NodeStay& stay : staysOf(*scenario_))
+        if (nodes_[stay.node.index()].leased)
+            open -= rateOf(*scenario_, stay.node).all * (now - (std::min(now, stay.to) - std::min(now, stay.from))).seconds();
+    return closed_ + std::max(0.0, open);
+}
 
 void NodeLeases::finish(Time end, Bill& bill) {
+    for (const NodeStay& stay : staysOf(*scenario_)) {
+        Time& since = nodes_[stay.node.index()].since;
+        since = std::max(since, std::min(stay.from, end));
+        close(stay.node, std::clamp(stay.to, since, end), Reason::none);
+    }
     for (std::size_t n = 0; n < nodes_.size(); ++n) close(NodeId(n), end, Reason::none);
     for (const Sum& sum : sums_) bill.nodeSeconds += sum.seconds;
     for (const BillPart part : {BillPart::nodes, BillPart::starts})

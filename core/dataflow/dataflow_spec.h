@@ -1,6 +1,7 @@
 // A dataflow as it is written: datasets made from each other, and the actions that ask for them. No system is named in it.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <limits>
 #include <optional>
@@ -32,6 +33,25 @@ struct PartitionSkew {
     friend bool operator==(const PartitionSkew&, const PartitionSkew&) = default;
 };
 
+// What of a recorded stage belongs to the cluster that it ran on, so that a what-if can take it out and put in its own.
+struct StageCauses {
+    std::uint32_t executors = 1, slots = 1;  // that were there
+    double driver = 0;                       // s before its first task in which it was not waiting for a slot
+    double idle = 0;                         // s by which it took longer than its tasks need on those slots
+    double warmUp = 0;                       // s that the first task in each slot takes longer
+    double input = 0;                        // B read from storage or the cache
+    bool readsCache = false;
+    double cached = 0;                // B that must be in the cache for it; 0: not known
+    double missCost = 0;              // s that a task takes longer where its partition is not there
+    std::vector<double> missed = {};  // s that each task lost in that way; empty: none did
+
+    // The time of a task without its warm-up. Tasks are numbered in the order of their launches.
+    [[nodiscard]] double warm(double seconds, std::size_t task) const {
+        return task < slots ? std::max(seconds - warmUp, seconds / 10) : seconds;
+    }
+    friend bool operator==(const StageCauses&, const StageCauses&) = default;
+};
+
 // What a log says of the tasks of a stage beside their work. Each list is by partition, or empty for zeros.
 struct RecordedStage {
     double delay = 0;  // s from when the stage could run to when the master offers its tasks
@@ -41,6 +61,7 @@ struct RecordedStage {
     std::vector<double> fetch = {};    // s that its fetching takes at least; slower links make it longer
     std::vector<double> write = {};    // s that writing or returning its output takes at least
     std::vector<double> fetched = {};  // B that it reads of all its shuffles; in place of the skew
+    std::optional<StageCauses> causes = {};
     friend bool operator==(const RecordedStage&, const RecordedStage&) = default;
 };
 
@@ -118,11 +139,19 @@ struct RecordedExecutor {
     friend bool operator==(const RecordedExecutor&, const RecordedExecutor&) = default;
 };
 
+// All executors that the application had at any time.
+struct RecordedCluster {
+    std::uint32_t executors = 1, cores = 1;
+    double storage = 0;  // B that one has for cached data; 0: not known
+    friend bool operator==(const RecordedCluster&, const RecordedCluster&) = default;
+};
+
 // What a log says of the whole application.
 struct RecordedApplication {
     std::string version = {};                                        // "3.5.1"; may be empty
     std::vector<std::pair<std::string, std::string>> settings = {};  // those of scheduling, as logged: spark.locality.wait, "3s"
     std::vector<RecordedExecutor> executors = {};                    // those that came late or left early
+    std::optional<RecordedCluster> cluster = {};                     // none: it is replayed as it is on any platform
     friend bool operator==(const RecordedApplication&, const RecordedApplication&) = default;
 };
 

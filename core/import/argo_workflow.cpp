@@ -6,6 +6,7 @@
 
 #include "core/base/trim.h"
 #include "core/import/formats.h"
+#include "core/import/kubernetes.h"
 #include "core/text/lines.h"
 #include "core/text/recognise.h"
 
@@ -13,19 +14,6 @@ namespace loom {
 namespace {
 
 constexpr std::size_t kLongestArgoValue = 1 << 20;  // B; values may be made of values
-
-// Kubernetes' quantities: "500m", "2", "1.5Gi", "129M".
-std::optional<double> kubernetesQuantity(std::string_view text) {
-    const bool binary = text.ends_with('i');
-    if (binary) text.remove_suffix(1);
-    const std::size_t power =
-        text.empty() ? std::string_view::npos : std::string_view(binary ? "m KMGTPE" : "m kMGTPE").find(text.back());
-    if (power != std::string_view::npos) text.remove_suffix(1);
-    const double number = finiteNumber(text).value_or(-1);
-    if (number < 0) return std::nullopt;
-    if (power == 0) return number / 1000;
-    return power == std::string_view::npos ? number : number * std::pow(binary ? 1024.0 : 1000.0, static_cast<double>(power - 1));
-}
 
 std::vector<TreeValue> containersOfArgoTemplate(TreeValue written) {
     std::vector<TreeValue> containers = written["containerSet"]["containers"].items();

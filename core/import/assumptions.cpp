@@ -5,11 +5,14 @@
 #include "core/base/nearest.h"
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
+#include "core/base/portable.h"
 
 namespace loom {
 
+double Assumptions::Demand::total() const { return portable(factor * std::pow(1 + growth, months)); }
+
 const std::vector<std::string>& assumptionKeys() {
-    static const std::vector<std::string> keys{"runtime", "size", "cores", "sizeFactor", "deadline"};
+    static const std::vector<std::string> keys{"runtime", "size", "cores", "sizeFactor", "deadline", "demand", "growth", "months"};
     return keys;
 }
 
@@ -51,6 +54,14 @@ Status readAssumption(std::string_view text, Assumptions& assumptions) {
         const Result<double> seconds = parseQuantity(value, Dimension::time);
         if (!seconds || *seconds == 0) return failure("deadline: " + (seconds ? "must be above 0" : seconds.error().cause));
         assumptions.deadline = *seconds;
+        return Done{};
+    }
+    for (const DemandKey& each : kDemandKeys) {
+        if (key != each.name) continue;
+        const Result<double> number = parseQuantity(value, Dimension::number);
+        if (!number || *number < each.least || *number > each.most)
+            return failure(key + ": must be a number from " + formatNumber(each.least) + " to " + formatNumber(each.most) + "; write a share as 3%");
+        assumptions.demand.*each.value = *number;
         return Done{};
     }
     if (key != "cores" && key != "sizeFactor") return failure(unknownWord("assumption", key, assumptionKeys()));

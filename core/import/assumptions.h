@@ -24,6 +24,13 @@ struct Assumptions {
     std::optional<std::uint32_t> cores;  // 1 to kMostAssumedCores
     std::optional<double> deadline;      // s after its release, above 0, of every task that states none
     double sizeFactor = 1;               // every stated size times this: 1000 for files whose sizes are in kB
+    // Jobs arrive `factor` times as densely, and more so after `months` of `growth`, a share a month.
+    struct Demand {
+        double factor = 1, growth = 0, months = 0;
+        [[nodiscard]] double total() const;
+        friend bool operator==(const Demand&, const Demand&) = default;
+    };
+    Demand demand;
 
     [[nodiscard]] bool empty() const { return *this == Assumptions{}; }
     friend bool operator==(const Assumptions&, const Assumptions&) = default;
@@ -31,7 +38,16 @@ struct Assumptions {
 
 inline constexpr std::uint32_t kMostAssumedCores = 1'000'000;
 
-// The keys: runtime, size, cores, sizeFactor, deadline.
+struct DemandKey {
+    const char* name;
+    double Assumptions::Demand::*value;
+    double least, most;
+};
+inline constexpr DemandKey kDemandKeys[]{{"demand", &Assumptions::Demand::factor, 0.001, 1000},
+                                         {"growth", &Assumptions::Demand::growth, 0, 1},
+                                         {"months", &Assumptions::Demand::months, 0, 240}};
+
+// The keys: runtime, size, cores, sizeFactor, deadline, demand, growth, months.
 const std::vector<std::string>& assumptionKeys();
 // Takes "runtime=10 s", "runtime=mean", "size=1 MB", "cores=4", "sizeFactor=1000" or "deadline=4 h".
 // The error says what is wrong with it.

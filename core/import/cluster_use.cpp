@@ -42,6 +42,7 @@ LoggedCluster ClusterUse::least(std::size_t namedNodes) {
         peak = std::max(peak, cores += change.cores);
         peakGpus = std::max(peakGpus, gpus += change.gpus);
     }
+    peak_ = peak;
     if (const double load = coreSeconds_ / (last_ - first_); changes_.empty() && std::isfinite(load))
         peak = std::max(peak, std::ceil(load));
     const double nodes = std::max(mostNodes_, namedNodes > 0 ? static_cast<double>(namedNodes) : std::ceil(peak / coresOfNode_));

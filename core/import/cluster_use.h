@@ -20,6 +20,8 @@ public:
     // As many cores as were ever in use at once; without recorded starts, enough for the widest job and the mean load. A node
     // has the most cores that a job had on one, and there are `namedNodes` of them if the log names any.
     [[nodiscard]] LoggedCluster least(std::size_t namedNodes = 0);
+    // The most cores in use at once, as least() has found them.
+    [[nodiscard]] double peakCores() const { return peak_; }
 
 private:
     struct Change {
@@ -28,7 +30,7 @@ private:
     };
 
     std::vector<Change> changes_;
-    double widest_ = 1, mostNodes_ = 1, coresOfNode_ = 1, gpusOfNode_ = 0, mostGpus_ = 0, coreSeconds_ = 0;
+    double widest_ = 1, mostNodes_ = 1, coresOfNode_ = 1, gpusOfNode_ = 0, mostGpus_ = 0, coreSeconds_ = 0, peak_ = 0;
     double first_ = RecordedRun::kUnknown, last_ = RecordedRun::kUnknown;  // s, if no job waited
 };
 

@@ -49,6 +49,7 @@ std::string foreignKind(std::string_view content) {
     for (const Kind& kind : kBinary)
         if (content.starts_with(kind.magic)) return std::string(kind.name);
     const std::string_view text = withoutLeadingBlanks(content);
+    if (!slurmClusterKind(content).empty()) return "a platform; it is given with --platform";
     if (text.starts_with("{")) {
         if (!firstTopLevelKey(text, {"clusterloom-answers"}).empty())
             return "a student's answers to a lesson; 'clusterloom lesson results FOLDER' judges a folder of such files";
@@ -60,7 +61,6 @@ std::string foreignKind(std::string_view content) {
     const std::string root = lowerCase(xmlRoot(content));
     if (root == "html" || lowerCase(text.substr(0, 14)) == "<!doctype html") return "a web page";
     if (!root.empty()) return "XML with the root element '" + root.substr(0, 40) + "'";
-    if (!slurmClusterKind(content).empty()) return "a platform; it is given with --platform";
     const bool calls =
         text.find("function react(") != std::string_view::npos || text.find("function plan(") != std::string_view::npos;
     return calls ? "a scheduler's script; it is given with --scheduler" : "";

@@ -17,7 +17,8 @@ const std::vector<const WorkloadImporter*>& importers() {
             &wfformatImporter(), &daxImporter(),     &simulatorDagImporter(), &dotImporter(),  &graphmlImporter(), &stgImporter(),
             &swfImporter(),      &alibabaImporter(), &sparkImporter(),        &daskImporter(), &chromeImporter()};
         list.insert(list.end(), recognisedOnly().begin(), recognisedOnly().end());
-        list.insert(list.end(), {&batsimImporter(), &pegasusImporter(), &argoImporter(), &googleEventsImporter()});
+        list.insert(list.end(), {&batsimImporter(), &pegasusImporter(), &kubernetesPodsImporter(), &argoImporter(), &googleEventsImporter()});
+        list.insert(list.end(), {&pbsImporter(), &lsfImporter(), &gridEngineImporter(), &condorImporter(), &podListImporter()});
         list.insert(list.end(), {&sacctImporter(), &nextflowImporter(), &jobTableImporter(), &taskTableImporter()});
         // Last: its first line alone is just a number.
         list.push_back(&taskListImporter());

@@ -1,4 +1,5 @@
 #include "core/import/job_log.h"
+#include "core/platform/topologies.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,6 +8,7 @@ namespace loom {
 namespace {
 
 constexpr double kMostLoggedParts = 1e6;
+constexpr double kLeastPlacedShare = 0.9;  // of the jobs must name their nodes, for these to be told apart
 
 double positiveOrNone(double value) { return value > 0 && std::isfinite(value) ? value : 0; }
 
@@ -72,7 +74,10 @@ std::uint32_t JobLog::add(const LoggedJob& job) {
 
     const double cores = job.cores > 0 ? std::ceil(job.cores) : task.cores.value_or(1) * task.parts;
     coreSeconds_ += cores * positiveOrNone(runtime);
+    gpuSeconds_ += positiveOrNone(job.gpus) * positiveOrNone(runtime);
     widest_ = std::max(widest_, cores);
+    nodes_.add({record.start, record.finish, cores, positiveOrNone(job.gpus), job.queue}, job.hosts);
+    placed_ += job.hosts.empty() ? 0 : 1;
     use_.add({record.submit, record.start, runtime, cores, width_ == Width::oneNode ? 1 : positiveOrNone(job.nodes),
               positiveOrNone(job.gpus)});
     return number;
@@ -85,7 +90,12 @@ Status JobLog::finish(const std::optional<LoggedCluster>& stated) {
     draft_.fact("jobs", static_cast<double>(draft_.taskCount()));
     draft_.fact("coreSeconds", coreSeconds_);
     draft_.fact("widest", widest_);
-    draft_.setCluster(stated ? *stated : use_.least(nodes_.size()));
+    if (gpuSeconds_ > 0) draft_.fact("gpuSeconds", gpuSeconds_);
+    LoggedCluster cluster = stated ? *stated : use_.least(nodes_.size());
+    if (!stated && static_cast<double>(placed_) >= kLeastPlacedShare * static_cast<double>(draft_.taskCount()) &&
+        nodes_.size() <= kMostNodes)
+        cluster.mixed = nodes_.mixedNodes(use_.peakCores());
+    draft_.setCluster(cluster);
     draft_.tellAssumed(unsubmitted_, "job has no submission time; its start counts",
                        "jobs have no submission time; their starts count");
     draft_.tellAssumed(early_, "job started before it was submitted; its start counts",

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "core/import/cluster_use.h"
+#include "core/import/logged_nodes.h"
 #include "core/import/workload_draft.h"
 
 namespace loom {
@@ -22,6 +23,7 @@ struct LoggedJob {
     double memory = kUnstated;                                      // B, of the whole job
     double estimate = kUnstated, deadline = kUnstated;              // see JobFacts
     double priority = kUnstated;
+    std::vector<std::uint32_t> hosts;  // that it ran on, as JobLog::nameNode numbers them
 };
 
 class JobLog {
@@ -33,7 +35,7 @@ public:
     // The task's number.
     std::uint32_t add(const LoggedJob& job);
     // A node on which some job ran.
-    void nameNode(std::string_view name) { nodes_.number(name); }
+    std::uint32_t nameNode(std::string_view name) { return nodes_.number(name); }
     // Says what was found. Without `stated` the cluster is the least on which the jobs fit.
     Status finish(const std::optional<LoggedCluster>& stated = std::nullopt);
 
@@ -44,8 +46,9 @@ private:
     Width width_;
     UniqueNames names_;
     ClusterUse use_;
-    TextTable nodes_;
-    double coreSeconds_ = 0, widest_ = 0;
+    LoggedNodeUse nodes_;
+    std::size_t placed_ = 0;  // jobs that name their hosts
+    double coreSeconds_ = 0, widest_ = 0, gpuSeconds_ = 0;
     CaseTally unsubmitted_, early_, uneven_, coreless_, fractional_, lopsided_;
 };
 

@@ -4,17 +4,25 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/base/spec.h"
 
 namespace loom {
 
-// Nodes that are all alike: logs say no more.
+struct LoggedNode {
+    std::string name;
+    std::uint32_t cores = 1, gpus = 0;
+    std::vector<std::string> partitions = {};
+};
+
+// Nodes that are all alike, and where the log tells unlike ones apart, those too.
 struct LoggedCluster {
     std::uint32_t nodes = 1;
     std::uint32_t cores = 1;  // of a node
     std::uint32_t gpus = 0;   // of a node
     bool stated = false;      // false: the least on which the recorded jobs fit
+    std::vector<LoggedNode> mixed = {};
 
     // At least so many cores in all and nodes. Where a platform cannot have that many nodes, each has more cores.
     static LoggedCluster holding(double allCores, double nodes, bool stated);
@@ -23,6 +31,10 @@ struct LoggedCluster {
     // For the import report.
     [[nodiscard]] std::string sentence() const;
 };
+
+// The line of an import report whose log has `mixed` nodes.
+inline constexpr std::string_view kMixedClusterLine =
+    "the nodes of the log are not all alike; as the platform, the log gives each its own cores, GPUs and partitions";
 
 // The platform that a line of an import report names, if the line is such a sentence; else empty.
 std::string_view loggedClusterIn(std::string_view line);

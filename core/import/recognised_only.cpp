@@ -42,6 +42,16 @@ bool isDagman(std::string_view content) {
     return false;
 }
 
+// Hadoop's EventWriter begins with the name of its encoding and the schema.
+bool isHadoopHistory(std::string_view content) {
+    return content.starts_with("Avro-") && content.substr(0, 1 << 16).find("mapreduce.jobhistory") != std::string_view::npos;
+}
+
+// torch.profiler.ExecutionTraceObserver writes "schema" and "pid" before "nodes".
+bool isExecutionTrace(std::string_view content) {
+    return firstTopLevelKey(content, {"schema", "nodes"}) == "schema" && firstTopLevelKey(content, {"pid", "nodes"}) == "pid";
+}
+
 }  // namespace
 
 const std::vector<const WorkloadImporter*>& recognisedOnly() {
@@ -50,8 +60,12 @@ const std::vector<const WorkloadImporter*>& recognisedOnly() {
         scenario("clusterloom scenario", isScenario,
                  "describes a whole run, not a workload: open it by itself, unpacked and no larger than 32 MB"),
         dagman("HTCondor DAGMan or Pegasus-MPI-cluster .dag", isDagman,
-               "names programs to run but no runtimes, so there is nothing to simulate");
-    static const std::vector<const WorkloadImporter*> all{&platform, &scenario, &dagman};
+               "names programs to run but no runtimes, so there is nothing to simulate"),
+        hadoop("Hadoop job history", isHadoopHistory,
+               "is not read; 'mapred job -history all FILE' prints the times of its tasks, for a table with the columns 'task', 'start' and 'end'"),
+        torch("PyTorch execution trace (Chakra)", isExecutionTrace,
+              "has no durations; give the trace that torch.profiler's export_chrome_trace() writes");
+    static const std::vector<const WorkloadImporter*> all{&platform, &scenario, &dagman, &hadoop, &torch};
     return all;
 }
 

@@ -9,6 +9,19 @@ namespace {
 
 constexpr double kMostMachineCores = 1e6;
 
+Result<Platform> platformOfLoggedNodes(const std::vector<LoggedNode>& logged) {
+    std::vector<NodeInfo> nodes;
+    for (const LoggedNode& each : logged) {
+        NodeInfo& node = nodes.emplace_back(NodeInfo{.name = each.name, .cores = each.cores, .labels = each.partitions});
+        if (each.gpus > 0) node.accelerators = {{"gpu", each.gpus, kUsualGpuSpeed}};
+        if (!each.partitions.empty()) node.group = each.partitions.front();
+    }
+    Result<Platform> platform = usualStar(std::move(nodes), std::to_string(logged.size()) + " nodes of the log");
+    if (platform)
+        platform->setWarnings({"each node has the most cores and GPUs that the log shows in use on it; the output of 'sinfo' or 'scontrol show node' states the real ones"});
+    return platform;
+}
+
 }  // namespace
 
 Result<Platform> recordedPlatform(const RecordedRun* run) {
@@ -39,6 +52,7 @@ Result<Platform> recordedPlatform(const RecordedRun* run) {
 Result<Platform> platformOfWorkload(const ImportedWorkload& workload) {
     if (!workload.cluster) return recordedPlatform(workload.recorded.get());
     const LoggedCluster& cluster = *workload.cluster;
+    if (!cluster.mixed.empty()) return platformOfLoggedNodes(cluster.mixed);
     const bool pooled = workload.recorded && !workload.recorded->machines.empty() && workload.recorded->machines[0].cores;
     Result<Platform> platform = pooled ? recordedPlatform(workload.recorded.get()) : buildPlatform(cluster.spec(), 1);
     if (!platform) return platform;

@@ -1,7 +1,9 @@
 // A Spark event log that was rolled while it was written: a folder of events_1_APP, events_2_APP ... and, where old events were
 // compacted, events_N_APP.compact, which stands for all up to N. Spark before 1.3 wrote a folder with EVENT_LOG_1 in it.
+// Databricks rolls a log into eventlog-2024-01-14--17-00.gz ..., and writes the last part as "eventlog".
 #include <algorithm>
 #include <filesystem>
+#include <limits>
 #include <map>
 #include <system_error>
 
@@ -26,7 +28,11 @@ std::optional<std::uint64_t> partNumber(std::string_view name) {
             name.remove_prefix(beginning.size());
             return wholeNumber(name.substr(0, name.find('_')));
         }
-    return {};
+    if (name == "eventlog") return std::numeric_limits<std::uint64_t>::max();
+    if (!name.starts_with("eventlog-")) return {};
+    std::string date(name.substr(0, name.find('.')));
+    std::erase_if(date, [](char c) { return c < '0' || c > '9'; });
+    return wholeNumber(date);
 }
 
 Result<std::map<std::uint64_t, LogPart>> partsOf(const std::string& folder) {

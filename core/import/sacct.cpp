@@ -11,6 +11,7 @@
 #include "core/import/job_heading.h"
 #include "core/import/job_log.h"
 #include "core/import/log_table.h"
+#include "core/import/slurm_tables.h"
 #include "core/import/slurm_words.h"
 #include "core/platform/topologies.h"
 #include "core/text/lines.h"
@@ -169,18 +170,19 @@ private:
         return writtenMemory(asked).value_or(0) * std::fmax(times, 1);
     }
 
-    // How many nodes the row lists; 0 where it does not, or once the lists have been too long.
-    double listedNodes() {
+    // The nodes that the row lists; none where it does not, or once the lists have been too long.
+    std::vector<std::uint32_t> listedNodes() {
         const std::string_view list = table_.cell(nodeList_);
-        if (list.empty() || list.starts_with("None") || list.ends_with('+')) return 0;
+        if (list.empty() || list.starts_with("None") || list.ends_with('+')) return {};
         const std::uint32_t known = lists_.number(list);
         if (known < nodesOfList_.size()) return nodesOfList_[known];
         namesLeft_ += list.size() * kNamesPerListedByte;
         const Result<std::vector<std::string>> hosts = expandHostList(list, std::min(namesLeft_, kMostNodes));
         namesLeft_ -= hosts ? hosts->size() : std::min(namesLeft_, kMostNodes);
+        std::vector<std::uint32_t>& numbers = nodesOfList_.emplace_back();
         if (hosts)
-            for (const std::string& host : *hosts) log_.nameNode(host);
-        return nodesOfList_.emplace_back(hosts ? static_cast<float>(hosts->size()) : 0);
+            for (const std::string& host : *hosts) numbers.push_back(log_.nameNode(host));
+        return numbers;
     }
 
     // A field that is the same for all jobs restricts none of them.
@@ -210,7 +212,8 @@ private:
         const std::string_view tres = resources();
         job.cores = amount(cores_);
         job.nodes = amount(nodes_);
-        const double listed = listedNodes();
+        job.hosts = listedNodes();
+        const auto listed = static_cast<double>(job.hosts.size());
         if (!(job.cores > 0)) job.cores = slurmAmount(trackedResource(tres, "cpu")).value_or(0);
         if (!(job.nodes > 0)) job.nodes = slurmAmount(trackedResource(tres, "node")).value_or(listed);
         job.gpus = std::max(slurmGpus(tres), slurmGpus(table_.cell(gres_)));
@@ -313,7 +316,7 @@ private:
     std::string firstQos_, firstCluster_, firstGpuType_;
     std::map<std::string, LoggedJob> interrupted_;  // until it is known whether they ran again
     TextTable lists_;
-    std::vector<float> nodesOfList_;  // by number in `lists_`
+    std::vector<std::vector<std::uint32_t>> nodesOfList_;  // by number in `lists_`
     std::size_t namesLeft_ = 10 * kMostNodes;
     CaseTally steps_, unstarted_, running_, unfinished_, repeated_, ended_, held_, components_, cut_;
 };
@@ -323,15 +326,27 @@ public:
     [[nodiscard]] std::string name() const override { return "Slurm sacct"; }
     [[nodiscard]] bool recognises(std::string_view content) const override {
         std::string table;
-        return findSacctHeading(content.substr(0, 1 << 16), table).has_value();
+        return isSacctJson(content) || isSacctWithoutHeading(content) ||
+               findSacctHeading(content.substr(0, 1 << 16), table).has_value();
     }
 
 private:
     Status fill(std::string_view content, WorkloadDraft& draft) const override {
         return withSheetText(content, draft, [&](std::string_view text) -> Status {
-            std::string table;
-            const std::optional<SheetRows> heading = findSacctHeading(text, table);
-            if (!heading) return failure("the heading of sacct is missing; run it without --noheader");
+            Result<std::string> table = isSacctJson(text) ? sacctJsonAsTable(text, draft.limits()) : std::string();
+            if (!table) return table.error();
+            const std::string_view known = knownSacctHeading(text);
+            if (!known.empty()) {
+                *table = std::string(known) + "\n" + std::string(text);
+                draft.tellAssumed("the heading of sacct is missing; the columns are taken to be '" + std::string(known) + "'");
+            }
+            std::string rewritten;
+            std::optional<SheetRows> heading = findSacctHeading(table->empty() ? text : *table, rewritten);
+            if (!heading)
+                return failure(
+                    "the heading of sacct is missing; run it without --noheader, or put the columns of its -o in the first line, "
+                    "as in 'JobID|User|Submit|Start|End'");
+            if (!table->empty()) heading->restartLines();
             return SacctReader(*heading, draft).read();
         });
     }

@@ -23,6 +23,8 @@ public:
     [[nodiscard]] const std::vector<std::string>& cells() const { return cells_; }
     // Where the row begins, from 1.
     [[nodiscard]] std::size_t line() const { return line_; }
+    // Of a heading that was put before the text: the next row is line 1.
+    void restartLines() { nextLine_ = 1; }
     [[nodiscard]] char separator() const { return separator_; }
     [[nodiscard]] bool endsInsideQuotes() const { return unclosed_; }
 

@@ -10,6 +10,7 @@
 #include "core/base/typed_text.h"
 #include "core/import/case_tally.h"
 #include "core/import/recorded_platform.h"
+#include "core/import/slurm_tables.h"
 #include "core/import/slurm_words.h"
 #include "core/import/text_table.h"
 #include "core/platform/topologies.h"
@@ -20,7 +21,6 @@ namespace loom {
 namespace {
 
 constexpr double kMostSlurmCores = 1e6, kMostSlurmGpus = 1e4;  // of a node
-constexpr double kSlurmGpuSpeed = 1e13;                        // flop/s, as star[] has it
 constexpr std::size_t kMostSlurmLabels = 64, kLongestSlurmLabel = 100, kMostSlurmMentions = 20 * kMostNodes;
 constexpr std::size_t kMostSlurmSizes = 1000;  // of nodes that are compared with one that is down
 
@@ -152,7 +152,7 @@ public:
         return Done{};
     }
 
-    Result<Platform> finish() {
+    Result<Platform> finish(std::string_view system = "Slurm", std::vector<std::string> warnings = {}) {
         if (nodes_.empty()) return failure("the file lists no node");
         CaseTally coreless, leftOut, kept;
         leaveOutWhatIsDown(leftOut, kept);
@@ -161,11 +161,11 @@ public:
             node.cores = std::max(node.cores, 1u);
         }
         const std::string description =
-            std::to_string(nodes_.size()) + (nodes_.size() == 1 ? " node of Slurm" : " nodes of Slurm");
+            std::to_string(nodes_.size()) + (nodes_.size() == 1 ? " node of " : " nodes of ") + std::string(system);
         Result<Platform> platform = usualStar(std::move(nodes_), description);
         if (!platform) return platform;
-        std::vector<std::string> warnings{
-            "Slurm states neither speeds nor the network: cores of 1 Gflop/s on a star of 10 Gbps and 50 us stand in"};
+        warnings.push_back(std::string(system) +
+                           " states neither speeds nor the network: cores of 1 Gflop/s on a star of 10 Gbps and 50 us stand in");
         const auto tell = [&](const CaseTally& tally, const char* one, const char* many, const char* rest = "") {
             if (tally.count() > 0) warnings.push_back(tally.line(one, many, rest));
         };
@@ -296,7 +296,7 @@ private:
             node.cores = std::max(node.cores, static_cast<std::uint32_t>(*cores));
             // 1 is what Slurm has for a node whose memory was not configured.
             if (*megabytes > 1) node.memory = std::max(node.memory, std::ldexp(*megabytes - *reserved, 20));
-            if (gpus >= 1) node.accelerators = {{"gpu", static_cast<std::uint32_t>(gpus), kSlurmGpuSpeed}};
+            if (gpus >= 1) node.accelerators = {{"gpu", static_cast<std::uint32_t>(gpus), kUsualGpuSpeed}};
             if (node.group.empty() && !row.fields[SlurmNodes::partitions].empty() && !labels.empty()) node.group = labels[0];
             for (const std::string& label : labels)
                 if (node.labels.size() <= kMostSlurmLabels && std::ranges::find(node.labels, label) == node.labels.end())
@@ -321,12 +321,23 @@ bool isScontrolOutput(std::string_view content) {
 }  // namespace
 
 std::string slurmClusterKind(std::string_view content) {
+    if (const NodeListFormat* format = nodeListFormatOf(content)) return std::string(format->name);
     if (withoutLeadingBlanks(content).substr(0, 1).find_first_of("{<") == 0) return "";
     if (isScontrolOutput(content)) return "Slurm scontrol show node";
     return findSinfoHeading(content) ? "Slurm sinfo" : "";
 }
 
 Result<Platform> readSlurmCluster(std::string_view content) {
+    if (const NodeListFormat* format = nodeListFormatOf(content)) {
+        Result<NodeTable> table = format->read(content);
+        if (!table) return table.error();
+        SlurmClusterReader reader(table->text);
+        SinfoHeading heading{kNodeTableHeading, '|'};
+        splitFields(heading.line, heading.separator, heading.titles);
+        // A place would be one in the table, not in the file. The cause quotes the value.
+        if (const Status read = reader.readRows(heading); !read) return failure(read.error().cause);
+        return reader.finish(format->system, std::move(table->warnings));
+    }
     SlurmClusterReader reader(content);
     const std::optional<SinfoHeading> heading = findSinfoHeading(content);
     if (const Status read = heading ? reader.readRows(*heading) : reader.readRecords(); !read) return read.error();

@@ -1,4 +1,5 @@
-// A cluster as Slurm describes it: the output of "scontrol show node" (also -o) and of sinfo.
+// A cluster as Slurm describes it: the output of "scontrol show node" (also -o) and of sinfo, or slurm.conf. Kubernetes' lists of
+// nodes are read the same way.
 #pragma once
 
 #include <string>
@@ -9,7 +10,7 @@
 
 namespace loom {
 
-// "Slurm scontrol show node" or "Slurm sinfo"; empty if the content is neither.
+// The name of the format, such as "Slurm sinfo"; empty if the content has none of them.
 std::string slurmClusterKind(std::string_view content);
 // A star of the nodes with their cores, memory and GPUs. Partitions and features become labels, the first partition also the
 // group. Nodes that are down are left out, unless none that is up is as large. Warnings say what was assumed.

@@ -122,15 +122,19 @@ void addLoggedActions(const SparkReplay& replay, double origin, DataflowSpec& sp
 
 RecordedApplication loggedApplication(const SparkReplay& replay, const SparkLog& log, double origin) {
     RecordedApplication application{log.version, log.settings};
-    double lastLaunch = origin;
+    double lastLaunch = origin, cores = 0;
     for (const ReplayedStage& stage : replay.stages) lastLaunch = std::max(lastLaunch, stage.tasks.back().attempt->launch);
     for (std::uint32_t e = 0; e < log.executors.size(); ++e) {
         const SparkExecutor& executor = log.executors[e];
+        cores += std::ceil(executor.cores);
         RecordedExecutor stay{log.machineName(e)};
         if (executor.added > replay.jobs.front().submission) stay.added = loggedSeconds(executor.added - origin);
         if (executor.removed <= lastLaunch) stay.removed = std::max(stay.added, loggedSeconds(executor.removed - origin));
         if (stay != RecordedExecutor{stay.node}) application.executors.push_back(std::move(stay));
     }
+    if (cores > 0)
+        application.cluster = RecordedCluster{static_cast<std::uint32_t>(log.executors.size()),
+                                              static_cast<std::uint32_t>(std::min(cores, 1e9)), log.storageMemory};
     return application;
 }
 
@@ -144,8 +148,10 @@ DataflowSpec dataflowOfLog(const SparkLog& log, double origin, std::vector<std::
     explainLaunches(replay, log);
     const LoggedSize cluster = loggedSize(log);
     CaseTally wasted, untimed, hurried;
+    std::vector<StageCauses> causes = causesOfStages(replay, log);
     for (const ReplayedStage& stage : replay.stages) {
         spec.datasets.push_back(datasetOfStage(replay, stage, cluster));
+        spec.datasets.back().recorded->causes = std::move(causes[spec.datasets.size() - 1]);
         if (outranTheLinks(replay, stage, cluster)) hurried.add(stage.name);
         for (const ReplayedTask& task : stage.tasks)
             if (!task.attempt->success) wasted.add(stage.name + ", task " + std::to_string(task.attempt->index));

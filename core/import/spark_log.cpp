@@ -21,7 +21,9 @@ const std::vector<std::string_view> kWanted = {
     "Local Bytes Read", "Parent IDs", "Partition ID", "RDD ID", "RDD Info", "Reason", "Remote Bytes Read", "Shuffle Bytes Written",
     "Shuffle Read Metrics", "Shuffle Write Metrics", "Spark Properties", "Spark Version", "Speculative", "Stage ID", "Stage IDs", "Stage Info",
     "Stage Infos", "Submission Time", "Task End Reason", "Task ID", "Task Info", "Task Metrics", "Timestamp", "Total Cores", "spark.task.cpus",
-    "Executor Run Time", "Fetch Wait Time", "Job ID", "Properties", "Shuffle Write Time", "Stage Attempt ID", "spark.scheduler.pool", "spark.task.resource.gpu.amount"};
+    "Executor Run Time", "Fetch Wait Time", "Job ID", "Properties", "Shuffle Write Time", "Stage Attempt ID", "spark.scheduler.pool", "spark.task.resource.gpu.amount",
+    "Block ID", "Block Manager ID", "Block Updated Info", "Data Read Method", "Disk Size", "Maximum Memory", "Memory Size", "Number of Partitions",
+    "Status", "Storage Level", "Updated Blocks", "Use Disk", "Use Memory"};
 // Locality waits and speculation are not among them: what they did is in the recorded times.
 const std::vector<std::string_view> kReplayedSettings = {"spark.scheduler.mode", "spark.task.maxFailures", "spark.shuffle.service.enabled",
                                                          "spark.network.timeout", "spark.reducer.maxSizeInFlight"};
@@ -41,6 +43,7 @@ private:
     double timeOf(const JsonValue& object, const char* key);
     void stage(const JsonValue& info, bool submitted, bool completed);
     Status taskEnd(const JsonValue& event);
+    void block(const std::string& id, const JsonValue& sizes);
     void jobStart(const JsonValue& event);
     void environment(const JsonValue& properties);
     std::uint32_t executorOf(const std::string& id, const std::string& host);
@@ -72,6 +75,14 @@ void Gatherer::stage(const JsonValue& info, bool submitted, bool completed) {
     }
     // StageInfo.scala lists the stage's own data set first, then what it is made from without a shuffle.
     if (const auto data = info["RDD Info"].firstElement()["RDD ID"].whole()) stage.data = data;
+    if (submitted) stage.cached.clear();
+    info["RDD Info"].each([&](const JsonValue& data) {
+        const std::optional<std::uint64_t> id = data["RDD ID"].whole();
+        if (!submitted || !id || !data["Storage Level"]["Use Memory"].isTrue()) return;
+        stage.cached.push_back(*id);
+        log_.cached[*id].partitions = static_cast<double>(idOf(data, "Number of Partitions", 0));
+        log_.cached[*id].spillsToDisk = data["Storage Level"]["Use Disk"].isTrue();
+    });
     if (!stage.parents.empty()) return;
     const std::uint64_t own = idOf(info, "Stage ID", 0);
     info["Parent IDs"].each([&](const JsonValue& parent) {
@@ -85,6 +96,16 @@ std::uint32_t Gatherer::executorOf(const std::string& id, const std::string& hos
     const std::uint32_t number = log_.executorNames.number(id);
     if (number == log_.executors.size()) log_.executors.push_back({host, 0});
     return number;
+}
+
+// "rdd_2_35" is a partition of the data set 2.
+void Gatherer::block(const std::string& id, const JsonValue& sizes) {
+    const double bytes = static_cast<double>(std::max(idOf(sizes, "Memory Size", 0), idOf(sizes, "Disk Size", 0)));
+    const std::optional<std::uint64_t> data = id.starts_with("rdd_") ? wholeNumber(id.substr(4, id.find('_', 4) - 4)) : std::nullopt;
+    if (!data || bytes == 0) return;
+    SparkCachedData& cached = log_.cached[*data];
+    ++cached.blocks;
+    cached.blockBytes += bytes;
 }
 
 Status Gatherer::taskEnd(const JsonValue& event) {
@@ -119,7 +140,12 @@ Status Gatherer::taskEnd(const JsonValue& event) {
     attempt.runTime = event["Task Metrics"]["Executor Run Time"].number().value_or(attempt.runTime);
     attempt.fetchWait = amount("Shuffle Read Metrics", "Fetch Wait Time");
     attempt.writeTime = amount("Shuffle Write Metrics", "Shuffle Write Time") / 1e6;  // logged in ns
-    log_.inputBytes += amount("Input Metrics", "Bytes Read");
+    attempt.inputBytes = amount("Input Metrics", "Bytes Read");
+    log_.inputBytes += attempt.inputBytes;
+    // Only Spark 1 says from where a task read.
+    const std::string source = event["Task Metrics"]["Input Metrics"]["Data Read Method"].text();
+    attempt.missedCache = source == "Hadoop" || source == "Disk";
+    event["Task Metrics"]["Updated Blocks"].each([&](const JsonValue& each) { block(each["Block ID"].text(), each["Status"]); });
     if (log_.attempts.size() >= mostAttempts_) return failure("more than " + std::to_string(mostAttempts_) + " tasks");
     log_.attempts.push_back(attempt);
     return Done{};
@@ -179,6 +205,11 @@ Status Gatherer::take(const JsonValue& event) {
     } else {
         if (const std::uint32_t executor = log_.executorNames.find(event["Executor ID"].text()); kind == "SparkListenerExecutorRemoved" && executor != TextTable::kNone)
             log_.executors[executor].removed = std::fmin(log_.executors[executor].removed, timeOf(event, "Timestamp"));
+        if (kind == "SparkListenerBlockUpdated") block(event["Block Updated Info"]["Block ID"].text(), event["Block Updated Info"]);
+        // In local mode the driver is the only executor.
+        if (kind == "SparkListenerBlockManagerAdded" &&
+            (log_.storageMemory == 0 || event["Block Manager ID"]["Executor ID"].text().find("driver") == std::string::npos))
+            log_.storageMemory = static_cast<double>(idOf(event, "Maximum Memory", 0));
         log_.otherEvents.add(kind);
     }
     return Done{};

@@ -24,6 +24,13 @@ struct SparkLoggedStage {
     double submission = std::numeric_limits<double>::quiet_NaN();  // ms
     double needed = std::numeric_limits<double>::quiet_NaN();      // ms: when the first job that lists it was submitted
     std::optional<std::uint64_t> data;  // the data set (RDD) whose partitions its tasks compute
+    std::vector<std::uint64_t> cached;  // the data sets that it passes through and that are kept in memory
+};
+
+struct SparkCachedData {
+    double partitions = 0;
+    double blocks = 0, blockBytes = 0;  // of all that were seen to be stored, also again
+    bool spillsToDisk = false;
 };
 
 // One attempt at a task that came to an end.
@@ -36,6 +43,8 @@ struct SparkAttempt {
     double shuffleWritten = 0, shuffleRead = 0; // B
     double runTime = std::numeric_limits<double>::quiet_NaN();  // ms in the task's own code, with the two below
     double fetchWait = 0, writeTime = 0;                        // ms
+    double inputBytes = 0;
+    bool missedCache = false;  // it did not find its input in memory, if it looked there
 };
 
 struct SparkExecutor {
@@ -70,6 +79,8 @@ struct SparkLog {
     std::uint64_t started = 0;  // attempts
     TextTable executorNames;
     std::vector<SparkExecutor> executors;  // by number in `executorNames`
+    std::map<std::uint64_t, SparkCachedData> cached;  // by data set
+    double storageMemory = 0;                         // B of an executor; 0 = not stated
     double inputBytes = 0;
     CaseTally brokenLines, longLines, otherEvents, incompleteEnds, speculative, backwards;
 

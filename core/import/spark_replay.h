@@ -54,6 +54,9 @@ SparkReplay replayOfLog(const SparkLog& log);
 // spacing.
 void explainLaunches(SparkReplay& replay, const SparkLog& log);
 
+// By stage, once the launches are explained.
+std::vector<StageCauses> causesOfStages(const SparkReplay& replay, const SparkLog& log);
+
 // Without datasets if no attempt has times. `origin` is the time 0 of the run.
 DataflowSpec dataflowOfLog(const SparkLog& log, double origin, std::vector<std::string>& warnings);
 

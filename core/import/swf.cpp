@@ -323,6 +323,8 @@ public:
                 continue;
             }
             const auto fields = words(line, kSwfFields + 1);
+            // Some simulators add columns of text, such as the name of a queue.
+            if (fields.size() > kSwfFields && !isNumber(fields.back())) return std::all_of(fields.begin(), fields.end() - 1, isNumber);
             return (keys || fields.size() == kSwfFields) && std::all_of(fields.begin(), fields.end(), isNumber);
         }
         return keys;

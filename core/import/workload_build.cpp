@@ -104,6 +104,10 @@ void WorkloadDraft::addTasks() {
     }
     if (keepsZero_) first = 0;
     CaseTally undated;
+    const double demand = assume_.demand.total();
+    if (demand != 1 && last > first) tellAssumed("jobs arrive " + formatNumber(demand, 3) + " times as densely as in the file");
+    if (demand != 1 && !(last > first)) tellDropped("the assumed demand is not used: the file has no jobs that arrive over time");
+    if (assume_.demand.months > 0 && assume_.demand.growth == 0) tellDropped("the assumed months are not used without a growth");
     if (clock_ && std::isfinite(first)) result_.begins = clock_->plus(first);
     for (std::uint32_t t = 0; t < taskCount(); ++t) {
         TaskAttributes attributes;
@@ -113,7 +117,7 @@ void WorkloadDraft::addTasks() {
         attributes.cores = cores_[t];
         attributes.memory = memory_.empty() ? 0 : memory_[t];
         if (t < deviceOf_.size()) attributes.accelerator = devices_.text(deviceOf_[t]);
-        if (!releases_.empty() && !std::isnan(releases_[t])) attributes.release = releases_[t] - first;
+        if (!releases_.empty() && !std::isnan(releases_[t])) attributes.release = (releases_[t] - first) / demand;
         if (t < jobs_.size()) {
             const JobColumns& job = jobs_[t];
             attributes.priority = job.priority;
@@ -244,7 +248,7 @@ Result<ImportedWorkload> WorkloadDraft::build() {
     if (!selfLoops_.empty()) return withSelfLoops(Error{});
     result_.graph = std::make_shared<const TaskGraph>(std::move(*graph));
     compareDeclared();
-    closeRecord();
+    if (assume_.demand.total() == 1) closeRecord();  // the record is of other arrivals
     if (!ignoredKeys_.empty()) tellDropped("these keys are not modelled and are ignored: " + joinTexts(ignoredKeys_, ", "));
     if (garbled_.count() > 0)
         tellAssumed(garbled_.line("task has a name that is no UTF-8; save the file as UTF-8", "tasks have names that are no UTF-8; save the file as UTF-8"));

@@ -50,6 +50,7 @@ void WorkloadDraft::ignoreKey(std::string_view key) {
 void WorkloadDraft::setCluster(const LoggedCluster& cluster) {
     result_.cluster = cluster;
     tellRead(cluster.sentence());
+    if (!cluster.mixed.empty()) tellRead(std::string(kMixedClusterLine));
 }
 
 std::string WorkloadDraft::nameOf(std::uint32_t task) const {

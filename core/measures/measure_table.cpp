@@ -12,6 +12,7 @@
 #include "core/prediction/scenario_laws.h"
 #include "core/scenario/save_plan.h"
 #include "core/scenario/shapes_in_use.h"
+#include "core/trace/committed_spans.h"
 #include "core/trace/scaling_history.h"
 
 namespace loom {
@@ -99,6 +100,20 @@ std::optional<double> readSpotReclaims(const RunMeasures& of) {
 
 std::optional<double> readUtilisationOfUp(const RunMeasures& of) {
     return of.run().detail == RecordDetail::none ? std::nullopt : std::optional(of.metrics().utilisationOfUp);
+}
+
+std::optional<double> readGpuUtilisation(const RunMeasures& of) {
+    const Scenario& scenario = *of.run().scenario;
+    double devices = 0, busy = 0;
+    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
+        for (const AcceleratorInfo& each : scenario.platform->node(NodeId(n)).accelerators)
+            devices += each.kind == "gpu" ? each.count : 0;
+    if (devices == 0 || of.run().detail == RecordDetail::none || of.metrics().makespan <= 0) return std::nullopt;
+    const std::vector<CommittedSpan> spans = committedSpans(of.run());
+    for (std::size_t t = 0; t < spans.size(); ++t)
+        if (scenario.graph->accelerator(TaskId(t)) == "gpu" && !spans[t].finish.isNever())
+            busy += scenario.graph->terms(TaskId(t)).parts * (spans[t].finish - spans[t].start).seconds();
+    return busy / devices / of.metrics().makespan;
 }
 
 template <PathPart part>
@@ -214,6 +229,8 @@ constexpr MeasureDef kMeasures[] = {
      Listing::ifAny, kNeedsRecords},
     {"scaleSteps", "", Unit::count, "steps of the autoscaler", readScaleSteps, Listing::ifAny, kNeedsNodeRecords},
     {"spotReclaims", "", Unit::count, "times a spot node was taken back", readSpotReclaims, Listing::ifAny, kNeedsNodeRecords},
+    {"gpuUtilisation", "", Unit::share, "GPU time of work that finished / (GPUs x makespan)", readGpuUtilisation, Listing::ifAny,
+     "GPUs, and the records of attempts"},
     {"utilisationOfUp", "", Unit::share, "busySeconds / core time of the nodes while they were up", readUtilisationOfUp,
      Listing::forBills, kNeedsNodeRecords},
     {"cost", "", Unit::money, "the whole bill", ofBill<&Bill::cost>, Listing::forBills, kNeedsPrices},

@@ -2,8 +2,9 @@
 // nvidia-smi or rocm-smi reports.
 //
 // Launch time and efficiencies are measured for A100 and H100 (the matrix products in data/profiling of microsoft/vidur). Older
-// GPUs are given the A100's, newer ones the H100's. The H100's sustained efficiency is calibrated on one figure: the 430 Tflop/s
-// of Llama 3 405B on 8192 GPUs (The Llama 3 Herd of Models, 2024, table 4), with one layer a chunk.
+// GPUs are given the A100's, newer ones the H100's. The H100's sustained efficiency and tensor overlap together give the
+// 430 Tflop/s of Llama 3 405B on 8192 GPUs (The Llama 3 Herd of Models, 2024, table 4), with one layer a chunk. Fused attention
+// reaches half of the A100's peak (Dao 2023, section 4.1); the H100's share is calibrated on NeMo's runs with long sequences.
 //
 // `inside` is two thirds of the link's rate each way: an all-reduce over eight A100 reaches 200 of 300 GB/s (vidur, a100_dgx).
 // `port` is that of the maker's own server; of the K80 that of EC2's p2.8xlarge.
@@ -19,9 +20,9 @@ struct GpuSheet {
     double peak32, peak16, peak8, memory, memoryBandwidth, watts, link, port, reportedMemory;
 };
 struct GpuLosses {
-    double launch, compute, memory, sustained;
+    double launch, compute, memory, sustained, attention, tensorOverlap;
 };
-constexpr GpuLosses kAmpereLosses{5.1e-6, 0.77, 0.80, 0.77}, kHopperLosses{3.8e-6, 0.70, 0.88, 0.58};
+constexpr GpuLosses kAmpereLosses{5.1e-6, 0.77, 0.80, 0.77, 0.5, 0}, kHopperLosses{3.8e-6, 0.70, 0.88, 0.58, 0.33, 0.22};
 
 Gpu gpuOfSheet(const GpuSheet& sheet, const GpuLosses& losses) {
     return {.name = sheet.name,
@@ -35,6 +36,8 @@ Gpu gpuOfSheet(const GpuSheet& sheet, const GpuLosses& losses) {
             .computeEfficiency = losses.compute,
             .memoryEfficiency = losses.memory,
             .sustainedEfficiency = losses.sustained,
+            .attentionEfficiency = losses.attention,
+            .tensorOverlap = losses.tensorOverlap,
             .watts = sheet.watts,
             .inside = sheet.link * 2e9 / 3,
             .port = sheet.port * 1e9 / 8};

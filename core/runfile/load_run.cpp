@@ -125,7 +125,10 @@ std::shared_ptr<Scenario> unchanged(const ScenarioPtr& present, const RunParts& 
 Result<RestoredRun> readScenarioAndRecords(OpenedRun& opened, const RunParts& parts, const std::string& path) {
     Result<ScenarioFile> file = scenarioFileOf(parts, path);
     if (!file) return file.error();
-    file->formerGpuMemory = dependsOnGpuMemory(*file) && !metaOf(parts, kGpuMemoryKey);
+    if (const std::optional<std::string> revision = metaOf(parts, kGpuMemoryKey); revision == "2")
+        file->trainingRevision = TrainingRevision::reportedMemory;
+    else if (!revision && dependsOnGpuMemory(*file))
+        file->trainingRevision = TrainingRevision::dataSheetMemory;
     const Result<std::uint64_t> count = numberOf<std::uint64_t>(parts, "records");
     if (!count) return count.error();
     if (*count == 0) return failureAt("meta records", "a saved run has records");

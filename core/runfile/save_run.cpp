@@ -80,7 +80,7 @@ Result<StandingAlone> inlined(const Scenario& scenario, const std::string& folde
     Result<ScenarioFile> read = parseScenario(text, "");
     if (!read) return read.error();
     read->baseFolder = file.baseFolder;  // a job may name its graph
-    read->formerGpuMemory = file.formerGpuMemory;
+    read->trainingRevision = file.trainingRevision;
     if (const Status same = remakes(std::move(*read), scenario); !same) return same.error();
     Result<std::vector<RunInputFile>> scripts = takeInputFiles(file, scenario.job.get());
     if (scripts && !scripts->empty()) return StandingAlone{formatScenario(file), std::move(*scripts), false};
@@ -132,7 +132,9 @@ Result<RunParts> partsOf(const Run& run, const std::string& path, std::vector<Ru
                   {"fingerprint", fingerprint(trace)},
                   {"workloadHash", workloadHash(*run.scenario->graph)},
                   {"platformHash", platformHash(*run.scenario->platform)}};
-    if (dependsOnGpuMemory(run.scenario->file) && !run.scenario->file.formerGpuMemory) parts.meta.emplace_back(kGpuMemoryKey, "2");
+    if (const TrainingRevision revision = run.scenario->file.trainingRevision;
+        dependsOnGpuMemory(run.scenario->file) && revision != TrainingRevision::dataSheetMemory)
+        parts.meta.emplace_back(kGpuMemoryKey, std::to_string(static_cast<int>(revision)));
     if (run.search) {
         parts.incumbents = run.search->incumbents;
         parts.meta.emplace_back("searchEvaluations", std::to_string(run.search->evaluations));

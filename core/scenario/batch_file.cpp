@@ -62,12 +62,14 @@ void appendWithLimit(Json& list, Json rule, const RunningLimit& most) {
 void readBatchRules(ObjectReader& scenario, BatchRules& out) {
     scenario.array("queues", into(out.queues, readQueueRule));
     scenario.array("users", into(out.users, readUserRule));
+    scenario.quantity("usable", Dimension::number, out.usable, 0.001, 1);
     if (out.queues.size() > kMostQueueRules) scenario.fail("queues", "more than " + std::to_string(kMostQueueRules) + " queues");
     refuseTwins(scenario, "queues", out.queues);
     refuseTwins(scenario, "users", out.users);
 }
 
 void putBatchRules(Json& scenario, const BatchRules& rules) {
+    if (rules.usable != 1) scenario["usable"] = rules.usable;
     for (const QueueRule& queue : rules.queues) {
         Json rule{{"name", queue.name}};
         if (queue.priority != 0) rule["priority"] = queue.priority;
@@ -80,6 +82,16 @@ void putBatchRules(Json& scenario, const BatchRules& rules) {
         putQuantity(rule, "share", user.share, 1, Dimension::number);
         appendWithLimit(scenario["users"], std::move(rule), user.most);
     }
+}
+
+std::vector<std::pair<std::string, std::string>> addedBatchRules(const BatchRules& before, const BatchRules& after) {
+    Json had = Json::object(), has = Json::object();
+    putBatchRules(had, before);
+    putBatchRules(has, after);
+    std::vector<std::pair<std::string, std::string>> added;
+    for (const auto& [key, value] : has.items())
+        if (!had.contains(key)) added.emplace_back(key, value.dump(-1, ' ', false, Json::error_handler_t::replace));
+    return added;
 }
 
 std::vector<KeyTable> batchKeyTables() { return {{"queue", &kQueueRuleKeys}, {"user", &kUserRuleKeys}}; }

@@ -170,6 +170,7 @@ void fitPrices(Scenario& scenario, Tariff& tariff, const PriceList& prices) {
         scenario.warnings.emplace_back("prices: electricity is not on the bill without the key 'power'");
     if (prices.origin.example) return;  // examples are for many clusters
     std::vector<std::string> words = wordsOfRows(prices.nodes);
+    for (const NodePrice& row : prices.nodes) std::erase(words, row.type.name);  // on offer, whether a node has it or not
     for (const TrafficPrice& row : prices.traffic)
         for (const auto* end : {&row.from, &row.to}) words.insert(words.end(), end->begin(), end->end());
     warnOfUnknownWords(scenario, "prices", words);

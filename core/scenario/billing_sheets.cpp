@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/join.h"
+#include "core/base/stable_sort.h"
 #include "core/scenario/billing_examples.h"
 #include "core/scenario/billing_file.h"
 
@@ -15,8 +16,8 @@ namespace {
 const keys::Keys kPriceListKeys{"date", "currency", "source",  "example", "minimum",
                                 "step", "nodes",    "traffic", "storage", "electricity"};
 const keys::Keys kNodePriceKeys{
-    "name",     "on",      "count", "terms",           "perHour",        "perCoreHour", "perDeviceHour", "perGigabyteHour",
-    "perStart", "minimum", "step",  "freeIfReclaimed", "paidWhileFailed"};
+    "name",     "on",      "count", "terms",           "perHour",         "perCoreHour", "perDeviceHour", "perGigabyteHour",
+    "perStart", "minimum", "step",  "freeIfReclaimed", "paidWhileFailed", "cores",       "gpus",          "memory"};
 const keys::Keys kTrafficPriceKeys{"name", "from", "to", "perGigabyte", "tiers", "period"};
 const keys::Keys kPriceTierKeys{"size", "perGigabyte"};
 const keys::Keys kStoragePriceKeys{"perGigabyteMonth", "bytes", "perRequest", "perPut"};
@@ -122,6 +123,16 @@ SheetOrigin readSheetOrigin(ObjectReader& reader) {
 Result<NodePrice> readNodePrice(const Json& value, const std::string& path, NodePrice price) {
     ObjectReader reader(value, path, kNodePriceKeys);
     price.kind = readSheetNodes(reader);
+    reader.whole("cores", price.type.cores, 1, 1'000'000);
+    reader.whole("gpus", price.type.gpus, 0, 10'000);
+    reader.quantity("memory", Dimension::memory, price.type.memory, 1);
+    if (reader.has("cores") || reader.has("gpus") || reader.has("memory")) {
+        reader.require("cores");
+        reader.require("name");
+        if (reader.has("on") || price.kind.name.empty() || price.kind.name.find_first_of(" \t\n,[]*='\"") != std::string::npos)
+            reader.fail("name", "an instance type has a name of one word, and no 'on'");
+        price.kind.on = {price.type.name = price.kind.name};
+    }
     std::size_t terms = 0;
     reader.choice("terms", priceTermsWords(), terms);
     price.terms = static_cast<PriceTerms>(terms);
@@ -259,6 +270,8 @@ Result<PriceList> readPriceList(const Json& value, const std::string& path) {
     reader.time("step", common.step);
     readSheetRows(reader, "nodes", list.nodes,
                   [&](const Json& row, const std::string& at) { return readNodePrice(row, at, common); });
+    stableSort(list.nodes, {},
+               [](const NodePrice& row) { return row.type.cores == 0; });  // no row for all nodes hides an instance type
     readSheetRows(reader, "traffic", list.traffic, readTrafficPrice);
     readPart(reader, "storage", list.storage, readStoragePrice);
     readPart(reader, "electricity", list.electricity, readDayCurve);

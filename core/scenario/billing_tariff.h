@@ -36,6 +36,13 @@ enum class PriceTerms : std::uint8_t { onDemand, spot, reserved };
 // "on-demand", "spot", "reserved".
 const std::vector<std::string>& priceTermsWords();
 
+// A size of node that is on offer. A node of that type has its name as a label.
+struct InstanceType {
+    std::string name;
+    std::uint32_t cores = 0, gpus = 0;  // 0 cores: there is none
+    double memory = 0;                  // B; 0: not stated
+};
+
 // Money is in the currency of its list.
 struct NodePrice {
     SheetNodes kind;
@@ -46,6 +53,7 @@ struct NodePrice {
     Time minimum, step;    // of one lease; zero: none
     Time freeIfReclaimed;  // a shorter lease costs nothing when the provider ends it
     bool paidWhileFailed = true;
+    InstanceType type;
 };
 
 struct TrafficPrice {

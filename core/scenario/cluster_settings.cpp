@@ -8,12 +8,14 @@
 #include <sstream>
 
 #include "core/base/nearest.h"
+#include "core/import/recorded_platform.h"
 #include "core/platform/computing_nodes.h"
 #include "core/platform/gpu_cluster.h"
 #include "core/platform/link_names.h"
 #include "core/platform/topologies.h"
 #include "core/scenario/adjustable_platform.h"
 #include "core/scenario/fault_targets.h"
+#include "core/scenario/node_kinds.h"
 #include "core/scenario/workload_sources.h"
 
 namespace loom {
@@ -154,7 +156,16 @@ void cableCopies(InlineLinkGraph& graph, const std::multimap<std::string, std::s
             }
 }
 
-void resizeListed(InlinePlatform& platform, std::size_t count) {
+void takeInstanceType(InlineNode& node, const InstanceType& type) {
+    if (type.cores == 0) return;
+    node.cores = type.cores;
+    if (type.memory > 0) node.memory = type.memory;
+    node.accelerators.resize(type.gpus > 0 ? 1 : 0, {"gpu", 1, kUsualGpuSpeed});
+    if (type.gpus > 0) node.accelerators[0].count = type.gpus;
+    node.labels.push_back(type.name);
+}
+
+Status resizeListed(InlinePlatform& platform, std::size_t count, const std::vector<AddedNodes>& added) {
     std::vector<std::size_t> computing, origins;
     std::vector<InlineNode> nodes, gone;
     std::set<std::string> names;
@@ -168,12 +179,24 @@ void resizeListed(InlinePlatform& platform, std::size_t count) {
         (stays ? nodes : gone).push_back(std::move(node));
     }
     std::multimap<std::string, std::string> copies;
+    std::map<std::string, std::size_t> placeOf;
+    for (const AddedNodes& each : added) {
+        const auto found = std::ranges::find(computing, each.like, [&](std::size_t i) { return platform.nodes[i].id; });
+        if (found == computing.end())
+            return failure(std::string(kClusterAdd) + ": no computing node is called '" + each.like + "'");
+        placeOf[each.like] = *found;
+    }
+    const std::vector<const AddedNodes*> originals =
+        originalsOfAdded(added, added.empty() ? 0 : count - std::min(count, computing.size()));
+    std::map<std::size_t, std::size_t> copiesOf;
     for (std::size_t i = computing.size(); i < count; ++i) {
-        origins.push_back(computing[i % computing.size()]);
+        origins.push_back(added.empty() ? computing[i % computing.size()] : placeOf[originals[i - computing.size()]->like]);
         const InlineNode& original = platform.nodes[origins.back()];
         InlineNode& copy = nodes.emplace_back(original);
         copy.storage = false;
-        while (!names.insert(copy.id).second) copy.id += "_" + std::to_string(i / computing.size() + 1);
+        if (!added.empty()) takeInstanceType(copy, originals[i - computing.size()]->type);
+        const std::size_t number = ++copiesOf[origins.back()] + 1;
+        while (!names.insert(copy.id).second) copy.id += "_" + std::to_string(number);
         copies.emplace(original.id, copy.id);
     }
     platform.bandwidth = valuesOfCopies(platform.bandwidth, platform.nodes.size(), origins);
@@ -181,6 +204,7 @@ void resizeListed(InlinePlatform& platform, std::size_t count) {
     if (platform.graph) cableCopies(*platform.graph, copies, gone);
     platform.nodes = std::move(nodes);
     platform.positions.clear();
+    return Done{};
 }
 
 // The i-th computing node takes the stated runtimes of the i-th before, counted round.
@@ -240,16 +264,18 @@ void resizeCrowd(Spec& crowd, const Params& params, std::size_t nodes) {
     crowd.set("people", std::to_string(std::max(nodes, others + 1) - others));
 }
 
-Status resizePlatform(PlatformSource& source, double nodes, std::uint32_t step, std::size_t places) {
+Status resizePlatform(PlatformSource& source, double nodes, std::uint32_t step, std::size_t places,
+                      const std::vector<AddedNodes>& added) {
     auto* listed = std::get_if<InlinePlatform>(&source);
     const std::size_t most = listed != nullptr && !listed->star && !listed->graph ? kMostFullNodes : kMostNodes;
     if (nodes < 1 || nodes > static_cast<double>(most) || nodes != std::floor(nodes))
         return failure("the number of nodes must be a whole number from 1 to " + std::to_string(most));
     const auto count = static_cast<std::size_t>(nodes);
     if (count % step != 0) return failure("the number of nodes of this platform must be a multiple of " + std::to_string(step));
-    if (listed != nullptr)
-        resizeListed(*listed, count);
-    else if (hasParameter(source, "people"))
+    if (listed != nullptr) return resizeListed(*listed, count, added);
+    if (!added.empty())
+        return failure(std::string(kClusterAdd) + " needs a platform that lists its nodes, such as a file of sinfo");
+    if (hasParameter(source, "people"))
         resizeCrowd(std::get<Spec>(source), sizedBuilder(source)->params, count);
     else if (hasParameter(source, "used"))
         useNodesOfShape(std::get<Spec>(source), sizedBuilder(source)->params, places, count);
@@ -295,8 +321,15 @@ Status applyClusterSettings(ScenarioFile& file, std::span<const Setting> setting
     constexpr Dimension kDimensions[]{Dimension::number, Dimension::bandwidth, Dimension::time, Dimension::time,
                                       Dimension::number, Dimension::memory,    Dimension::speed};
     std::optional<double> values[7];
+    std::vector<AddedNodes> added;
     for (const Setting& setting : settings) {
         if (!isClusterSetting(setting)) continue;
+        if (setting.path == kClusterAdd) {
+            Result<std::vector<AddedNodes>> list = parseAddedNodes(setting.value);
+            if (!list) return list.error();
+            added = std::move(*list);
+            continue;
+        }
         const auto known = std::ranges::find(paths, setting.path);
         if (known == paths.end()) return failure(unknownWord("path", setting.path, paths));
         const Result<double> value = parseQuantity(setting.value, kDimensions[known - paths.begin()]);
@@ -304,6 +337,8 @@ Status applyClusterSettings(ScenarioFile& file, std::span<const Setting> setting
         values[known - paths.begin()] = *value;
     }
     const auto& [nodes, bandwidth, mttf, mttr, cores, memory, speed] = values;
+    if (!added.empty() && !nodes)
+        return failure(std::string(kClusterAdd) + " says which nodes are added; cluster.nodes says how many there are then");
     if (mttf || mttr) setFailureRate(file.failures.random, mttf, mttr);
     if (!nodes && !bandwidth && !cores && !memory && !speed) return Done{};
     if (cores && (*cores < 1 || *cores > kMostClusterCores || *cores != std::floor(*cores)))
@@ -319,7 +354,7 @@ Status applyClusterSettings(ScenarioFile& file, std::span<const Setting> setting
     setNodeSize(file.platform, ofGpus ? std::nullopt : cores, memory);
     if (bandwidth) scaleLinks(file.platform, measures.bandwidth, *bandwidth);
     if (nodes)
-        if (Status resized = resizePlatform(file.platform, *nodes, measures.nodeStep, before->nodeCount()); !resized)
+        if (Status resized = resizePlatform(file.platform, *nodes, measures.nodeStep, before->nodeCount(), added); !resized)
             return resized;
     return fitToPlatform(file, *before);
 }

@@ -11,6 +11,8 @@ namespace loom {
 // Computing nodes. A builder gets the parameter; listed nodes are cut off at the end or repeated, with their links, runtimes and
 // failure rates. Failures of nodes and links that are gone are dropped.
 inline constexpr const char* kClusterNodes = "cluster.nodes";
+// Beside cluster.nodes: the listed nodes that added ones copy, as parseAddedNodes reads them. Without it, all in turn.
+inline constexpr const char* kClusterAdd = "cluster.add";
 // Of the first node's link; all other links change in proportion.
 inline constexpr const char* kClusterBandwidth = "cluster.bandwidth";
 // Mean times to failure and to repair of every node; 0 is never.

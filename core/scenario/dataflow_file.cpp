@@ -17,16 +17,20 @@ const keys::Keys kDatasetKeys{"name",   "from",  "partitions",      "bytes",    
                               "skew",   "hot",   "weights",         "partitionBytes", "partitionWork", "split", "generated",
                               "places", "cache", "fixedPartitions", "sharesShuffle",  "recorded"};
 const keys::Keys kDependencyKeys{"dataset", "by", "combine", "combineWork"};
-const keys::Keys kRecordedStageKeys{"delay", "spacing", "start", "fetch", "write", "fetched"};
+const keys::Keys kRecordedStageKeys{"delay", "spacing", "start", "fetch", "write", "fetched", "causes"};
+const keys::Keys kStageCausesKeys{"executors", "slots",      "driver", "idle",     "warmUp",
+                                  "input",     "readsCache", "cached", "missCost", "missed"};
 const keys::Keys kDataflowActionKeys{"name",  "dataset", "output", "replicas", "submit",
                                      "after", "pause",   "pool",   "uncache",  "recorded"};
 const keys::Keys kRecordedActionKeys{"firstTask", "lastTask"};
 const keys::Keys kDataflowPoolKeys{"name", "weight", "minShare", "fair"};
-const keys::Keys kRecordedApplicationKeys{"version", "settings", "executors"};
+const keys::Keys kRecordedApplicationKeys{"version", "settings", "executors", "cluster"};
+const keys::Keys kRecordedClusterKeys{"executors", "cores", "storage"};
 const keys::Keys kRecordedExecutorKeys{"node", "added", "removed"};
 
 constexpr double kLatestSubmission = 1e9;  // s
 constexpr double kMostOfPartition = 1e21;  // B or flop
+constexpr std::uint32_t kMostOfRecordedCluster = 1'000'000'000;
 
 class DataflowDescription final : public JobDescription {
 public:
@@ -195,6 +199,7 @@ private:
             readAmounts(log, "fetch", Dimension::time, stage.fetch);
             readAmounts(log, "write", Dimension::time, stage.write);
             readAmounts(log, "fetched", Dimension::bytes, stage.fetched);
+            readOne(log, "causes", kStageCausesKeys, [&](ObjectReader& each) { causes(each, stage.causes.emplace()); });
         });
         return reader.ok() ? datasets_.add(set.name, path) : reader.error();
     }
@@ -238,6 +243,19 @@ private:
         return reader.ok() ? pools_.add(pool.name, path) : reader.error();
     }
 
+    static void causes(ObjectReader& reader, StageCauses& causes) {
+        reader.whole("executors", causes.executors, 1, kMostOfRecordedCluster);
+        reader.whole("slots", causes.slots, 1, kMostOfRecordedCluster);
+        reader.quantity("driver", Dimension::time, causes.driver, 0, kLatestSubmission);
+        reader.quantity("idle", Dimension::time, causes.idle, 0, kLatestSubmission);
+        reader.quantity("warmUp", Dimension::time, causes.warmUp, 0, kLatestSubmission);
+        reader.quantity("input", Dimension::bytes, causes.input);
+        reader.boolean("readsCache", causes.readsCache);
+        reader.quantity("cached", Dimension::bytes, causes.cached);
+        reader.quantity("missCost", Dimension::time, causes.missCost, 0, kLatestSubmission);
+        readAmounts(reader, "missed", Dimension::time, causes.missed);
+    }
+
     static void application(ObjectReader& log, RecordedApplication& recorded) {
         log.text("version", recorded.version);
         std::vector<std::string> settings;
@@ -247,6 +265,12 @@ private:
             if (equals == std::string::npos) return log.fail("settings", "'" + setting + "' is not NAME=VALUE");
             recorded.settings.emplace_back(setting.substr(0, equals), setting.substr(equals + 1));
         }
+        readOne(log, "cluster", kRecordedClusterKeys, [&](ObjectReader& reader) {
+            RecordedCluster& cluster = recorded.cluster.emplace();
+            reader.whole("executors", cluster.executors, 1, kMostOfRecordedCluster);
+            reader.whole("cores", cluster.cores, 1, kMostOfRecordedCluster);
+            reader.quantity("storage", Dimension::bytes, cluster.storage);
+        });
         log.array("executors", [&](const Json& each, const std::string& place) {
             RecordedExecutor& executor = recorded.executors.emplace_back();
             ObjectReader reader(each, place, kRecordedExecutorKeys);
@@ -295,6 +319,8 @@ std::vector<KeyTable> dataflowKeyTables() {
             {"dependency", &kDependencyKeys},
             {"recordedStage", &kRecordedStageKeys},
             {"dataflowAction", &kDataflowActionKeys},
+            {"stageCauses", &kStageCausesKeys},
+            {"recordedCluster", &kRecordedClusterKeys},
             {"recordedAction", &kRecordedActionKeys},
             {"dataflowPool", &kDataflowPoolKeys},
             {"recordedApplication", &kRecordedApplicationKeys},

@@ -6,7 +6,7 @@
 
 namespace loom {
 
-// The key in `meta` by which a saved run says that it has today's figures.
+// The key in `meta` under which a saved run has its TrainingRevision, unless that is the first.
 inline constexpr const char* kGpuMemoryKey = "gpuMemoryModel";
 
 bool dependsOnGpuMemory(const ScenarioFile& file);

@@ -1,5 +1,6 @@
 #include "core/scenario/input_kind.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <system_error>
 
@@ -20,7 +21,7 @@ std::string platformKind(std::string_view content) {
     if (std::string slurm = slurmClusterKind(content); !slurm.empty() && importerOf(content) == nullptr) return slurm;
     if (isPeopleFile(content)) return "table of people";
     const auto has = [&](const char* key) { return hasTopLevelKey(content, key); };
-    return has("nodes") && !has("clusterloom") && !has("workflow") && !has("tasks") ? "clusterloom platform" : "";
+    return has("nodes") && !has("clusterloom") && !has("workflow") && !has("tasks") && importerOf(content) == nullptr ? "clusterloom platform" : "";
 }
 
 bool isWorkloadAlone(const ScenarioFile& file, const std::string& path) {
@@ -32,6 +33,8 @@ bool isWorkloadAlone(const ScenarioFile& file, const std::string& path) {
     std::error_code failed;  // pipes and paths into a saved run are equivalent to nothing
     return named == path || std::filesystem::equivalent(named, path, failed);
 }
+
+bool hasMixedNodes(const ImportReport& log) { return std::ranges::count(log.read, kMixedClusterLine) > 0; }
 
 std::optional<Spec> clusterOfLog(const Scenario& scenario) {
     for (const std::string& line : scenario.report.read)

@@ -37,7 +37,8 @@ void addProfiles(const std::string& platform, std::vector<NamedFile>& files) {
 // Of a folder that is read: whether the file is one of those taken from it.
 bool isTakenFrom(FileRole role, const fs::path& path) {
     const std::string name = path.filename().string();
-    if (role == FileRole::workload) return name.starts_with("events_") || name.starts_with("EVENT_LOG_");
+    if (role == FileRole::workload)
+        return name.starts_with("events_") || name.starts_with("EVENT_LOG_") || name.starts_with("eventlog");
     return isImageName(path);
 }
 

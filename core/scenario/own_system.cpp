@@ -1,8 +1,11 @@
 #include "core/scenario/own_system.h"
 
+#include <filesystem>
 #include <string_view>
 
 #include "core/base/typed_text.h"
+#include "core/import/log_importer.h"
+#include "core/import/model_config.h"
 #include "core/platform/crowd_platform.h"
 #include "core/platform/topologies.h"
 #include "core/ranks/rank_job.h"
@@ -35,6 +38,15 @@ SystemFamily familyOfSystem(std::string_view name) {
     return SystemFamily::data;
 }
 
+bool recogniseModelConfig(ScenarioFile& file) {
+    const auto* reference = std::get_if<FileReference>(&file.workload);
+    if (reference == nullptr ||
+        !isModelConfig(readBeginning((std::filesystem::path(file.baseFolder) / reference->path).string())))
+        return false;
+    file.workload = Spec{"transformer", {{"config", (namesJobFile(reference->path) ? "" : "./") + reference->path}}};
+    return true;
+}
+
 void followSystem(ScenarioFile& file, const ScenarioFile& before) {
     const char* own = ownSystemOf(file.workload);
     const char* former = ownSystemOf(before.workload);
@@ -64,7 +76,9 @@ std::vector<std::string> systemsLike(const std::string& own) {
     return names;
 }
 
-bool recogniseJobFile(ScenarioFile& file) { return recogniseLabelFile(file) || recogniseRankFile(file); }
+bool recogniseJobFile(ScenarioFile& file) {
+    return recogniseLabelFile(file) || recogniseRankFile(file) || recogniseModelConfig(file);
+}
 
 std::optional<Spec> fittingPlatform(const ScenarioFile& file) {
     if (!file.system || ownSystemOf(file.workload) == nullptr) return std::nullopt;

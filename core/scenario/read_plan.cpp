@@ -35,7 +35,6 @@ Result<std::map<std::string, std::string>> readCapacityQuestion(const Json& valu
     reader.quantity("memory", Dimension::memory, checked);
     reader.quantity("link", Dimension::bandwidth, checked);
     for (const char* key : {"stops", "spares", "waiting"}) reader.quantity(key, Dimension::number, checked);
-    reader.quantity("measured", Dimension::speed, checked);
     for (const char* key : {"mttf", "mttr", "save", "restart", "repair", "interval"})
         reader.quantity(key, Dimension::time, checked);
     for (const char* key : {"nodes", "cores", "nights", "gpus"}) reader.quantity(key, Dimension::number, checked, 1);

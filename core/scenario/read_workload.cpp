@@ -115,6 +115,7 @@ Status readAssumptions(const Json& value, const std::string& path, Assumptions& 
     if (reader.has("cores")) reader.whole("cores", assume.cores.emplace(), 1, kMostAssumedCores);
     reader.quantity("sizeFactor", Dimension::number, assume.sizeFactor);
     if (reader.ok() && !(assume.sizeFactor > 0)) reader.fail("sizeFactor", "must be above 0");
+    for (const DemandKey& key : kDemandKeys) reader.quantity(key.name, Dimension::number, assume.demand.*key.value, key.least, key.most);
     if (reader.has("deadline")) reader.quantity("deadline", Dimension::time, assume.deadline.emplace());
     if (reader.ok() && assume.deadline == 0.0) reader.fail("deadline", "must be above 0");
     return reader.ok() ? Status(Done{}) : Status(reader.error());

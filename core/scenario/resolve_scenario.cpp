@@ -97,7 +97,7 @@ Status checkTasks(const TaskGraph& graph, const Platform& platform) {
 bool samePlatform(const ScenarioFile& file, const ScenarioFile& like) {
     if ((takesRecordedWorkers(file) || takesRecordedWorkers(like)) && file.workload != like.workload) return false;
     return file.platform == like.platform && file.compute == like.compute && file.baseFolder == like.baseFolder &&
-           file.formerGpuMemory == like.formerGpuMemory && (file.seed == like.seed || !std::holds_alternative<Spec>(file.platform));
+           file.trainingRevision == like.trainingRevision && (file.seed == like.seed || !std::holds_alternative<Spec>(file.platform));
 }
 
 // Whether `like` has the graph that `file` describes. A generator draws from the seed; runtimes of inline and imported
@@ -120,9 +120,10 @@ bool sameGraph(const ScenarioFile& file, const ScenarioFile& like, bool platform
 void warnOfDefaultCluster(Scenario& scenario) {
     const PlatformSource usual = ScenarioFile{}.platform;
     const std::optional<Spec> cluster = clusterOfLog(scenario);
+    const auto* log = std::get_if<FileReference>(&scenario.file.workload);
     if (!cluster || scenario.file.platform != usual || *cluster == std::get<Spec>(usual)) return;
-    scenario.warnings.push_back("the platform is '" + std::get<Spec>(usual).text() + "'; --platform '" + cluster->text() +
-                                "' has the size of the log's cluster");
+    scenario.warnings.push_back("the platform is '" + std::get<Spec>(usual).text() + "'; --platform '" +
+                                (log != nullptr && hasMixedNodes(scenario.report) ? log->path : cluster->text()) + "' has the size of the log's cluster");
 }
 
 void warnOfTinyTasks(Scenario& scenario) {
@@ -145,7 +146,7 @@ struct WholePlatform {
 Result<WholePlatform> wholePlatform(const ScenarioFile& file) {
     WholePlatform whole;
     Result<Platform> platform = makePlatform(file.platform, file.baseFolder, file.seed, whole.bystanders);
-    if (platform && file.formerGpuMemory) platform = withFormerGpuMemory(file, std::move(*platform));
+    if (platform && file.trainingRevision == TrainingRevision::dataSheetMemory) platform = withFormerGpuMemory(file, std::move(*platform));
     if (!platform) return platform.error();
     const Status shared = platform->shareCores(multiprogrammingDegree(file.compute));
     if (!shared) return failureAt("compute", shared.error().cause);

@@ -40,7 +40,7 @@ SystemSetting settingOf(const Scenario& scenario) {
             .yourAnswers = scenario.file.yourAnswers,
             .read = [&scenario](const std::string& path) { return readJobFile(scenario.file.baseFolder, path); },
             .crashesOf = [&scenario](const std::vector<NodeId>& seats) { return gangCrashesOf(scenario, seats); },
-            .formerGpuMemory = scenario.file.formerGpuMemory};
+            .trainingRevision = scenario.file.trainingRevision};
 }
 
 Status checkGangStops(const Scenario& scenario) {
@@ -91,9 +91,9 @@ Status resolveSystem(Scenario& scenario, const Scenario* like) {
     // A recording goes by the tasks of the imported graph.
     if (scenario.recorded != nullptr && *scenario.job->tasks.get() != scenario.graph) scenario.recorded = nullptr;
     scenario.warnings = scenario.platform->warnings();
-    if (file.formerGpuMemory)
+    if (file.trainingRevision != TrainingRevision::current)
         scenario.warnings.emplace_back(
-            "GPU memory is estimated as in the version that saved the run; a new scenario has today's estimate");
+            "training follows the formulas of the version that saved the run; a new scenario has today's formulas");
     for (const std::vector<std::string>* more : {&scenario.job->warnings, &scenario.system->warnings})
         scenario.warnings.insert(scenario.warnings.end(), more->begin(), more->end());
     return Done{};

@@ -33,6 +33,7 @@
 #include "core/scenario/saving.h"
 #include "core/scenario/storage.h"
 #include "core/schedule/batch_rules.h"
+#include "core/training/training_revision.h"
 
 namespace loom {
 
@@ -225,7 +226,7 @@ struct ScenarioFile {
     std::vector<WorkloadSpec> workloads;  // several graphs, instead of `workload`
     GraphSharing sharing = GraphSharing::fair;
     SchedulerHost schedulerHost;
-    BatchRules batch;  // "queues" and "users"
+    BatchRules batch;  // "queues", "users" and "usable"
     SecondAttempts secondAttempts;
     std::vector<ProgramSpec> programs;
     std::optional<WallTime> begins;  // what the clock shows at time 0; none: as the workload's file says
@@ -253,7 +254,7 @@ struct ScenarioFile {
     std::map<std::string, std::string> plan{};  // the capacity question (deadline, price ...) by key; no run depends on it
     std::string baseFolder;  // where file references start; not saved
     std::shared_ptr<const OwnSchedulers> ownSchedulers{};  // those that the calling program brings; may be null; not saved
-    bool formerGpuMemory = false;  // of a run that 1.7.0 or earlier saved: see former_gpu_memory.h; not saved
+    TrainingRevision trainingRevision = TrainingRevision::current;  // another only of a saved run; no key of the text
 
     // These functions reach some hundred members, so they are compiled once and not in every file that copies a scenario.
     ScenarioFile();

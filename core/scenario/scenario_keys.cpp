@@ -16,13 +16,13 @@
 namespace loom {
 
 namespace keys {
-const Keys scenario{"clusterloom", "name",     "description", "translations", "seed",      "scheduler", "system", "queues", "users", "network", "compute", "platform",
+const Keys scenario{"clusterloom", "name",     "description", "translations", "seed",      "scheduler", "system", "queues", "users", "usable", "network", "compute", "platform",
                     "workload",    "additions", "workloads", "sharing", "secondAttempts", "programs", "begins", "anonymise", "until", "failures", "retry",       "information",  "viewDelay", "fetch",     "disks",   "real",
                     "copies", "checksums", "shedding", "giveUp", "detection", "savePoints", "lineage", "storage", "monitoring", "autoscaler", "prices", "power", "yourAnswers", "plan"};
 const Keys translation{"name", "description"};
 const Keys file{"file"};
 const Keys workloadFile{"file", "assume"};
-const Keys assume{"runtime", "size", "cores", "sizeFactor", "deadline"};
+const Keys assume{"runtime", "size", "cores", "sizeFactor", "deadline", "demand", "growth", "months"};
 const Keys workload{"tasks", "edges", "files"};
 const Keys task{"id", "kind", "work", "runtimes", "cores", "serialFraction", "efficiency", "memory", "accelerator", "firstItem", "itemCount", "release", "priority",
                 "parts", "partsPerNode", "wholeNodes", "on", "near", "apart", "together", "save", "estimate", "deadline", "user", "queue"};

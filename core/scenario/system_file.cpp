@@ -48,6 +48,7 @@ Status checkSystemKeys(const ScenarioFile& file) {
         {!file.workloads.empty(), "workloads", jobs},
         {!file.additions.empty(), "additions", jobs},
         {file.sharing != absent.sharing, "sharing", jobs},
+        {file.batch.usable != 1, "usable", "give it fewer nodes"},
         {file.batch != absent.batch, "queues", "give a dataflow 'pools'"},
         {file.schedulerHost != absent.schedulerHost, "scheduler", "the delays of its master are parameters of the system"},
         {file.secondAttempts != absent.secondAttempts, "secondAttempts", "mapreduce and spark have parameters for speculation"},

@@ -26,6 +26,20 @@ Json dependencyJson(const DataflowSpec& spec, const DatasetDependency& parent) {
     return out;
 }
 
+Json stageCausesJson(const StageCauses& causes) {
+    Json out{{"executors", causes.executors}, {"slots", causes.slots}};
+    for (const auto& [key, value] : {std::pair("driver", causes.driver),
+                                     {"idle", causes.idle},
+                                     {"warmUp", causes.warmUp},
+                                     {"input", causes.input},
+                                     {"cached", causes.cached},
+                                     {"missCost", causes.missCost}})
+        putQuantity(out, key, value, 0, Dimension::number);
+    if (causes.readsCache) out["readsCache"] = true;
+    putAmounts(out, "missed", causes.missed, Dimension::number);
+    return out;
+}
+
 Json recordedStageJson(const RecordedStage& stage) {
     Json out = Json::object();
     putQuantity(out, "delay", stage.delay, 0, Dimension::number);
@@ -34,6 +48,7 @@ Json recordedStageJson(const RecordedStage& stage) {
     putAmounts(out, "fetch", stage.fetch, Dimension::number);
     putAmounts(out, "write", stage.write, Dimension::number);
     putAmounts(out, "fetched", stage.fetched, Dimension::number);
+    if (stage.causes) out["causes"] = stageCausesJson(*stage.causes);
     return out;
 }
 
@@ -88,6 +103,8 @@ Json recordedApplicationJson(const RecordedApplication& recorded) {
     Json out = Json::object();
     if (!recorded.version.empty()) out["version"] = recorded.version;
     for (const auto& [name, value] : recorded.settings) out["settings"].push_back(name + "=" + value);
+    if (const std::optional<RecordedCluster>& cluster = recorded.cluster)
+        out["cluster"] = Json{{"executors", cluster->executors}, {"cores", cluster->cores}, {"storage", cluster->storage}};
     for (const RecordedExecutor& executor : recorded.executors) {
         Json each{{"node", executor.node}};
         putQuantity(each, "added", executor.added, 0, Dimension::number);

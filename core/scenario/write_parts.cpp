@@ -143,6 +143,7 @@ Json assumptionsJson(const Assumptions& assume) {
     if (assume.size) out["size"] = quantityJson(*assume.size, Dimension::bytes);
     if (assume.cores) out["cores"] = *assume.cores;
     putQuantity(out, "sizeFactor", assume.sizeFactor, 1, Dimension::number);
+    for (const DemandKey& key : kDemandKeys) putQuantity(out, key.name, assume.demand.*key.value, Assumptions::Demand{}.*key.value, Dimension::number);
     if (assume.deadline) out["deadline"] = quantityJson(*assume.deadline, Dimension::time);
     return out;
 }

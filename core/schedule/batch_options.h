@@ -9,9 +9,11 @@
 namespace loom {
 
 // These three are in the order of the registry's words.
-enum class JobOrder : std::uint8_t { arrival, shortest, longest, narrowest, widest, deadline, priority, multifactor };
+enum class JobOrder : std::uint8_t { arrival, shortest, longest, narrowest, widest, deadline, priority, expansion, multifactor };
 enum class Estimates : std::uint8_t { stated, exact, rounded, random };
 enum class Backfill : std::uint8_t { none, easyCount, easyMachines, conservativeCount, conservativeMachines };
+// The first nodes with room, or those that kube-scheduler scores best when it spreads or packs.
+enum class NodeScoring : std::uint8_t { none, leastAllocated, mostAllocated };
 
 // Slurm's multifactor plugin (priority_multifactor.c): a weighted sum of factors between 0 and 1.
 struct PriorityWeights {
@@ -19,7 +21,7 @@ struct PriorityWeights {
     bool favourSmall = false;
     double maxAge = 1;    // s after which the age counts in full
     double halfLife = 1;  // s, of past use
-    double period = 1;    // s between two computations of all priorities
+    double period = 300;  // s between two computations of all priorities
     bool fairTree = false;
 };
 
@@ -31,6 +33,8 @@ struct BatchOptions {
     double factor = 1;  // of estimates
     bool kills = true;  // a job that outlasts the estimate it states
     bool preempts = false;
+    bool reserves = true;  // EASY: the first job has a reservation
+    NodeScoring scoring = NodeScoring::none;
     std::size_t depth = 0;  // conservative: the most reservations
 };
 

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "core/base/spec.h"
+
 namespace loom {
 
 // How much may run at once; 0: no limit.
@@ -34,7 +36,11 @@ struct UserRule {
 struct BatchRules {
     std::vector<QueueRule> queues;
     std::vector<UserRule> users;
+    double usable = 1;  // share of the nodes without devices that take jobs; the others count as down or reserved
     friend bool operator==(const BatchRules&, const BatchRules&) = default;
 };
+
+// Whether the scheduler reads these rules.
+bool isBatchPolicy(const Spec& scheduler);
 
 }  // namespace loom

@@ -1,6 +1,7 @@
 #include "core/schedule/batch_scheduler.h"
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 
 #include "core/schedule/group_rule.h"
@@ -14,7 +15,7 @@ void BatchScheduler::open(const View& view) {
     const double halfLife = options_.order == JobOrder::multifactor ? options_.weights.halfLife : 0;
     books_.emplace(Books{ExpectedRuntimes(view.estimate, options_, view.seed),
                          JobAccounts(graph, view.rules != nullptr ? *view.rules : BatchRules(), halfLife), GangIndex(graph),
-                         QueueNodes(view.estimate), View::kUnlimited, 0});
+                         QueueNodes(view.estimate, view.rules != nullptr ? view.rules->usable : 1), View::kUnlimited, 0});
     for (const NodeId node : view.estimate.workers()) {
         books_->fewestLanes = std::min(books_->fewestLanes, view.estimate.platform().lanes(node));
         books_->mostLanes = std::max(books_->mostLanes, view.estimate.platform().lanes(node));
@@ -39,8 +40,8 @@ void BatchScheduler::react(const View& view, std::vector<Placement>& placements,
     placements_ = &placements;
     log_ = log;
     for (const TaskNews& news : view.news) end(news.task, view.now);
-    if (options_.order == JobOrder::multifactor && view.now >= reorderAt_) {
-        books_->accounts.reckon(view.now, options_.weights.fairTree);
+    if (options_.order >= JobOrder::expansion && view.now >= reorderAt_) {
+        if (options_.order == JobOrder::multifactor) books_->accounts.reckon(view.now, options_.weights.fairTree);
         queue_.reorder([&](const QueuedJob& each) { return jobs_[each.task.index()].key = keyOf(each, view.now); });
         reorderAt_ = nextMultiple(Time::fromSeconds(options_.weights.period), view.now);
     }
@@ -125,6 +126,8 @@ double BatchScheduler::keyOf(const QueuedJob& job, Time now) const {
         case JobOrder::deadline:
             return graph.deadline(job.task) > 0 ? graph.release(job.task) + graph.deadline(job.task)
                                                 : std::numeric_limits<double>::max();
+        case JobOrder::expansion:  // Maui's XFACTOR
+            return -(now.seconds() - graph.release(job.task)) / std::max(job.estimate.seconds(), 1.0);
         case JobOrder::multifactor:
             break;
     }
@@ -173,6 +176,19 @@ JobSeat BatchScheduler::findGangSeat(TaskId task, std::span<const NodeView> node
     return seat;
 }
 
+// The sum of kube-scheduler's plugins NodeResourcesFit and NodeResourcesBalancedAllocation with their default weights
+// (pkg/scheduler/framework/plugins/noderesources), from the shares of the node's cores and memory that would be requested.
+double BatchScheduler::scoreOf(TaskId task, NodeId node) const {
+    const TaskGraph& graph = view().estimate.graph();
+    const Platform& platform = view().estimate.platform();
+    const double parts = std::min(graph.terms(task).parts, left_.room(task, node)), bytes = platform.node(node).memory;
+    const double cores = 1 - (left_[node].freeCores - parts * coresOfPart(view().estimate, task, node)) / platform.lanes(node);
+    const double memory = bytes > 0 ? 1 - (left_[node].freeMemory - parts * graph.memory(task)) / bytes : cores;
+    const double requested = (cores + memory) / 2;
+    return 100 * (options_.scoring == NodeScoring::mostAllocated ? requested : 1 - requested) +
+           100 * (1 - std::abs(cores - memory) / 2);
+}
+
 JobSeat BatchScheduler::findSeat(TaskId task, const PartsAllowed& allowed) const {
     if (allowance_ == 0 || widthOf(task) > freeCoresFor(task)) return {};
     if (isInGang(task)) {
@@ -194,6 +210,15 @@ JobSeat BatchScheduler::findSeat(TaskId task, const PartsAllowed& allowed) const
         missing -= parts;
     };
     const NodeSet& open = left_.open();
+    if (options_.scoring != NodeScoring::none) {
+        std::pair best(-1.0, NodeId::none());
+        for (NodeId node = open.first(); node.valid(); node = open.next(NodeId(node.value + 1)))
+            if (partitions().allows(task, node) && isNearData(view(), task, node) &&
+                terms.partsTaken(std::min(missing, left_.room(task, node))) > 0)
+                if (const double score = scoreOf(task, node); score > best.first) best = {score, node};
+        if (!best.second.valid()) return {};
+        take(best.second);
+    }
     for (NodeId node = open.first(); node.valid() && seat.nodes.empty(); node = open.next(NodeId(node.value + 1)))
         if (isNearData(view(), task, node)) take(node);
     if (seat.nodes.empty()) return {};
@@ -242,6 +267,8 @@ void BatchScheduler::start(JobSeat seat, const char* rule) {
 void BatchScheduler::explain(const TaskSeat& seat, const char* rule) const {
     const TaskId task = seat.task;
     const double priority = options_.order == JobOrder::multifactor ? -job(task).key : job(task).tier;
+    if (options_.scoring != NodeScoring::none)
+        rule = "the first job that fits, by priority; the node with kube-scheduler's best score";
     Decision decision{task, seat.nodes.front().node, step_, priority, rule, "node index, not compared", {}};
     const std::vector<NodeId>& workers = view().estimate.workers();
     for (const NodeId node : workers)

@@ -75,7 +75,7 @@ protected:
     // Of the whole job.
     [[nodiscard]] std::uint32_t widthOf(TaskId task) const;
 
-    // The lowest nodes with room now; empty where there is none.
+    // The lowest nodes with room now, after the best one if nodes are scored; empty where there is none.
     [[nodiscard]] JobSeat findSeat(TaskId task, const PartsAllowed& allowed = {}) const;
     // The nodes of its partition that are up could run the job if they were idle.
     [[nodiscard]] bool couldRun(TaskId task);
@@ -103,6 +103,7 @@ private:
     [[nodiscard]] double keyOf(const QueuedJob& job, Time now) const;
     void countFree();
     [[nodiscard]] JobSeat findGangSeat(TaskId task, std::span<const NodeView> nodes) const;
+    [[nodiscard]] double scoreOf(TaskId task, NodeId node) const;
     void explain(const TaskSeat& seat, const char* rule) const;
 
     BatchOptions options_;

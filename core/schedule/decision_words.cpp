@@ -53,6 +53,7 @@ constexpr Row kRows[] = {
     {"conservative-machines", "priority"},
     {"sjf", "priority"},
     {"multifactor", "priority"},
+    {"kube-scheduler", "priority"},
 };
 
 }  // namespace

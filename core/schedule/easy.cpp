@@ -79,8 +79,9 @@ private:
     void foresee() {
         if (std::exchange(foreseen_, true)) return;
         lookAhead();
-        shadow_ = outlook_.fits() ? view().now : Time::never();
+        shadow_ = outlook_.fits() && options().reserves ? view().now : Time::never();
         lastToEnd_ = TaskId::none();
+        if (!options().reserves) return;
         for (const auto& [key, each] : running()) {
             if (each.end > shadow_) break;
             outlook_.release(each.seat);

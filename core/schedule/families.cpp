@@ -12,7 +12,7 @@ const std::vector<SchedulerFamily>& schedulerFamilies() {
         {"clustering", {"dsc"}},
         {"batch heuristics", {"min-min", "max-min", "duplex", "sufferage", "mct", "met", "olb", "wba"}},
         {"online policies", {"fifo", "list", "priority-queue", "power-of-d", "work-stealing", "delay-scheduling"}},
-        {"batch queues", {"fcfs", "easy-count", "easy-machines", "conservative-count", "conservative-machines", "sjf", "multifactor"}},
+        {"batch queues", {"fcfs", "easy-count", "easy-machines", "conservative-count", "conservative-machines", "sjf", "multifactor", "kube-scheduler"}},
         {"named systems", {"dask", "ray", "spark", "hadoop"}},
         {"searches", {"annealing", "tabu", "genetic", "grasp"}},
         {"exact", {"branch-and-bound"}},

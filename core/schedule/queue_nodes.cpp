@@ -1,6 +1,7 @@
 #include "core/schedule/queue_nodes.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <numeric>
 #include <string>
@@ -10,15 +11,34 @@
 
 namespace loom {
 
-QueueNodes::QueueNodes(const Estimator& estimate)
+namespace {
+
+// Those that are left out are spread evenly, so that all partitions lose alike.
+std::vector<NodeId> usableNodes(const Estimator& estimate, double share) {
+    std::vector<NodeId> nodes;
+    double seen = 0;
+    for (const NodeId node : estimate.workers()) {
+        if (estimate.platform().node(node).accelerators.empty()) {
+            ++seen;
+            if (std::floor(seen * (1 - share) + 1e-9) > std::floor((seen - 1) * (1 - share) + 1e-9)) continue;
+        }
+        nodes.push_back(node);
+    }
+    return nodes;
+}
+
+}  // namespace
+
+QueueNodes::QueueNodes(const Estimator& estimate, double usable)
     : estimate_(&estimate),
-      members_(estimate.graph().queueCount() + 1),
+      members_(estimate.graph().queueCount() + 2),
       poolOfPartition_(members_.size()),
       poolOfNode_(estimate.platform().nodeCount()) {
     std::map<std::string_view, std::uint32_t> queues;
-    for (std::uint32_t queue = 1; queue < members_.size(); ++queue) queues[estimate.graph().queueName(queue)] = queue;
+    for (std::uint32_t queue = 1; queue + 1 < members_.size(); ++queue) queues[estimate.graph().queueName(queue)] = queue;
     std::vector<std::vector<NodeId>> nodes(members_.size());
-    for (const NodeId node : estimate.workers()) {
+    const std::vector<NodeId> open = usableNodes(estimate, usable);
+    for (const NodeId node : open) {
         const auto join = [&](const std::string& name) {
             const auto queue = queues.find(name);
             if (queue == queues.end()) return;
@@ -27,6 +47,8 @@ QueueNodes::QueueNodes(const Estimator& estimate)
         join(estimate.platform().node(node).group);
         std::ranges::for_each(estimate.platform().node(node).labels, join);
     }
+    for (std::size_t task = 0; task < estimate.graph().taskCount() && open.size() < estimate.workers().size(); ++task)
+        if (nodes.back().empty() && nodes[estimate.graph().queue(TaskId(task))].empty()) nodes.back() = open;
     for (std::size_t queue = 1; queue < nodes.size(); ++queue) {
         if (nodes[queue].size() == estimate.workers().size()) nodes[queue].clear();
         if (!nodes[queue].empty()) members_[queue].resize(poolOfNode_.size());
@@ -60,7 +82,8 @@ void QueueNodes::formPools(const std::vector<std::vector<NodeId>>& nodes) {
 }
 
 void QueueNodes::admit(TaskId task) {
-    const std::uint32_t queue = estimate_->graph().queue(task);
+    std::uint32_t queue = estimate_->graph().queue(task);
+    if (members_[queue].empty()) queue = static_cast<std::uint32_t>(members_.size() - 1);
     if (members_[queue].empty()) return;
     std::uint64_t room = 0;
     const bool fits = std::ranges::any_of(estimate_->workers(), [&](NodeId node) {

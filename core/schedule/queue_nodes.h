@@ -12,7 +12,8 @@ namespace loom {
 // stand for anywhere.
 class QueueNodes {
 public:
-    explicit QueueNodes(const Estimator& estimate);
+    // `usable` as in BatchRules. Nodes that are not are left out of every partition, and the rest are one for all other queues.
+    QueueNodes(const Estimator& estimate, double usable);
 
     // Binds the job to its partition, unless it would never fit there.
     void admit(TaskId task);
@@ -29,7 +30,7 @@ private:
     void formPools(const std::vector<std::vector<NodeId>>& nodes);
 
     const Estimator* estimate_;
-    std::vector<std::vector<bool>> members_;  // by queue and node; empty: the queue is no partition
+    std::vector<std::vector<bool>> members_;  // by queue and node; empty: it is no partition. The last are the usable nodes
     std::vector<std::uint32_t> byTask_, poolOfPartition_, poolOfNode_;
     std::uint32_t poolCount_ = 1;
 };

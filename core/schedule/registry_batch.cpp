@@ -1,7 +1,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/typed_text.h"
 #include "core/schedule/batch_options.h"
+#include "core/schedule/batch_rules.h"
 #include "core/schedule/registry_row.h"
 
 namespace loom {
@@ -9,7 +11,8 @@ namespace loom {
 namespace {
 
 // In the order of the enumerations.
-const std::vector<std::string> kOrderWords{"arrival", "shortest", "longest", "narrowest", "widest", "deadline", "priority"};
+const std::vector<std::string> kOrderWords{"arrival", "shortest", "longest",  "narrowest",
+                                           "widest",  "deadline", "priority", "expansion"};
 const std::vector<std::string> kEstimateWords{"stated", "exact", "rounded", "random"};
 const std::vector<std::string> kBackfillWords{"none", "easy-count", "easy-machines", "conservative-count",
                                               "conservative-machines"};
@@ -21,7 +24,8 @@ Enum chosenAmong(const std::vector<std::string>& words, const std::string& word)
 
 ParamDef jobOrderParam() {
     return choiceParam("order", kOrderWords,
-                       "of the queue: by arrival, estimate, cores, earliest deadline, or the job's own priority");
+                       "of the queue: by arrival, estimate, cores, earliest deadline, the job's own priority, or the greatest "
+                       "(wait + estimate) / estimate");
 }
 ParamDef preemptParam() {
     return booleanParam("preempt", false, "the first job stops running jobs of lower priority, which are requeued");
@@ -77,9 +81,15 @@ SchedulerRow batchRow(RegistryEntry entry, std::function<BatchOptions(const Para
 }
 
 SchedulerRow easyRow(const char* name, const char* summary, const char* source, Backfill backfill) {
-    return batchRow({name, summary, source, {jobOrderParam(), preemptParam()}}, [backfill](const Params& p) {
-        return BatchOptions{
-            .backfill = backfill, .order = chosenAmong<JobOrder>(kOrderWords, p.text("order")), .preempts = p.boolean("preempt")};
+    std::vector<ParamDef> params{jobOrderParam(), preemptParam()};
+    if (backfill != Backfill::none)
+        params.push_back(
+            booleanParam("reserve", true, "the first job has a reservation; without it, any job that fits may pass"));
+    return batchRow({name, summary, source, std::move(params)}, [backfill](const Params& p) {
+        return BatchOptions{.backfill = backfill,
+                            .order = chosenAmong<JobOrder>(kOrderWords, p.text("order")),
+                            .preempts = p.boolean("preempt"),
+                            .reserves = backfill == Backfill::none || p.boolean("reserve")};
     });
 }
 
@@ -93,6 +103,12 @@ SchedulerRow conservativeRow(const char* name, const char* summary, Backfill bac
 }
 
 }  // namespace
+
+bool isBatchPolicy(const Spec& scheduler) {
+    std::vector<SchedulerRow> rows;
+    addBatchRows(rows);
+    return std::ranges::any_of(rows, [&](const SchedulerRow& row) { return sameWord(row.entry.name, scheduler.name); });
+}
 
 void addBatchRows(std::vector<SchedulerRow>& rows) {
     rows.push_back(easyRow("fcfs", "batch: first come first served; no job passes another",
@@ -113,6 +129,20 @@ void addBatchRows(std::vector<SchedulerRow>& rows) {
     rows.push_back(batchRow({"multifactor", "batch: priorities from age, size and fair share as in Slurm, with backfilling",
                              "Yoo, Jette, Grondona, JSSPP 2003; Slurm's multifactor priority plugin", multifactorParams()},
                             multifactorOptions));
+    rows.push_back(
+        batchRow({"kube-scheduler",
+                  "batch: Kubernetes; pods that fit start by priority, on the node with the best score",
+                  "Kubernetes, pkg/scheduler/framework/plugins/noderesources",
+                  {choiceParam("scoring", {"least-allocated", "most-allocated"}, "spread the pods over the nodes, or pack them"),
+                   preemptParam()}},
+                 [](const Params& p) {
+                     return BatchOptions{.backfill = Backfill::easyCount,
+                                         .order = JobOrder::priority,
+                                         .preempts = p.boolean("preempt"),
+                                         .reserves = false,
+                                         .scoring = p.text("scoring") == "most-allocated" ? NodeScoring::mostAllocated
+                                                                                          : NodeScoring::leastAllocated};
+                 }));
 }
 
 }  // namespace loom

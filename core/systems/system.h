@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/evidence.h"
 #include "core/base/result.h"
 #include "core/base/spec.h"
 #include "core/base/wall_time.h"
@@ -19,6 +20,7 @@
 #include "core/platform/platform.h"
 #include "core/programs/program.h"
 #include "core/systems/system_words.h"
+#include "core/training/training_revision.h"
 
 namespace loom {
 
@@ -42,6 +44,12 @@ struct SystemTable {
     std::vector<std::string> rows = {};
     std::vector<double> cells = {};  // row by row
     bool onRequest = false;          // too long to come with every run: it is given to who names it
+};
+
+// A node is rented from one time to another, and not for the whole run.
+struct NodeStay {
+    NodeId node;
+    Time from, to;
 };
 
 // A job as one system runs it on one cluster. Immutable once made, shared by any number of runs.
@@ -75,7 +83,11 @@ public:
     std::vector<std::string> warnings;
     // The figures that runs are judged by, beside the makespan. Reports give them in the place of speed-up and critical path.
     std::vector<std::string> keyFigures;
-    std::string currency;  // of what it pays; empty: it pays nothing
+    std::string currency;         // of what it pays; empty: it pays nothing
+    std::vector<NodeStay> stays;  // at most one a node
+    // Of a recorded job: a new real run takes a time within this factor of the simulated one. Only a what-if has evidence.
+    double errorFactor = 1;
+    Evidence evidence;
     bool ofRanks = false;  // task r is rank r, and an attempt of it lasts for as long as the rank stays on its node
 };
 
@@ -88,7 +100,7 @@ struct SystemSetting {
     std::function<Result<std::string>(const std::string& path)> read = {};
     // What the failure plan does to these nodes. Empty: there is none.
     std::function<GangCrashes(const std::vector<NodeId>&)> crashesOf = {};
-    bool formerGpuMemory = false;  // as in ScenarioFile
+    TrainingRevision trainingRevision = TrainingRevision::current;  // as in ScenarioFile
 };
 
 struct SystemInput {

@@ -14,6 +14,8 @@ namespace {
 // Weights and gradients have 16 bits, in memory as on the wire. Adam keeps a copy in 32 bits and its two moments.
 constexpr double kBytesOfWeight = 2, kBytesOfGradient = 2, kFormerBytesOfGradient = 4, kBytesOfOptimiser = 12;
 
+bool hasFormerMemory(const TransformerSetup& setup) { return setup.method.revision == TrainingRevision::dataSheetMemory; }
+
 double firstStageLayers(const TransformerSetup& setup) {
     return std::ceil(static_cast<double>(setup.model.layers) / setup.split.pipeline);
 }
@@ -25,13 +27,14 @@ double activationsOfLayer(const TransformerSetup& setup, Recomputation recomputa
     const Transformer& model = setup.model;
     const double tokens = setup.tokensOfPass(), width = model.width, tensor = setup.split.tensor;
     const double sharers = setup.method.sequenceParallel ? tensor : 1;  // of a layer's input
-    const bool former = setup.method.formerMemory;
+    const bool former = hasFormerMemory(setup);
     if (recomputation == Recomputation::full) return 2 * tokens * width / (former ? 1 : sharers);
     const double input = setup.method.eightBits ? 1 : 2, mask = model.gated ? 0 : 1;
-    const double borders = 2 * (2 + input + mask) * width / sharers;
-    const double attention = (2 + 4.0 * model.keyHeads / model.heads + input) * width;
+    const double kept = setup.recomputesActivations(recomputation) ? 0 : input;  // of what a norm or activation function gives
+    const double borders = 2 * (2 + kept + mask) * width / sharers;
+    const double attention = (2 + 4.0 * model.keyHeads / model.heads + input) * model.attentionWidth();
     const double projections = model.gated && !former ? 4 : 2;
-    const double feedForward = (projections + input) * model.feedForward * model.expertsPerToken * setup.expertLoad();
+    const double feedForward = (projections + kept) * setup.innerWidth();
     const bool keepsScores = !setup.method.fusedAttention && recomputation == Recomputation::none;
     const double scores = keepsScores ? 5.0 * model.heads * model.sequence : 0;
     return tokens * (borders + (attention + feedForward + scores) / tensor);
@@ -45,11 +48,20 @@ double activationsOfStage(const TransformerSetup& setup, double ofLayer) {
         return ofLayer * layers / split.chunks * static_cast<double>(mostChunksHeld(setup.pipeline(), stage));
     };
     const double layers = firstStageLayers(setup);
-    const bool shortEnds = !setup.method.formerMemory && split.pipeline > 2 && layers * split.pipeline == setup.model.layers + 2;
+    const bool shortEnds = !hasFormerMemory(setup) && split.pipeline > 2 && layers * split.pipeline == setup.model.layers + 2;
     double bytes = shortEnds ? std::max(held(0, layers - 1), held(1, layers)) : held(0, layers);
     if (split.recomputation == Recomputation::full) bytes += activationsOfLayer(setup, Recomputation::none);
     if (split.pipeline == 1) bytes += 4 * setup.tokensOfPass() * setup.model.vocabulary / split.tensor;  // the logits
     return bytes;
+}
+
+StageWeights weightsOfLayers(const TransformerSetup& setup, double layers, double embeddings) {
+    const Transformer& model = setup.model;
+    const ParallelSplit& split = setup.split;
+    const double shared = (layers * sharedWeights(model) + embeddings) / split.tensor;
+    const double experts =
+        layers * model.expertShare() * expertWeights(model) * model.experts / split.expert / split.expertTensor();
+    return model.experts == 1 ? StageWeights{shared + experts, 0} : StageWeights{shared, experts};
 }
 
 const char* remedyForActivations(const ParallelSplit& split) {
@@ -60,14 +72,11 @@ const char* remedyForActivations(const ParallelSplit& split) {
 
 }  // namespace
 
+StageWeights layerWeightsOf(const TransformerSetup& setup) { return weightsOfLayers(setup, 1, 0); }
+
 StageWeights stageWeightsOf(const TransformerSetup& setup) {
-    const Transformer& model = setup.model;
-    const ParallelSplit& split = setup.split;
-    const double layers = firstStageLayers(setup);
-    const double embeddings = (split.pipeline == 1 && !model.tied ? 2 : 1) * embeddingWeights(model);
-    const double shared = (layers * attentionWeights(model) + embeddings) / split.tensor;
-    const double experts = layers * expertWeights(model) * model.experts / split.expert / split.expertTensor();
-    return model.experts == 1 ? StageWeights{shared + experts, 0} : StageWeights{shared, experts};
+    const double embeddings = (setup.split.pipeline == 1 && !setup.model.tied ? 2 : 1) * embeddingWeights(setup.model);
+    return weightsOfLayers(setup, firstStageLayers(setup), embeddings);
 }
 
 double StageWeights::spreadOver(const ParallelSplit& split) const {
@@ -82,7 +91,7 @@ GpuMemory gpuMemoryOf(const TransformerSetup& setup) {
     const double held = std::max(2 / firstStageLayers(setup), split.chunks > 1 ? 1.0 / split.chunks : 0);
     const double atWork = std::min(whole, spread + held * whole);
     const double ofLayer = activationsOfLayer(setup, split.recomputation);
-    const bool former = setup.method.formerMemory;
+    const bool former = hasFormerMemory(setup);
     return {.weights = (setup.method.eightBits ? 1 : kBytesOfWeight) * (split.zero >= 3 ? atWork : whole),
             .gradients = (former ? kFormerBytesOfGradient : kBytesOfGradient) * (split.zero >= 2 ? atWork : whole),
             .optimiser = kBytesOfOptimiser * (split.zero >= 1 ? spread : whole),

@@ -32,6 +32,8 @@ struct StageWeights {
     [[nodiscard]] double spreadOver(const ParallelSplit& split) const;
 };
 StageWeights stageWeightsOf(const TransformerSetup& setup);
+// The same of one mean layer.
+StageWeights layerWeightsOf(const TransformerSetup& setup);
 
 // B of a save point of the whole model: weights and optimiser, 14 a weight.
 double savePointBytes(const Transformer& model);

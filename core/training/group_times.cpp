@@ -24,11 +24,14 @@ double groupAllReduceTime(const GpuCluster& cluster, const GpuGroup& group, doub
            groupRingTime(std::ceil(group.size / near), bytes / near, cluster.latency, between);
 }
 
-double groupAllToAllTime(const GpuCluster& cluster, const GpuGroup& group, double bytes) {
+double groupAllToAllTime(const GpuCluster& cluster, const GpuGroup& group, double bytes, std::uint32_t copies) {
     const double near = membersInOneServer(cluster, group), piece = bytes / group.size, span = group.size * group.stride;
     const double inside = near > 1 ? cluster.insideLatency + (near - 1) * piece / cluster.gpu.inside : 0;
+    // The share of the copies for a server that are sent: a later one is sent only if no earlier one went there.
+    double sent = 0, missed = 1;
+    for (std::uint32_t copy = 0; copy < copies; ++copy, missed *= 1 - near / group.size) sent += missed / copies;
     const double between =
-        near < group.size ? cluster.latency + (group.size - near) * piece / cluster.betweenServers(span, span) : 0;
+        near < group.size ? cluster.latency + sent * (group.size - near) * piece / cluster.betweenServers(span, span) : 0;
     return std::max(inside, between);
 }
 

@@ -15,7 +15,8 @@ struct GpuGroup {
 // all by rings. A reduce-scatter or an all-gather alone takes half of it.
 double groupAllReduceTime(const GpuCluster& cluster, const GpuGroup& group, double bytes);
 // Each GPU begins with `bytes`, and sends inside its server and to others at once.
-double groupAllToAllTime(const GpuCluster& cluster, const GpuGroup& group, double bytes);
+// The bytes hold `copies` of each token, for members drawn at random. Copies for the same server travel there as one.
+double groupAllToAllTime(const GpuCluster& cluster, const GpuGroup& group, double bytes, std::uint32_t copies = 1);
 // Each GPU sends `bytes` to the next.
 double groupShiftTime(const GpuCluster& cluster, const GpuGroup& group, double bytes);
 

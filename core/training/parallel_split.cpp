@@ -71,13 +71,15 @@ std::vector<ParamDef> splitParams() {
             "zero", "", 0, 3,
             "what ZeRO spreads over the copies: 1 the optimiser, 2 also gradients, 3 (FSDP) also weights; empty = chosen"),
         choiceParam("recompute", {"auto", "none", "selective", "full"},
-                    "what the backward pass computes again to save memory: selective is the attention"),
+                    "what the backward pass computes again to save memory: selective is the attention, and with fused attention "
+                    "also norms and activation functions"),
         choiceParam("schedule", {"1f1b", "gpipe"},
                     "order of a stage: one forward and one backward pass in turn, or all forward first"),
         booleanParam("sequenceParallel", true, "the GPUs that share products also share norms and their activations"),
         booleanParam("fusedAttention", true, "attention is one kernel that keeps no scores in memory (FlashAttention)"),
         choiceParam("precision", {"16", "8"}, "bits of the numbers in the layers' products"),
         numberParam("efficiency", "", 1e-3, 1, "share of the peak that matrix products sustain; empty = the GPU's"),
+        numberParam("attentionEfficiency", "", 1e-3, 1, "share of the peak that fused attention reaches; empty = the GPU's"),
         numberParam("overlap", "0.9", 0, 1, "share of the exchange of gradients and weights that computing may hide"),
         numberParam("imbalance", "1", 1, 1000, "tokens of the fullest expert over the mean"),
         choiceParam("counting", {"causal", "whole"},
@@ -97,6 +99,7 @@ SplitWishes splitWishesOf(const Params& params) {
     method.fusedAttention = params.boolean("fusedAttention");
     method.eightBits = params.text("precision") == "8";
     if (params.has("efficiency")) method.efficiency = params.number("efficiency");
+    if (params.has("attentionEfficiency")) method.attentionEfficiency = params.number("attentionEfficiency");
     method.overlap = params.number("overlap");
     method.imbalance = params.number("imbalance");
     if (params.text("counting") == "whole") method.counting = AttentionCount::whole;

@@ -9,6 +9,7 @@
 #include "core/base/spec.h"
 #include "core/platform/gpu_cluster.h"
 #include "core/training/pipeline_order.h"
+#include "core/training/training_revision.h"
 #include "core/training/transformer.h"
 
 namespace loom {
@@ -48,7 +49,10 @@ struct TrainingMethod {
     double overlap = 0.9;                              // share of the exchange of gradients and weights that computing may hide
     double imbalance = 1;                              // tokens of the fullest expert over the mean
     AttentionCount counting = AttentionCount::causal;  // in the figures of flop/s; no time depends on it
-    bool formerMemory = false;                         // the estimate of 1.7.0, for the runs that it saved
+    std::optional<double> attentionEfficiency = {};    // share of the peak in fused attention; none: the GPU's
+    TrainingRevision revision = TrainingRevision::current;
+
+    [[nodiscard]] bool isCurrent() const { return revision == TrainingRevision::current; }
 };
 
 // A split of which any part may be left open.
@@ -60,7 +64,7 @@ struct SplitWishes {
 };
 
 // tensor, pipeline, chunks, context, data, expert, microBatch, zero, recompute, schedule, sequenceParallel, fusedAttention,
-// precision, efficiency, overlap, imbalance, counting.
+// precision, efficiency, attentionEfficiency, overlap, imbalance, counting.
 std::vector<ParamDef> splitParams();
 SplitWishes splitWishesOf(const Params& params);
 // As the parameter `recompute` spells it.
@@ -82,6 +86,15 @@ struct TransformerSetup {
     [[nodiscard]] double tokensOfPass() const { return static_cast<double>(split.microBatch) * model.sequence / split.context; }
     // What the GPU with the fullest experts gets over the mean. It cannot get more than all of its group.
     [[nodiscard]] double expertLoad() const { return method.imbalance < split.expert ? method.imbalance : split.expert; }
+    // The inner width of all feed-forward blocks that a token meets in a mean layer, on the GPU with the fullest experts.
+    [[nodiscard]] double innerWidth() const {
+        return model.expertShare() * model.feedForward * model.expertsPerToken * expertLoad() + model.sharedFeedForward();
+    }
+    // Fused attention keeps no scores anyway. Selective recomputation then drops what norms and activation functions give, as
+    // torchtitan's does (torchtitan/distributed/activation_checkpoint.py).
+    [[nodiscard]] bool recomputesActivations(Recomputation recomputation) const {
+        return recomputation == Recomputation::selective && method.fusedAttention && method.isCurrent();
+    }
     [[nodiscard]] PipelineShape pipeline() const { return {split.pipeline, split.microBatches(), split.chunks, method.schedule}; }
 };
 

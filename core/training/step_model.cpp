@@ -12,8 +12,17 @@ namespace loom {
 
 namespace {
 
-// Of the peak in 16 bits, and the backward pass over the forward pass: Dao 2023 (FlashAttention-2), section 4.1.
-constexpr double kFusedAttentionEfficiency = 0.5, kBackwardAttention = 2.5;
+// The backward pass over the forward pass, and the share of the peak that earlier revisions gave every GPU: Dao 2023
+// (FlashAttention-2), section 4.1.
+constexpr double kBackwardAttention = 2.5, kFormerAttentionEfficiency = 0.5;
+// These three are calibrated on the rows of tests/core/training/published_runs.tsv that are marked as fitted.
+// B through memory for each logit: the loss turns it into 32 bits, normalises it and makes its gradient, in separate kernels.
+constexpr double kBytesOfLogit = 48;
+// B through memory for each weight under FSDP: it is gathered and unpacked twice, and its gradient is packed and reduced.
+constexpr double kBytesOfGatheredWeight = 32;
+// s in a forward pass of a layer with experts. The host reads how many tokens each expert gets before it can launch the
+// products, so the many small kernels of routing and sorting are not queued ahead.
+constexpr double kRoutingTime = 1.3e-3;
 // Unfused, a score is written, masked, normalised, dropped and read.
 constexpr double kBytesOfScore = 12;
 // Adam reads the gradient and its three numbers, and writes these and the weight.
@@ -25,19 +34,30 @@ double productsOfLayer(const TransformerSetup& setup) {
     const auto time = [&setup](double rows, double inner, double outer) {
         return productTime(setup.cluster.gpu, {rows, inner, outer, setup.method.eightBits}, setup.productEfficiency());
     };
-    const double queriesKeysValues = width * (1 + 2.0 * model.keyHeads / model.heads) / tensor;
-    const double attention = time(tokens, width, queriesKeysValues) + time(tokens, width / tensor, width);
+    const auto block = [&](double rows, double inner) {
+        return time(rows, width, (model.gated ? 2 : 1) * inner) + time(rows, inner, width);
+    };
+    double shared = 0;
+    if (model.keyValueRank > 0) {
+        for (const auto [inner, outer] : latentProjections(model, tensor)) shared += time(tokens, inner, outer);
+    } else {
+        const double values = model.valueWidth(), keys = static_cast<double>(model.keyHeads) / model.heads;
+        const double queriesKeysValues = (model.attentionWidth() * (1 + 2 * keys) + (model.queryWidth() - values) / 2) / tensor;
+        shared = time(tokens, width, queriesKeysValues) + time(tokens, values / tensor, width);
+    }
+    if (model.sharedFeedForward() > 0) shared += block(tokens, model.sharedFeedForward() / tensor);
     const double experts = static_cast<double>(model.experts) / setup.split.expert, sharers = setup.split.expertTensor();
-    const double inner = model.feedForward / sharers;
     const double routed = tokens * model.expertsPerToken * setup.expertLoad() / experts * (sharers / tensor);
-    return attention + experts * (time(routed, width, (model.gated ? 2 : 1) * inner) + time(routed, inner, width));
+    return shared + model.expertShare() * experts * block(routed, model.feedForward / sharers);
 }
 
 double attentionOfLayer(const TransformerSetup& setup) {
     const Gpu& gpu = setup.cluster.gpu;
-    const double pairs = setup.tokensOfPass() * setup.model.sequence / setup.split.tensor;
-    if (setup.method.fusedAttention) return 2 * pairs * setup.model.width / (kFusedAttentionEfficiency * gpu.peak16);
-    return 4 * pairs * setup.model.width / (setup.productEfficiency() * gpu.peak16) +
+    const double pairs = setup.tokensOfPass() * attendedSequence(setup.model) / setup.split.tensor;
+    const double width = setup.model.attentionWidth();
+    const double usual = setup.method.isCurrent() ? gpu.attentionEfficiency : kFormerAttentionEfficiency;
+    if (setup.method.fusedAttention) return 2 * pairs * width / (setup.method.attentionEfficiency.value_or(usual) * gpu.peak16);
+    return 4 * pairs * width / (setup.productEfficiency() * gpu.peak16) +
            memoryPassTime(gpu, kBytesOfScore * pairs * setup.model.heads);
 }
 
@@ -45,8 +65,25 @@ double elementwiseOfLayer(const TransformerSetup& setup) {
     const Transformer& model = setup.model;
     const double tensor = setup.split.tensor;
     const double norms = 24.0 * model.width / (setup.method.sequenceParallel ? tensor : 1);
-    const double activation = 8.0 * model.feedForward * model.expertsPerToken * setup.expertLoad() / tensor;
-    return memoryPassTime(setup.cluster.gpu, setup.tokensOfPass() * (norms + activation));
+    const double activation = 8.0 * setup.innerWidth() / tensor;
+    const double routing = model.experts > 1 && setup.method.isCurrent() ? model.expertShare() * kRoutingTime : 0;
+    return memoryPassTime(setup.cluster.gpu, setup.tokensOfPass() * (norms + activation)) + routing;
+}
+
+// An interleaved chunk gathers its weights once for `pipeline` micro-batches.
+double gatheringOfLayer(const TransformerSetup& setup) {
+    const ParallelSplit& split = setup.split;
+    if (split.zero < 3 || split.data * split.context == 1 || !setup.method.isCurrent()) return 0;
+    const StageWeights weights = layerWeightsOf(setup);
+    return memoryPassTime(setup.cluster.gpu, kBytesOfGatheredWeight * (weights.shared + weights.experts)) /
+           (split.chunks > 1 ? split.pipeline : 1);
+}
+
+// Dispatchers such as DeepEP send a token once to each server that has any of its experts, and in the products' precision;
+// the results return in 16 bits (DeepSeek-V3 Technical Report, sections 3.2.2 and 3.3.3).
+double expertExchangeTime(const TransformerSetup& setup, const GpuGroup& group, double bytes) {
+    if (!setup.method.isCurrent()) return groupAllToAllTime(setup.cluster, group, bytes);
+    return groupAllToAllTime(setup.cluster, group, (setup.method.eightBits ? 0.75 : 1) * bytes, setup.model.expertsPerToken);
 }
 
 // The calls are those of one layer.
@@ -57,11 +94,14 @@ StepMessages messagesOfLayer(const TransformerSetup& setup) {
     const double activations = 2 * setup.tokensOfPass() * model.width;
     const double again = split.recomputation == Recomputation::full ? 2 : 1;
     StepMessages messages;
-    if (split.tensor > 1)
-        messages.tensor = {activations, 2, 2 * again, groupAllReduceTime(setup.cluster, {tensor, 1}, activations)};
+    if (split.tensor > 1) {
+        const double hidden = setup.method.sequenceParallel && setup.method.isCurrent() ? setup.cluster.gpu.tensorOverlap : 0;
+        messages.tensor = {activations, 2, 2 * again, (1 - hidden) * groupAllReduceTime(setup.cluster, {tensor, 1}, activations)};
+    }
     if (split.context > 1) {
         // Keys and values go forward; backward they go with their gradients. A GPU has at least one head of them.
-        const double bytes = 2 * activations * std::max(1.0, model.keyHeads / tensor) / model.heads;
+        const double bytes =
+            2 * activations * std::max(1.0, model.keyHeads / tensor) / model.heads * (model.attentionWidth() / model.width);
         messages.context = {bytes, context - 1, (context - 1) * (1 + again),
                             groupShiftTime(setup.cluster, {context, tensor}, bytes)};
     }
@@ -69,7 +109,8 @@ StepMessages messagesOfLayer(const TransformerSetup& setup) {
         const double bytes =
             activations * model.expertsPerToken * setup.expertLoad() / (setup.method.sequenceParallel ? tensor : 1);
         const GpuGroup group{static_cast<double>(split.expert), static_cast<double>(split.expertStride())};
-        messages.expert = {bytes, 2, 2 * again, groupAllToAllTime(setup.cluster, group, bytes)};
+        messages.expert = {bytes, 2 * model.expertShare(), 2 * again * model.expertShare(),
+                           expertExchangeTime(setup, group, bytes)};
     }
     if (split.pipeline > 1) {
         const GpuGroup stages{static_cast<double>(split.pipeline), tensor * context * split.data};
@@ -90,10 +131,11 @@ void setPassesOfLayer(StepModel& step, const TransformerSetup& setup) {
         .products = productsOfLayer(setup), .attention = attentionOfLayer(setup), .elementwise = elementwiseOfLayer(setup)};
     backward = {.products = 2 * forward.products,
                 .attention = kBackwardAttention * forward.attention,
-                .elementwise = 2 * forward.elementwise};
+                .elementwise = 2 * forward.elementwise + gatheringOfLayer(setup)};
     const Recomputation recomputation = setup.split.recomputation;
     const double attentionAgain = recomputation == Recomputation::none ? 0 : forward.attention;
     backward.recomputed = recomputation == Recomputation::full ? forward.computing() : attentionAgain;
+    if (setup.recomputesActivations(recomputation)) backward.recomputed += forward.elementwise;
 
     const StepMessages& messages = step.messages;
     const double context = setup.split.context;
@@ -127,8 +169,10 @@ SlowestStage slowestStageOf(double layers, double stages, double output) {
 void scaleLayerToChunk(StepModel& step, const TransformerSetup& setup) {
     const double width = setup.model.width, words = static_cast<double>(setup.model.vocabulary) / setup.split.tensor;
     const double output = productTime(setup.cluster.gpu, {setup.tokensOfPass(), width, words}, setup.productEfficiency());
-    const SlowestStage stage =
-        slowestStageOf(setup.model.layers, setup.split.pipeline, 3 * output / (step.forward.total() + step.backward.total()));
+    const double loss =
+        setup.method.isCurrent() ? memoryPassTime(setup.cluster.gpu, kBytesOfLogit * setup.tokensOfPass() * words) : 0;
+    const SlowestStage stage = slowestStageOf(setup.model.layers, setup.split.pipeline,
+                                              (3 * output + loss) / (step.forward.total() + step.backward.total()));
     const double layers = stage.layers / setup.split.chunks;
     for (PassTime* pass : {&step.forward, &step.backward})
         for (double* term : {&pass->products, &pass->attention, &pass->elementwise, &pass->recomputed, &pass->tensor,
@@ -141,6 +185,8 @@ void scaleLayerToChunk(StepModel& step, const TransformerSetup& setup) {
     if (!stage.hasOutput) return;
     step.forward.products += output / setup.split.chunks;
     step.backward.products += 2 * output / setup.split.chunks;
+    step.forward.elementwise += loss / 2 / setup.split.chunks;
+    step.backward.elementwise += loss / 2 / setup.split.chunks;
 }
 
 void setGradientExchange(StepMessages& messages, const TransformerSetup& setup, const StageWeights& weights) {

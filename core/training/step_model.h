@@ -10,7 +10,7 @@ namespace loom {
 // One micro-batch through one chunk. The slowest stage sets the pace, so every chunk counts as one of that stage.
 struct PassTime {
     double products = 0, attention = 0;
-    double elementwise = 0;  // norms, activations and residuals
+    double elementwise = 0;  // norms, activations, residuals, the loss, routing, and the copies of FSDP
     double recomputed = 0;   // computing of the forward pass that the backward pass repeats
     // Communication that nothing hides, on links that carry nothing else.
     double tensor = 0, context = 0, expert = 0;
@@ -24,7 +24,7 @@ struct PassTime {
 struct PassMessages {
     double bytes = 0;                  // of one call; 0: there is none
     double forward = 0, backward = 0;  // calls in a pass; not whole where the layers do not divide
-    double time = 0;                   // of one call
+    double time = 0;                   // of one call, as far as nothing hides it
 };
 
 struct StepMessages {

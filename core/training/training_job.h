@@ -16,8 +16,27 @@ struct Transformer {
     std::uint32_t vocabulary = 0;
     std::uint32_t sequence = 0;  // tokens
     std::uint32_t experts = 1, expertsPerToken = 1;
-    bool gated = false;  // the feed-forward block has three matrices
-    bool tied = true;    // input and output share one embedding
+    bool gated = false;                // the feed-forward block has three matrices
+    bool tied = true;                  // input and output share one embedding
+    std::uint32_t headWidth = 0;       // of queries and keys; 0: width / heads
+    std::uint32_t valueHeadWidth = 0;  // 0: as headWidth
+    // Latent attention (DeepSeek-V2): queries, and keys with values, pass through so many numbers a token. 0: they do not.
+    std::uint32_t queryRank = 0, keyValueRank = 0;
+    std::uint32_t sharedExperts = 0;                      // that every token meets beside its `expertsPerToken`
+    std::uint32_t denseLayers = 0, denseFeedForward = 0;  // layers with one block of that width in place of experts
+    std::uint32_t slidingWindow = 0, slidingLayers = 0;   // so many layers attend to the last so many tokens only
+
+    [[nodiscard]] double queryWidth() const { return headWidth > 0 ? static_cast<double>(heads) * headWidth : width; }
+    [[nodiscard]] double valueWidth() const {
+        return valueHeadWidth > 0 ? static_cast<double>(heads) * valueHeadWidth : queryWidth();
+    }
+    [[nodiscard]] double attentionWidth() const { return (queryWidth() + valueWidth()) / 2; }
+    // The formulas count with a mean layer, which has this share of the experts and the rest of a dense block.
+    [[nodiscard]] double expertShare() const { return 1 - static_cast<double>(denseLayers) / layers; }
+    // The inner width of the blocks of a mean layer that are not routed.
+    [[nodiscard]] double sharedFeedForward() const {
+        return expertShare() * sharedExperts * feedForward + (1 - expertShare()) * denseFeedForward;
+    }
 };
 
 // Any model, by its measured times on one worker.

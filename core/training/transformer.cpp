@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "core/base/portable.h"
 
@@ -22,13 +23,40 @@ Transformer llamaShape(std::uint32_t layers, std::uint32_t width, std::uint32_t 
 
 }  // namespace
 
+// DeepSeek-V2 (arXiv 2405.04434), section 2.1. The part of a key that is wider than a value carries the position, and all
+// heads share it.
+std::array<LatentProjection, 4> latentProjections(const Transformer& model, double tensor) {
+    const double width = model.width, position = std::max(0.0, model.queryWidth() - model.valueWidth()) / model.heads;
+    const double keysAndValues = model.queryWidth() - position * model.heads + model.valueWidth();
+    return {{{width, model.queryRank + model.keyValueRank + position},
+             {model.queryRank > 0 ? model.queryRank : width, model.queryWidth() / tensor},
+             {static_cast<double>(model.keyValueRank), keysAndValues / tensor},
+             {model.valueWidth() / tensor, width}}};
+}
+
 double attentionWeights(const Transformer& model) {
-    return 2.0 * model.width * model.width * (1 + static_cast<double>(model.keyHeads) / model.heads);
+    if (model.keyValueRank == 0)
+        return 2.0 * model.width * model.attentionWidth() * (1 + static_cast<double>(model.keyHeads) / model.heads);
+    double weights = 0;
+    for (const auto [inner, outer] : latentProjections(model, 1)) weights += inner * outer;
+    return weights;
+}
+
+double attendedSequence(const Transformer& model) {
+    const double sequence = model.sequence, window = std::min(model.slidingWindow, model.sequence);
+    const double share = window > 0 ? static_cast<double>(model.slidingLayers) / model.layers : 0;
+    return (1 - share) * sequence + share * window * (2 - window / sequence);
 }
 
 double expertWeights(const Transformer& model) { return (model.gated ? 3.0 : 2.0) * model.width * model.feedForward; }
 
-double layerWeights(const Transformer& model) { return attentionWeights(model) + model.experts * expertWeights(model); }
+double sharedWeights(const Transformer& model) {
+    return attentionWeights(model) + (model.gated ? 3.0 : 2.0) * model.width * model.sharedFeedForward();
+}
+
+double layerWeights(const Transformer& model) {
+    return sharedWeights(model) + model.expertShare() * model.experts * expertWeights(model);
+}
 
 double embeddingWeights(const Transformer& model) { return static_cast<double>(model.vocabulary) * model.width; }
 
@@ -39,12 +67,15 @@ double totalWeights(const Transformer& model) {
 }
 
 double activeWeights(const Transformer& model) {
-    return totalWeights(model) - expertWeights(model) * model.layers * (model.experts - model.expertsPerToken);
+    return totalWeights(model) -
+           expertWeights(model) * (model.layers - model.denseLayers) * (model.experts - model.expertsPerToken);
 }
 
 double flopPerToken(const Transformer& model, AttentionCount count, Recomputation recomputation) {
-    const double products = 2 * (attentionWeights(model) + model.expertsPerToken * expertWeights(model)) * model.layers;
-    const double attention = (count == AttentionCount::causal ? 2.0 : 4.0) * model.sequence * model.width * model.layers;
+    const double products =
+        2 * (sharedWeights(model) + model.expertShare() * model.expertsPerToken * expertWeights(model)) * model.layers;
+    const double attention =
+        (count == AttentionCount::causal ? 2.0 : 4.0) * attendedSequence(model) * model.attentionWidth() * model.layers;
     const double output = 2 * embeddingWeights(model);  // the input's embedding is looked up, not multiplied
     const double repeated = recomputation == Recomputation::full        ? products + attention
                             : recomputation == Recomputation::selective ? attention
@@ -54,8 +85,13 @@ double flopPerToken(const Transformer& model, AttentionCount count, Recomputatio
 
 Status checkTransformer(const Transformer& model) {
     const auto named = [](const char* name, std::uint32_t value) { return std::string(name) + "=" + std::to_string(value); };
-    if (model.width % model.heads != 0)
-        return failure(named("heads", model.heads) + " does not divide " + named("width", model.width));
+    if (model.headWidth == 0 && model.width % model.heads != 0)
+        return failure(named("heads", model.heads) + " does not divide " + named("width", model.width) + "; give 'headWidth'");
+    for (const auto& [name, layers] : {std::pair("denseLayers", model.denseLayers), {"slidingLayers", model.slidingLayers}})
+        if (layers > model.layers) return failure(named(name, layers) + " is more than " + named("layers", model.layers));
+    if ((model.denseLayers > 0) != (model.denseFeedForward > 0)) return failure("give both 'denseLayers' and 'denseFeedForward'");
+    if (model.slidingLayers > 0 && model.slidingWindow == 0) return failure("'slidingLayers' needs a 'slidingWindow'");
+    if (model.queryRank > 0 && model.keyValueRank == 0) return failure("'queryRank' needs a 'keyValueRank'");
     if (model.heads % model.keyHeads != 0)
         return failure(named("keyHeads", model.keyHeads) + " does not divide " + named("heads", model.heads));
     if (model.expertsPerToken > model.experts)

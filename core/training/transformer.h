@@ -1,6 +1,7 @@
 // The weights and the work of a transformer, and the shapes of known ones.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -11,12 +12,23 @@
 namespace loom {
 
 // Norms, biases and routers are less than 0.1 % of a large model. Only the total of a model that is not gated has the first two.
-double attentionWeights(const Transformer& model);  // of a layer: 2 h^2 (1 + k/a)
+double attentionWeights(const Transformer& model);  // of a layer; in the plain case 2 h^2 (1 + k/a)
 double expertWeights(const Transformer& model);     // of one feed-forward block
-double layerWeights(const Transformer& model);      // with all its experts
+double sharedWeights(const Transformer& model);     // of a mean layer, without its routed experts
+double layerWeights(const Transformer& model);      // of a mean layer, with all its experts
 double embeddingWeights(const Transformer& model);  // of one: V h
 double totalWeights(const Transformer& model);
 double activeWeights(const Transformer& model);  // those that one token meets
+
+// The sequence whose causal attention is as much work as that of a mean layer, with its sliding window.
+double attendedSequence(const Transformer& model);
+
+// A projection of latent attention. Those into the latent space are held whole by every tensor rank.
+struct LatentProjection {
+    double inner = 0, outer = 0;  // 0: the model has no such projection
+};
+// Of one of `tensor` ranks: down, queries, keys with values, and output.
+std::array<LatentProjection, 4> latentProjections(const Transformer& model, double tensor);
 
 // How much of the attention matrix counts as work.
 enum class AttentionCount : std::uint8_t {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/typed_text.h"
+#include "core/import/model_config.h"
 #include "core/learning/learner.h"
 #include "core/training/transformer.h"
 #include "core/workloads/generator.h"
@@ -51,6 +52,28 @@ std::uint32_t usualBatchOf(const Transformer& model) {
     return (weights < 1e9 ? 1U << 19 : weights < 3e10 ? 1U << 22 : 1U << 24) / model.sequence;
 }
 
+// The file states the longest sequence that the model takes. Models are trained on much shorter ones for most of the time.
+Result<KnownTransformer> transformerOfConfig(const Params& params, const JobSources& sources,
+                                             std::vector<std::string>& warnings) {
+    constexpr std::uint32_t kUsualSequence = 4096;
+    const std::string& path = params.text("config");
+    if (params.text("model") != "own" || !params.text("weights").empty())
+        return failure("give one of 'config', 'model' and 'weights'");
+    if (!sources.read || !namesJobFile(path)) return failure("parameter 'config' must be a path, such as config.json");
+    const Result<std::string> text = sources.read(path);
+    if (!text) return text.error();
+    Result<ModelConfig> config = parseModelConfig(*text);
+    if (!config) return config.error().in(path);
+    warnings = std::move(config->warnings);
+    Transformer& shape = config->shape;
+    if (shape.sequence == 0 || shape.sequence > kUsualSequence) {
+        shape.sequence = kUsualSequence;
+        if (!params.has("sequence"))
+            warnings.emplace_back("sequences of 4096 tokens are assumed; 'sequence' sets another length");
+    }
+    return KnownTransformer{config->name, shape, usualBatchOf(shape)};
+}
+
 // What the parameters of the shape change.
 Result<KnownTransformer> transformerToStartFrom(const Params& params) {
     const Result<std::optional<double>> weights = largeCountOf(params, "weights", 3e7, 1e13);
@@ -77,8 +100,10 @@ Result<KnownTransformer> transformerToStartFrom(const Params& params) {
     return KnownTransformer{"transformer", shape, usualBatchOf(shape)};
 }
 
-Result<SystemJob> buildTransformerJob(const std::string& /*name*/, const Params& params, const JobSources& /*sources*/) {
-    const Result<KnownTransformer> start = transformerToStartFrom(params);
+Result<SystemJob> buildTransformerJob(const std::string& /*name*/, const Params& params, const JobSources& sources) {
+    std::vector<std::string> warnings;
+    const Result<KnownTransformer> start =
+        params.text("config").empty() ? transformerToStartFrom(params) : transformerOfConfig(params, sources, warnings);
     if (!start) return start.error();
     Transformer model = start->shape;
     const std::pair<const char*, std::uint32_t*> sizes[]{{"layers", &model.layers},
@@ -89,9 +114,20 @@ Result<SystemJob> buildTransformerJob(const std::string& /*name*/, const Params&
                                                          {"vocabulary", &model.vocabulary},
                                                          {"sequence", &model.sequence},
                                                          {"experts", &model.experts},
-                                                         {"expertsPerToken", &model.expertsPerToken}};
+                                                         {"expertsPerToken", &model.expertsPerToken},
+                                                         {"headWidth", &model.headWidth},
+                                                         {"valueHeadWidth", &model.valueHeadWidth},
+                                                         {"queryRank", &model.queryRank},
+                                                         {"keyValueRank", &model.keyValueRank},
+                                                         {"sharedExperts", &model.sharedExperts},
+                                                         {"denseLayers", &model.denseLayers},
+                                                         {"denseFeedForward", &model.denseFeedForward},
+                                                         {"slidingWindow", &model.slidingWindow},
+                                                         {"slidingLayers", &model.slidingLayers}};
     for (const auto& [name, size] : sizes) takeIfGiven(params, name, *size);
     if (!params.has("keyHeads") && start->shape.keyHeads == start->shape.heads) model.keyHeads = model.heads;
+    if (!params.has("slidingLayers") && start->shape.slidingLayers == 0 && model.slidingWindow > 0)
+        model.slidingLayers = model.layers;
     if (params.text("gated") != "auto") model.gated = params.text("gated") == "true";
     if (params.text("tied") != "auto") model.tied = params.text("tied") == "true";
     if (const Status sound = checkTransformer(model); !sound) return sound.error();
@@ -105,7 +141,9 @@ Result<SystemJob> buildTransformerJob(const std::string& /*name*/, const Params&
     if (*tokens && params.has("steps")) return failure("give either 'steps' or 'tokens'");
     job.tokens = *tokens;
     if (!job.tokens) job.steps = params.has("steps") ? static_cast<std::uint64_t>(params.integer("steps")) : 10;
-    return jobOfTraining(std::make_shared<const TrainingJob>(std::move(job)));
+    SystemJob made = jobOfTraining(std::make_shared<const TrainingJob>(std::move(job)));
+    made.warnings = std::move(warnings);
+    return made;
 }
 
 RegistryEntry transformerEntry() {
@@ -129,8 +167,18 @@ RegistryEntry transformerEntry() {
          integerParam("vocabulary", "", 1, 1 << 24, "different tokens"),
          integerParam("experts", "", 1, 4096, "feed-forward blocks of a layer"),
          integerParam("expertsPerToken", "", 1, 4096, "experts that each token goes to"),
+         integerParam("headWidth", "", 0, 1 << 14, "numbers of a query or key in one head; empty = width / heads"),
+         integerParam("valueHeadWidth", "", 0, 1 << 14, "numbers of a value in one head; empty = headWidth"),
+         integerParam("queryRank", "", 0, 1 << 20, "latent attention: numbers through which the queries of a token pass"),
+         integerParam("keyValueRank", "", 0, 1 << 20, "latent attention: numbers through which its keys and values pass"),
+         integerParam("sharedExperts", "", 0, 4096, "further experts that every token goes to"),
+         integerParam("denseLayers", "", 0, 4096, "layers that have one feed-forward block in place of experts"),
+         integerParam("denseFeedForward", "", 0, 1 << 22, "inner width of the block of such a layer"),
+         integerParam("slidingWindow", "", 0, 1 << 24, "tokens that a layer with a sliding window attends to"),
+         integerParam("slidingLayers", "", 0, 4096, "layers with a sliding window; empty = all, if there is a window"),
          choiceParam("gated", yesOrNo, "a feed-forward block has three matrices, not two"),
-         choiceParam("tied", yesOrNo, "input and output share one embedding")}};
+         choiceParam("tied", yesOrNo, "input and output share one embedding"),
+         textParam("config", "", "in place of a shape: the path of a model's config.json, as Hugging Face has it")}};
 }
 
 // Images a second on one P100, from TensorFlow's benchmarks of 2017 (docs_src/performance/benchmarks.md, DGX-1, synthetic data).
@@ -222,7 +270,7 @@ RegistryEntry timedTrainingEntry() {
 }  // namespace
 
 std::vector<Generator> trainingGenerators() {
-    return {{.entry = transformerEntry(), .buildJob = buildTransformerJob, .system = "megatron"},
+    return {{.entry = transformerEntry(), .buildJob = buildTransformerJob, .fileParameter = "config", .system = "megatron"},
             {.entry = timedTrainingEntry(), .buildJob = buildTimedTrainingJob, .system = "ddp"}};
 }
 

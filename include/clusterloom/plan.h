@@ -35,6 +35,7 @@ struct PlanOptions {
     std::string input = {};
     unsigned threads = 0;  // 0: one a core. The answer does not depend on it.
     Watcher watcher = {};
+    std::vector<std::string> also = {};  // paths of further Spark logs of the same job, on other numbers of executors
 };
 
 // Where the goals cannot be met, this is what comes nearest.

@@ -341,6 +341,10 @@
         <translation>工作负载文件记录的原机器上的用时为 %1。</translation>
     </message>
     <message>
+        <source>Recorded: a mean wait of %1, with %2 % of the cores in use. Simulated: %3 and %4 %.</source>
+        <translation>记录：平均等待 %1，核的利用率 %2%。仿真：%3 和 %4%。</translation>
+    </message>
+    <message>
         <source>A saved run keeps neither processor times nor images.</source>
         <translation>运行记录不保存处理器时间和图像。</translation>
     </message>
@@ -3895,6 +3899,10 @@
         <translation>瓶颈是节点速度：两倍速度就够了。</translation>
     </message>
     <message>
+        <source>The limits on users and queues hold the jobs back: without them it would be enough.</source>
+        <translation>是用户和队列的限额在拖住作业：取消限额就够了。</translation>
+    </message>
+    <message>
         <source>No number of nodes can run the job: a task needs %1 of memory.</source>
         <translation>无论多少节点都无法运行该作业：有任务需要 %1 内存。</translation>
     </message>
@@ -3935,8 +3943,16 @@
         <translation>超过 %1 后，试过的规模最多再快 5%。</translation>
     </message>
     <message>
+        <source>If the rest shrinks too: %1</source>
+        <translation>如果其余的等待也随之缩短：%1</translation>
+    </message>
+    <message>
         <source>So far: %1</source>
         <translation>目前来看：%1</translation>
+    </message>
+    <message>
+        <source>What the answer rests on</source>
+        <translation>答案的依据</translation>
     </message>
     <message>
         <source>One run a column</source>
@@ -10776,6 +10792,10 @@ Click for the other formulas.</source>
         <source>a machine</source>
         <translation>机器</translation>
     </message>
+    <message>
+        <source>GPUs</source>
+        <translation>GPU 数</translation>
+    </message>
 </context>
 <context>
     <name>loom::ClusterPage</name>
@@ -16172,6 +16192,33 @@ every %2</source>
     </message>
 </context>
 <context>
+    <name>loom::ReplicaMap</name>
+    <message>
+        <source>Replicas of blocks by node and rack</source>
+        <translation>各节点与机架上的数据块副本</translation>
+    </message>
+    <message>
+        <source>block %1</source>
+        <translation>块 %1</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>丢失</translation>
+    </message>
+    <message>
+        <source>Lost: %1 of %2 blocks. A dot is a replica.</source>
+        <translation>%2 个块中丢失 %1 个。每个圆点是一个副本。</translation>
+    </message>
+    <message>
+        <source>Block</source>
+        <translation>块</translation>
+    </message>
+    <message>
+        <source>Readable on</source>
+        <translation>可读取的节点</translation>
+    </message>
+</context>
+<context>
     <name>loom::RequestForm</name>
     <message>
         <source>Undo my changes</source>
@@ -18876,33 +18923,6 @@ New starts from an example, Open takes a script of yours. Ctrl+S saves it and ru
     <message>
         <source>Digits for a model and people</source>
         <translation>由模型和人共同识别的数字</translation>
-    </message>
-</context>
-<context>
-    <name>loom::ReplicaMap</name>
-    <message>
-        <source>Replicas of blocks by node and rack</source>
-        <translation>各节点与机架上的数据块副本</translation>
-    </message>
-    <message>
-        <source>block %1</source>
-        <translation>块 %1</translation>
-    </message>
-    <message>
-        <source>lost</source>
-        <translation>丢失</translation>
-    </message>
-    <message>
-        <source>Lost: %1 of %2 blocks. A dot is a replica.</source>
-        <translation>%2 个块中丢失 %1 个。每个圆点是一个副本。</translation>
-    </message>
-    <message>
-        <source>Block</source>
-        <translation>块</translation>
-    </message>
-    <message>
-        <source>Readable on</source>
-        <translation>可读取的节点</translation>
     </message>
 </context>
 </TS>

@@ -1499,6 +1499,98 @@
             <source>the network of the recorded machines is not known: a star of %1 and %2 stands in</source>
             <translation>不知道所记录机器之间的网络：按 %1、%2 的星形网络计</translation>
         </message>
+        <message>
+            <source>the nodes of the log are not all alike; as the platform, the log gives each its own cores, GPUs and partitions</source>
+            <translation>日志中的节点并不都相同；把日志用作平台时，每个节点有各自的核、GPU 和分区</translation>
+        </message>
+        <message>
+            <source>each node has the most cores and GPUs that the log shows in use on it; the output of %1 or %2 states the real ones</source>
+            <translation>每个节点的核数和 GPU 数取日志中它同时用到的最大值；%1 或 %2 的输出给出真实数值</translation>
+        </message>
+        <message>
+            <source>jobs arrive %1 times as densely as in the file</source>
+            <translation>作业到达的密度是文件中的 %1 倍</translation>
+        </message>
+        <message>
+            <source>the assumed demand is not used: the file has no jobs that arrive over time</source>
+            <translation>未使用假设的需求：文件中没有随时间到达的作业</translation>
+        </message>
+        <message>
+            <source>the assumed months are not used without a growth</source>
+            <translation>没有增长率时不使用假设的月数</translation>
+        </message>
+        <message>
+            <source>Kubernetes states neither speeds nor the network: cores of %1 Gflop/s on a star of %2 and %3 stand in</source>
+            <translation>Kubernetes 没有给出速度和网络：按 %1 Gflop/s 的核和 %2、%3 的星形网络计</translation>
+        </message>
+        <message>
+            <source>the heading of sacct is missing; the columns are taken to be %1</source>
+            <translation>缺少 sacct 的表头；各列按 %1 读取</translation>
+        </message>
+        <message>
+            <source>the heading of sacct is missing; run it without --noheader, or put the columns of its -o in the first line, as in %1</source>
+            <translation>缺少 sacct 的表头；请去掉 --noheader 再运行，或把 -o 的各列写在第一行，如 %1</translation>
+        </message>
+        <message>
+            <source>%1 is neither a date nor a Unix time</source>
+            <translation>%1 既不是日期也不是 Unix 时间</translation>
+        </message>
+        <message>
+            <source>the record of a job's end lacks 'end='</source>
+            <translation>作业结束的记录缺少 'end='</translation>
+        </message>
+        <message>
+            <source>%1 line is no record and is ignored</source>
+            <translation>%1 行不是记录，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 lines are no records and are ignored</source>
+            <translation>%1 行不是记录，已忽略</translation>
+        </message>
+        <message>
+            <source>the JOB_FINISH record is cut off</source>
+            <translation>JOB_FINISH 记录不完整</translation>
+        </message>
+        <message>
+            <source>run limits and requests for memory are not read from lsb.acct; estimates are exact</source>
+            <translation>不从 lsb.acct 读取时限和内存请求；估计时间按实际运行时间计</translation>
+        </message>
+        <message>
+            <source>the line is no whole record of Grid Engine's accounting</source>
+            <translation>这一行不是完整的 Grid Engine 记账记录</translation>
+        </message>
+        <message>
+            <source>left out: requirements, priorities, earlier attempts, and jobs that run on the access point</source>
+            <translation>未读取：资源要求表达式、优先级、较早的尝试，以及在提交节点上运行的作业</translation>
+        </message>
+        <message>
+            <source>no pod has a status with its times; run %1</source>
+            <translation>没有任何 Pod 带有含时间的状态；请运行 %1</translation>
+        </message>
+        <message>
+            <source>%1 node has taints, which are ignored</source>
+            <translation>%1 个节点有污点，已忽略</translation>
+        </message>
+        <message>
+            <source>%1 nodes have taints, which are ignored</source>
+            <translation>%1 个节点有污点，已忽略</translation>
+        </message>
+        <message>
+            <source>node %1 states no allocatable cpu and memory</source>
+            <translation>节点 %1 没有给出可分配的 CPU 和内存</translation>
+        </message>
+        <message>
+            <source>only nodes and partitions are read from slurm.conf; %1 also tells which nodes are down</source>
+            <translation>只从 slurm.conf 读取节点和分区；%1 还会给出哪些节点不可用</translation>
+        </message>
+        <message>
+            <source>the included file %1 is not read</source>
+            <translation>未读取被包含的文件 %1</translation>
+        </message>
+        <message>
+            <source>this slurm.conf lists no node; give the file that it includes, or the output of %1</source>
+            <translation>这个 slurm.conf 没有列出节点；请给出它包含的文件，或 %1 的输出</translation>
+        </message>
     </context>
     <context>
         <name>QAbstractFileIconProvider</name>
@@ -4870,8 +4962,8 @@
             <translation>批处理：像 Slurm 一样按等待时间、规模和公平共享计算优先级，并回填</translation>
         </message>
         <message>
-            <source>of the queue: by arrival, estimate, cores, earliest deadline, or the job's own priority</source>
-            <translation>队列顺序：按提交时间、申请时长、核心数、最早截止时间或作业自身的优先级</translation>
+            <source>of the queue: by arrival, estimate, cores, earliest deadline, the job's own priority, or the greatest (wait + estimate) / estimate</source>
+            <translation>队列顺序：按提交时间、申请时长、核心数、最早截止时间、作业自身的优先级，或（等待 + 申请时长）/ 申请时长的最大者</translation>
         </message>
         <message>
             <source>the first job stops running jobs of lower priority, which are requeued</source>
@@ -7994,8 +8086,8 @@
             <translation>ZeRO 在副本之间分片的内容：1 优化器状态，2 再加梯度，3（FSDP）再加权重；留空 = 自动选择</translation>
         </message>
         <message>
-            <source>what the backward pass computes again to save memory: selective is the attention</source>
-            <translation>反向传播为节省显存而重新计算的内容：selective 只重算注意力</translation>
+            <source>what the backward pass computes again to save memory: selective is the attention, and with fused attention also norms and activation functions</source>
+            <translation>反向传播为节省显存而重新计算的内容：selective 重算注意力，使用融合注意力时还重算归一化和激活函数</translation>
         </message>
         <message>
             <source>order of a stage: one forward and one backward pass in turn, or all forward first</source>
@@ -8976,6 +9068,258 @@
         <message>
             <source>memory of the machine, B; 0 = unlimited</source>
             <translation>机器的内存，B；0 = 不限</translation>
+        </message>
+        <message>
+            <source>Published runs of dense models took %1 to %2 times as long as predicted, which gives the range.</source>
+            <translation>已发表的稠密模型的训练运行耗时为预测值的 %1 到 %2 倍，范围由此得出。</translation>
+        </message>
+        <message>
+            <source>Published runs under FSDP took %1 to %2 times as long as predicted, which gives the range.</source>
+            <translation>已发表的使用 FSDP 的训练运行耗时为预测值的 %1 到 %2 倍，范围由此得出。</translation>
+        </message>
+        <message>
+            <source>Published runs with long sequences took %1 to %2 times as long as predicted, which gives the range.</source>
+            <translation>已发表的长序列的训练运行耗时为预测值的 %1 到 %2 倍，范围由此得出。</translation>
+        </message>
+        <message>
+            <source>Published runs of models with experts took %1 to %2 times as long as predicted, which gives the range.</source>
+            <translation>已发表的混合专家模型的训练运行耗时为预测值的 %1 到 %2 倍，范围由此得出。</translation>
+        </message>
+        <message>
+            <source>Published runs that were predicted from one on another number of GPUs took %1 to %2 times as long as predicted, which gives the range.</source>
+            <translation>已发表的（由另一 GPU 数量下的一次运行预测）训练运行耗时为预测值的 %1 到 %2 倍，范围由此得出。</translation>
+        </message>
+        <message>
+            <source>Backtest: on %1 such runs that the formulas were not fitted to, the median error is %2 %.</source>
+            <translation>回测：在未参与拟合的 %1 次此类运行上，误差中位数为 %2%。</translation>
+        </message>
+        <message>
+            <source>Assumed: your software is as well tuned as theirs. One measured step time replaces that.</source>
+            <translation>假设：你的软件调优得与它们一样好。给出一个实测的单步时间即可取代这一假设。</translation>
+        </message>
+        <message>
+            <source>Assumed: all experts get equally many tokens.</source>
+            <translation>假设：所有专家分到的词元一样多。</translation>
+        </message>
+        <message>
+            <source>the GPU has a speed of its own, and takes these values from the %1</source>
+            <translation>该 GPU 有自己的算力，下列数值取自 %1</translation>
+        </message>
+        <message>
+            <source>sequences of %1 tokens are assumed; %2 sets another length</source>
+            <translation>假设序列长 %1 个词元；可用 %2 另设长度</translation>
+        </message>
+        <message>
+            <source>what %1 describes is left out of the model</source>
+            <translation>%1 所描述的部分未计入模型</translation>
+        </message>
+        <message>
+            <source>layers of other kinds, such as linear attention, count as full attention</source>
+            <translation>其他类别的层（如线性注意力）按完整注意力计</translation>
+        </message>
+        <message>
+            <source>numbers of a query or key in one head; empty = width / heads</source>
+            <translation>每个头中查询或键的维数；留空为 width / heads</translation>
+        </message>
+        <message>
+            <source>numbers of a value in one head; empty = headWidth</source>
+            <translation>每个头中值的维数；留空为 headWidth</translation>
+        </message>
+        <message>
+            <source>latent attention: numbers through which the queries of a token pass</source>
+            <translation>潜在注意力：每个词元的查询所经过的维数</translation>
+        </message>
+        <message>
+            <source>latent attention: numbers through which its keys and values pass</source>
+            <translation>潜在注意力：其键和值所经过的维数</translation>
+        </message>
+        <message>
+            <source>further experts that every token goes to</source>
+            <translation>每个词元都经过的共享专家数</translation>
+        </message>
+        <message>
+            <source>layers that have one feed-forward block in place of experts</source>
+            <translation>只有一个前馈块而没有专家的层数</translation>
+        </message>
+        <message>
+            <source>inner width of the block of such a layer</source>
+            <translation>这类层中前馈块的内部宽度</translation>
+        </message>
+        <message>
+            <source>tokens that a layer with a sliding window attends to</source>
+            <translation>滑动窗口层所关注的词元数</translation>
+        </message>
+        <message>
+            <source>layers with a sliding window; empty = all, if there is a window</source>
+            <translation>使用滑动窗口的层数；留空且有窗口时为全部</translation>
+        </message>
+        <message>
+            <source>in place of a shape: the path of a model's config.json, as Hugging Face has it</source>
+            <translation>代替形状：模型的 config.json 的路径，格式同 Hugging Face</translation>
+        </message>
+        <message>
+            <source>share of the peak that fused attention reaches; empty = the GPU's</source>
+            <translation>融合注意力达到峰值的比例；留空取 GPU 的值</translation>
+        </message>
+        <message>
+            <source>of a log: the input is so many times as large</source>
+            <translation>对日志：输入为原来的多少倍</translation>
+        </message>
+        <message>
+            <source>of a log: with auto, a stage that had a task for each core or executor follows the cluster</source>
+            <translation>对日志：取 auto 时，每个核或执行器各有一个任务的阶段随集群规模变化</translation>
+        </message>
+        <message>
+            <source>of a log: tasks that shuffle slow down with the number that run at once, to this power</source>
+            <translation>对日志：做混洗的任务随同时运行的任务数按此幂次变慢</translation>
+        </message>
+        <message>
+            <source>Recorded: %1 (executors: %2, cores in all: %3).</source>
+            <translation>记录值：%1（执行器 %2 个，共 %3 核）。</translation>
+        </message>
+        <message>
+            <source>Backtest: where %1 jobs were recorded on several sizes, the real time lay within a factor of %2 of the prediction in %3 of %4 cases. The model's constants were chosen on those jobs.</source>
+            <translation>回测：对 %1 个在多种规模下都有记录的作业，每 %4 例中有 %3 例的实际时间与预测相差不超过 %2 倍。模型的常数是根据这些作业选定的。</translation>
+        </message>
+        <message>
+            <source>Assumed: each node is one executor (cores: %1) for the whole run.</source>
+            <translation>假设：整个运行期间每个节点就是一个执行器（%1 核）。</translation>
+        </message>
+        <message>
+            <source>Assumed: the cached data fits in memory. The log does not tell its size or the executors' memory.</source>
+            <translation>假设：缓存的数据放得进内存。日志没有给出其大小或执行器的内存。</translation>
+        </message>
+        <message>
+            <source>The cache of %1 fits from %2 executors on, with %3 of storage memory each. With fewer, the job is much slower.</source>
+            <translation>%1 的缓存至少需要 %2 个执行器（每个有 %3 存储内存）才放得下。再少，作业就会慢很多。</translation>
+        </message>
+        <message>
+            <source>The cache of %1 fits from %2 executors on, with %3 of storage memory each. Here %4 % of it is missed in every pass.</source>
+            <translation>%1 的缓存至少需要 %2 个执行器（每个有 %3 存储内存）才放得下。这里每一遍都有 %4% 未命中。</translation>
+        </message>
+        <message>
+            <source>Assumed: the partitions follow the size of the cluster (stages: %1). %2 keeps their number.</source>
+            <translation>假设：分区数随集群规模变化（%1 个阶段）。用 %2 可保持分区数不变。</translation>
+        </message>
+        <message>
+            <source>Assumed: tasks that shuffle slow down with the number that run at once, to the power %1 (%2).</source>
+            <translation>假设：做混洗的任务随同时运行的任务数按 %1 次幂变慢（%2）。</translation>
+        </message>
+        <message>
+            <source>Assumed: work and shuffles grow in proportion to the input, and nothing spills.</source>
+            <translation>假设：计算量和混洗与输入成正比，且不发生溢写。</translation>
+        </message>
+        <message>
+            <source>the first job has a reservation; without it, any job that fits may pass</source>
+            <translation>队首作业有预留；否则任何放得下的作业都可以先行</translation>
+        </message>
+        <message>
+            <source>Recorded on today's cluster: a mean wait of %1, and %2 at the 95th percentile.</source>
+            <translation>现有集群上的记录：平均等待 %1，第 95 百分位 %2。</translation>
+        </message>
+        <message>
+            <source>Backtest: learnt from the first half of the log, the model predicts for the second half a mean wait of %1 (recorded: %2) and a 95th percentile of %3 (recorded: %4).</source>
+            <translation>回测：只用日志的前一半学习，模型预测后一半的平均等待为 %1（记录值 %2），第 95 百分位为 %3（记录值 %4）。</translation>
+        </message>
+        <message>
+            <source>Backtest: with nothing learnt, the simulation gives %1 of the %2 recorded starts.</source>
+            <translation>回测：不做任何学习，仿真就复现了 %2 个记录的开始时间中的 %1 个。</translation>
+        </message>
+        <message>
+            <source>Learnt from the log: %1 % of the nodes are usable, and so of any that are added.</source>
+            <translation>从日志学得：%1% 的节点可用，新增的节点也按此比例计。</translation>
+        </message>
+        <message>
+            <source>Learnt from the log: limits on what runs at once (users: %1, queues: %2). More nodes do not raise them.</source>
+            <translation>从日志学得：同时运行量的上限（%1 个用户，%2 个队列）。增加节点不会提高这些上限。</translation>
+        </message>
+        <message>
+            <source>Learnt from the log: the policy %1.</source>
+            <translation>从日志学得：调度策略 %1。</translation>
+        </message>
+        <message>
+            <source>The simulation explains %1 % of the recorded wait. The range allows for the rest to stay, or to change in proportion.</source>
+            <translation>仿真能解释记录中 %1% 的等待。范围同时考虑了其余部分不变和按比例变化两种情形。</translation>
+        </message>
+        <message>
+            <source>The log was recorded on a larger cluster or at another speed, so its waits cannot confirm this answer.</source>
+            <translation>日志记录自更大的集群或另一种速度，其中的等待无法印证这个答案。</translation>
+        </message>
+        <message>
+            <source>Assumed: the same jobs come, whatever their waits.</source>
+            <translation>假设：无论等待多久，到来的都是同样的作业。</translation>
+        </message>
+        <message>
+            <source>Nothing can be promised: the log records %1 for %2, and the simulation explains only %3 of that.</source>
+            <translation>无法给出保证：日志中 %2 为 %1，而仿真只能解释其中的 %3。</translation>
+        </message>
+        <message>
+            <source>With the model's error, the time lies between %1 and %2.</source>
+            <translation>计入模型误差，用时在 %1 到 %2 之间。</translation>
+        </message>
+        <message>
+            <source>With the model's error, %1 lies between %2 and %3.</source>
+            <translation>计入模型误差，%1 在 %2 到 %3 之间。</translation>
+        </message>
+        <message>
+            <source>The goal takes at least %1 nodes, and no size that was tried is safe.</source>
+            <translation>达到目标至少需要 %1 个节点，试过的规模中没有一个是稳妥的。</translation>
+        </message>
+        <message>
+            <source>The goal takes %1 to %2 nodes.</source>
+            <translation>达到目标需要 %1 到 %2 个节点。</translation>
+        </message>
+        <message>
+            <source>Add %1 like %2 (cores: %3).</source>
+            <translation>增加 %1 个与 %2 相同的节点（%3 核）。</translation>
+        </message>
+        <message>
+            <source>Add %1 like %2 (cores: %3, GPUs: %4).</source>
+            <translation>增加 %1 个与 %2 相同的节点（%3 核，%4 个 GPU）。</translation>
+        </message>
+        <message>
+            <source>the %1 jobs that it has not seen waited %2 on average; it predicts %3, and the plain simulation %4</source>
+            <translation>它未见过的 %1 个作业平均等待 %2；它预测 %3，单纯仿真则为 %4</translation>
+        </message>
+        <message>
+            <source>GPU time of work that finished / (GPUs x makespan)</source>
+            <translation>已完成工作的 GPU 时间 /（GPU 数 × 总完工时间）</translation>
+        </message>
+        <message>
+            <source>batch: Kubernetes; pods that fit start by priority, on the node with the best score</source>
+            <translation>批处理：Kubernetes；放得下的 Pod 按优先级启动，放到得分最高的节点上</translation>
+        </message>
+        <message>
+            <source>spread the pods over the nodes, or pack them</source>
+            <translation>把 Pod 分散到各节点，或集中放置</translation>
+        </message>
+        <message>
+            <source>the first job that fits, by priority; the node with kube-scheduler's best score</source>
+            <translation>按优先级第一个放得下的作业；kube-scheduler 得分最高的节点</translation>
+        </message>
+        <message>
+            <source>Add %1 like %2 (cores: %3, partition: %4).</source>
+            <translation>增加 %1 个与 %2 相同的节点（%3 核，分区 %4）。</translation>
+        </message>
+        <message>
+            <source>Add %1 like %2 (cores: %3, GPUs: %4, partition: %5).</source>
+            <translation>增加 %1 个与 %2 相同的节点（%3 核，%4 个 GPU，分区 %5）。</translation>
+        </message>
+        <message>
+            <source>Learnt from the log: cores are given out again %1 after a job has ended.</source>
+            <translation>从日志中学到：作业结束 %1 后，它的核才会再次分配。</translation>
+        </message>
+        <message>
+            <source>Backtest on this job (executors: %1): the first log predicts %2, and %3 were recorded. Sizes near it are corrected by that.</source>
+            <translation>对本作业的回测（%1 个执行器）：第一份日志预测 %2，记录为 %3。相近的规模据此修正。</translation>
+        </message>
+        <message>
+            <source>Assumed: all logs are of the same job on the same data.</source>
+            <translation>假设：所有日志都来自同一作业和同一份数据。</translation>
+        </message>
+        <message>
+            <source>Add %1 of the instance type %2.</source>
+            <translation>增加 %1 个 %2 型实例。</translation>
         </message>
     </context>
     <context>

@@ -85,7 +85,7 @@ Result<PlanAnswer> withWinningCell(PlanAnswer answer, const loom::PlanResult& ra
     loom::Result<loom::ScenarioFile> file =
         loom::scenarioOfRun(*race.question.subject, cell.point, cell.fixed ? 0 : cell.usualRun);
     if (!file) return withoutPlanFlags(file.error());
-    answer.met = race.answer().enough;
+    answer.met = race.promises();
     if (check) answer.notes.push_back(loom::checkSentence(race, *check));
     for (const loom::Setting& setting : chosen) answer.settings[setting.path] = setting.value;
     answer.scenario = ScenarioAccess::made(std::move(*file));
@@ -101,6 +101,7 @@ Result<PlanAnswer> answerForCluster(const loom::PlanRequest& request, const loom
     const loom::PlanResult& result = *study.result;
     PlanAnswer answer = answerOfJson(loom::planJson(study), "cells", unitsOfCells(result.question));
     if (study.limit) answer.notes.insert(answer.notes.begin(), withoutPlanFlags(loom::limitSentence(result, *study.limit)));
+    for (std::string& sentence : study.evidence.sentences()) answer.notes.push_back(std::move(sentence));
     return withWinningCell(std::move(answer), result, study.check, result.answer(), result.varied(result.chosen));
 }
 
@@ -132,6 +133,7 @@ Result<PlanAnswer> answerForTraining(const loom::PlanRequest& request, loom::Sce
     answer.met = made->meetsGoals();
     answer.notes = {loom::trainingBandSentence(*made), loom::decidingTermSentence(*made)};
     std::erase(answer.notes, "");
+    for (std::string& sentence : made->evidence.sentences()) answer.notes.push_back(std::move(sentence));
     answer.settings = {{"workload", std::get<loom::Spec>(sized.workload).text()},
                        {"platform", std::get<loom::Spec>(sized.platform).text()},
                        {"system", sized.system.value_or(loom::Spec{}).text()}};
@@ -142,6 +144,7 @@ Result<PlanAnswer> answerForTraining(const loom::PlanRequest& request, loom::Sce
 // As on the command line, what was changed of the cluster holds for the one that is assumed.
 void takeAssumptionsOfLog(Scenario& scenario, const ScenarioHistory& history, const loom::Overrides& given,
                           const loom::Overrides& assumed) {
+    if (assumed.system != given.system) scenario.setPaths({{"system", assumed.system}});
     if (assumed.scheduler != given.scheduler) scenario.setScheduler(assumed.scheduler);
     if (assumed.platform == given.platform) return;
     scenario.setPlatform(assumed.platform);
@@ -158,7 +161,8 @@ Result<PlanAnswer> answerForScenario(const Scenario& given, const PlanOptions& o
     loom::PlanInput input = request->input;
     Scenario scenario = given;
     if (loom::isWorkloadAlone(history->file, input.name)) {
-        host.warn(host.step("replaying the past", [&] { return loom::assumeSurroundingsOfLog(input, host.progress()); }));
+        host.warn(host.step("replaying the past",
+                            [&] { return loom::assumeSurroundingsOfLog(input, request->vary, host.progress()); }));
         takeAssumptionsOfLog(scenario, *history, request->input.overrides, input.overrides);
     }
     if (history->file.name.empty() && !input.name.empty())

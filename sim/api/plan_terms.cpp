@@ -13,7 +13,7 @@ namespace {
 // With the options of training, all that the planners' messages name.
 constexpr std::string_view kPlanFlags[]{"--goal",     "--deadline", "--vary",     "--minimise",  "--price",     "--share",
                                         "--accuracy", "--runs",     "--check",    "--fit",       "--fit-share", "--begins",
-                                        "--prices",   "--power",    "--platform", "--scheduler", "--system"};
+                                        "--prices",   "--power",    "--platform", "--scheduler", "--system",    "--also"};
 
 bool isPlanFlag(std::string_view flag) {
     return std::ranges::count(kPlanFlags, flag) > 0 ||
@@ -81,6 +81,7 @@ Result<loom::PlanRequest> planRequestOf(const PlanOptions& options, const Scenar
                              .goals = options.goals,
                              .vary = options.vary,
                              .fitFixed = options.fitFixed,
+                             .also = options.also,
                              .accuracy = options.accuracy,
                              .deadline = options.deadline,
                              .share = options.share,

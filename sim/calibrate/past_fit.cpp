@@ -13,7 +13,9 @@
 #include "core/scenario/cluster_settings.h"
 #include "core/scenario/import_cache.h"
 
+#include "core/platform/computing_nodes.h"
 #include "core/trace/job_times.h"
+#include "sim/calibrate/batch_model.h"
 #include "sim/calibrate/past_guesses.h"
 #include "sim/farm/threads.h"
 
@@ -24,6 +26,11 @@ constexpr std::size_t kFewestJobsToFit = 10;
 constexpr std::uint64_t kUsualRunsOfFit = 80;
 constexpr int kRoundsOfFit = 4;
 constexpr double kLeastGainOfFit = 0.02;  // a setting that takes less off the error is not made
+// Shares of the mean wait. A large log is searched on only if the first guesses come within the first. Settings that do not
+// come within the second would only stand in for causes that they do not model.
+constexpr double kHopefulErrorShare = 0.5, kAcceptedErrorShare = 0.25;
+constexpr std::size_t kMostJobsFittedBlindly = 500;
+constexpr double kMostJobsTimesNodes = 3e5;
 constexpr double kNoFitError = std::numeric_limits<double>::infinity();
 constexpr std::array kPoliciesToFit{"fcfs", "easy-count", "easy-machines", "conservative-count", "conservative-machines",
                                     "sjf",  "multifactor"};
@@ -84,6 +91,7 @@ public:
         for (const FitPoint& sized : {guess_, guess_.with(FitKnob::nodes, given_.values[FitKnob::nodes])})
             for (const FitPoint& point : underEveryPolicy(sized)) starts.push_back(point);
         moveToBestOf(starts);
+        if (ofWaits_ && jobs_.size() > kMostJobsFittedBlindly && !explainsWaits(kHopefulErrorShare)) return outcome();
         for (int round = 0; round < kRoundsOfFit && goesOn(); ++round) {
             const double before = bestError_;
             moveToBestOf(withGuessedDelays());
@@ -94,7 +102,12 @@ public:
             if (round > 0 && bestError_ == before) break;
         }
         dropWhatGainsLittle();
-        return progress_.cancelled() ? Status(failure("cancelled")) : status_;
+        return outcome();
+    }
+
+    // Whether the error is at most this share of the mean wait. Of anything but a log of waits, nothing better is tried.
+    [[nodiscard]] bool explainsWaits(double share) const {
+        return !ofWaits_ || bestError_ <= share * pastFiguresOf(jobs_, 0).recordedWait;
     }
 
     [[nodiscard]] std::vector<FittedSetting> settings() const { return settingsOf(best_); }
@@ -102,6 +115,7 @@ public:
     [[nodiscard]] std::size_t runs() const { return errors_.size(); }
 
 private:
+    [[nodiscard]] Status outcome() const { return progress_.cancelled() ? Status(failure("cancelled")) : status_; }
     [[nodiscard]] bool isFree(const std::string& path) const { return std::ranges::count(options_.fixed, path) == 0; }
     [[nodiscard]] bool goesOn() const { return bestError_ > 1e-5 && status_.ok() && !progress_.cancelled(); }
 
@@ -226,6 +240,11 @@ private:
         const std::string options = std::ranges::any_of(jobs_, overran) ? "[overrun=allow]" : "";
         for (const std::string policy : kPoliciesToFit) points.emplace_back(point).policy = policy + options;
         points.emplace_back(point).policy = "fifo";
+        // The other policies take too long on a large log and cluster.
+        if (ofWaits_ && static_cast<double>(jobs_.size()) * cluster_.nodes > kMostJobsTimesNodes)
+            std::erase_if(points, [&](const FitPoint& each) {
+                return each.policy != point.policy && !each.policy.starts_with("easy") && !each.policy.starts_with("fcfs");
+            });
         return points;
     }
 
@@ -265,6 +284,7 @@ private:
     }
 
     ScenarioPtr base_;
+    bool ofWaits_ = isLogOfWaits(*base_);
     ScenarioVariation variation_;
     mutable ImportCache imports_;
     ClusterMeasures cluster_;
@@ -277,6 +297,32 @@ private:
     std::map<std::string, double> errors_;  // by the text of the settings
     Status status_ = Done{};
 };
+
+bool isClusterOfJobs(std::span<const PastJob> jobs, const Scenario& scenario) {
+    const std::uint32_t cores = scenario.platform->totalCores();
+    return fitsCluster(recordedUseOf(jobs, cores), cores, jobs.back().recorded.finish);
+}
+
+Result<PastFit> withBatchModel(PastFit fit, const ScenarioPtr& scenario, const PastFitOptions& options, Progress& progress) {
+    const bool keepsPolicy = std::ranges::count(options.fixed, "scheduler") > 0;
+    const Result<BatchModel> model = learnBatchModel(scenario, {keepsPolicy, options.share, options.threads}, progress);
+    if (!model) return model.error();
+    for (const Setting& setting : model->settings)
+        fit.settings.push_back({setting, setting.path == "scheduler"        ? scenario->file.scheduler.text()
+                                         : setting.path == "usable"         ? "1"
+                                         : setting.path == "scheduler.hear" ? "0 s"
+                                                                            : "none"});
+    fit.fitted.after = model->learnt;
+    fit.judged.after = model->unseen;
+    const auto offBy = [](const PastFigures& figures) {
+        return std::abs(std::log((figures.simulatedWait + 1) / (figures.recordedWait + 1)));
+    };
+    fit.helps = offBy(fit.judged.after) < 0.95 * offBy(fit.judged.before);
+    fit.ofBatchModel = true;
+    fit.runs += model->runs;
+    fit.scenario = model->scenario;
+    return fit;
+}
 
 Status checkFitOptions(const PastFitOptions& options) {
     if (!(options.share > 0 && options.share < 1)) return failure("the share of the log to fit on must lie between 0 and 1");
@@ -316,15 +362,30 @@ Result<PastFit> fitPast(const ScenarioPtr& scenario, const PastFitOptions& optio
     if (const Status judged = judge(scenario, &PastFitPart::before); !judged) return judged.error();
     PastFitter fitter(scenario, *cluster, first, options, progress);
     if (const Status found = fitter.search(); !found) return found.error();
+    fit.runs = fitter.runs() + 1;
+    if (!fitter.explainsWaits(kAcceptedErrorShare) && isClusterOfJobs(first, *scenario))
+        return withBatchModel(std::move(fit), scenario, options, progress);
     const Result<ScenarioPtr> fitted = fitter.scenario();
     if (!fitted) return fitted.error();
     if (const Status judged = judge(*fitted, &PastFitPart::after); !judged) return judged.error();
     progress.advanceTo(progress.total());
     fit.settings = fitter.settings();
     fit.scenario = *fitted;
-    fit.runs = fitter.runs() + 1;
     fit.helps = !fit.settings.empty() && fit.judged.after.error < 0.95 * fit.judged.before.error;
     return fit;
+}
+
+std::vector<Setting> settingsForToday(const PastFit& fit, const Scenario& given) {
+    const double share = static_cast<double>(computingNodeCount(*fit.scenario->platform)) /
+                         static_cast<double>(computingNodeCount(*given.platform));
+    const bool fewer = share < 1 && isLogOfWaits(*fit.scenario);
+    std::vector<Setting> settings;
+    settings.reserve(fit.settings.size());
+    for (const FittedSetting& each : fit.settings)
+        settings.push_back(fewer && each.setting.path == kClusterNodes
+                               ? Setting{"usable", formatNumber(std::max(0.001, share * given.file.batch.usable), 12)}
+                               : each.setting);
+    return settings;
 }
 
 }  // namespace loom

@@ -31,6 +31,9 @@ struct PastFit {
     std::vector<FittedSetting> settings;  // empty: nothing comes closer on the first part
     PastFitPart fitted, judged;
     bool helps = false;  // the error of the judged part falls by 5 % or more
+    // No setting gives the log's starts, so these are the settings of batch_model.h. The judged waits then include the residual
+    // ones, and it helps if their mean comes closer.
+    bool ofBatchModel = false;
     std::size_t runs = 0;
     ScenarioPtr scenario;  // with the settings made, whether they help or not
 };
@@ -38,5 +41,9 @@ struct PastFit {
 // Some dozens of simulations, which `progress` counts. The recorded starts and ends of the judged jobs have no part in the
 // choice. An Error where the log times fewer than 10 jobs, where the scenario cannot run, and once cancelled.
 Result<PastFit> fitPast(const ScenarioPtr& scenario, const PastFitOptions& options, Progress& progress);
+
+// The fitted settings for a cluster that stays as large as its owner has it: where a log of jobs acts as if it had fewer nodes,
+// that share of them is usable.
+std::vector<Setting> settingsForToday(const PastFit& fit, const Scenario& given);
 
 }  // namespace loom

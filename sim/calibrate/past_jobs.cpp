@@ -9,6 +9,7 @@
 
 #include "core/base/stable_sort.h"
 #include "core/graph/job_cores.h"
+#include "core/measures/task_statistic.h"
 #include "core/trace/committed_spans.h"
 #include "sim/session/session.h"
 
@@ -99,8 +100,16 @@ PastFigures PastTally::figures() const {
 
 PastFigures pastFiguresOf(std::span<const PastJob> jobs, double tolerance) {
     PastTally tally(tolerance);
-    for (const PastJob& job : jobs) tally.add(job);
-    return tally.figures();
+    std::vector<JobTime> recorded, simulated;
+    for (const PastJob& job : jobs) {
+        tally.add(job);
+        recorded.push_back({job.recorded.wait()});
+        simulated.push_back({job.simulated.wait()});
+    }
+    PastFigures figures = tally.figures();
+    figures.recordedP95Wait = statisticOf(recorded, {TaskQuantity::wait, 0.95}).value_or(0);
+    figures.simulatedP95Wait = statisticOf(simulated, {TaskQuantity::wait, 0.95}).value_or(0);
+    return figures;
 }
 
 RecordedUse recordedUseOf(std::span<const PastJob> jobs, std::uint64_t clusterCores) {

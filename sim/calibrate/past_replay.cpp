@@ -23,6 +23,37 @@ bool hasPast(const Scenario& scenario) {
     return scenario.recordedMakespan.value_or(0) > 0 || (scenario.recorded != nullptr && scenario.recorded->timedTasks() > 0);
 }
 
+std::vector<JobTime> recordedJobTimes(const Scenario& scenario) {
+    std::vector<JobTime> times;
+    for (const PastJob& job : recordedJobs(scenario)) {
+        const double release = std::min(scenario.graph->release(job.task), job.recorded.start);
+        times.push_back({job.recorded.start - release, job.recorded.finish - release});
+    }
+    return times;
+}
+
+std::optional<PastComparison> compareWithPast(const Run& run) {
+    const TaskGraph& graph = *run.scenario->graph;
+    if (run.detail == RecordDetail::none || !statesReleases(graph)) return std::nullopt;
+    std::vector<PastJob> jobs = recordedJobs(*run.scenario);
+    if (!jobs.empty()) takeSimulatedTimes(run, jobs);
+    std::erase_if(jobs, [](const PastJob& job) { return !job.finished; });
+    if (jobs.empty()) return std::nullopt;
+    const auto utilisation = [&](PastTimes PastJob::*side) {
+        double busy = 0, first = (jobs.front().*side).ready, last = 0;
+        for (const PastJob& job : jobs) {
+            busy += static_cast<double>(job.cores) * (job.*side).run();
+            first = std::min(first, (job.*side).ready);
+            last = std::max(last, (job.*side).finish);
+        }
+        return last > first ? busy / (last - first) / run.scenario->platform->totalCores() : 0;
+    };
+    PastComparison comparison{pastFiguresOf(jobs, 0), {}, utilisation(&PastJob::recorded), utilisation(&PastJob::simulated)};
+    std::erase_if(jobs, [&](const PastJob& job) { return graph.accelerator(job.task).empty(); });
+    comparison.onGpus = pastFiguresOf(jobs, 0);
+    return comparison;
+}
+
 Result<PastReplay> replayPast(const ScenarioPtr& scenario, Progress& progress) {
     if (!hasPast(*scenario)) return failure("the workload is no log or trace that says when its tasks ran");
     progress.begin(scenario->graph->taskCount());

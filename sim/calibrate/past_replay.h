@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/progress.h"
+#include "core/trace/job_times.h"
 #include "core/trace/run.h"
 
 namespace loom {
@@ -15,11 +16,12 @@ namespace loom {
 // Of some jobs that have times in both. A wait begins when a job is submitted and those that it depends on have ended.
 struct PastFigures {
     std::size_t jobs = 0;
-    std::size_t startsAgree = 0;                 // within PastReplay::tolerance
-    double recordedWait = 0, simulatedWait = 0;  // means
-    double recordedRun = 0, simulatedRun = 0;    // means
-    double waitError = 0, runError = 0;          // mean absolute differences
-    double error = 0;                            // the same of starts and ends together
+    std::size_t startsAgree = 0;                       // within PastReplay::tolerance
+    double recordedWait = 0, simulatedWait = 0;        // means
+    double recordedP95Wait = 0, simulatedP95Wait = 0;  // not of a group
+    double recordedRun = 0, simulatedRun = 0;          // means
+    double waitError = 0, runError = 0;                // mean absolute differences
+    double error = 0;                                  // the same of starts and ends together
 };
 
 enum class PastAspect : std::uint8_t { width, length, queue, user, kind, period };
@@ -70,6 +72,18 @@ struct PastReplay {
 
 // Whether its workload is a log or trace that says when tasks ran, or at least when the last ended.
 bool hasPast(const Scenario& scenario);
+
+// Of the jobs that have recorded times.
+std::vector<JobTime> recordedJobTimes(const Scenario& scenario);
+
+// A run of a log beside the record, over the jobs that have times in both.
+struct PastComparison {
+    PastFigures all, onGpus;
+    double recordedUtilisation = 0,
+           simulatedUtilisation = 0;  // of the scenario's cores, from the first submission to the last end
+};
+// None unless the run is of jobs that arrive over time, and has kept the records of its attempts.
+std::optional<PastComparison> compareWithPast(const Run& run);
 
 // One simulation; `progress` counts its tasks. An Error without a past, where the run cannot begin, and once cancelled.
 Result<PastReplay> replayPast(const ScenarioPtr& scenario, Progress& progress);

@@ -141,6 +141,11 @@ std::vector<std::string> pastFindings(const PastReplay& replay) {
 
 std::string pastFitVerdict(const PastFit& fit) {
     const PastFitPart& judged = fit.judged;
+    if (fit.ofBatchModel)
+        return std::string(fit.helps ? "the fit helps" : "the fit does not help") + ": the " +
+               std::to_string(judged.before.jobs) + " jobs that it has not seen waited " + pastTime(judged.after.recordedWait) +
+               " on average; it predicts " + pastTime(judged.after.simulatedWait) + ", and the plain simulation " +
+               pastTime(judged.before.simulatedWait);
     if (fit.settings.empty())
         return "no other setting comes closer to the first " + std::to_string(fit.fitted.before.jobs) + " jobs of the log";
     const double stay = judged.after.recordedWait + judged.after.recordedRun;

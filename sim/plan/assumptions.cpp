@@ -164,6 +164,12 @@ PlanLimit findPlanLimit(const PlanResult& result, PlanRunner& runner) {
     for (const PlanGoal& goal : question.goals)
         if (onlySize && goal.endsBefore(subject.longestChain) && nearest.met == 0) return {LimitKind::chain};
     if (goalsExcludeEachOther(result)) return {LimitKind::conflict};
+    const BatchRules& rules = subject.file->batch;
+    if (!rules.users.empty() || !rules.queues.empty())
+        if (std::optional<PlanOutcome> lifted = runner.outcomeUnlessShort(
+                changedPoint(nearest.point, {{"users", "[]"}, {"queues", "[]"}}), std::min(kRunsOfCase, question.mostRuns));
+            lifted && lifted->enough)
+            return {LimitKind::rules, std::move(*lifted)};
     const auto scaled = [&](const char* path, Dimension dimension, double factor) {
         const double value = assumedValue(subject, nearest.point, path, dimension);
         return Setting{path, value > 0 ? settingText(value * factor) : ""};

@@ -41,6 +41,7 @@ enum class LimitKind : std::uint8_t {
     links,      // with ten times the bandwidth
     failures,   // without random failures
     speed,      // with twice the speed
+    rules,      // without the limits of users and queues
     unknown,
 };
 struct PlanLimit {

@@ -12,6 +12,8 @@
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/measures/task_statistic.h"
+#include "core/systems/system.h"
+#include "sim/plan/log_subject.h"
 
 namespace loom {
 
@@ -142,9 +144,7 @@ Result<PlanGoal> goalOfParts(std::string_view left, const RelationWord& relation
     return goal;
 }
 
-}  // namespace
-
-Result<PlanMeasure> planMeasureOf(std::string_view typed, const PlanSubject& subject) {
+Result<PlanMeasure> simulatedMeasureOf(std::string_view typed, const PlanSubject& subject) {
     const std::string word(trim(plainTyped(typed)));
     for (const char* end : {"end", "ends", "done", "finish", "time"})
         if (sameWord(word, end)) return PlanMeasure{kPlanEnd, MeasureUnit::seconds};
@@ -170,6 +170,17 @@ Result<PlanMeasure> planMeasureOf(std::string_view typed, const PlanSubject& sub
     const std::string hint = didYouMean(word, known);
     return failure("unknown measure '" + word.substr(0, 80) + "'" +
                    (hint.empty() ? "; 'clusterloom measures' lists them" : hint));
+}
+
+}  // namespace
+
+Result<PlanMeasure> planMeasureOf(std::string_view word, const PlanSubject& subject) {
+    Result<PlanMeasure> measure = simulatedMeasureOf(word, subject);
+    if (!measure) return measure;
+    if (subject.record != nullptr && measure->isTime()) measure->error = subject.record->errorOf(measure->name);
+    if (measure->isEnd() && subject.scenario != nullptr && subject.scenario->system != nullptr)
+        measure->error = {.factor = subject.scenario->system->errorFactor, .ratios = subject.recordedRatios};
+    return measure;
 }
 
 bool PlanGoal::isMetBy(double value) const {

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "core/base/due_time.h"
+#include "sim/calibrate/model_error.h"
 #include "sim/plan/subject.h"
 
 namespace loom {
@@ -20,6 +21,7 @@ struct PlanMeasure {
     std::string name{};  // as RunMeasures takes it, or kPlanCost
     MeasureUnit unit{};
     bool complement = false;  // 1 minus a share: minimising that raises the share
+    ModelError error{};       // goals are judged by what it predicts from the simulated value
     [[nodiscard]] bool isCost() const { return name == kPlanCost; }
     [[nodiscard]] bool isEnd() const { return name == kPlanEnd; }
     [[nodiscard]] bool isTime() const { return !isCost() && unit == MeasureUnit::seconds; }

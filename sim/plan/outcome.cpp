@@ -49,11 +49,13 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
     const PlanQuestion& question = *question_;
     const RunPage& page = book_->page(request.point);
     PlanOutcome outcome{request.point, page.fixed ? 0 : request.first, page.fixed ? 1 : request.count};
-    const auto valuesOf = [&](const PlanMeasure& measure) {
+    const auto valuesOf = [&](const PlanMeasure& measure, bool predicts = true) {
         std::vector<double> values;
         for (std::size_t i = 0; i < outcome.runs; ++i) {
             const double value = book_->value(page.at(outcome.firstRun + i), measure, question);
-            values.push_back(std::isnan(value) ? PlanOutcome::kNone : value);
+            values.push_back(std::isnan(value) ? PlanOutcome::kNone
+                             : predicts        ? measure.error.predict(value, page.nodes).value
+                                               : value);
         }
         return values;
     };
@@ -61,6 +63,7 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
     for (const PlanGoal& goal : question.goals) {
         const std::vector<double> values = valuesOf(goal.measure);
         GoalOutcome& ofGoal = outcome.goals.emplace_back(GoalOutcome{quantilesOfRuns(values)});
+        ofGoal.simulated = GoalOutcome{quantilesOfRuns(valuesOf(goal.measure, false))}.median();
         for (std::size_t i = 0; i < values.size(); ++i) {
             const bool met = std::isfinite(values[i]) && goal.isMetBy(values[i]);
             ofGoal.met += met ? 1 : 0;

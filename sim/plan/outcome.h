@@ -20,6 +20,7 @@ using RunQuantiles = std::array<double, 5>;
 struct GoalOutcome {
     RunQuantiles quantiles{};
     std::size_t met = 0;
+    double simulated = 0;  // the median before the measure's error is taken into account
     [[nodiscard]] double median() const { return quantiles[2]; }
 };
 

@@ -27,6 +27,7 @@ public:
              {&QuestionReader::readTerms, &QuestionReader::readPrice, &QuestionReader::readGoals, &QuestionReader::readAxes,
               &QuestionReader::readObjective, &QuestionReader::readSettings, &QuestionReader::checkValues})
             if (const Status status = (this->*step)(); !status) return status.error();
+        if (question_.choosesKinds()) question_.observed.push_back({"meanWait", MeasureUnit::seconds});
         return std::move(question_);
     }
 
@@ -79,7 +80,7 @@ private:
         if (!text("deadline").empty()) {
             const Result<DueTime> due = parseDeadline(text("deadline"));
             const Result<PlanGoal> goal =
-                due ? withDueTime({{kPlanEnd, MeasureUnit::seconds}}, *due, question_.begins) : due.error();
+                due ? withDueTime({*planMeasureOf(kPlanEnd, subject_)}, *due, question_.begins) : due.error();
             if (!goal) return failureAt("deadline", goal.error().cause);
             if (goal->limit > 0) question_.goals.push_back(*goal);
         }
@@ -144,8 +145,7 @@ private:
         const std::string word = text("minimise");
         std::vector<Axis>& axes = question_.axes;
         if (word.empty()) {
-            if (!axes.empty() && axes.front().path == kPlanScheduler)
-                question_.objective = PlanMeasure{kPlanEnd, MeasureUnit::seconds};
+            if (!axes.empty() && axes.front().path == kPlanScheduler) question_.objective = *planMeasureOf(kPlanEnd, subject_);
             return Done{};
         }
         const Result<PlanMeasure> measure = planMeasureOf(word, subject_);
@@ -248,9 +248,20 @@ PlanPoint PlanQuestion::varied(std::size_t cell) const {
     return point;
 }
 
+std::size_t PlanQuestion::strideOfAxis(std::size_t axis) const {
+    std::size_t stride = 1;
+    for (std::size_t later = axis + 1; later < axes.size(); ++later) stride *= axes[later].values.size();
+    return stride;
+}
+
 const Axis* PlanQuestion::sizeAxis() const {
     const auto found = std::ranges::find_if(axes, isPathOfSize, &Axis::path);
     return found == axes.end() ? nullptr : &*found;
+}
+
+bool PlanQuestion::choosesKinds() const {
+    return subject->isMixed && subject->p95Wait && std::ranges::count(axes, kClusterNodes, &Axis::path) > 0 &&
+           std::ranges::count(axes, kClusterAdd, &Axis::path) == 0;
 }
 
 PlanPoint PlanQuestion::pointWith(const PlanPoint& varied) const { return changedPoint(settings, varied); }
@@ -299,6 +310,8 @@ Result<Axis> parsePlanAxis(std::string_view text) {
     Result<Axis> axis = parseAxis(text);
     for (const char* word : {"nodes", "cores", "memory", "speed", "bandwidth", "mttf", "mttr"})
         if (axis && axis->path == word) axis->path.insert(0, "cluster.");
+    for (const DemandKey& key : kDemandKeys)
+        if (axis && axis->path == key.name) axis->path.insert(0, "workload.assume.");
     return axis;
 }
 

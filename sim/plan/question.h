@@ -44,8 +44,15 @@ struct PlanQuestion {
     [[nodiscard]] std::size_t cellCount() const;
     // The values of a cell; of a grid one an axis.
     [[nodiscard]] PlanPoint varied(std::size_t cell) const;
+    // Of a grid: how many cells lie between two neighbours on an axis, and the place of a cell's value on it.
+    [[nodiscard]] std::size_t strideOfAxis(std::size_t axis) const;
+    [[nodiscard]] std::size_t indexOnAxis(std::size_t axis, std::size_t cell) const {
+        return cell / strideOfAxis(axis) % axes[axis].values.size();
+    }
     // The axis of the number of nodes; null without one.
     [[nodiscard]] const Axis* sizeAxis() const;
+    // Jobs wait in a mixed cluster that may grow. The last of `observed` is then the mean wait.
+    [[nodiscard]] bool choosesKinds() const;
     // `settings`, with `varied` in their place or behind them.
     [[nodiscard]] PlanPoint pointWith(const PlanPoint& varied) const;
     // The goal whose measure charts and the frontier show as time; null: they show the end.

@@ -19,6 +19,8 @@ double settingNumber(const std::string& text);
 double roundedUpTime(double seconds);
 // "50.5 s", "10 min", "3 h": minutes where formatQuantity has hundreds of seconds.
 std::string durationPhrase(double seconds);
+// To two digits, for what is known no better.
+std::string roughDuration(double seconds);
 
 struct ValueRange {
     double from = 0, to = 0;

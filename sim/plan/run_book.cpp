@@ -15,6 +15,7 @@
 #include "core/scenario/billing_tariff.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/own_schedulers.h"
+#include "core/systems/system.h"
 #include "core/trace/job_times.h"
 #include "sim/plan/assumed_people.h"
 #include "sim/plan/round_values.h"
@@ -112,13 +113,17 @@ Result<ScenarioPtr> resolvedRun(const PlanSubject& subject, PlanPoint point, std
     return density == 1 ? scenario : withDenserArrivals(*last, density);
 }
 
+bool rentsNodes(const Scenario& scenario) {
+    return scenario.file.autoscaling.rule || (scenario.system != nullptr && !scenario.system->stays.empty());
+}
+
 void readMeasuresInto(TriedRun& tried, const RunMeasures& measures, const std::vector<std::string>& names) {
     for (const std::string& name : names) {
         const Result<MeasureValue> found = measures.value(name);
         tried.sample.values.push_back(found ? found->value : std::nan(""));
         if (!found) tried.lack = found.error().cause;
     }
-    if (!measures.run().scenario->file.autoscaling.rule) return;
+    if (!rentsNodes(*measures.run().scenario)) return;
     if (const Result<MeasureValue> paid = measures.value("nodeSeconds")) tried.sample.nodeSeconds = paid->value;
 }
 
@@ -126,7 +131,7 @@ TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const s
                 RunControl& control) {
     if (std::string cause = cutDownIn(*scenario, subject); !cause.empty()) return {.tooSmall = true, .failure = std::move(cause)};
     if (std::string cause = otherCurrencyIn(*scenario, subject); !cause.empty()) return {.failure = std::move(cause)};
-    const bool scales = scenario->file.autoscaling.rule.has_value();
+    const bool scales = rentsNodes(*scenario);
     const bool mayKill = statesEstimates(*scenario->graph);
     RecordDetail detail = scales || mayKill ? RecordDetail::tasks : RecordDetail::none;
     for (const std::string& name : names) detail = std::min({detail, RecordDetail::tasks, detailToMeasure(*scenario, name)});

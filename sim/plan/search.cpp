@@ -3,12 +3,11 @@
 #include <algorithm>
 #include <bit>
 #include <cmath>
-#include <numeric>
 #include <set>
 #include <tuple>
 #include <utility>
 
-#include "core/base/stable_sort.h"
+#include "sim/plan/added_nodes.h"
 #include "sim/plan/round_values.h"
 
 namespace loom {
@@ -23,16 +22,6 @@ constexpr double kShareSureWithin = 0.02;
 constexpr std::size_t kLeastPairedRuns = 8, kRivalRuns = 200;
 constexpr double kMostGrowth = 64, kMostGrownSize = 100'000;
 
-std::size_t strideOfAxis(const std::vector<Axis>& axes, std::size_t axis) {
-    std::size_t stride = 1;
-    for (std::size_t later = axis + 1; later < axes.size(); ++later) stride *= axes[later].values.size();
-    return stride;
-}
-
-std::size_t indexOnAxis(const std::vector<Axis>& axes, std::size_t axis, std::size_t cell) {
-    return cell / strideOfAxis(axes, axis) % axes[axis].values.size();
-}
-
 // The mean of one cell's objective minus another's under the same seeds, and half its 95 % interval.
 struct ObjectiveGap {
     double mean = 0, half95 = 0;
@@ -46,6 +35,7 @@ public:
 
     Status run() {
         const double largest = question().growsSizes ? settingNumber(question().axes.front().values.back()) : 0;
+        if (const std::optional<Setting> added = chooseAddedNodes(runner_)) result_.question.settings.push_back(*added);
         while (!result_.settled && runEveryCellOnce()) {
             if (Status measured = checkMeasuresExist(); !measured) return measured;
             if (!race()) break;
@@ -122,7 +112,7 @@ private:
     [[nodiscard]] std::tuple<double, std::uint32_t, std::size_t> preference(std::size_t cell) const {
         if (question().objective) return {0, cells_[cell].nodes, cell};
         const Axis& first = question().axes.front();
-        const auto index = static_cast<double>(indexOnAxis(question().axes, 0, cell));
+        const auto index = static_cast<double>(question().indexOnAxis(0, cell));
         const bool listedDownwards = settingNumber(first.values.front()) > settingNumber(first.values.back());
         return {listedDownwards != moreTakesLonger_ ? -index : index, cells_[cell].nodes, cell};
     }
@@ -232,7 +222,7 @@ private:
             if (half > 0) sizes.insert(sizes.begin() + static_cast<std::ptrdiff_t>(upper), settingText(below + half));
         }
         if (const double least = leastNodesFor(*question().subject, question().subject->cluster.cores);
-            question().growsSizes && *leader_ == 0 && settingNumber(sizes.front()) > least)
+            question().growsSizes && !question().choosesKinds() && *leader_ == 0 && settingNumber(sizes.front()) > least)
             sizes.insert(sizes.begin(), settingText(least));
         return sizes.size() > before;
     }
@@ -257,7 +247,7 @@ private:
         const std::vector<Axis>& axes = question().axes;
         if (axes.empty()) return std::nullopt;
         const auto axis = question().sizeAxis() == nullptr ? 0 : static_cast<std::size_t>(question().sizeAxis() - axes.data());
-        const std::size_t index = indexOnAxis(axes, axis, cell);
+        const std::size_t index = question().indexOnAxis(axis, cell);
         for (const std::size_t value : {index - 1, index + 1}) {
             if (value >= axes[axis].values.size()) continue;
             const std::size_t other = result_.along(cell, axis, value);
@@ -312,27 +302,6 @@ private:
 };
 
 }  // namespace
-
-bool PlanResult::steady() const {
-    return std::ranges::all_of(outcomes, [](const PlanOutcome& cell) { return cell.fixed || cell.runs == 0; });
-}
-
-std::size_t PlanResult::along(std::size_t cell, std::size_t axis, std::size_t value) const {
-    const std::size_t stride = strideOfAxis(question.axes, axis);
-    return cell - indexOnAxis(question.axes, axis, cell) * stride + value * stride;
-}
-
-std::vector<std::size_t> PlanResult::frontier() const {
-    std::vector<std::size_t> order(outcomes.size()), front;
-    std::iota(order.begin(), order.end(), 0);
-    std::erase_if(order, [&](std::size_t cell) { return outcomes[cell].runs == 0 || !std::isfinite(outcomes[cell].median()); });
-    // Costs that differ by rounding alone are equal.
-    stableSort(order, {},
-               [&](std::size_t cell) { return std::pair(static_cast<float>(outcomes[cell].cost), outcomes[cell].median()); });
-    for (const std::size_t cell : order)
-        if (front.empty() || outcomes[cell].median() < outcomes[front.back()].median()) front.push_back(cell);
-    return front;
-}
 
 Status searchPlan(const PlanQuestion& question, RunBook& book, Progress& progress,
                   const std::function<void(const PlanResult&)>& publish) {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "sim/plan/outcome.h"
@@ -24,6 +25,13 @@ struct PlanResult {
     std::size_t runs = 0;  // that the search rests on
 
     [[nodiscard]] const PlanOutcome& answer() const { return outcomes[chosen]; }
+    // Of a goal whose measure has a known error: where the real value of the cell is expected.
+    [[nodiscard]] Prediction predicted(std::size_t cell, std::size_t goal) const;
+    // The first goal that every cluster would miss if the wait that the simulation does not explain stayed as it was recorded.
+    [[nodiscard]] std::optional<std::size_t> contradictedGoal() const;
+    [[nodiscard]] bool promises() const { return answer().enough && !contradictedGoal(); }
+    // The least sizes tried that meet all goals at the good and at the bad end of their ranges; 0: none does.
+    [[nodiscard]] std::pair<std::uint32_t, std::uint32_t> sizeRange() const;
     // No cell has anything random.
     [[nodiscard]] bool steady() const;
     [[nodiscard]] PlanPoint varied(std::size_t cell) const { return question.varied(cell); }

@@ -8,6 +8,7 @@
 
 #include "core/base/join.h"
 #include "core/base/units.h"
+#include "sim/plan/plan_evidence.h"
 #include "sim/plan/round_values.h"
 
 namespace loom {
@@ -106,6 +107,24 @@ std::string enoughSentence(const PlanResult& result) {
     return text + rivalPhrase(result) + ".";
 }
 
+std::string nothingEnoughSentence(const PlanResult& result) {
+    const PlanOutcome& cell = result.answer();
+    const PlanQuestion& question = result.question;
+    std::vector<std::string> goals;
+    goals.reserve(question.goals.size());
+    for (const PlanGoal& goal : question.goals) goals.push_back(goalPhrase(goal, question));
+    const bool onlySize = question.axes.size() == 1 && question.sizeAxis() != nullptr && cell.nodes > 0;
+    const std::string none =
+        onlySize ? "No size up to " + std::to_string(std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes) + " nodes"
+                 : "Nothing that was tried";
+    const bool doubtful = std::ranges::any_of(result.outcomes, [&](const PlanOutcome& each) {
+        return !each.fixed && each.met > 0 && each.interval.high >= question.share;
+    });
+    return none + (doubtful ? " was seen to " : " can ") + listPhrase(goals) +
+           (cell.fixed ? "" : " in " + formatNumber(question.share * 100) + " % of " + runNoun(question, true)) + "; at best, " +
+           cellPhrase(result, result.chosen) + " " + shortOfGoalsPhrase(question, cell, cell.nodes == 1) + ".";
+}
+
 }  // namespace
 
 double shownPercent(double share) { return share > 0.99 ? std::floor(share * 1000 + 1e-9) / 10 : std::floor(share * 100 + 1e-9); }
@@ -166,23 +185,12 @@ std::string cellPhrase(const PlanResult& result, std::size_t cell) {
 }
 
 std::string planSentence(const PlanResult& result) {
-    const std::string lead = result.settled ? "" : "So far: ";
-    const PlanOutcome& cell = result.answer();
-    if (cell.enough) return lead + enoughSentence(result);
-    const PlanQuestion& question = result.question;
-    std::vector<std::string> goals;
-    goals.reserve(question.goals.size());
-    for (const PlanGoal& goal : question.goals) goals.push_back(goalPhrase(goal, question));
-    const bool onlySize = question.axes.size() == 1 && question.sizeAxis() != nullptr && cell.nodes > 0;
-    const std::string none =
-        onlySize ? "No size up to " + std::to_string(std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes) + " nodes"
-                 : "Nothing that was tried";
-    const bool doubtful = std::ranges::any_of(result.outcomes, [&](const PlanOutcome& each) {
-        return !each.fixed && each.met > 0 && each.interval.high >= question.share;
-    });
-    return lead + none + (doubtful ? " was seen to " : " can ") + listPhrase(goals) +
-           (cell.fixed ? "" : " in " + formatNumber(question.share * 100) + " % of " + runNoun(question, true)) + "; at best, " +
-           cellPhrase(result, result.chosen) + " " + shortOfGoalsPhrase(question, cell, cell.nodes == 1) + ".";
+    std::string text = result.settled ? "" : "So far: ";
+    if (const std::string doubt = contradictionSentence(result); !doubt.empty())
+        text += doubt + (result.answer().enough ? " If the rest shrinks too, " : " ");
+    text += result.answer().enough ? enoughSentence(result) : nothingEnoughSentence(result);
+    for (const std::string& more : rangeSentences(result)) text += " " + more;
+    return text;
 }
 
 std::string limitSentence(const PlanResult& result, const PlanLimit& limit) {
@@ -206,9 +214,12 @@ std::string limitSentence(const PlanResult& result, const PlanLimit& limit) {
             return "Failures are the limit: without them" + met;
         case LimitKind::speed:
             return "The speed of the nodes is the limit: with twice the speed" + met;
+        case LimitKind::rules:
+            return "The limits on users and queues hold the jobs back: without them" + met;
         case LimitKind::unknown:
             break;
     }
+    if (result.contradictedGoal()) return {};
     return "Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of failures is enough alone.";
 }
 

@@ -7,6 +7,7 @@
 #include "core/base/typed_text.h"
 #include "core/graph/job_cores.h"
 #include "core/scenario/billing_tariff.h"
+#include "core/scenario/node_kinds.h"
 #include "core/scenario/workload_sources.h"
 #include "core/systems/system.h"
 #include "core/workloads/registry.h"
@@ -91,6 +92,8 @@ Result<PlanSubject> planSubjectOf(const std::shared_ptr<const ScenarioFile>& fil
     subject.cluster = *cluster;
     subject.tasks = (*scenario)->graph->taskCount();
     subject.cores = (*scenario)->platform->totalCores();
+    subject.isMixed = !std::holds_alternative<Spec>(file->platform) &&
+                      (nodeKindsOf(*(*scenario)->platform).size() > 1 || !instanceTypesOf(**scenario).empty());
     readDemandsOfTasks(subject, *(*scenario)->graph);
     readFiguresOfRun(subject, run->measures);
     return subject;

@@ -8,12 +8,16 @@
 #include <string>
 #include <vector>
 
+#include "core/base/evidence.h"
 #include "core/base/progress.h"
 #include "core/measures/measures.h"
 #include "core/scenario/cluster_settings.h"
 #include "core/scenario/import_cache.h"
+#include "sim/calibrate/model_error.h"
 
 namespace loom {
+
+struct LogRecord;
 
 // What people call one run of it.
 enum class RunWord : std::uint8_t { run, night, day, week, month, year };
@@ -40,6 +44,12 @@ struct PlanSubject {
     std::string currency{};                          // of those prices
     std::map<std::string, MeasureUnit> partUnits{};  // the figures of its programs and workloads
     std::vector<std::string> importWarnings{};
+    bool isMixed = false;  // its platform lists its nodes, and there are several kinds or instance types to add
+    // Of a log of jobs; see log_subject.h.
+    std::vector<Setting> learnt{};              // which `file` already has
+    std::shared_ptr<const LogRecord> record{};  // null: simulated waits need no correction, or none is known
+    Evidence evidence{};
+    std::vector<RecordedRatio> recordedRatios{};  // see further_logs.h
 
     [[nodiscard]] const char* costMeasure() const { return ofPeople ? "system.cost" : "cost"; }
 };

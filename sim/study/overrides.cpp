@@ -157,6 +157,15 @@ Status overridePaths(ScenarioFile& file, const ScenarioInput& input, const Overr
 
 }  // namespace
 
+bool takesSystemOfLog(const std::string& input, const Overrides& overrides, std::span<const std::string> vary) {
+    const auto namesDecider = [](const std::string& axis) {
+        return axis.starts_with("scheduler") || axis.starts_with("system=");
+    };
+    return overrides.system.empty() && overrides.scheduler.empty() && !overrides.sets("scheduler") &&
+           std::ranges::none_of(overrides.settings, namesDecider) && std::ranges::none_of(vary, namesDecider) && isFile(input) &&
+           isSparkLog(input);
+}
+
 bool isFile(const std::string& word) {
     std::error_code failed;
     return std::filesystem::exists(std::filesystem::symlink_status(word, failed));

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -60,5 +61,9 @@ Status applySettings(const Overrides& overrides, ScenarioFile& file, const Calle
 Result<PlatformSource> platformOfWord(const std::string& word);
 // The same, but of a scenario file its platform. A file that is missing is found out by who reads it.
 Result<PlatformSource> platformSource(const std::string& word);
+
+// Whether the input is a Spark log for which neither the overrides nor the axes (PATH=VALUES) name a scheduler or a system. A
+// what-if on it is then asked under the system spark.
+bool takesSystemOfLog(const std::string& input, const Overrides& overrides, std::span<const std::string> vary);
 
 }  // namespace loom

@@ -42,7 +42,7 @@ foreach(format wfformat dax simulatorDag dot graphml stg swf alibaba spark dask 
   target_compile_definitions(${format}_fuzz PRIVATE LOOM_FUZZED=${format}Importer)
 endforeach()
 loom_fuzzer(jobLog import_fuzz.cpp)
-target_compile_definitions(jobLog_fuzz PRIVATE LOOM_FUZZED=jobTableImporter,sacctImporter,nextflowImporter,googleEventsImporter)
+target_compile_definitions(jobLog_fuzz PRIVATE LOOM_FUZZED=jobTableImporter,sacctImporter,pbsImporter,lsfImporter,gridEngineImporter,condorImporter,kubernetesPodsImporter,podListImporter,nextflowImporter,googleEventsImporter)
 loom_fuzzer(document import_fuzz.cpp)
 target_compile_definitions(document_fuzz PRIVATE LOOM_FUZZED=batsimImporter,pegasusImporter,argoImporter)
 loom_fuzzer(slurmCluster slurm_cluster_fuzz.cpp)

@@ -69,7 +69,7 @@ def plan(scenario: ScenarioLike, goals: Texts = None, *, deadline: Union[Duratio
          fit: bool = False, fit_share: Amount = None, fit_fixed: Texts = None, accuracy: Amount = None, budget: Amount = None,
          gpus: Optional[int] = None, stops: Amount = None, save_time: Duration = None, save_every: Duration = None,
          restart: Duration = None, repair: Duration = None, spares: Optional[int] = None, waiting: Amount = None,
-         batch: Optional[Literal["exact", "rough"]] = None, measured: Amount = None,
+         batch: Optional[Literal["exact", "rough"]] = None, measured: Amount = None, also: Texts = None,
          jobs: Optional[int] = None, progress: Progress = None, **changes: Any) -> Plan:
     """Finds the cheapest cluster on which a `share` of the runs (95 %) meets all goals, as `clusterloom plan` does.
 
@@ -85,6 +85,7 @@ def plan(scenario: ScenarioLike, goals: Texts = None, *, deadline: Union[Duratio
 
     A log of jobs gets the cluster that it names and the policy that explains it, unless these are given, and is replayed first.
     `fit` fits speed, overheads and policy to its first `fit_share` of jobs, but for the paths in `fit_fixed`.
+    `also` names further Spark logs of the same job, which were recorded on other numbers of executors.
 
     For items that people label, it finds the cheapest way to an `accuracy`, or the most accurate one for a `budget`.
 
@@ -116,6 +117,7 @@ def plan(scenario: ScenarioLike, goals: Texts = None, *, deadline: Union[Duratio
         "fit": bool(fit),
         "fit_share": _text(fit_share, "fit_share"),
         "fit_fixed": _texts(fit_fixed, "fit_fixed"),
+        "also": _texts(also, "also"),
         "input": source_of(scenario, own),
         "jobs": 0 if jobs is None else _whole(jobs, "jobs", 0, 1024),
     }

@@ -263,6 +263,12 @@ QString AnswersText::leftOut() const {
         text = tr("A worker is one core. The formula takes each task on the node that is fastest for it.");
     if (const double recorded = simulated_.scenario->recordedMakespan.value_or(0); recorded > 0)
         text = joinedSentences({text, tr("The workload's file records %1 on its own machines.").arg(briefSeconds(recorded))});
+    if (const std::optional<PastComparison>& past = overview_.past; past && !calibrated_) {
+        const auto percent = [](double share) { return QLocale().toString(100 * share, 'f', 0); };
+        text = joinedSentences({text, tr("Recorded: a mean wait of %1, with %2 % of the cores in use. Simulated: %3 and %4 %.")
+                                          .arg(briefSeconds(past->all.recordedWait), percent(past->recordedUtilisation),
+                                               briefSeconds(past->all.simulatedWait), percent(past->simulatedUtilisation))});
+    }
     if (!calibrated_) return text;
     if (!real_->at.isValid())
         text = joinedSentences({text, tr("A saved run keeps neither processor times nor images.")});

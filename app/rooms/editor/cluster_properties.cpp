@@ -8,6 +8,7 @@
 #include "app/rooms/editor/cluster_draft.h"
 #include "app/words/text.h"
 #include "core/crowd/person.h"
+#include "core/import/recorded_platform.h"
 #include "core/scenario/link_graph.h"
 #include "core/scenario/own_system.h"
 
@@ -31,6 +32,30 @@ DraftProperty nodeNumber(DraftProperty property, const InlinePlatform& cluster, 
         const NameSet wanted = nameSet(parts.vertices);
         for (InlineNode& node : clusterOf(edited).nodes)
             if (wanted.contains(node.id) && !node.person) node.*member = static_cast<Number>(value.toDouble());
+        return NamedParts{};
+    };
+    return property;
+}
+
+// In the table only where some node has any.
+DraftProperty nodeGpus(DraftProperty property, const InlinePlatform& cluster) {
+    const auto isGpu = [](const AcceleratorInfo& devices) { return devices.kind == "gpu"; };
+    property.inTable =
+        std::ranges::any_of(cluster.nodes, [&](const InlineNode& node) { return std::ranges::any_of(node.accelerators, isGpu); });
+    property.get = [&cluster, isGpu](const DraftItem& item) -> QVariant {
+        if (item.kind != DraftKind::node || cluster.nodes[item.index].cores == 0 || cluster.nodes[item.index].person) return {};
+        const std::vector<AcceleratorInfo>& all = cluster.nodes[item.index].accelerators;
+        const auto gpus = std::ranges::find_if(all, isGpu);
+        return gpus == all.end() ? 0.0 : gpus->count;
+    };
+    property.set = [isGpu](ScenarioFile& edited, const NamedParts& parts, const QVariant& value) {
+        const NameSet wanted = nameSet(parts.vertices);
+        for (InlineNode& node : clusterOf(edited).nodes) {
+            if (!wanted.contains(node.id) || node.person || node.cores == 0) continue;
+            if (std::ranges::none_of(node.accelerators, isGpu)) node.accelerators.push_back({"gpu", 1, kUsualGpuSpeed});
+            std::ranges::find_if(node.accelerators, isGpu)->count = static_cast<std::uint32_t>(value.toDouble());
+            std::erase_if(node.accelerators, [](const AcceleratorInfo& devices) { return devices.count == 0; });
+        }
         return NamedParts{};
     };
     return property;
@@ -123,7 +148,8 @@ void ClusterDraft::addNodeProperties() {
         nodeNumber({"speed", tr("Speed of a core"), NumberRange{Dimension::speed, 1e-6, 1e21}}, cluster(), &InlineNode::speed),
         nodeNumber({"memory", tr("Memory"), NumberRange{Dimension::memory, 1, 1e21}, tr("no limit")}, cluster(),
                    &InlineNode::memory),
-        fails};
+        fails,
+        nodeGpus({"gpus", tr("GPUs"), kCountRange, tr("none")}, cluster())};
 
     if (!isForPeople(file.workload) &&
         std::ranges::none_of(cluster().nodes, [](const InlineNode& node) { return node.person.has_value(); }))

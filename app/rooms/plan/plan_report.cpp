@@ -25,7 +25,7 @@ void PlanReport::setAnswer(const PlanAnswerPtr& answer) {
     headline_ = answer ? PlanSentences::headline(*answer, answer->chosen) : Headline{};
     weights_ = answer ? PlanFigures::assumptions(answer) : CellTable{};
     title_ = answer ? nameOf(*answer->basis->file) : QString();
-    assumptions_ = answer ? "• " + PlanText::assumptions(*answer).join("\n• ") : QString();
+    assumptions_ = answer ? "• " + (PlanText::evidence(*answer) + PlanText::assumptions(*answer)).join("\n• ") : QString();
     setFixedSize(kPageWidth,
                  std::max(kPageHeight, qRound(textHeight(kPageWidth - 2 * kPageMargin)) + kLeastChartHeight + 2 * kPageMargin));
     contentChanged();

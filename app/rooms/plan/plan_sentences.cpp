@@ -138,6 +138,8 @@ QString PlanSentences::limit(const PlanAnswer& answer) {
             return tr("Failures are the limit: without them it would be enough.");
         case LimitKind::speed:
             return tr("The speed of the nodes is the limit: twice that would be enough.");
+        case LimitKind::rules:
+            return tr("The limits on users and queues hold the jobs back: without them it would be enough.");
         default:
             return {};
     }
@@ -228,6 +230,13 @@ Headline PlanSentences::headline(const PlanAnswer& answer, std::size_t selected)
                                             : sentences({PlanText::nodeSize(answer), neighbours(answer), said.detail});
         said.detail = sentences({said.detail, cautions(answer)});
     }
+    if (selected == answer.chosen) {
+        QStringList parts{said.text};
+        if (const std::string doubt = answer.contradiction(); !doubt.empty())
+            parts = {registryText(doubt), shown.enough ? tr("If the rest shrinks too: %1").arg(said.text) : said.text};
+        for (const std::string& sentence : answer.ranges()) parts << registryText(sentence);
+        said.text = sentences(parts);
+    }
     if (!answer.settled) said.text = tr("So far: %1").arg(said.text);
     return {withoutGapsInChinese(said.text), said.detail};
 }
@@ -244,14 +253,17 @@ bool PlanSentences::stillHolds(const QString& sentence, const PlanAnswer& answer
 
 Headline PlanSentences::evidence(const PlanAnswer& answer) {
     const PlanOutcome& chosen = answer.answer();
+    if (answer.steady() && !answer.evidence.recorded.empty())
+        return {tr("What the answer rests on"), PlanText::evidence(answer).join(u'\n')};
     if (answer.steady()) return {tr("One run a column"), tr("Nothing is random, so another run would be the same.")};
     const QString interval = tr("With %1 the share lies between %2 and %3 (95 % interval).")
                                  .arg(PlanText::column(answer, answer.chosen), PlanText::share(chosen.interval.low),
                                       PlanText::share(std::min(1.0, std::ceil(chosen.interval.high * 100 - 1e-9) / 100)));
-    return {tr("%1 %2 simulated").arg(countText(answer.runs), PlanText::runs(answer)),
-            sentences({interval, chosen.firstRun > 0
-                                     ? tr("It comes from %1 runs that had no part in the choice.").arg(countText(chosen.runs))
-                                     : QString()})};
+    return {
+        tr("%1 %2 simulated").arg(countText(answer.runs), PlanText::runs(answer)),
+        sentences({sentences(PlanText::evidence(answer)), interval,
+                   chosen.firstRun > 0 ? tr("It comes from %1 runs that had no part in the choice.").arg(countText(chosen.runs))
+                                       : QString()})};
 }
 
 }  // namespace loom

@@ -193,6 +193,12 @@ QStringList PlanText::addedNodes(const ScenarioFile& file) {
     return lines;
 }
 
+QStringList PlanText::evidence(const PlanAnswer& answer) {
+    QStringList lines;
+    for (const std::string& sentence : answer.evidence.sentences()) lines << registryText(sentence);
+    return lines;
+}
+
 QStringList PlanText::assumptions(const PlanAnswer& answer) {
     const PlanInputs& inputs = answer.inputs;
     const ScenarioFile& file = *answer.basis->file;

@@ -45,6 +45,7 @@ public:
 
     // What makes the answer less true than it looks, the gravest first.
     static QStringList caveats(const PlanAnswer& answer);
+    static QStringList evidence(const PlanAnswer& answer);
     static QStringList assumptions(const PlanAnswer& answer);
     // With a placeholder for the file unless the answer is of the scenario as saved.
     static QString command(const PlanAnswer& answer, const DocumentState& document);

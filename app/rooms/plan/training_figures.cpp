@@ -130,7 +130,8 @@ Headline TrainingFigures::headline(const TrainingPlan& plan, const TrainingOptio
         std::ranges::find_if(shares, [](const TrainingShare& each) { return each.term >= TrainingTerm::recomputed; });
     if (loss != shares.end() && loss != shares.begin()) detail << named(tr("The largest loss: %1, %2."), *loss);
     if (&option != &plan.answer) return {outcome, joinedSentences(detail)};
-    return {joinedSentences({limitSentence(plan), outcome}), joinedSentences(QStringList{bandSentence(plan)} + detail)};
+    for (const std::string& sentence : plan.evidence.sentences()) detail << registryText(sentence);
+    return {joinedSentences({limitSentence(plan), outcome, bandSentence(plan)}), joinedSentences(detail)};
 }
 
 QString TrainingFigures::facts(const TrainingOption& option) {

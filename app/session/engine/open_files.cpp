@@ -88,6 +88,7 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
     if (const std::optional<Spec> cluster = scenario && opened.workload && ownSystemOf(read->workload) == nullptr ? clusterOfLog(**scenario) : std::nullopt) {
         // A log of jobs is replayed as most batch systems would, on a cluster of its own size.
         if (platform.isEmpty()) read->platform = *cluster;
+        if (platform.isEmpty() && hasMixedNodes((*scenario)->report)) read->platform = FileReference{std::get<FileReference>(read->workload).path};
         read->scheduler = Spec{"easy-count", {}};
         scenario = resolveScenario(*read);
         if (scenario) {

@@ -56,6 +56,7 @@ AnswersOverview overviewOf(const Run& simulated, const RunPtr& savedReal, const 
     if (!simulated.scenario->system || isOfRanks(*simulated.scenario)) overview.modelled = modelledAnswers(simulated);
     if (progress.cancelled()) return overview;
     if (const Result<RealScenario> real = realScenario(*simulated.scenario); !real) overview.refusal = real.error();
+    overview.past = compareWithPast(simulated);
     if (savedReal) overview.saved = finishedAnswer({}, sameJobOfSaved(savedReal, progress));
     return overview;
 }

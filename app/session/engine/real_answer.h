@@ -11,6 +11,7 @@
 #include "app/session/engine/real_order.h"
 #include "sim/real/image_feed.h"
 #include "sim/real/same_job.h"
+#include "sim/calibrate/past_replay.h"
 
 namespace loom {
 
@@ -34,6 +35,7 @@ struct AnswersOverview {
     std::optional<ThreeAnswers> modelled{};  // on the scenario's own cluster
     std::optional<Error> refusal{};          // why no kernel can run it
     RealAnswerPtr saved{};
+    std::optional<PastComparison> past{};  // of a log of jobs
 };
 // Any thread. `savedReal` is a real run that was read from a file, or null.
 AnswersOverview overviewOf(const Run& simulated, const RunPtr& savedReal, const Progress& progress);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/session/study/plan_options.h"
+#include "sim/plan/plan_evidence.h"
 
 namespace loom {
 
@@ -48,6 +49,15 @@ private:
         return std::nullopt;
     }
 
+    // With the kinds of nodes that the search has chosen to add.
+    std::optional<PlanQuestion> askAgain(const PlanInputs& inputs, const std::vector<Axis>& axes) {
+        std::optional<PlanQuestion> question = ask(inputs, axes);
+        const PlanPoint& chosen = answer_.question.settings;
+        if (const auto added = std::ranges::find(chosen, kClusterAdd, &Setting::path); question && added != chosen.end())
+            question->settings.push_back(*added);
+        return question;
+    }
+
     bool search() {
         const PlanInputs& inputs = answer_.inputs;
         published_ = book_->simulated();
@@ -64,6 +74,7 @@ private:
         });
         if (!status_ || !answer_.settled) return false;
         PlanRunner runner(answer_.question, *book_, *progress_);
+        answer_.evidence = evidenceOf(answer_);
         if (!answer_.answer().enough) answer_.limit = findPlanLimit(answer_, runner);
         return stepEnds(runner.status());
     }
@@ -73,7 +84,7 @@ private:
         const std::vector<std::string> seconds = axisValues(inputs.second, kMostPlanRows, inputs, *answer_.basis);
         if (seconds.empty()) return true;
         const std::optional<PlanQuestion> question =
-            ask(inputs, {{inputs.axis.path, answer_.values}, {inputs.second.path, seconds}});
+            askAgain(inputs, {{inputs.axis.path, answer_.values}, {inputs.second.path, seconds}});
         if (!question) return false;
         PlanRunner runner(*question, *book_, *progress_);
         for (const std::size_t some : {std::size_t{1}, std::min<std::size_t>(nights(), 20), nights()}) {
@@ -117,7 +128,7 @@ private:
         for (const double mttf : {0.0, roundedUpTime(3 * middle), middle, roundedUpTime(middle / 3)}) {
             PlanInputs inputs = answer_.inputs;
             inputs.mttf = mttf;
-            const std::optional<PlanQuestion> question = ask(inputs, {{kClusterNodes, sizes}});
+            const std::optional<PlanQuestion> question = askAgain(inputs, {{kClusterNodes, sizes}});
             if (!question) return false;
             PlanRunner runner(*question, *book_, *progress_);
             const std::optional<PlanOutcome> least =
@@ -151,7 +162,8 @@ std::vector<std::string> planCommandOptions(const PlanAnswer& answer) {
     std::vector<std::string> words;
     const auto add = [&words](const char* option, const std::string& value) { words.insert(words.end(), {option, value}); };
     for (const Setting& setting : question.settings)
-        if (!inputs.varies(setting.path) && setting.path != kPlanScheduler) add("--set", setting.path + "=" + setting.value);
+        if (!inputs.varies(setting.path) && setting.path != kPlanScheduler && setting.path != kClusterAdd)
+            add("--set", setting.path + "=" + setting.value);
     if (const PlanGoal& end = question.goals.front(); inputs.deadline > 0)
         add("--goal", end.clock.empty() ? "end within " + settingText(end.limit) + " s" : "end before " + end.clock);
     for (const std::string& goal : splitAtSemicolons(inputs.goals)) add("--goal", goal);
@@ -164,5 +176,9 @@ std::vector<std::string> planCommandOptions(const PlanAnswer& answer) {
     if (!question.byPrices) add("--price", settingText(inputs.price) + " " + question.currency);
     return words;
 }
+
+std::string PlanAnswer::contradiction() const { return contradictionSentence(*this); }
+
+std::vector<std::string> PlanAnswer::ranges() const { return rangeSentences(*this); }
 
 }  // namespace loom

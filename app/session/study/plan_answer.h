@@ -24,6 +24,11 @@ struct PlanAnswer : PlanResult {
     std::vector<PlanAlternative> rates{};  // by mean time to failure: the least size that is enough, or else the largest
     std::vector<PlanAlternative> links{};  // by bandwidth: the chosen column
     std::vector<PlanAssumption> assumptions{};
+    Evidence evidence{};
+
+    // In English, as sim/plan/plan_evidence.h words them.
+    [[nodiscard]] std::string contradiction() const;
+    [[nodiscard]] std::vector<std::string> ranges() const;
 };
 using PlanAnswerPtr = std::shared_ptr<const PlanAnswer>;
 

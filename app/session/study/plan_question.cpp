@@ -9,6 +9,7 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/tournament/tournament.h"
 #include "sim/calibrate/past_sentences.h"
+#include "sim/plan/log_subject.h"
 #include "sim/sweep/axis.h"
 
 namespace loom {
@@ -45,7 +46,9 @@ PlanInputs defaultInputs(const PlanBasis& basis) {
 }  // namespace
 
 Result<PlanBasisPtr> planBasisOf(const std::shared_ptr<const ScenarioFile>& file, const Progress& progress) {
-    Result<PlanSubject> subject = planSubjectOf(file, progress);
+    Progress learning;
+    learning.isPartOf(progress);
+    Result<PlanSubject> subject = calibratedSubjectOf(file, {}, learning);
     if (!subject) return subject.error();
     PlanBasis basis{std::move(*subject)};
     basis.noticeableMttf = roundedUpTime(2 * basis.makespan * basis.cluster.nodes);

@@ -69,7 +69,7 @@ struct PlanBasis : PlanSubject {
 };
 using PlanBasisPtr = std::shared_ptr<const PlanBasis>;
 
-// Simulates the scenario once, and a recorded log twice.
+// Simulates the scenario once, and a recorded log as often as it takes to learn from it.
 Result<PlanBasisPtr> planBasisOf(const std::shared_ptr<const ScenarioFile>& file, const Progress& progress);
 // For an edited scenario: what was left at its default takes the new one.
 PlanInputs withNewDefaults(PlanInputs inputs, const PlanInputs& before, const PlanBasis& basis);

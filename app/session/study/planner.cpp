@@ -211,18 +211,21 @@ void Planner::watch(const PlanPoint& point, std::size_t night, const QString& ti
 
 void Planner::fitToPast() {
     if (!basis_ || !basis_->past) return;
-    fitting_.start([this, basis = basis_](Progress& progress, const StudyJob::Post& post) {
-        const Result<PastFit> fit = fitPast(basis->scenario, {}, progress);
+    fitting_.start([this, basis = basis_, own = file_](Progress& progress, const StudyJob::Post& post) {
+        const Result<ScenarioPtr> given = resolveScenario(*own);  // the basis has what was learnt from the log
+        const Result<PastFit> fit = given ? fitPast(*given, {}, progress) : given.error();
         if (progress.cancelled()) return;
-        post([this, basis, fit] {
+        post([this, basis, given, fit] {
             if (basis != basis_) return;
             fitted_ = file_;
             fitVerdict_ = registryText(fit ? pastFitVerdict(*fit) : fit.error().cause);
-            if (!fit || !fit->helps) return;
+            if (!fit || !fit->helps || fit->ofBatchModel) return;
             QStringList settings;
             for (const FittedSetting& each : fit->settings) settings << toQString(settingsText({&each.setting, 1}));
             fitVerdict_ += " (" + listed(settings) + ")";
-            auto file = std::make_shared<ScenarioFile>(fit->scenario->file);
+            const Result<ScenarioFile> changed = ScenarioVariation(*file_).with(settingsForToday(*fit, **given));
+            if (!changed) return;
+            auto file = std::make_shared<ScenarioFile>(*changed);
             file->plan = file_->plan;
             fitted_ = file;
             studio_->document().edit({std::move(file), {}}, tr("fit to the log"));

@@ -1,5 +1,6 @@
 #include <utility>
 
+#include "core/base/join.h"
 #include "core/platform/builders/params.h"
 #include "core/platform/gpu_cluster.h"
 
@@ -27,6 +28,15 @@ Gpu gpuOfParams(const Params& params) {
     return gpu;
 }
 
+std::string borrowedValues(const Params& params) {
+    std::vector<std::string> names;
+    for (const char* name : {"memory", "memoryBandwidth", "efficiency", "inside", "port", "watts"})
+        if (!params.has(name)) names.emplace_back(name);
+    if (!params.has("speed") || names.empty()) return {};
+    return "the GPU has a speed of its own, and takes these values from the '" + params.text("gpu") +
+           "': " + joinTexts(names, ", ");
+}
+
 Result<GpuCluster> gpuClusterOfParams(const Params& params) {
     const auto count = [&params](const char* name) { return static_cast<std::uint32_t>(params.integer(name)); };
     if (const std::int64_t all = params.integer("servers") * params.integer("gpus"); all > kMostGpus)
@@ -39,7 +49,8 @@ Result<GpuCluster> gpuClusterOfParams(const Params& params) {
                              .insideLatency = params.number("insideLatency"),
                              .latency = params.number("latency"),
                              .leaf = count("leaf"),
-                             .oversubscription = params.number("oversubscription")};
+                             .oversubscription = params.number("oversubscription"),
+                             .borrowed = borrowedValues(params)};
     if (cluster.ports > cluster.gpus)
         return failure("gpu-cluster: parameter 'ports' must be at most 'gpus', " + std::to_string(cluster.gpus) +
                        "; for more bandwidth raise 'port'");
@@ -49,7 +60,9 @@ Result<GpuCluster> gpuClusterOfParams(const Params& params) {
 Result<Platform> buildGpuCluster(const Params& params, std::uint64_t /*seed*/, std::string description) {
     const Result<GpuCluster> cluster = gpuClusterOfParams(params);
     if (!cluster) return cluster.error();
-    return gpuClusterPlatform(*cluster, std::move(description));
+    Result<Platform> platform = gpuClusterPlatform(*cluster, std::move(description));
+    if (platform && !cluster->borrowed.empty()) platform->setWarnings({cluster->borrowed});
+    return platform;
 }
 
 }  // namespace

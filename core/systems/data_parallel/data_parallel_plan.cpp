@@ -133,7 +133,7 @@ Result<std::shared_ptr<SystemPlan>> planDataParallel(const Result<DataParallelSe
     auto plan = std::make_shared<DataParallelPlan>();
     plan->job = *job;
     plan->settings = *settings;
-    plan->settings.formerGpuMemory = input.setting.formerGpuMemory;
+    plan->settings.trainingRevision = input.setting.trainingRevision;
     plan->network = input.setting.network;
     plan->seed = input.seed;
     if (const Status spread = spreadDataParallelJob(*plan, input); !spread) return spread.error();

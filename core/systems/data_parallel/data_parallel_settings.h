@@ -8,6 +8,7 @@
 #include "core/base/spec.h"
 #include "core/collectives/collective_choice.h"
 #include "core/systems/gang/gang_settings.h"
+#include "core/training/training_revision.h"
 
 namespace loom {
 
@@ -51,7 +52,7 @@ struct DataParallelSettings {
     double compression = 1;
     double codecRate = 0;  // B/s; 0: it takes no time
     WorkerStragglers stragglers = {};
-    bool formerGpuMemory = false;  // as in SystemSetting
+    TrainingRevision trainingRevision = TrainingRevision::current;  // as in SystemSetting
     // Of ddp.
     CollectiveAlgorithm algorithm = CollectiveAlgorithm::automatic;
     CollectiveLibrary library = CollectiveLibrary::nccl;

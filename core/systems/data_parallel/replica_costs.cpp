@@ -54,16 +54,17 @@ Result<ReplicaCosts> transformerReplicaCosts(const TrainingJob& job, const Trans
     const std::uint32_t passes = std::min(settings.passes.value_or(share), share), microBatch = (share - 1) / passes + 1;
     TransformerSetup setup{model, gpuClusterOf(platform), {.data = workers, .microBatch = microBatch}};
     setup.split.batch = workers * microBatch;
-    setup.method.formerMemory = settings.formerGpuMemory;
+    setup.method.revision = settings.trainingRevision;
     if (const Status fitted = fitReplica(setup, settings); !fitted) return fitted.error();
     const std::uint32_t zero = settings.servers ? 0 : setup.split.zero;
-    setup.split.zero = 0;
+    setup.split.zero = zero;
     const StepModel step = stepModelOf(setup);
+    setup.split.zero = 0;
     return ReplicaCosts{.bytes = 2 * totalWeights(model),
                         .layers = model.layers,
                         .forward = step.forward.computing() / microBatch,
                         .backward = step.backward.computing() / microBatch,
-                        .update = step.terms.optimiser,
+                        .update = stepModelOf(setup).terms.optimiser,
                         .speed = setup.cluster.gpu.peak16,
                         .peakSeconds = flopPerToken(model) * model.sequence / setup.cluster.gpu.peak16,
                         .savedBytes = savePointBytes(model),

@@ -90,7 +90,12 @@ std::vector<ParamDef> sparkDataParams() {
         numberParam("skewFactor", "5", 0, 1e9,
                     "times the median that is large (spark.sql.adaptive.skewJoin.skewedPartitionFactor)"),
         sparkSize("skewThreshold", "256MiB", 0,
-                  "smaller partitions stay whole (spark.sql.adaptive.skewJoin.skewedPartitionThresholdInBytes)")};
+                  "smaller partitions stay whole (spark.sql.adaptive.skewJoin.skewedPartitionThresholdInBytes)"),
+        numberParam("dataScale", "1", 1e-3, 1e6, "of a log: the input is so many times as large"),
+        choiceParam("partitions", {"auto", "fixed"},
+                    "of a log: with auto, a stage that had a task for each core or executor follows the cluster"),
+        numberParam("contention", "0.25", 0, 1,
+                    "of a log: tasks that shuffle slow down with the number that run at once, to this power")};
 }
 
 }  // namespace

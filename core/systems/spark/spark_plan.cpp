@@ -9,6 +9,7 @@
 #include "core/dataflow/stage_graph.h"
 #include "core/dataflow/system_job.h"
 #include "core/graph/graph_builder.h"
+#include "core/systems/spark/spark_what_if.h"
 #include "core/systems/spark/spark_words.h"
 
 namespace loom {
@@ -133,6 +134,30 @@ Result<TaskGraph> sparkGraphOf(SparkPlan& plan) {
     return builder.build();
 }
 
+Status adaptLogToCluster(SparkPlan& plan, const Platform& platform) {
+    Result<std::optional<SparkWhatIf>> whatIf = sparkWhatIf(plan.flow->spec, plan.settings, platform);
+    if (!whatIf) return whatIf.error();
+    if (std::optional<SparkWhatIf>& other = *whatIf) {
+        Result<std::shared_ptr<const Dataflow>> flow = makeDataflow(std::move(other->flow));
+        if (!flow) return flow.error();
+        plan.flow = std::move(*flow);
+        plan.evidence = std::move(other->evidence);
+    }
+    if (!plan.flow->spec.recorded) return Done{};
+    if (plan.flow->spec.recorded->cluster) plan.errorFactor = kSparkWhatIfError;
+    for (const RecordedExecutor& executor : plan.flow->spec.recorded->executors)
+        if (const NodeId node = platform.find(executor.node); node.valid())
+            plan.stays.push_back({node, Time::fromSeconds(executor.added),
+                                  std::isfinite(executor.removed) ? Time::fromSeconds(executor.removed) : Time::never()});
+    return Done{};
+}
+
+bool changesCache(const SparkPlan& plan) {
+    return !plan.evidence.recorded.empty() && std::ranges::any_of(plan.flow->datasets, [](const Dataset& set) {
+        return set.recorded && set.recorded->causes && set.recorded->causes->cached > 0;
+    });
+}
+
 Result<std::shared_ptr<SystemPlan>> planSpark(const SystemInput& input) {
     if (!input.job.dataflow.exists()) return input.job.refusedBy("spark");
     Result<std::shared_ptr<const Dataflow>> flow = input.job.dataflow.get();
@@ -142,6 +167,7 @@ Result<std::shared_ptr<SystemPlan>> planSpark(const SystemInput& input) {
     auto plan = std::make_shared<SparkPlan>();
     plan->flow = std::move(*flow);
     plan->settings = std::move(*settings);
+    if (const Status moved = adaptLogToCluster(*plan, input.platform); !moved) return moved.error();
     if (const Status cut = cutSparkStages(*plan); !cut) return cut.error();
     Result<TaskGraph> graph = sparkGraphOf(*plan);
     if (!graph) return graph.error();
@@ -149,9 +175,16 @@ Result<std::shared_ptr<SystemPlan>> planSpark(const SystemInput& input) {
     for (const DataflowAction& action : plan->flow->actions) plan->jobs.push_back(action.name);
     if (!plan->settings.fair && !plan->flow->spec.pools.empty())
         plan->warnings.emplace_back("the job's pools count only with spark[mode=fair]");
-    for (const std::string name : {"executorMemory", "memoryFraction", "storageFraction", "expansion"})
-        if (plan->flow->spec.recorded && input.params.isGiven(name))
-            plan->warnings.push_back(name + " is not used for a log: its tasks spill and cache as they did when it was recorded");
+    const bool ofLog = plan->flow->spec.recorded.has_value();
+    for (const std::string name : {"storageFraction", "expansion"})
+        if (ofLog && input.params.isGiven(name))
+            plan->warnings.push_back(name + " is not used for a log: its tasks spill as they did when it was recorded");
+    for (const std::string name : {"executorMemory", "memoryFraction"})
+        if (ofLog && input.params.isGiven(name) && !changesCache(*plan))
+            plan->warnings.push_back(name + " is not used for this log: only a cache of a known size follows a stated heap");
+    for (const std::string name : {"dataScale", "partitions", "contention"})
+        if (plan->evidence.recorded.empty() && input.params.isGiven(name))
+            plan->warnings.push_back(name + " is not used: it is for a Spark log on another cluster or with other data");
     return std::shared_ptr<SystemPlan>(std::move(plan));
 }
 

@@ -123,6 +123,9 @@ double SparkSettings::unifiedMemory(const NodeInfo& node) const {
 Result<SparkSettings> sparkSettings(const Params& params, const DataflowSpec& flow, const Platform& platform) {
     const SparkChoices choose(params, flow);
     SparkSettings settings;
+    settings.dataScale = params.number("dataScale");
+    settings.contention = params.number("contention");
+    settings.partitionsFollow = params.text("partitions") == "auto";
     const std::string& version = params.text("version");
     settings.version = sparkVersionOf(version == "auto" && flow.recorded ? flow.recorded->version : version);
     const std::string mode = params.text("mode") != "auto" ? params.text("mode") : choose.logged("spark.scheduler.mode");

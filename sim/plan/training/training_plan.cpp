@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/stable_sort.h"
+#include "sim/plan/training/published_errors.h"
 #include "sim/plan/training/training_levers.h"
 
 namespace loom {
@@ -208,8 +209,10 @@ Result<TrainingPlan> planTraining(const TrainingQuestion& question) {
     if (plan.answer.goodput.useful < kLeastGoodput)
         return failure("the job would hardly ever reach a save point or its end: it stops once in " +
                        formatQuantity(plan.answer.goodput.mtbf, Dimension::time) + "; save more often, or assume fewer stops");
-    plan.low = trainingBandEnd(plan, sizes, kTrainingBandLow);
-    plan.high = trainingBandEnd(plan, sizes, kTrainingBandHigh);
+    const PublishedErrors& errors = question.measured ? kErrorsAfterMeasuring : publishedErrorsOf(plan.answer.setup);
+    plan.low = trainingBandEnd(plan, sizes, errors.low);
+    plan.high = trainingBandEnd(plan, sizes, errors.high);
+    plan.evidence = trainingEvidence(plan.answer.setup, errors);
     plan.shares = trainingSharesOf(plan.answer);
     plan.sensitivities = trainingSensitivitiesOf(question, plan.answer);
     plan.sparesNeeded = sparesNeeded(question.stops, plan.answer.servers, question.waiting);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/evidence.h"
 #include "sim/plan/training/training_option.h"
 
 namespace loom {
@@ -16,9 +17,6 @@ struct TrainingBandEnd {
     double time = 0, gpuHours = 0, cost = 0;  // on the answer's GPUs
     std::optional<std::uint32_t> gpus = {};   // that meet the deadline then; none without one, or if none do
 };
-// Published runs of Megatron-LM are up to 5 % faster than the closed forms. For Llama 3 70B Meta's model card states 7.0 million
-// GPU-hours, 1.4 to 1.5 times what they give, by how well the size divides.
-inline constexpr double kTrainingBandLow = 0.95, kTrainingBandHigh = 1.5;
 
 enum class TrainingTerm : std::uint8_t {
     products,
@@ -82,6 +80,7 @@ struct TrainingPlan {
     TrainingOption answer;  // under a limit, the option that comes nearest
     TrainingLimit limit = TrainingLimit::none;
     TrainingBandEnd low, high;
+    Evidence evidence;
     std::vector<TrainingShare> shares;               // those above 0, the largest first
     std::vector<TrainingSensitivity> sensitivities;  // the weightiest first
     std::vector<SpareRow> spareRows;                 // empty without stops

@@ -4,11 +4,12 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/trim.h"
 #include "core/base/typed_text.h"
+#include "core/scenario/job_sources.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/systems/gang/gang_settings.h"
 #include "core/systems/system.h"
-#include "core/workloads/registry.h"
 #include "sim/plan/question.h"
 #include "sim/plan/training/training_option.h"
 
@@ -63,9 +64,10 @@ private:
 
     Status readJob() {
         if (!asksAboutTraining(question_.file)) return failure("the workload is no 'transformer'");
-        const Result<SystemJob> job = buildJob(std::get<Spec>(question_.file.workload), {.seed = question_.file.seed});
+        const Result<SystemJob> job = buildJobOf(question_.file.workload, question_.file.baseFolder, question_.file.seed, {});
         if (!job) return job.error();
         question_.job = **job->training.get();
+        question_.warnings = job->warnings;
         const std::string* batch = member("batch");
         if (batch != nullptr && *batch != "exact" && *batch != "rough") return failureAt("batch", "expected 'exact' or 'rough'");
         // Of a number of tokens it is the same work under any batch.
@@ -89,6 +91,7 @@ private:
         const Result<GpuCluster> cluster = gpuClusterOf(std::get<Spec>(file.platform));
         if (!cluster) return cluster.error();
         question_.cluster = *cluster;
+        if (!cluster->borrowed.empty()) question_.warnings.push_back(cluster->borrowed);
         return Done{};
     }
 
@@ -195,12 +198,26 @@ private:
         return Done{};
     }
 
+    // "430Tf", "2.8 s" or "2.8 s on 64 GPUs".
     Status fitEfficiency() {
-        if (Status read = readPositive("measured", Dimension::speed, question_.measured); !read || !question_.measured)
-            return read;
-        if (!question_.gpus) return failureAt("measured", "needs the number of GPUs on which it was measured");
-        const Result<TrainingOption> option = trainingOptionOn(question_, *question_.gpus, true);
+        if (member("measured") == nullptr) return Done{};
+        const std::string text = lowerCase(*member("measured"));
+        const std::size_t on = text.find(" on ");
+        const std::string value = member("measured")->substr(0, on);
+        const Result<double> rate = parseQuantity(value, Dimension::speed), seconds = parseQuantity(value, Dimension::time);
+        if (!(rate ? *rate > 0 : seconds && *seconds > 0))
+            return failureAt("measured", "expected the time of a step, as in '2.8 s on 64 GPUs', or the flop/s of one GPU");
+        double gpus = question_.gpus.value_or(0);
+        if (on != std::string::npos) {
+            const std::string count = text.substr(on + 4, text.ends_with("gpus") ? text.size() - on - 8 : std::string::npos);
+            const Result<double> read = parseQuantity(trim(count), Dimension::number);
+            gpus = read && *read == std::floor(*read) && *read <= kMostGpus ? *read : 0;
+        }
+        if (gpus == 0)
+            return failureAt("measured", "needs the number of GPUs on which it was measured, as in '2.8 s on 64 GPUs'");
+        const Result<TrainingOption> option = trainingOptionOn(question_, static_cast<std::uint32_t>(gpus), true);
         if (!option) return option.error();
+        question_.measured = rate ? *rate : option->step.modelRate * option->step.time / *seconds;
         const Result<double> efficiency = efficiencyForRate(option->setup, *question_.measured);
         if (!efficiency) return failureAt("measured", efficiency.error().cause);
         question_.wishes.method.efficiency = *efficiency;
@@ -225,7 +242,7 @@ Result<TrainingQuestion> trainingQuestionOf(const PlanKeys& keys, const Scenario
 }
 
 std::vector<std::string> trainingWarnings(const TrainingQuestion& question, const ScenarioFile& given) {
-    std::vector<std::string> warnings;
+    std::vector<std::string> warnings = question.warnings;
     if (!question.job.tokens && std::get<Spec>(given.workload).find("steps") == nullptr)
         warnings.push_back("the job names neither tokens nor steps, so " + std::to_string(question.job.steps.value_or(0)) +
                            " steps are planned; write tokens=15T or the like");

@@ -26,7 +26,8 @@ struct TrainingQuestion {
     std::optional<double> budget = {};
     double price = 3;  // of a GPU for an hour
     std::string currency = "USD";
-    std::optional<double> measured = {};  // model flop/s of a GPU, to which the method's efficiency has been fitted
+    std::optional<double> measured = {};     // model flop/s of a GPU, to which the method's efficiency has been fitted
+    std::vector<std::string> warnings = {};  // of the job and the cluster
 };
 
 // Its workload is the generator `transformer`. The file need not resolve: its cluster may be too small.

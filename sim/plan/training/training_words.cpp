@@ -54,14 +54,17 @@ std::string gpusInWords(const TrainingOption& option) {
     return std::to_string(option.gpus()) + " " + name;
 }
 
-// "3392 H100 train 70.6 billion weights on 15 trillion tokens in 59.1 days, for 14.4 million USD".
-std::string optionInWords(const TrainingQuestion& question, const TrainingOption& option) {
+// "3392 H100 train 70.6 billion weights on 15 trillion tokens in 59.1 days (52 days to 88.7 days), for 14.4 million USD".
+std::string answerInWords(const TrainingPlan& plan) {
+    const TrainingQuestion& question = plan.question;
+    const TrainingOption& option = plan.answer;
     const std::string work = question.job.tokens
                                  ? " on " + largeNumberText(*question.job.tokens) + " tokens"
                                  : " for " + std::to_string(option.steps) + (option.steps == 1 ? " step" : " steps");
     return gpusInWords(option) + (option.gpus() == 1 ? " trains " : " train ") +
-           largeNumberText(totalWeights(option.setup.model)) + " weights" + work + " in " + trainingTimeText(option.time) +
-           ", for " + trainingCostText(question, option.cost);
+           largeNumberText(totalWeights(option.setup.model)) + " weights" + work + " in " + trainingTimeText(option.time) + " (" +
+           trainingTimeText(plan.low.time) + " to " + trainingTimeText(plan.high.time) + ")" + ", for " +
+           trainingCostText(question, option.cost);
 }
 
 std::string limitInWords(const TrainingPlan& plan) {
@@ -120,13 +123,12 @@ std::string trainingCostText(const TrainingQuestion& question, double cost) {
 std::string trainingSentence(const TrainingPlan& plan) {
     const std::string stops =
         plan.question.stops.serverMttf > 0 ? ", with stops (goodput " + trainingShareText(plan.answer.goodput.useful) + ")" : "";
-    return limitInWords(plan) + optionInWords(plan.question, plan.answer) + stops + ".";
+    return limitInWords(plan) + answerInWords(plan) + stops + ".";
 }
 
 std::string trainingBandSentence(const TrainingPlan& plan) {
     const TrainingBandEnd &low = plan.low, &high = plan.high;
-    std::string text = "Count on " + trainingTimeText(low.time) + " to " + trainingTimeText(high.time) + " and " +
-                       largeNumberText(low.cost) + " to " + trainingCostText(plan.question, high.cost);
+    std::string text = "Count on " + largeNumberText(low.cost) + " to " + trainingCostText(plan.question, high.cost);
     if (!low.gpus) return text + ".";
     text += "; the deadline takes " + std::to_string(*low.gpus);
     if (!high.gpus) return text + " GPUs at the low end and is missed at the high end.";

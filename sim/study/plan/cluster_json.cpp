@@ -43,6 +43,12 @@ PlanJson planShareJson(const PlanOutcome& cell) {
             {"shareHigh", cell.interval.high}};
 }
 
+PlanJson evidenceJson(const Evidence& evidence) {
+    const auto orNull = [](const std::string& text) { return text.empty() ? PlanJson() : PlanJson(text); };
+    return {
+        {"recorded", orNull(evidence.recorded)}, {"backtest", orNull(evidence.backtest)}, {"assumptions", evidence.assumptions}};
+}
+
 PlanJson planCheckJson(const PlanCheck& check) {
     PlanJson json = planShareJson(check.fresh);
     json.update({{"inside", check.inside}, {"holds", check.holds}});
@@ -72,6 +78,13 @@ PlanJson planCellsJson(const ClusterStudy& study) {
         row.update(planShareJson(cell));
         for (std::size_t i = 0; i < cell.goals.size(); ++i)
             row[question.goals[i].measure.name] = finiteOrNull(cell.goals[i].median());
+        for (std::size_t i = 0; i < cell.goals.size(); ++i) {
+            const PlanMeasure& measure = question.goals[i].measure;
+            if (!measure.error.isKnown()) continue;
+            row["simulated " + measure.name] = finiteOrNull(cell.goals[i].simulated);
+            row["low " + measure.name] = finiteOrNull(result.predicted(index, i).low);
+            row["high " + measure.name] = finiteOrNull(result.predicted(index, i).high);
+        }
         if (question.objective && cell.runs > 0) row["objective"] = finiteOrNull(cell.objective);
         row["time"] = cell.runs > 0 ? finiteOrNull(cell.median()) : PlanJson();
         row["time95"] = cell.runs > 0 ? finiteOrNull(cell.time.back()) : PlanJson();
@@ -87,7 +100,7 @@ PlanJson planHeadJson(const PlanResult& result, const std::string& sentence) {
     const PlanQuestion& question = result.question;
     PlanJson json{{"scenario", question.subject->file->name},
                   {"sentence", sentence},
-                  {"met", result.answer().enough},
+                  {"met", result.promises()},
                   {"settled", result.settled},
                   {"random", !result.steady()},
                   {"share", question.share},
@@ -113,6 +126,7 @@ PlanJson planJson(const ClusterStudy& study) {
     if (study.fit) json["fit"] = pastFitJson(*study.fit);
     json.update(planHeadJson(result, planSentence(result)));
     json["notes"] = notesOfPlan(study);
+    if (!study.evidence.sentences().empty()) json["evidence"] = evidenceJson(study.evidence);
     PlanJson cells = planCellsJson(study);
     json["answer"] = cells[result.chosen];
     if (study.limit) json["limit"] = limitSentence(result, *study.limit);

@@ -5,6 +5,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include "core/base/evidence.h"
 #include "sim/study/plan/cluster_study.h"
 
 namespace loom {
@@ -16,6 +17,7 @@ nlohmann::ordered_json planCellsJson(const ClusterStudy& study);
 // The parts that the plan of a crowd has too.
 nlohmann::ordered_json planHeadJson(const PlanResult& result, const std::string& sentence);
 nlohmann::ordered_json planShareJson(const PlanOutcome& cell);
+nlohmann::ordered_json evidenceJson(const Evidence& evidence);
 nlohmann::ordered_json planCheckJson(const PlanCheck& check);
 nlohmann::ordered_json finiteOrNull(double value);
 

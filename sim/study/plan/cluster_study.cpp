@@ -5,7 +5,11 @@
 
 #include "core/base/shell_text.h"
 #include "core/scenario/billing_tariff.h"
+#include "core/scenario/node_kinds.h"
 #include "core/scenario/workload_sources.h"
+#include "sim/plan/further_logs.h"
+#include "sim/plan/log_subject.h"
+#include "sim/plan/plan_evidence.h"
 #include "sim/plan/round_values.h"
 #include "sim/plan/sentence.h"
 
@@ -29,13 +33,14 @@ public:
         : request_(request), host_(host), progress_(host.progress()), study_(study), listener_(listener) {}
 
     Status run(const ScenarioPtr& given) {
-        Result<PlanQuestion> question = questionAbout(given);
+        // A question that cannot be read is refused before the log is learnt.
+        Result<PlanQuestion> question = questionAbout(given, false);
         if (!question) return question.error();
         const Result<ScenarioPtr> scenario = replayAndFit(given);
         if (!scenario) return scenario.error();
-        if (*scenario != given) question = questionAbout(*scenario);
+        if (*scenario != given || isBatchPolicy(given->file.scheduler)) question = questionAbout(*scenario, true);
         if (!question) return question.error();
-        const Result<RunFarm*> farm = host_.openFarm(**scenario, question->axes);
+        const Result<RunFarm*> farm = host_.openFarm(*question->subject->scenario, question->axes);
         if (!farm) return farm.error();
         RunBook book(**farm);
         const auto publish = [&](const PlanResult& better) {
@@ -48,15 +53,24 @@ public:
     }
 
 private:
-    Result<PlanQuestion> questionAbout(const ScenarioPtr& scenario) {
+    Result<PlanQuestion> questionAbout(const ScenarioPtr& scenario, bool learns) {
         const std::shared_ptr<const ScenarioFile> file(scenario, &scenario->file);
-        Result<PlanSubject> subject = host_.step("simulating", [&] { return planSubjectOf(file, progress_); });
+        const bool keepsPolicy = !request_.input.overrides.scheduler.empty() || request_.input.overrides.sets("scheduler");
+        Result<PlanSubject> subject = host_.step("simulating", [&] {
+            return learns ? calibratedSubjectOf(file, {keepsPolicy, request_.jobs, ofFirstHalf_}, progress_)
+                          : planSubjectOf(file, progress_);
+        });
         if (!subject) return subject.error().in(request_.input.name);
+        const Status further = addFurtherLogs(*subject, request_.also, progress_);
+        if (!further) return further.error();
+        if (!learns && !instanceTypesOf(*subject->scenario).empty() && !(subject->isMixed && subject->p95Wait))
+            host_.warn("instance types are chosen only for jobs that arrive over time, on a platform that lists its nodes");
+        study_.fitted = changedPoint(study_.fitted, subject->learnt);
         study_.keys = keysOfRequest(request_, *file);
         study_.keptGoals = request_.goals.empty();
         study_.usualGoal = !study_.keys.contains("goals") && !study_.keys.contains("deadline");
         if (study_.usualGoal) study_.keys["goals"] = usualGoal(*subject);
-        if (subject->priced && !request_.price.empty()) host_.warn("--price is not used: the scenario has prices");
+        if (!learns && subject->priced && !request_.price.empty()) host_.warn("--price is not used: the scenario has prices");
         const auto shared = std::make_shared<const PlanSubject>(std::move(*subject));
         Result<PlanQuestion> question = host_.step("planning", [&] { return planQuestionOf(study_.keys, shared, &progress_); });
         if (!question) return errorOfQuestion(question.error(), request_);
@@ -85,13 +99,18 @@ private:
         if (!fit) return fit.error().in(request_.input.name);
         study_.fit = *fit;
         listener_(PlanStage::fitted);
-        if (!fit->helps) return scenario;
-        for (const FittedSetting& each : fit->settings) study_.fitted.push_back(each.setting);
-        return fit->scenario;
+        if (fit->ofBatchModel && request_.fitShare.empty() && !request_.input.overrides.sets("scheduler") &&
+            isAsRecorded(scenario->file))
+            ofFirstHalf_ = BatchModel{{}, fit->scenario, fit->fitted.after, fit->judged.after};
+        if (!fit->helps || fit->ofBatchModel) return scenario;
+        study_.fitted = settingsForToday(*fit, *scenario);
+        Result<ScenarioFile> file = ScenarioVariation(scenario->file).with(study_.fitted);
+        return file ? resolveScenario(std::move(*file), *scenario) : file.error();
     }
 
     Status qualify(const PlanResult& result, RunBook& book) {
         PlanRunner runner(result.question, book, progress_);
+        study_.evidence = evidenceOf(result);
         if (result.settled && !result.answer().enough)
             study_.limit = host_.step("looking for the limit", [&] { return findPlanLimit(result, runner); });
         if (runner.stopped()) study_.limit.reset();
@@ -113,6 +132,7 @@ private:
     Progress& progress_;
     ClusterStudy& study_;
     const PlanListener& listener_;
+    std::optional<BatchModel> ofFirstHalf_;
 };
 
 }  // namespace

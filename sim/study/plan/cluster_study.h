@@ -23,6 +23,7 @@ struct ClusterStudy {
     std::optional<PlanLimit> limit{};
     std::optional<PlanCheck> check{};
     std::vector<PlanAssumption> assumptions{};
+    Evidence evidence{};
 };
 
 // Fills `study`, which has its input, and tells `listener` as it grows. After a cancel it holds what is known so far, and the

@@ -13,6 +13,7 @@ namespace loom {
 namespace {
 
 Status checkSuitsPeople(const PlanRequest& request) {
+    if (!request.also.empty()) return Error{"--also", {}, "is for a Spark log under the system spark"};
     if (request.fit) return Error{"--fit", {}, "is for a log of jobs"};
     if (!request.price.empty()) return Error{"--price", {}, "people are paid by the answer; say --platform 'crowd[pay=0.05]'"};
     return checkAsksNoTraining(request, "budget");

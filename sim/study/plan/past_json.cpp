@@ -15,6 +15,8 @@ nlohmann::ordered_json pastFiguresJson(const PastFigures& figures) {
             {"startsAgree", figures.startsAgree},
             {"recordedWait", figures.recordedWait},
             {"simulatedWait", figures.simulatedWait},
+            {"recordedP95Wait", figures.recordedP95Wait},
+            {"simulatedP95Wait", figures.simulatedP95Wait},
             {"recordedRun", figures.recordedRun},
             {"simulatedRun", figures.simulatedRun},
             {"waitError", figures.waitError},
@@ -28,6 +30,7 @@ nlohmann::ordered_json pastGroupJson(const PastGroup& group) {
     if (group.name.empty() && std::isfinite(group.high)) json["to"] = group.high;
     json["share"] = group.share;
     json.update(pastFiguresJson(group.figures));
+    for (const char* key : {"recordedP95Wait", "simulatedP95Wait"}) json.erase(key);
     return json;
 }
 

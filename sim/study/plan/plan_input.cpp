@@ -17,7 +17,7 @@ namespace {
 std::string likelyPolicyOn(const std::string& cluster, ScenarioFile log, const Progress& progress) {
     constexpr const char* kUsualPolicy = "easy-count";
     log.scheduler = Spec{kUsualPolicy, {}};
-    if (const Result<PlatformSource> platform = parsePlatformSource(cluster)) log.platform = *platform;
+    if (const Result<PlatformSource> platform = platformSource(cluster)) log.platform = *platform;
     const Result<ScenarioPtr> scenario = resolveScenario(std::move(log));
     return scenario ? underPolicyOfLog(*scenario, &progress)->file.scheduler.text() : kUsualPolicy;
 }
@@ -40,8 +40,9 @@ std::vector<std::string> PlanInput::optionWords(const PlanPoint& point) const {
     return words;
 }
 
-std::string assumeSurroundingsOfLog(PlanInput& input, const Progress& progress) {
+std::string assumeSurroundingsOfLog(PlanInput& input, std::span<const std::string> vary, const Progress& progress) {
     Overrides& overrides = input.overrides;
+    if (takesSystemOfLog(input.name, overrides, vary)) overrides.system = "spark";
     const bool needsPlatform = overrides.platform.empty() && !overrides.sets("platform");
     const bool needsScheduler = overrides.scheduler.empty() && !overrides.sets("scheduler");
     if (!needsPlatform && !needsScheduler) return {};
@@ -51,13 +52,14 @@ std::string assumeSurroundingsOfLog(PlanInput& input, const Progress& progress) 
     if (!log || !log->spansNodes) return {};
     for (const std::string& line : log->report.read)
         if (needsPlatform && !loggedClusterIn(line).empty()) overrides.platform = loggedClusterIn(line);
+    if (needsPlatform && hasMixedNodes(log->report)) overrides.platform = input.name;
     if (needsScheduler) overrides.scheduler = likelyPolicyOn(overrides.platform, *file, progress);
     PlanInput assumed;
     if (needsPlatform) assumed.overrides.platform = overrides.platform;
     if (needsScheduler) assumed.overrides.scheduler = overrides.scheduler;
     const std::vector<std::string> words = assumed.optionWords();
     if (words.empty()) return {};
-    return input.name + ": the log is taken to have run with " + shellLine(words) + "; --fit looks for the policy";
+    return input.name + ": the log is taken to have run with " + shellLine(words);
 }
 
 }  // namespace loom

@@ -31,13 +31,14 @@ inline constexpr TrainingPlanOption kTrainingPlanOptions[]{
     {"--spares", "spares", "servers held back (default: as many as cost least)"},
     {"--waiting", "waiting", "name the spares that keep the waiting for a server below this share (default: 1 %)"},
     {"--batch", "batch", "exact, or rough: it may move by 10 % so that it divides"},
-    {"--measured", "measured", "model flop/s of one GPU, such as 430Tf: fit the efficiency of products to it"},
+    {"--measured", "measured", "calibrate on a step time, '2.8 s on 64 GPUs', or on the model flop/s of one GPU, 430Tf"},
 };
 
 // Empty texts and 0 are not given.
 struct PlanRequest {
     PlanInput input{};
     std::vector<std::string> goals{}, vary{}, fitFixed{};
+    std::vector<std::string> also{};  // paths of further Spark logs
     std::string accuracy{}, deadline{}, share{}, minimise{}, price{}, fitShare{};
     PlanKeys training{};  // by kTrainingPlanOptions
     unsigned runs = 0, jobs = 0;

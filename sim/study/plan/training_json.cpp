@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/plan/training/training_words.h"
+#include "sim/study/plan/cluster_json.h"
 
 namespace loom {
 
@@ -28,7 +29,9 @@ TrainingJson transformerJson(const TransformerSetup& setup) {
             {"vocabulary", model.vocabulary},
             {"sequence", model.sequence},
             {"experts", model.experts},
-            {"expertsPerToken", model.expertsPerToken}};
+            {"expertsPerToken", model.expertsPerToken},
+            {"sharedExperts", model.sharedExperts},
+            {"headWidth", model.queryWidth() / model.heads}};
 }
 
 TrainingJson parallelSplitJson(const ParallelSplit& split) {
@@ -120,6 +123,7 @@ nlohmann::ordered_json trainingPlanJson(const TrainingPlan& plan, const std::str
     json["answer"]["split"] = parallelSplitJson(plan.answer.setup.split);
     json["answer"]["memory"] = gpuMemoryJson(plan.answer.memory);
     json["band"] = {{"low", trainingBandJson(plan.low)}, {"high", trainingBandJson(plan.high)}};
+    json["evidence"] = evidenceJson(plan.evidence);
     json["decides"] = wordsOf(plan.shares.front().term).name;
     for (const TrainingShare& each : plan.shares) json["shares"][wordsOf(each.term).name] = each.share;
     json["assumptions"] = TrainingJson::array();

@@ -12,6 +12,7 @@ Status checkSuitsTraining(const PlanRequest& request) {
                                       {"--minimise", !request.minimise.empty()},
                                       {"--share", !request.share.empty()},
                                       {"--runs", request.runs > 0},
+                                      {"--also", !request.also.empty()},
                                       {"--fit", request.fit}})
         if (given)
             return Error{

@@ -57,6 +57,7 @@ std::string constantsOf(const std::string& form) {
                                                            {"ray", "views are so many milliseconds old"},
                                                            {"multifactor", "ages and periods are in seconds"}};
     if (form.ends_with("[estimates=rounded]")) return "estimates are rounded to minutes";
+    if (form.ends_with("[order=expansion]")) return "the order is computed anew every five minutes";
     const auto at = why.find(form.substr(0, form.find('[')));
     return at != why.end() ? at->second : "";
 }

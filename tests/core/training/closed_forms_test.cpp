@@ -6,6 +6,7 @@
 #include <cmath>
 #include <fstream>
 #include <map>
+#include <regex>
 #include <sstream>
 #include <tuple>
 
@@ -17,6 +18,8 @@
 #include "core/training/step_model.h"
 #include "core/training/training_cluster.h"
 #include "core/workloads/registry.h"
+#include "sim/plan/training/published_errors.h"
+#include "tests/support/paths.h"
 #include "tests/support/shared_data.h"
 
 namespace loom {
@@ -249,7 +252,13 @@ TEST(StepModel, PredictsLlamasOtherRows) {
     EXPECT_NEAR(*efficiencyForRate(*first, 430e12), first->productEfficiency(), 0.005);
     EXPECT_FALSE(efficiencyForRate(*first, 1e15).ok());
     EXPECT_NEAR(teraflopsOf(setupOf("model=llama3-405b", "", 16384, split + ",data=128")), 400, 0.08 * 400);
-    EXPECT_NEAR(teraflopsOf(setupOf("model=llama3-405b,sequence=131072", "", 16384, split + ",context=16")), 380, 0.08 * 380);
+    // Meta masks attention between the documents of a sequence (section 3.2), so its kernels do less than the causal ones that
+    // the default stands for.
+    const auto longRate = [&](const std::string& more) {
+        return teraflopsOf(setupOf("model=llama3-405b,sequence=131072", "", 16384, split + ",context=16" + more));
+    };
+    EXPECT_NEAR(longRate(",attentionEfficiency=0.5"), 380, 0.08 * 380);
+    EXPECT_GT(longRate(""), 0.85 * 380);  // the low end of the band that plans state
 }
 
 // Megatron-Bridge, docs/performance-summary.md, 25.11.
@@ -259,6 +268,61 @@ TEST(StepModel, PredictsRunsInEightBits) {
     EXPECT_NEAR(
         teraflopsOf(setupOf("model=llama3-405b,batch=512", "", 1024, "precision=8,tensor=8,pipeline=8,context=2,chunks=8")), 737,
         0.1 * 737);
+}
+
+struct PublishedRun {
+    bool unseen = false;
+    std::string family;  // the model without its batch, the GPU, and the precision
+    std::uint32_t gpus = 0;
+    const PublishedErrors* kind = nullptr;
+    double ratio = 0;  // of the real time to the predicted one
+};
+
+std::vector<PublishedRun> publishedRuns() {
+    std::vector<PublishedRun> runs;
+    std::ifstream file(test::sourcePath("tests/core/training/published_runs.tsv"));
+    for (std::string line; std::getline(file, line);) {
+        if (line.starts_with('#')) continue;
+        std::string source, use, model, cluster, split;
+        std::uint32_t gpus = 0;
+        double seconds = 0;
+        std::istringstream(line) >> source >> use >> model >> cluster >> gpus >> split >> seconds;
+        // The runs took place, whatever the formula of memory says of them.
+        const Result<TransformerSetup> setup =
+            setupOf(model, std::regex_replace(cluster, std::regex(",memory=[^,]*"), "") + ",memory=0", gpus, split);
+        EXPECT_TRUE(setup.ok()) << line << ": " << setup.error().text();
+        if (!setup) continue;
+        const std::string family = source + cluster + std::regex_replace(model, std::regex(",batch=[0-9]+"), "");
+        runs.push_back({use == "unseen", family + (split.find("precision=8") == std::string::npos ? "" : " fp8"), gpus,
+                        &publishedErrorsOf(*setup), seconds / stepModelOf(*setup).time});
+    }
+    return runs;
+}
+
+void expectErrorsAsStated(const PublishedErrors& stated, const std::vector<double>& all, std::vector<double> unseen) {
+    const auto inside = std::ranges::count_if(all, [&](double ratio) { return ratio >= stated.low && ratio <= stated.high; });
+    EXPECT_GE(static_cast<double>(inside), 0.9 * static_cast<double>(all.size())) << stated.kind << ", of " << all.size();
+    ASSERT_FALSE(unseen.empty()) << stated.kind;
+    EXPECT_EQ(stated.unseenRuns, static_cast<int>(unseen.size())) << stated.kind;
+    for (double& ratio : unseen) ratio = 100 * std::abs(1 / ratio - 1);
+    std::ranges::sort(unseen);
+    EXPECT_NEAR(stated.medianPercent, (unseen[(unseen.size() - 1) / 2] + unseen[unseen.size() / 2]) / 2, 0.5) << stated.kind;
+}
+
+TEST(StepModel, PublishedRunsLieInTheBandsThatPlansState) {
+    const std::vector<PublishedRun> runs = publishedRuns();
+    std::map<const PublishedErrors*, std::pair<std::vector<double>, std::vector<double>>> byKind;
+    std::vector<double> afterMeasuring;
+    for (const PublishedRun& run : runs) {
+        byKind[run.kind].first.push_back(run.ratio);
+        if (run.unseen) byKind[run.kind].second.push_back(run.ratio);
+        for (const PublishedRun& measured : runs)
+            if (run.unseen && measured.family == run.family && measured.gpus != run.gpus)
+                afterMeasuring.push_back(run.ratio / measured.ratio);
+    }
+    EXPECT_EQ(byKind.size(), 4U);
+    for (const auto& [kind, ratios] : byKind) expectErrorsAsStated(*kind, ratios.first, ratios.second);
+    expectErrorsAsStated(kErrorsAfterMeasuring, afterMeasuring, afterMeasuring);
 }
 
 TEST(StepModel, ExpertsAndShardsCostMessages) {

@@ -21,6 +21,7 @@ class Options(TypedDict):
     fit: bool
     fit_share: str
     fit_fixed: list[str]
+    also: list[str]
     input: str
     jobs: int
 

@@ -1,0 +1,22 @@
+// Objects of the Kubernetes API as kubectl prints them, in JSON or YAML. Inside core/import only.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "core/import/document_tree.h"
+
+namespace loom {
+
+// "500m", "2", "1.5Gi", "129M".
+std::optional<double> kubernetesQuantity(std::string_view text);
+// The GPUs in a map of resources, under the names of their makers' device plugins.
+double kubernetesGpus(TreeValue resources);
+
+// Of the first object that is no list: "Pod", "Node". Empty if the text has none. Parses nothing.
+std::string_view firstKubernetesKind(std::string_view text);
+// The objects of that kind in all documents and lists.
+std::vector<TreeValue> kubernetesObjects(const DocumentTree& tree, std::string_view kind);
+
+}  // namespace loom

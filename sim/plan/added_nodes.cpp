@@ -1,0 +1,96 @@
+#include "sim/plan/added_nodes.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "core/scenario/node_kinds.h"
+#include "sim/plan/round_values.h"
+
+namespace loom {
+
+namespace {
+
+constexpr std::size_t kMostTriedKinds = 8, kMostAddingSteps = 8;
+constexpr double kMostNodesOfStep = 10'000;
+constexpr std::uint32_t kStepsToDouble = 4;  // the nodes of a kind
+
+double costRate(const PlanOutcome& cell) { return cell.cost / cell.length; }
+
+// What one step may add. An instance type joins the partitions of the first kind that has GPUs if it has, and adds about as much.
+std::vector<AddedNodes> stepsOnOffer(const Scenario& scenario) {
+    std::vector<NodeKind> kinds = nodeKindsOf(*scenario.platform);
+    kinds.resize(std::min(kinds.size(), kMostTriedKinds));
+    const std::vector<InstanceType> types = instanceTypesOf(scenario);
+    const auto stepOf = [](const NodeKind& kind) { return (kind.count + kStepsToDouble - 1) / kStepsToDouble; };
+    std::vector<AddedNodes> steps;
+    for (const InstanceType& type : types) {
+        const auto alike = std::ranges::find(kinds, type.gpus > 0, [](const NodeKind& kind) { return kind.gpus > 0; });
+        const NodeKind& kind = alike != kinds.end() ? *alike : kinds.front();
+        const double each = type.gpus > 0 && kind.gpus > 0 ? 1.0 * kind.gpus / type.gpus : 1.0 * kind.cores / type.cores;
+        steps.push_back(
+            {kind.first, static_cast<std::uint32_t>(std::clamp(std::ceil(each * stepOf(kind)), 1.0, kMostNodesOfStep)), type});
+    }
+    if (types.empty())
+        for (const NodeKind& kind : kinds) steps.push_back({kind.first, stepOf(kind)});
+    return steps;
+}
+
+}  // namespace
+
+std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
+    const PlanQuestion& question = runner.question();
+    const PlanSubject& subject = *question.subject;
+    if (!question.choosesKinds()) return std::nullopt;
+    const std::vector<AddedNodes> offers = stepsOnOffer(*subject.scenario);
+    std::vector<AddedNodes> added;
+    std::uint32_t nodes = subject.cluster.nodes;
+    std::optional<PlanOutcome> present = runner.outcome({question.pointWith({{kClusterNodes, settingText(nodes)}}), 0, 1});
+    for (std::size_t step = 0; step < kMostAddingSteps && present && present->nodes > 0 && !present->enough; ++step) {
+        std::vector<std::vector<AddedNodes>> lists;
+        std::vector<RunRequest> requests;
+        for (const AddedNodes& offer : offers) {
+            std::vector<AddedNodes>& list = lists.emplace_back(added);
+            list.push_back(offer);
+            requests.push_back({question.pointWith({{kClusterNodes, settingText(nodes + list.back().count)},
+                                                    {kClusterAdd, addedNodesText(list)}}),
+                                0, 1});
+        }
+        const std::vector<PlanOutcome> tried = runner.outcomes(requests);
+        const auto gain = [&](const PlanOutcome& cell) {
+            const double shorter = present->observed.back().mean - cell.observed.back().mean;
+            return cell.nodes > 0 && shorter > 0 ? shorter / std::max(costRate(cell) - costRate(*present), 1e-12) : 0;
+        };
+        const auto best = std::ranges::max_element(tried, {}, gain);
+        if (best == tried.end() || !(gain(*best) > 0)) break;
+        added = lists[static_cast<std::size_t>(best - tried.begin())];
+        nodes += added.back().count;
+        present = *best;
+    }
+    if (added.empty() || runner.stopped()) return std::nullopt;
+    return Setting{kClusterAdd, addedNodesText(added)};
+}
+
+std::vector<std::string> addedNodesSentences(const PlanSubject& subject, const PlanOutcome& cell) {
+    const auto setting = std::ranges::find(cell.point, kClusterAdd, &Setting::path);
+    const Result<std::vector<AddedNodes>> list = parseAddedNodes(setting == cell.point.end() ? "" : setting->value);
+    if (!list || cell.nodes <= subject.cluster.nodes) return {};
+    const std::vector<const AddedNodes*> originals = originalsOfAdded(*list, cell.nodes - subject.cluster.nodes);
+    const auto countOf = [&](const std::string& name, bool ofType) {
+        return std::ranges::count_if(originals, [&](const AddedNodes* each) {
+            return (each->type.cores > 0) == ofType && (ofType ? each->type.name : each->like) == name;
+        });
+    };
+    std::vector<std::string> sentences;
+    for (const InstanceType& type : instanceTypesOf(*subject.scenario))
+        if (const auto count = countOf(type.name, true); count > 0)
+            sentences.push_back("Add " + std::to_string(count) + " of the instance type '" + type.name + "'.");
+    for (const NodeKind& kind : nodeKindsOf(*subject.scenario->platform))
+        if (const auto count = countOf(kind.first, false); count > 0)
+            sentences.push_back("Add " + std::to_string(count) + " like '" + kind.first + "' (cores: " +
+                                std::to_string(kind.cores) + (kind.gpus > 0 ? ", GPUs: " + std::to_string(kind.gpus) : "") +
+                                (kind.group.empty() ? "" : ", partition: '" + kind.group + "'") + ").");
+    return sentences;
+}
+
+}  // namespace loom

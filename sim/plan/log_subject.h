@@ -1,0 +1,35 @@
+// A log of jobs as the subject of a plan: with what is learnt from it, and with its record to hold predictions against.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/calibrate/batch_model.h"
+#include "sim/calibrate/model_error.h"
+#include "sim/plan/subject.h"
+
+namespace loom {
+
+struct LogRecord {
+    std::vector<JobTime> recorded, replayed;  // on today's cluster
+
+    // Of a metric of waits or response times; of any other, nothing is known.
+    [[nodiscard]] ModelError errorOf(const std::string& measure) const;
+};
+
+struct LogSubjectOptions {
+    bool keepsPolicy = false;  // else plain easy-count, which a log gets where nobody names a policy, gives way to a better one
+    unsigned threads = 0;
+    std::optional<BatchModel> ofFirstHalf = {};  // if it has been learnt already
+};
+
+// It has no failures, no autoscaler and no other demand than its log.
+bool isAsRecorded(const ScenarioFile& file);
+
+// As planSubjectOf. Of a log of jobs whose waits the scenario does not reproduce, it takes some dozen simulations more.
+Result<PlanSubject> calibratedSubjectOf(const std::shared_ptr<const ScenarioFile>& file, const LogSubjectOptions& options,
+                                        Progress& progress);
+
+}  // namespace loom
