@@ -218,16 +218,18 @@ int infoOfPlatform(const std::string& word, const std::string& format, bool json
     const Result<Platform> platform = loadPlatform(word);
     if (!platform) return reportError(platform.error());
     for (const std::string& warning : platform->warnings()) reportWarning(word + ": " + warning);
-    std::size_t hosts = 0;
+    std::size_t hosts = 0, gpus = 0;
     double speed = 0;
     for (std::size_t n = 0; n < platform->nodeCount(); ++n) {
         const NodeInfo& node = platform->node(NodeId(n));
         hosts += node.cores > 0 ? 1 : 0;
         speed += node.speed * node.cores;
+        for (const AcceleratorInfo& devices : node.accelerators) gpus += devices.kind == "gpu" ? devices.count : 0;
     }
     if (json) {
         nlohmann::ordered_json facts{{"kind", "platform"}, {"format", format}, {"hosts", hosts}};
         facts["cores"] = platform->totalCores();
+        if (gpus > 0) facts["gpus"] = gpus;
         if (const std::size_t people = peopleCount(*platform); people > 0) facts["people"] = people;
         facts["links"] = platform->linkCount();
         facts["speed"] = speed;
@@ -243,6 +245,7 @@ int infoOfPlatform(const std::string& word, const std::string& format, bool json
     table.add({"computing nodes", std::to_string(hosts)});
     if (const std::string people = peopleByKind(*platform); !people.empty()) table.add({"people among them", people});
     table.add({"cores", std::to_string(platform->totalCores())});
+    if (gpus > 0) table.add({"GPUs", std::to_string(gpus)});
     table.add({"links (directions)", std::to_string(platform->linkCount())});
     table.add({"speed of all cores", formatQuantity(speed, Dimension::speed)});
     if (platform->storage().valid()) table.add({"storage node", platform->node(platform->storage()).name});

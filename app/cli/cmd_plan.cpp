@@ -82,6 +82,8 @@ int runClusterPlan(const PlanCommandOptions& options, const PlanInput& input, co
     const ScenarioFile& file = scenario->file;
     if (options.goals.empty() && options.minimise.empty() && file.plan.empty() && file.billing.prices.empty())
         warnOfUnused("--power", "the question has no goal on energy, and no price of electricity");
+    if (!options.also.empty() && (options.keep || !options.keepAs.empty()))
+        reportWarning("the logs of --also are not kept; give them again to get the same answer");
     CommandPlanHost host(options);
     ClusterStudy study{.input = input};
     const Status status = studyCluster(options, scenario, host, study, ClusterPrinter(options, study));

@@ -32,9 +32,8 @@ void addCondorJob(ClassAd& ad, AccountingLog& log, WorkloadDraft& draft) {
     if (status != kIdle) job.start = log.moment(first("jobcurrentstartdate", "jobstartdate"), job);
     if (status != kRunning) job.finish = log.moment(first("completiondate", "enteredcurrentstatus"), job);
     // A job that was evicted, and removed later, held its slot only for its last run.
-    if (const double held = loggedNumber(ad["lastremotewallclocktime"]);
-        held >= 0 && !(loggedNumber(ad["completiondate"]) > 0) && status != kRunning)
-        job.finish = std::fmin(job.finish, job.start + held);
+    if (!(loggedNumber(ad["completiondate"]) > 0) && status != kRunning)
+        job.finish = std::fmin(job.finish, job.start + loggedNumber(first("lastremotewallclocktime", "remotewallclocktime")));
     job.cores = loggedNumber(first("cpusprovisioned", "requestcpus"));
     job.gpus = loggedNumber(first("gpusprovisioned", "requestgpus"));
     job.memory = kMebibyte * loggedNumber(first("memoryprovisioned", "requestmemory"));

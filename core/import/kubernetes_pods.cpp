@@ -75,6 +75,11 @@ Status readKubernetesPods(std::string_view content, WorkloadDraft& draft) {
         job.priority = spec["priority"].number().value_or(0);
         for (const char* key : {"nodeSelector", "affinity", "topologySpreadConstraints"})
             if (!spec[key].items().empty()) draft.ignoreKey(key);
+        for (const TreeValue& container : containers)
+            for (const TreeValue& list : container["resources"].items())
+                for (const TreeValue& each : list.items())
+                    if (each.key().find('/') != std::string_view::npos && !each.key().ends_with(".com/gpu"))
+                        draft.ignoreKey(each.key());
         addPodTimes(pod, job, log);
         log.addHost(job, spec["nodeName"].text());
         log.add(std::move(job));

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "core/text/json_fault.h"
@@ -16,17 +17,35 @@ namespace {
 
 constexpr double kLargestOfConfig = 1 << 24;
 
+// DBRX and MPT keep some keys in objects of their own. A "text_config" leaves out the defaults of its class.
+nlohmann::json keysOfLanguageModel(const nlohmann::json& whole) {
+    nlohmann::json keys = whole.contains("text_config") && whole["text_config"].is_object() ? whole["text_config"] : whole;
+    for (const char* part : {"ffn_config", "attn_config"})
+        if (keys.contains(part) && keys[part].is_object()) {
+            const nlohmann::json inner = keys[part];
+            keys.erase(part);
+            keys.insert(inner.begin(), inner.end());
+        }
+    if (keys.value("model_type", nlohmann::json()) == "gemma3_text") {
+        const nlohmann::json defaults{{"vocab_size", 262208},
+                                      {"head_dim", 256},
+                                      {"num_attention_heads", 8},
+                                      {"num_key_value_heads", 4},
+                                      {"sliding_window_pattern", 6}};
+        keys.insert(defaults.begin(), defaults.end());
+    }
+    return keys;
+}
+
 class ModelConfigReader {
 public:
-    explicit ModelConfigReader(const nlohmann::json& whole)
-        : whole_(whole),
-          json_(whole.contains("text_config") && whole["text_config"].is_object() ? whole["text_config"] : whole) {}
+    explicit ModelConfigReader(const nlohmann::json& whole) : whole_(whole), json_(keysOfLanguageModel(whole)) {}
 
     Result<ModelConfig> read() {
         if (isSet("is_encoder_decoder")) return failureAt("is_encoder_decoder", "only models without an encoder are modelled");
         config_.name = type_.empty() ? "transformer" : type_.substr(0, 60);
         shape_.layers = required({"num_hidden_layers", "n_layer", "n_layers", "num_layers"});
-        shape_.width = required({"hidden_size", "n_embd", "d_model"});
+        shape_.width = required({"hidden_size", "n_embd", "n_embed", "d_model"});
         shape_.heads = required({"num_attention_heads", "n_head", "n_heads"});
         shape_.vocabulary = required({"vocab_size", "padded_vocab_size"});
         shape_.sequence = size({"max_position_embeddings", "n_positions", "max_seq_len", "seq_length"});
@@ -39,6 +58,7 @@ public:
         for (const char* key : {"vision_config", "audio_config", "num_nextn_predict_layers"})
             if (const auto found = whole_.find(key); found != whole_.end() && !found->is_null() && *found != 0)
                 config_.warnings.push_back(std::string("what '") + key + "' describes is left out of the model");
+        warnOfUnreadKeys();
         if (error_) return *error_;
         return std::move(config_);
     }
@@ -51,6 +71,7 @@ private:
 
     // Of the first key that is there; 0 if none is.
     std::uint32_t size(std::initializer_list<const char*> keys) {
+        read_.insert(keys.begin(), keys.end());
         for (const char* key : keys) {
             if (!json_.contains(key) || json_[key].is_null()) continue;
             const double value = json_[key].is_number() ? json_[key].get<double>() : -1;
@@ -66,7 +87,7 @@ private:
     }
 
     void readAttention() {
-        shape_.keyHeads = size({"num_key_value_heads", "multi_query_group_num"});
+        shape_.keyHeads = size({"num_key_value_heads", "multi_query_group_num", "kv_n_heads"});
         if (isSet("new_decoder_architecture")) shape_.keyHeads = size({"num_kv_heads"});
         if (shape_.keyHeads == 0) shape_.keyHeads = isSet("multi_query") ? 1 : shape_.heads;
         shape_.headWidth = size({"head_dim", "kv_channels"});
@@ -78,22 +99,30 @@ private:
     }
 
     void readFeedForward() {
-        shape_.feedForward = size({"intermediate_size", "n_inner", "ffn_dim", "ffn_hidden_size"});
+        shape_.feedForward = size({"intermediate_size", "n_inner", "ffn_dim", "ffn_hidden_size", "ff_intermediate_size"});
+        if (type_ == "qwen") shape_.feedForward /= 2;  // it states the gate and the block together
         if (shape_.feedForward == 0) {
             const std::uint32_t ratio = size({"expansion_ratio"});
+            if (ratio == 0)
+                config_.warnings.emplace_back(
+                    "no key states the width of the feed-forward block; four times the model's is assumed");
             shape_.feedForward = std::min(ratio > 0 ? ratio : 4, 64U) * shape_.width;
         }
         // No key states the gate. The models that have none use GELU or ReLU, and of those with GELU only Gemma has one.
         const std::string activation = word("hidden_act") + word("hidden_activation") + word("activation_function");
         shape_.gated = activation.find("silu") != std::string::npos || activation.find("swi") != std::string::npos ||
-                       activation.find("glu") != std::string::npos || type_.starts_with("gemma") || type_ == "chatglm";
+                       activation.find("glu") != std::string::npos || type_.starts_with("gemma") || type_ == "chatglm" ||
+                       type_ == "dbrx" || type_ == "qwen" || activation == "gegelu";
+        if (activation.empty() && !shape_.gated)
+            config_.warnings.emplace_back(
+                "no key names the activation function; the feed-forward block is taken to have no gate");
     }
 
     void readExperts() {
         const std::uint32_t experts = size({"num_local_experts", "n_routed_experts", "num_experts", "moe_num_experts"});
         if (experts < 2) return;
         shape_.experts = experts;
-        shape_.expertsPerToken = required({"num_experts_per_tok", "experts_per_token", "moe_k"});
+        shape_.expertsPerToken = required({"num_experts_per_tok", "experts_per_token", "moe_k", "moe_top_k"});
         const std::uint32_t ofLlama4 = size({"intermediate_size_mlp"}), dense = ofLlama4 > 0 ? ofLlama4 : shape_.feedForward;
         if (const std::uint32_t ofExpert = size({"moe_intermediate_size"}); ofExpert > 0) shape_.feedForward = ofExpert;
         // One wide shared expert equals several of the routed experts' width.
@@ -101,7 +130,8 @@ private:
         shape_.sharedExperts = shared > 0     ? (shared + shape_.feedForward / 2) / shape_.feedForward
                                : ofLlama4 > 0 ? 1
                                               : size({"n_shared_experts", "num_shared_experts", "moe_num_shared_experts"});
-        const std::uint32_t step = std::max(1U, size({"decoder_sparse_step", "interleave_moe_layer_step"}));
+        const std::uint32_t step =
+            std::max(1U, size({"decoder_sparse_step", "interleave_moe_layer_step", "expert_layer_period"}));
         const std::size_t listed = json_.contains("mlp_only_layers") ? json_["mlp_only_layers"].size() : 0;
         shape_.denseLayers = size({"first_k_dense_replace", "moe_layer_start_index"}) + static_cast<std::uint32_t>(listed) +
                              shape_.layers - shape_.layers / step;
@@ -126,7 +156,20 @@ private:
         if (others) config_.warnings.emplace_back("layers of other kinds, such as linear attention, count as full attention");
     }
 
-    const nlohmann::json &whole_, &json_;
+    // Weights of losses, dropouts and switches that are off change no size.
+    void warnOfUnreadKeys() {
+        for (const auto& [key, value] : json_.items()) {
+            const auto has = [&name = key](const char* part) { return name.find(part) != std::string::npos; };
+            const bool sizes = value == true || (value.is_number_integer() && value > 1) || (value.is_array() && !value.empty());
+            if (sizes && !read_.contains(key) && !has("bias") &&
+                (has("expert") || has("moe") || has("ffn") || has("block_config")))
+                config_.warnings.push_back("what '" + key.substr(0, 60) + "' describes is left out of the model");
+        }
+    }
+
+    const nlohmann::json& whole_;
+    const nlohmann::json json_;
+    std::set<std::string> read_;
     const std::string type_ = word("model_type");
     ModelConfig config_;
     Transformer& shape_ = config_.shape;

@@ -3951,10 +3951,6 @@
         <translation>目前来看：%1</translation>
     </message>
     <message>
-        <source>What the answer rests on</source>
-        <translation>答案的依据</translation>
-    </message>
-    <message>
         <source>One run a column</source>
         <translation>每列运行一次</translation>
     </message>

@@ -9321,6 +9321,34 @@
             <source>Add %1 of the instance type %2.</source>
             <translation>增加 %1 个 %2 型实例。</translation>
         </message>
+        <message>
+            <source>no key states the width of the feed-forward block; four times the model's is assumed</source>
+            <translation>没有任何键给出前馈块的宽度；按模型宽度的四倍计</translation>
+        </message>
+        <message>
+            <source>Assumed: the log was recorded on these %1 nodes.</source>
+            <translation>假设：日志是在这 %1 个节点上记录的。</translation>
+        </message>
+        <message>
+            <source>The answer is the cluster of the log, on which it is replayed. Only the others are predictions.</source>
+            <translation>答案就是日志所在的集群，结果来自回放。只有其他规模才是预测。</translation>
+        </message>
+        <message>
+            <source>No size that was tried is safe.</source>
+            <translation>试过的规模都没有把握。</translation>
+        </message>
+        <message>
+            <source>The goal takes at most %1 nodes.</source>
+            <translation>达到目标最多需要 %1 个节点。</translation>
+        </message>
+        <message>
+            <source>%1 nodes of the log</source>
+            <translation>日志中的 %1 个节点</translation>
+        </message>
+        <message>
+            <source>no key names the activation function; the feed-forward block is taken to have no gate</source>
+            <translation>没有任何键给出激活函数；前馈块按没有门控计</translation>
+        </message>
     </context>
     <context>
         <name>stage</name>

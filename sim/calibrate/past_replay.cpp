@@ -64,6 +64,7 @@ Result<PastReplay> replayPast(const ScenarioPtr& scenario, Progress& progress) {
 
     PastReplay replay;
     replay.run = *simulated;
+    replay.ofSystem = scenario->system != nullptr;
     if (scenario->recordedMakespan.value_or(0) > 0) replay.recordedSpan = scenario->recordedMakespan;
     if (run.outcome == Outcome::finished) replay.simulatedSpan = run.trace->end().seconds() - beginningOfLog(*scenario);
     std::vector<PastJob> jobs = recordedJobs(*scenario);

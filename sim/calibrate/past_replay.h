@@ -67,6 +67,7 @@ struct PastReplay {
     std::vector<PastGroup> groups;  // by aspect; of queues, users and kinds the ten with the greatest share
     std::optional<PastDifference> firstDifference;
     std::uint64_t clusterCores = 0;
+    bool ofSystem = false;  // whose tasks are its own, and cannot be matched with the log's
     RecordedUse use;
 };
 

@@ -116,6 +116,7 @@ std::string pastHeadline(const PastReplay& replay) {
 std::vector<std::string> pastFindings(const PastReplay& replay) {
     std::vector<std::string> findings;
     const PastFigures& all = replay.all;
+    if (all.jobs + replay.unfinished == 0 && replay.ofSystem) return {};
     if (all.jobs + replay.unfinished == 0) return {"the log does not say when its tasks ran, so only the ends are compared"};
     if (all.jobs > 0)
         findings.push_back(std::to_string(all.startsAgree) + " of " + std::to_string(all.jobs) + " starts agree within " +

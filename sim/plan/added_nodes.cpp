@@ -17,7 +17,7 @@ constexpr std::uint32_t kStepsToDouble = 4;  // the nodes of a kind
 
 double costRate(const PlanOutcome& cell) { return cell.cost / cell.length; }
 
-// What one step may add. An instance type joins the partitions of the first kind that has GPUs if it has, and adds about as much.
+// What one step may add. An instance type joins the partitions of a kind that has GPUs if it has, and adds about as much.
 std::vector<AddedNodes> stepsOnOffer(const Scenario& scenario) {
     std::vector<NodeKind> kinds = nodeKindsOf(*scenario.platform);
     kinds.resize(std::min(kinds.size(), kMostTriedKinds));
@@ -25,11 +25,14 @@ std::vector<AddedNodes> stepsOnOffer(const Scenario& scenario) {
     const auto stepOf = [](const NodeKind& kind) { return (kind.count + kStepsToDouble - 1) / kStepsToDouble; };
     std::vector<AddedNodes> steps;
     for (const InstanceType& type : types) {
-        const auto alike = std::ranges::find(kinds, type.gpus > 0, [](const NodeKind& kind) { return kind.gpus > 0; });
-        const NodeKind& kind = alike != kinds.end() ? *alike : kinds.front();
-        const double each = type.gpus > 0 && kind.gpus > 0 ? 1.0 * kind.gpus / type.gpus : 1.0 * kind.cores / type.cores;
-        steps.push_back(
-            {kind.first, static_cast<std::uint32_t>(std::clamp(std::ceil(each * stepOf(kind)), 1.0, kMostNodesOfStep)), type});
+        const auto isAlike = [&](const NodeKind& kind) { return (kind.gpus > 0) == (type.gpus > 0); };
+        for (const NodeKind& kind : kinds) {
+            if (!isAlike(kind) && std::ranges::any_of(kinds, isAlike)) continue;
+            const double each = type.gpus > 0 && kind.gpus > 0 ? 1.0 * kind.gpus / type.gpus : 1.0 * kind.cores / type.cores;
+            steps.push_back({kind.first,
+                             static_cast<std::uint32_t>(std::clamp(std::ceil(each * stepOf(kind)), 1.0, kMostNodesOfStep)),
+                             type});
+        }
     }
     if (types.empty())
         for (const NodeKind& kind : kinds) steps.push_back({kind.first, stepOf(kind)});
@@ -45,14 +48,22 @@ std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
     const std::vector<AddedNodes> offers = stepsOnOffer(*subject.scenario);
     std::vector<AddedNodes> added;
     std::uint32_t nodes = subject.cluster.nodes;
-    std::optional<PlanOutcome> present = runner.outcome({question.pointWith({{kClusterNodes, settingText(nodes)}}), 0, 1});
-    for (std::size_t step = 0; step < kMostAddingSteps && present && present->nodes > 0 && !present->enough; ++step) {
+    const PlanPoint last = question.pointWith(question.varied(question.cellCount() - 1));  // with the most demand, if that varies
+    const auto isSafe = [&](const PlanOutcome& cell) {
+        for (std::size_t i = 0; i < question.goals.size() && cell.enough; ++i)
+            if (const PlanGoal& goal = question.goals[i];
+                goal.measure.error.isKnown() && !goal.isMetBy(goal.measure.error.predict(cell.goals[i].simulated).high))
+                return false;
+        return cell.enough;
+    };
+    std::optional<PlanOutcome> present = runner.outcome({changedPoint(last, {{kClusterNodes, settingText(nodes)}}), 0, 1});
+    for (std::size_t step = 0; step < kMostAddingSteps && present && present->nodes > 0 && !isSafe(*present); ++step) {
         std::vector<std::vector<AddedNodes>> lists;
         std::vector<RunRequest> requests;
         for (const AddedNodes& offer : offers) {
             std::vector<AddedNodes>& list = lists.emplace_back(added);
             list.push_back(offer);
-            requests.push_back({question.pointWith({{kClusterNodes, settingText(nodes + list.back().count)},
+            requests.push_back({changedPoint(last, {{kClusterNodes, settingText(nodes + list.back().count)},
                                                     {kClusterAdd, addedNodesText(list)}}),
                                 0, 1});
         }

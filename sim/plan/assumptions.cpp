@@ -161,8 +161,10 @@ PlanLimit findPlanLimit(const PlanResult& result, PlanRunner& runner) {
     const PlanOutcome& nearest = result.answer();
     if (nearest.nodes == 0) return {LimitKind::cannotRun};
     const bool onlySize = question.axes.size() == 1 && question.sizeAxis() != nullptr;
+    // The tasks of a what-if on a Spark log change with the size.
     for (const PlanGoal& goal : question.goals)
-        if (onlySize && goal.endsBefore(subject.longestChain) && nearest.met == 0) return {LimitKind::chain};
+        if (onlySize && !goal.measure.error.isKnown() && goal.endsBefore(subject.longestChain) && nearest.met == 0)
+            return {LimitKind::chain};
     if (goalsExcludeEachOther(result)) return {LimitKind::conflict};
     const BatchRules& rules = subject.file->batch;
     if (!rules.users.empty() || !rules.queues.empty())

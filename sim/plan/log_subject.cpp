@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/measures/task_statistic.h"
+#include "core/platform/computing_nodes.h"
 #include "sim/plan/round_values.h"
 
 namespace loom {
@@ -75,7 +76,10 @@ bool isAsRecorded(const ScenarioFile& file) { return asRecorded(file) == file; }
 ModelError LogRecord::errorOf(const std::string& measure) const {
     const std::optional<TaskStatistic> statistic = parseTaskStatistic(measure);
     if (!statistic) return {};
-    return {kWaitErrorFactor, statisticOf(recorded, *statistic).value_or(0), statisticOf(replayed, *statistic).value_or(0)};
+    std::vector<JobTime> unhindered = replayed;
+    for (JobTime& job : unhindered) job = {0, job.response - job.wait};
+    const auto of = [&](const std::vector<JobTime>& jobs) { return statisticOf(jobs, *statistic).value_or(0); };
+    return {kWaitErrorFactor, of(recorded), of(replayed), of(unhindered)};
 }
 
 Result<PlanSubject> calibratedSubjectOf(const std::shared_ptr<const ScenarioFile>& file, const LogSubjectOptions& options,
@@ -108,6 +112,8 @@ Result<PlanSubject> calibratedSubjectOf(const std::shared_ptr<const ScenarioFile
         if (!again) return again.error();
         evidence.backtest = backtestSentence(half->unseen);
         evidence.assumptions = assumptionsOfModel(*model, *file);
+        evidence.assumptions.push_back("Assumed: the log was recorded on these " +
+                                       std::to_string(computingNodeCount(*(*past)->platform)) + " nodes.");
         calibrated->batch = model->scenario->file.batch;
         calibrated->scheduler = model->scenario->file.scheduler;
         calibrated->schedulerHost = model->scenario->file.schedulerHost;

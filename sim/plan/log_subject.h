@@ -15,7 +15,7 @@ namespace loom {
 struct LogRecord {
     std::vector<JobTime> recorded, replayed;  // on today's cluster
 
-    // Of a metric of waits or response times; of any other, nothing is known.
+    // Of a metric of waits, response times or slowdowns; of any other, nothing is known.
     [[nodiscard]] ModelError errorOf(const std::string& measure) const;
 };
 

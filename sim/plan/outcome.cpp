@@ -80,8 +80,9 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
     outcome.tooSmall = page.tooSmall && page.nodes == 0;
     outcome.nodes = page.nodes;
     outcome.time = quantilesOfRuns(times);
-    outcome.cost = meanOfFinite(valuesOf({kPlanCost}));
-    outcome.length = meanOfFinite(valuesOf(end));
+    const double longer = ModelError{.ratios = question.subject->recordedRatios}.correction(page.nodes);
+    outcome.cost = longer * meanOfFinite(valuesOf({kPlanCost}));
+    outcome.length = longer * meanOfFinite(valuesOf(end));
     if (question.objective) outcome.objective = meanOfFinite(valuesOf(*question.objective));
     for (const PlanMeasure& measure : question.observed)
         outcome.observed.push_back(observedIn(valuesOf(measure), question.share));

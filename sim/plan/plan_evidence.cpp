@@ -9,13 +9,26 @@
 #include "sim/plan/round_values.h"
 
 namespace loom {
+namespace {
+
+std::string roughValue(double value, const PlanMeasure& measure) {
+    return measure.isTime() ? roughDuration(value) : formatNumber(value, 3);
+}
+
+Evidence evidenceOfCell(const PlanSubject& subject, const PlanOutcome& cell) {
+    Result<ScenarioFile> file = scenarioOfRun(subject, cell.point, 0);
+    const Result<ScenarioPtr> scenario = file ? resolveScenario(std::move(*file), nullptr, *subject.imports) : file.error();
+    return scenario && (*scenario)->system != nullptr ? (*scenario)->system->evidence : Evidence{};
+}
+
+}  // namespace
 
 std::string contradictionSentence(const PlanResult& result) {
     const std::optional<std::size_t> goal = result.contradictedGoal();
     if (!goal) return {};
     const PlanMeasure& measure = result.question.goals[*goal].measure;
-    return "Nothing can be promised: the log records " + roughDuration(measure.error.recorded) + " for '" + measure.name +
-           "', and the simulation explains only " + roughDuration(measure.error.replayed) + " of that.";
+    return "Nothing can be promised: the log records " + roughValue(measure.error.recorded, measure) + " for '" + measure.name +
+           "', and the simulation explains only " + roughValue(measure.error.replayed, measure) + " of that.";
 }
 
 std::vector<std::string> rangeSentences(const PlanResult& result) {
@@ -29,11 +42,18 @@ std::vector<std::string> rangeSentences(const PlanResult& result) {
         const Prediction value = result.predicted(result.chosen, i);
         if (!measure.error.isKnown() || !std::isfinite(value.high) || value.low == value.high) continue;
         all.push_back("With the model's error, " + (measure.isEnd() ? "the time" : "'" + measure.name + "'") + " lies between " +
-                      roughDuration(value.low) + " and " + roughDuration(value.high) + ".");
+                      roughValue(value.low, measure) + " and " + roughValue(value.high, measure) + ".");
     }
     const auto [least, most] = result.sizeRange();
     if (all.size() == added || least == 0 || !std::ranges::all_of(question.goals, &PlanGoal::wantsLess)) return all;
-    if (most == 0)
+    // Of sizes below those that were tried, nothing is known.
+    const bool bounded =
+        std::ranges::any_of(result.outcomes, [fewest = least](const PlanOutcome& each) { return each.nodes < fewest; });
+    if (most == 0 && !bounded)
+        all.emplace_back("No size that was tried is safe.");
+    else if (most > least && !bounded)
+        all.push_back("The goal takes at most " + std::to_string(most) + " nodes.");
+    else if (most == 0)
         all.push_back("The goal takes at least " + std::to_string(least) + " nodes, and no size that was tried is safe.");
     else if (most > least)
         all.push_back("The goal takes " + std::to_string(least) + " to " + std::to_string(most) + " nodes.");
@@ -43,9 +63,13 @@ std::vector<std::string> rangeSentences(const PlanResult& result) {
 Evidence evidenceOf(const PlanResult& result) {
     const PlanSubject& subject = *result.question.subject;
     if (subject.scenario->system == nullptr || subject.scenario->system->errorFactor == 1) return subject.evidence;
-    Result<ScenarioFile> file = scenarioOfRun(subject, result.answer().point, 0);
-    const Result<ScenarioPtr> scenario = file ? resolveScenario(std::move(*file), nullptr, *subject.imports) : file.error();
-    Evidence evidence = scenario && (*scenario)->system != nullptr ? (*scenario)->system->evidence : Evidence{};
+    Evidence evidence = evidenceOfCell(subject, result.answer());
+    if (const PlanOutcome& other = result.outcomes[result.chosen == 0 ? result.outcomes.size() - 1 : 0];
+        evidence.recorded.empty()) {
+        evidence = evidenceOfCell(subject, other);
+        evidence.assumptions = {
+            "The answer is the cluster of the log, on which it is replayed. Only the others are predictions."};
+    }
     evidence.assumptions.insert(evidence.assumptions.begin(), subject.evidence.assumptions.begin(),
                                 subject.evidence.assumptions.end());
     return evidence;

@@ -19,7 +19,7 @@ std::optional<std::size_t> PlanResult::contradictedGoal() const {
         const PlanGoal& goal = question.goals[i];
         const ModelError& error = goal.measure.error;
         if (error.explainedShare() < (answer().enough ? 1 : kMostlyExplained) && goal.wantsLess() &&
-            !goal.isMetBy(error.predict(0).cautious))
+            !goal.isMetBy(error.predict(error.least).cautious))
             return i;
     }
     return std::nullopt;

@@ -144,7 +144,8 @@ private:
     Status readObjective() {
         const std::string word = text("minimise");
         std::vector<Axis>& axes = question_.axes;
-        if (word.empty()) {
+        // More demand shortens the run of a log, so its cost tells nothing.
+        if (word.empty() || (word == kPlanCost && question_.variesOnlyDemand())) {
             if (!axes.empty() && axes.front().path == kPlanScheduler) question_.objective = *planMeasureOf(kPlanEnd, subject_);
             return Done{};
         }
@@ -257,6 +258,12 @@ std::size_t PlanQuestion::strideOfAxis(std::size_t axis) const {
 const Axis* PlanQuestion::sizeAxis() const {
     const auto found = std::ranges::find_if(axes, isPathOfSize, &Axis::path);
     return found == axes.end() ? nullptr : &*found;
+}
+
+bool PlanQuestion::variesOnlyDemand() const {
+    return axes.size() == 1 && std::ranges::any_of(kDemandKeys, [&](const DemandKey& key) {
+               return axes[0].path == std::string("workload.assume.") + key.name;
+           });
 }
 
 bool PlanQuestion::choosesKinds() const {

@@ -53,6 +53,8 @@ struct PlanQuestion {
     [[nodiscard]] const Axis* sizeAxis() const;
     // Jobs wait in a mixed cluster that may grow. The last of `observed` is then the mean wait.
     [[nodiscard]] bool choosesKinds() const;
+    // Its one axis is the demand on a log, and the answer is the most that the cluster bears.
+    [[nodiscard]] bool variesOnlyDemand() const;
     // `settings`, with `varied` in their place or behind them.
     [[nodiscard]] PlanPoint pointWith(const PlanPoint& varied) const;
     // The goal whose measure charts and the frontier show as time; null: they show the end.

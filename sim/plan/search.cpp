@@ -151,8 +151,11 @@ private:
         moreTakesLonger_ = question().axes.size() == 1 && !isClusterSetting({question().axes.front().path, {}}) &&
                            question().sizeAxis() == nullptr && front.enough && back.runs > 0 && front.median() < back.median();
         std::vector<std::size_t> order;
-        for (std::size_t cell = 0; cell < cells_.size(); ++cell)
+        for (std::size_t cell = 0; cell < cells_.size(); ++cell) {
             if (cells_[cell].runs > 0) order.push_back(cell);
+            // A cluster is full when it first misses the goals, although more demand may meet them again by chance.
+            if (moreTakesLonger_ && question().variesOnlyDemand() && cells_[cell].runs > 0 && !cells_[cell].enough) break;
+        }
         std::ranges::sort(order, {}, [&](std::size_t cell) { return preference(cell); });
         leader_.reset();
         for (const std::size_t cell : order) {

@@ -49,7 +49,7 @@ struct PlanSubject {
     std::vector<Setting> learnt{};              // which `file` already has
     std::shared_ptr<const LogRecord> record{};  // null: simulated waits need no correction, or none is known
     Evidence evidence{};
-    std::vector<RecordedRatio> recordedRatios{};  // see further_logs.h
+    std::vector<RecordedRatio> recordedRatios{};  // of several Spark logs
 
     [[nodiscard]] const char* costMeasure() const { return ofPeople ? "system.cost" : "cost"; }
 };

@@ -58,6 +58,7 @@ TEST_F(WhatIfCli, AWaitThatNothingExplainsIsNotPromisedAway) {
     folder_.write("held.txt", log);
     const nlohmann::json plan = json("plan held.txt --goal 'p95(wait) < 10 min' --no-assumptions");
     EXPECT_EQ(plan["met"], false);
+    EXPECT_EQ(json("plan held.txt --goal 'p95(slowdown) < 2' --no-assumptions")["met"], false);
     EXPECT_THAT(plan["sentence"], testing::StartsWith("Nothing can be promised: the log records 7 h"));
     EXPECT_EQ(json("run held.txt --scheduler easy-count")["recorded"]["meanWait"],
               (nlohmann::json{{"recorded", 25200}, {"simulated", 0}}));
@@ -98,6 +99,9 @@ TEST_F(WhatIfCli, MoreDemandBringsTheJobsCloserTogether) {
         "--no-assumptions")["cells"];
     EXPECT_EQ(cells[0]["p95(wait)"], 0);
     EXPECT_GT(cells[1]["p95(wait)"], 3600);
+    EXPECT_THAT(json("plan log.txt --platform 'star[nodes=1]' --assume 'growth=10 %' --vary months=0..12 --goal 'p95(wait) < 1 "
+                     "min' --no-assumptions")["answer"]["command"],
+                HasSubstr("months=7"));
 }
 
 // Two nodes of four cores: after two pods of one core, a third of four finds room only if those were packed.
@@ -148,9 +152,12 @@ TEST_F(WhatIfCli, ASparkLogIsPlannedAsSparkAndTakesMoreData) {
         json("plan app.log --also slow.log --vary nodes=1,2 --goal 'end within 30 s' --no-assumptions")["cells"];
     EXPECT_NEAR(cells[0]["time"].get<double>(), 80, 0.01);
     EXPECT_NEAR(cells[1]["time"].get<double>(), 20, 0.5);
+    const nlohmann::json more =
+        json("plan app.log --also slow.log --vary nodes=1 --set system.dataScale=10 --goal 'end within 30 s' --no-assumptions");
+    EXPECT_NEAR(more["cells"][0]["time"].get<double>(), 800, 40);
 }
 
-// The model cards state 30.5 billion weights for Qwen3-30B-A3B, and 671 billion for DeepSeek-V3.
+// The model cards state 30.5 billion weights for Qwen3-30B-A3B, 671 billion for DeepSeek-V3, and 132 billion for DBRX.
 TEST_F(WhatIfCli, AConfigJsonGivesThePublishedNumberOfWeights) {
     folder_.write("qwen.json",
                   R"({"model_type": "qwen3_moe", "hidden_size": 2048, "num_hidden_layers": 48, "num_attention_heads": 32,
@@ -163,6 +170,12 @@ TEST_F(WhatIfCli, AConfigJsonGivesThePublishedNumberOfWeights) {
         "first_k_dense_replace": 3, "num_experts_per_tok": 8, "vocab_size": 129280, "hidden_act": "silu", "tie_word_embeddings": false})");
     EXPECT_NEAR(json("info qwen.json")["transformerWeights"].get<double>(), 30.5e9, 0.05e9);
     EXPECT_NEAR(json("info deepseek.json")["transformerWeights"].get<double>(), 671e9, 0.5e9);
+    folder_.write(
+        "dbrx.json",
+        R"({"model_type": "dbrx", "d_model": 6144, "n_heads": 48, "n_layers": 40, "vocab_size": 100352, "tie_word_embeddings": false,
+        "attn_config": {"kv_n_heads": 8}, "ffn_config": {"ffn_hidden_size": 10752, "moe_num_experts": 16, "moe_top_k": 4}, "residual_moe": true})");
+    EXPECT_NEAR(json("info dbrx.json")["transformerWeights"].get<double>(), 132e9, 0.5e9);
+    EXPECT_THAT(call("info dbrx.json").errors, HasSubstr("what 'residual_moe' describes is left out"));
 }
 
 }  // namespace

@@ -58,11 +58,15 @@ PlanPage::PlanPage(Studio* studio)
       links_(new CellTableView("planLinks", tr("What if the links are faster or slower?"))),
       nights_(headingLabel()),
       sureness_(mutedLabel()),
+      evidence_(mutedLabel()),
       kept_(mutedLabel()),
       past_(plainLabel()) {
     kept_->setObjectName("planKept");
-    kept_->setTextFormat(Qt::PlainText);
-    kept_->setContentsMargins(14, 4, 14, 4);
+    evidence_->setObjectName("planEvidence");
+    for (QLabel* label : {evidence_, kept_}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setContentsMargins(14, 4, 14, 4);
+    }
     makeTools();
     auto* body = new QWidget;
     auto* row = new QHBoxLayout(body);
@@ -130,7 +134,7 @@ QWidget* PlanPage::makeFigures() {
     heatArea_ = scrolledBothWays(heat_);
     reportArea_ = scrolledBothWays(report_);
     reportArea_->setAlignment(Qt::AlignHCenter);
-    QWidget* figures = stackedWidgets({chart_, heatArea_, reportArea_, kept_}, 0);
+    QWidget* figures = stackedWidgets({chart_, heatArea_, reportArea_, evidence_, kept_}, 0);
     for (const int index : {0, 1}) static_cast<QBoxLayout*>(figures->layout())->setStretch(index, 2 + index);
     reportArea_->hide();
     connect(chart_, &BandChart::columnSelected, this, &PlanPage::selectColumn);
@@ -229,6 +233,8 @@ void PlanPage::showFigures() {
     const Headline evidence = answer ? PlanSentences::evidence(*answer) : Headline{tr("Nothing simulated yet")};
     nights_->setText(evidence.text);
     sureness_->setText(evidence.detail);
+    evidence_->setText(answer ? joinedSentences(PlanText::evidence(*answer)) : QString());
+    evidence_->setVisible(!evidence_->text().isEmpty());
 }
 
 void PlanPage::selectColumn(int column) {

@@ -69,7 +69,7 @@ private:
     HeatMap* heat_;
     PlanReport* report_;
     CellTableView *table_, *weights_, *rates_, *links_;
-    QLabel *nights_, *sureness_, *kept_, *past_;
+    QLabel *nights_, *sureness_, *evidence_, *kept_, *past_;
     QPushButton* fit_ = nullptr;
     QWidget *inputs_ = nullptr, *tables_ = nullptr;
     QScrollArea *heatArea_ = nullptr, *reportArea_ = nullptr;

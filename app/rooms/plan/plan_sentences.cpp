@@ -253,17 +253,14 @@ bool PlanSentences::stillHolds(const QString& sentence, const PlanAnswer& answer
 
 Headline PlanSentences::evidence(const PlanAnswer& answer) {
     const PlanOutcome& chosen = answer.answer();
-    if (answer.steady() && !answer.evidence.recorded.empty())
-        return {tr("What the answer rests on"), PlanText::evidence(answer).join(u'\n')};
     if (answer.steady()) return {tr("One run a column"), tr("Nothing is random, so another run would be the same.")};
     const QString interval = tr("With %1 the share lies between %2 and %3 (95 % interval).")
                                  .arg(PlanText::column(answer, answer.chosen), PlanText::share(chosen.interval.low),
                                       PlanText::share(std::min(1.0, std::ceil(chosen.interval.high * 100 - 1e-9) / 100)));
-    return {
-        tr("%1 %2 simulated").arg(countText(answer.runs), PlanText::runs(answer)),
-        sentences({sentences(PlanText::evidence(answer)), interval,
-                   chosen.firstRun > 0 ? tr("It comes from %1 runs that had no part in the choice.").arg(countText(chosen.runs))
-                                       : QString()})};
+    return {tr("%1 %2 simulated").arg(countText(answer.runs), PlanText::runs(answer)),
+            sentences({interval, chosen.firstRun > 0
+                                     ? tr("It comes from %1 runs that had no part in the choice.").arg(countText(chosen.runs))
+                                     : QString()})};
 }
 
 }  // namespace loom

@@ -15,7 +15,7 @@ namespace {
 // A workload's file names no cluster.
 QString assumedCluster(const Scenario& scenario) {
     return Studio::tr("Assumed: %1, network %2. The Build room changes it.")
-        .arg(toQString(scenario.platform->description()), toQString(scenario.file.network.text()));
+        .arg(registryText(scenario.platform->description()), toQString(scenario.file.network.text()));
 }
 
 bool namesMachines(const Scenario& scenario) { return scenario.recorded && !scenario.recorded->machines.empty(); }

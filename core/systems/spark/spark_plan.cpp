@@ -145,6 +145,11 @@ Status adaptLogToCluster(SparkPlan& plan, const Platform& platform) {
     }
     if (!plan.flow->spec.recorded) return Done{};
     if (plan.flow->spec.recorded->cluster) plan.errorFactor = kSparkWhatIfError;
+    // Executors that merely take a while to start are rented for the whole run, as those of a what-if are.
+    const std::vector<DataflowAction>& actions = plan.flow->spec.actions;
+    const double firstEnd = !actions.empty() && actions.front().recorded ? actions.front().recorded->lastTask : 0;
+    const auto comesOrGoes = [&](const RecordedExecutor& each) { return std::isfinite(each.removed) || each.added >= firstEnd; };
+    if (std::ranges::none_of(plan.flow->spec.recorded->executors, comesOrGoes)) return Done{};
     for (const RecordedExecutor& executor : plan.flow->spec.recorded->executors)
         if (const NodeId node = platform.find(executor.node); node.valid())
             plan.stays.push_back({node, Time::fromSeconds(executor.added),

@@ -7,11 +7,11 @@
 #include "core/scenario/billing_tariff.h"
 #include "core/scenario/node_kinds.h"
 #include "core/scenario/workload_sources.h"
-#include "sim/plan/further_logs.h"
 #include "sim/plan/log_subject.h"
 #include "sim/plan/plan_evidence.h"
 #include "sim/plan/round_values.h"
 #include "sim/plan/sentence.h"
+#include "sim/study/plan/further_logs.h"
 
 namespace loom {
 
@@ -65,6 +65,8 @@ private:
         if (!further) return further.error();
         if (!learns && !instanceTypesOf(*subject->scenario).empty() && !(subject->isMixed && subject->p95Wait))
             host_.warn("instance types are chosen only for jobs that arrive over time, on a platform that lists its nodes");
+        if (learns && subject->record != nullptr && request_.input.overrides.sets("cluster"))
+            host_.warn("the log is taken to have run on the cluster as --set changes it; --vary asks about another one");
         study_.fitted = changedPoint(study_.fitted, subject->learnt);
         study_.keys = keysOfRequest(request_, *file);
         study_.keptGoals = request_.goals.empty();

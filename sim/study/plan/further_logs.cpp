@@ -1,4 +1,4 @@
-#include "sim/plan/further_logs.h"
+#include "sim/study/plan/further_logs.h"
 
 #include <cmath>
 #include <filesystem>
@@ -10,14 +10,32 @@
 #include "core/systems/system.h"
 #include "sim/calibrate/past_jobs.h"
 #include "sim/plan/round_values.h"
-#include "sim/plan/run_book.h"
+#include "sim/study/overrides.h"
 
 namespace loom {
+namespace {
+
+// The other logs know nothing of what the plan asks about, such as more data. Only the settings of the model are kept.
+Result<ScenarioPtr> firstLogOn(const std::string& path, const RecordedCluster& cluster, const Spec& asked) {
+    Spec system{asked.name, {}};
+    for (const char* key : {"partitions", "contention"})
+        if (const std::string* value = asked.find(key)) system.set(key, *value);
+    Overrides overrides;
+    overrides.system = system.text();
+    overrides.settings = {
+        std::string(kClusterNodes) + "=" + settingText(cluster.executors),
+        std::string(kClusterCores) + "=" + settingText(std::ceil(static_cast<double>(cluster.cores) / cluster.executors))};
+    std::vector<Spec> schedulers;
+    return resolveInput({path, path, loadScenarioFile(path)}, overrides, schedulers, {.warn = [](const std::string&) {}});
+}
+
+}  // namespace
 
 Status addFurtherLogs(PlanSubject& subject, std::span<const std::string> paths, Progress& progress) {
     if (paths.empty()) return Done{};
     const auto* own = std::get_if<FileReference>(&subject.file->workload);
-    if (own == nullptr || subject.scenario->system == nullptr || subject.scenario->system->errorFactor == 1)
+    if (own == nullptr || !subject.file->system || subject.scenario->system == nullptr ||
+        subject.scenario->system->errorFactor == 1)
         return Error{"--also", {}, "is for a Spark log under the system spark"};
     std::vector<std::string> all{(std::filesystem::path(subject.file->baseFolder) / own->path).string()};
     all.insert(all.end(), paths.begin(), paths.end());
@@ -32,12 +50,7 @@ Status addFurtherLogs(PlanSubject& subject, std::span<const std::string> paths, 
             subject.recordedRatios.push_back({static_cast<double>(cluster.executors), 1});
             continue;
         }
-        Result<ScenarioFile> file =
-            scenarioOfRun(subject,
-                          {{kClusterNodes, settingText(cluster.executors)},
-                           {kClusterCores, settingText(std::ceil(static_cast<double>(cluster.cores) / cluster.executors))}},
-                          0);
-        const Result<ScenarioPtr> scenario = file ? resolveScenario(std::move(*file), nullptr, *subject.imports) : file.error();
+        const Result<ScenarioPtr> scenario = firstLogOn(all.front(), cluster, *subject.file->system);
         const Result<RunPtr> run = scenario ? simulatePast(*scenario, progress, false) : Result<RunPtr>(scenario.error());
         if (!run) return run.error();
         const double predicted = (*run)->trace->end().seconds();
