@@ -34,10 +34,10 @@ Result<InstanceType> parseInstanceType(std::string_view text) {
 
 }  // namespace
 
-std::vector<NodeKind> nodeKindsOf(const Platform& platform) {
+std::vector<KindOfNode> nodeKindsOf(const Platform& platform) {
     using Traits = std::tuple<std::uint32_t, double, double, std::uint32_t, std::string, std::vector<std::string>>;
     std::map<Traits, std::size_t> places;
-    std::vector<NodeKind> kinds;
+    std::vector<KindOfNode> kinds;
     for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
         const NodeInfo& node = platform.node(NodeId(n));
         if (!platform.computes(NodeId(n))) continue;
@@ -49,7 +49,7 @@ std::vector<NodeKind> nodeKindsOf(const Platform& platform) {
         ++kinds[place->second].count;
     }
     stableSort(kinds, {},
-               [](const NodeKind& kind) { return std::pair(kind.gpus == 0, -static_cast<double>(kind.count) * kind.cores); });
+               [](const KindOfNode& kind) { return std::pair(kind.gpus == 0, -static_cast<double>(kind.count) * kind.cores); });
     return kinds;
 }
 

@@ -13,13 +13,13 @@
 namespace loom {
 
 // Nodes with the same cores, speed, memory, devices, group and labels.
-struct NodeKind {
+struct KindOfNode {
     std::string first;  // the name of one of them
     std::uint32_t count = 0, cores = 0, gpus = 0;
     std::string group = {};  // of Slurm's nodes, the first partition
 };
 // Of the nodes that compute. Those with GPUs come first, then those with most cores in all.
-std::vector<NodeKind> nodeKindsOf(const Platform& platform);
+std::vector<KindOfNode> nodeKindsOf(const Platform& platform);
 
 struct AddedNodes {
     std::string like;  // the name of a node

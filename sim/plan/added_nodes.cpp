@@ -19,14 +19,14 @@ double costRate(const PlanOutcome& cell) { return cell.cost / cell.length; }
 
 // What one step may add. An instance type joins the partitions of a kind that has GPUs if it has, and adds about as much.
 std::vector<AddedNodes> stepsOnOffer(const Scenario& scenario) {
-    std::vector<NodeKind> kinds = nodeKindsOf(*scenario.platform);
+    std::vector<KindOfNode> kinds = nodeKindsOf(*scenario.platform);
     kinds.resize(std::min(kinds.size(), kMostTriedKinds));
     const std::vector<InstanceType> types = instanceTypesOf(scenario);
-    const auto stepOf = [](const NodeKind& kind) { return (kind.count + kStepsToDouble - 1) / kStepsToDouble; };
+    const auto stepOf = [](const KindOfNode& kind) { return (kind.count + kStepsToDouble - 1) / kStepsToDouble; };
     std::vector<AddedNodes> steps;
     for (const InstanceType& type : types) {
-        const auto isAlike = [&](const NodeKind& kind) { return (kind.gpus > 0) == (type.gpus > 0); };
-        for (const NodeKind& kind : kinds) {
+        const auto isAlike = [&](const KindOfNode& kind) { return (kind.gpus > 0) == (type.gpus > 0); };
+        for (const KindOfNode& kind : kinds) {
             if (!isAlike(kind) && std::ranges::any_of(kinds, isAlike)) continue;
             const double each = type.gpus > 0 && kind.gpus > 0 ? 1.0 * kind.gpus / type.gpus : 1.0 * kind.cores / type.cores;
             steps.push_back({kind.first,
@@ -35,7 +35,7 @@ std::vector<AddedNodes> stepsOnOffer(const Scenario& scenario) {
         }
     }
     if (types.empty())
-        for (const NodeKind& kind : kinds) steps.push_back({kind.first, stepOf(kind)});
+        for (const KindOfNode& kind : kinds) steps.push_back({kind.first, stepOf(kind)});
     return steps;
 }
 
@@ -96,7 +96,7 @@ std::vector<std::string> addedNodesSentences(const PlanSubject& subject, const P
     for (const InstanceType& type : instanceTypesOf(*subject.scenario))
         if (const auto count = countOf(type.name, true); count > 0)
             sentences.push_back("Add " + std::to_string(count) + " of the instance type '" + type.name + "'.");
-    for (const NodeKind& kind : nodeKindsOf(*subject.scenario->platform))
+    for (const KindOfNode& kind : nodeKindsOf(*subject.scenario->platform))
         if (const auto count = countOf(kind.first, false); count > 0)
             sentences.push_back("Add " + std::to_string(count) + " like '" + kind.first + "' (cores: " +
                                 std::to_string(kind.cores) + (kind.gpus > 0 ? ", GPUs: " + std::to_string(kind.gpus) : "") +

@@ -51,7 +51,7 @@ SAMPLES = {
     "--minimise": "makespan", "--runs": "2", "--check": None, "--fit": None, "--fit-share": "30%", "--fit-fixed": "cluster.nodes",
     "--keep": None, "--keep-as": "k.json", "--no-assumptions": None, "--all": None, "--budget": "1USD", "--gpus": "64",
     "--stops": "50", "--save-time": "5min", "--save-every": "10min", "--restart": "1h", "--repair": "3d", "--spares": "2",
-    "--waiting": "30%", "--batch": "exact", "--measured": "200Tf",
+    "--waiting": "30%", "--batch": "exact", "--measured": "200Tf", "--also": "jobs.csv",
     "--layout": "2", "--placement": "random", "--nodes": "6", "--racks": "4", "--data": "9GB", "--blocks": "100",
     "--block": "1MB",
     "--period": "5y", "--mttf": "30d", "--afr": "40%", "--rack-mttf": "1y", "--cut-every": "1y", "--cut-nodes": "50%",

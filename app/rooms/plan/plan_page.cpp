@@ -26,6 +26,7 @@
 #include "app/views/form/scrolled.h"
 #include "app/views/study/study_figure.h"
 #include "app/words/marks.h"
+#include "app/words/run_words.h"
 #include "app/words/text.h"
 
 namespace loom {

@@ -94,7 +94,7 @@ public:
             if (node.cores < settings.cpusPerTask) continue;
             ++executors_;
             cores_ += node.cores;
-            slots_ += node.cores / settings.cpusPerTask;
+            slots_ += std::floor(static_cast<double>(node.cores) / settings.cpusPerTask);
             // Without a stated heap, an executor has the storage memory that the log's had.
             const double unified = settings.unifiedMemory(node);
             statesMemory_ = statesMemory_ || std::isfinite(unified);
