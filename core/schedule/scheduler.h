@@ -1,7 +1,6 @@
 // The seam of every scheduler: it reads a View of estimates and appends placements; it changes nothing else.
 #pragma once
 
-#include <bit>
 #include <memory>
 #include <optional>
 #include <span>
@@ -15,6 +14,7 @@
 #include "core/base/spec.h"
 #include "core/base/time.h"
 #include "core/model/cost/estimator.h"
+#include "core/model/platform/node_set.h"
 #include "core/schedule/part_rule.h"
 
 namespace loom {
@@ -38,38 +38,6 @@ struct NodeView {
     std::span<const std::string_view> apart = {};  // the groups (TaskTerms::apart) of the tasks that hold cores here, in any order
 };
 
-// A set of nodes as bits, word by word, lowest node first.
-class NodeSet {
-public:
-    explicit NodeSet(std::size_t nodes) : words_((nodes + 63) / 64) {}
-    void set(NodeId node, bool member) {
-        const std::uint64_t bit = std::uint64_t{1} << (node.value % 64);
-        std::uint64_t& word = words_[node.index() / 64];
-        word = member ? word | bit : word & ~bit;
-    }
-    [[nodiscard]] bool contains(NodeId node) const { return (words_[node.index() / 64] >> (node.value % 64) & 1) != 0; }
-    // The first member not before `from`; none() when there is none.
-    [[nodiscard]] NodeId next(NodeId from) const {
-        std::size_t word = from.index() / 64;
-        if (word >= words_.size()) return NodeId::none();
-        std::uint64_t left = words_[word] & (~std::uint64_t{0} << (from.value % 64));
-        while (left == 0)
-            if (++word == words_.size()) return NodeId::none();
-            else left = words_[word];
-        return NodeId(word * 64 + static_cast<std::size_t>(std::countr_zero(left)));
-    }
-    [[nodiscard]] NodeId first() const {
-        std::uint32_t lowest = 0;  // of the word
-        for (const std::uint64_t word : words_) {
-            if (word != 0) return NodeId(lowest + static_cast<std::uint32_t>(std::countr_zero(word)));
-            lowest += 64;
-        }
-        return NodeId::none();
-    }
-
-private:
-    std::vector<std::uint64_t> words_;
-};
 // A node before the first task.
 NodeView idleNode(const Platform& platform, NodeId node);
 // The nodes that are up and have a free core.

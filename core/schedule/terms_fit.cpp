@@ -29,8 +29,7 @@ void TermsFit::look() {
     readyRead_ = 0;
     booked_.clear();
     std::uint64_t cores = 0;
-    const NodeSet& open = nodes_->open();
-    for (NodeId id = open.first(); id.valid(); id = open.next(NodeId(id.value + 1))) cores += view().nodes[id.index()].freeCores;
+    for (const NodeId id : nodes_->open()) cores += view().nodes[id.index()].freeCores;
     freeCores_ = static_cast<std::uint32_t>(std::min<std::uint64_t>(cores, View::kUnlimited));
     still_ = !gangs_.empty() && isStill(view());
 }

@@ -20,8 +20,8 @@ FleetNodes::FleetNodes(std::size_t nodes, std::size_t kinds)
       withResults_(nodes) {}
 
 void FleetNodes::put(const FleetNode& node) {
-    const std::uint32_t id = node.id.value;
-    assert(!all_.contains(id) || rows_[id].kind == node.kind);
+    const NodeId id = node.id;
+    assert(!all_.contains(id) || rows_[id.index()].kind == node.kind);
     if (!all_.contains(id)) ++byKind_[node.kind];
     all_.set(id);
     starting_.set(id, node.starting);
@@ -29,13 +29,13 @@ void FleetNodes::put(const FleetNode& node) {
     unused_.set(id, node.isUnused());
     withRoom_.set(id, node.free.cores > 0 || node.free.devices > 0);
     withResults_.set(id, node.resultBytes != 0);
-    rows_[id] = node;
+    rows_[id.index()] = node;
 }
 
 void FleetNodes::erase(NodeId id) {
     if (!contains(id)) return;
     --byKind_[rows_[id.index()].kind];
-    for (IndexSet* subset : {&all_, &starting_, &busy_, &unused_, &withRoom_, &withResults_}) subset->set(id.value, false);
+    for (NodeSet* subset : {&all_, &starting_, &busy_, &unused_, &withRoom_, &withResults_}) subset->set(id, false);
 }
 
 // Starting and unused nodes usually suffice, so the many others are visited only if needed.

@@ -8,7 +8,7 @@
 
 #include "core/base/id.h"
 #include "core/base/time.h"
-#include "core/domains/scaling/index_set.h"
+#include "core/model/platform/node_set.h"
 #include "core/domains/scaling/scale_step.h"
 
 namespace loom {
@@ -72,14 +72,14 @@ public:
     // Some of the nodes, in ascending order.
     struct Subset {
         struct Iterator {
-            IndexSet::Iterator at;
+            NodeSet::Iterator at;
             const FleetNode* rows;
 
-            const FleetNode& operator*() const { return rows[*at]; }
+            const FleetNode& operator*() const { return rows[(*at).index()]; }
             void operator++() { ++at; }
             bool operator==(std::default_sentinel_t last) const { return at == last; }
         };
-        const IndexSet* ids;
+        const NodeSet* ids;
         const FleetNode* rows;
 
         [[nodiscard]] std::uint32_t size() const { return ids->size(); }
@@ -96,7 +96,7 @@ public:
     void erase(NodeId id);
     void setUse(NodeId id, std::optional<double> use) { rows_[id.index()].use = use; }
 
-    [[nodiscard]] bool contains(NodeId id) const { return all_.contains(id.value); }
+    [[nodiscard]] bool contains(NodeId id) const { return all_.contains(id); }
     const FleetNode& operator[](NodeId id) const { return rows_[id.index()]; }
     [[nodiscard]] std::uint32_t size() const { return all_.size(); }
     [[nodiscard]] std::uint32_t countOf(std::size_t kind) const { return byKind_[kind]; }
@@ -113,7 +113,7 @@ public:
 private:
     std::vector<FleetNode> rows_;
     std::vector<std::uint32_t> byKind_;
-    IndexSet all_, starting_, busy_, unused_, withRoom_, withResults_;
+    NodeSet all_, starting_, busy_, unused_, withRoom_, withResults_;
 };
 
 struct FleetView {

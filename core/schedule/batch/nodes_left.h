@@ -38,7 +38,7 @@ public:
     std::uint32_t giveBack(TaskId task, NodeParts where) { return change(task, where, false); }
     // For a task that is never given back. Returns the number of cores taken.
     std::uint32_t takeAll(TaskId task, std::span<const NodeParts> nodes);
-    void closeAll() { open_ = NodeSet(view_->nodes.size()); }
+    void closeAll() { open_.clear(); }
 
 private:
     struct Taken {
@@ -54,7 +54,7 @@ private:
     std::uint32_t change(TaskId task, NodeParts where, bool takes);
 
     const View* view_ = nullptr;
-    NodeSet open_{0};
+    NodeSet open_;
     std::vector<Taken> taken_;
     std::vector<std::size_t> slots_;  // each node's index in taken_; validated on use, so it never needs clearing
 };

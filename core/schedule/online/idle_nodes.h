@@ -27,7 +27,7 @@ public:
         ruledOut_ = 0;
         if (!plain_ || view.allowance != View::kUnlimited) lookAtLimits();
     }
-    [[nodiscard]] bool any() const { return left_.open().first().valid(); }
+    [[nodiscard]] bool any() const { return !left_.open().empty(); }
     [[nodiscard]] bool has(NodeId id) const { return left_.open().contains(id); }
     [[nodiscard]] bool fits(TaskId task, NodeId id) const {
         if (!has(id)) return terms_ && terms_->booked(task) == id;

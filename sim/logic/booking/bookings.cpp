@@ -1,5 +1,6 @@
 #include "sim/logic/booking/bookings.h"
 
+#include <cassert>
 #include <limits>
 #include <utility>
 
@@ -106,15 +107,16 @@ void Bookings::unhide(Slots hidden) {
     }
 }
 
-std::vector<NodeId> Bookings::changedSince(std::uint64_t seen) const {
-    const bool all = changeCount_ - seen > changes_.size();
-    std::vector<NodeId> nodes(all ? nodes_.size() : changeCount_ - seen);
-    for (std::size_t i = 0; i < nodes.size(); ++i) nodes[i] = all ? NodeId(i) : changes_[(seen + i) % changes_.size()];
-    return nodes;
+NodeSet& Bookings::watchChanges() {
+    assert(!watched_);
+    return watched_.emplace(nodes_.size());
 }
 
 std::vector<NodeId> Bookings::changedFor(OwnerId who) const {
-    std::vector<NodeId> nodes = changedSince(owners_[who].seen);
+    const std::uint64_t seen = owners_[who].seen;
+    const bool all = changeCount_ - seen > changes_.size();
+    std::vector<NodeId> nodes(all ? nodes_.size() : changeCount_ - seen);
+    for (std::size_t i = 0; i < nodes.size(); ++i) nodes[i] = all ? NodeId(i) : changes_[(seen + i) % changes_.size()];
     std::sort(nodes.begin(), nodes.end());
     nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());
     return nodes;
@@ -122,6 +124,7 @@ std::vector<NodeId> Bookings::changedFor(OwnerId who) const {
 
 void Bookings::countTaken(OwnerId who, const LaneRun& run) {
     if (who != kProcesses) owners_[who].held += run.lanes;
+    touch(run.node);
 }
 
 void Bookings::countGiven(OwnerId who, const LaneRun& run) {

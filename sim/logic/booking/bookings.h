@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <vector>
 
+#include "core/model/platform/node_set.h"
 #include "core/model/platform/platform.h"
 #include "core/model/record/record.h"
 #include "sim/logic/booking/device_pool.h"
@@ -49,16 +51,12 @@ public:
         node.free -= run.lanes;
         if (node.up) free_ -= run.lanes;
         if (shared_) countTaken(who, run);
-        if (!changes_.empty()) touch(run.node);
     }
     void give(OwnerId who, const LaneRun& run) {
         Node& node = mark(run, Holder{});
         node.free += run.lanes;
         if (node.up) free_ += run.lanes;
-        if (shared_)
-            countGiven(who, run);
-        else if (!changes_.empty())
-            touch(run.node);
+        if (shared_) countGiven(who, run);
     }
     // The node must have a free lane.
     [[nodiscard]] std::uint32_t lowestFree(NodeId node) const {
@@ -78,7 +76,7 @@ public:
     void append(OwnerId who, NodeId node, std::vector<TaskId>& tasks) const;
 
     [[nodiscard]] const Stock& stock(NodeId node) const { return stocks_[node.index()]; }
-    [[nodiscard]] Stock& stock(NodeId node) { return stocks_[node.index()]; }
+    [[nodiscard]] Stock& changeStock(NodeId node) { if (watched_) watched_->set(node); return stocks_[node.index()]; }
 
     // A cordoned node is alive but not up: it takes no new tasks, and goes on with all else.
     [[nodiscard]] bool isUp(NodeId node) const { return nodes_[node.index()].up; }
@@ -87,11 +85,8 @@ public:
     [[nodiscard]] Reason reason(NodeId node) const { return nodes_[node.index()].reason; }
     void setUp(NodeId node, bool up, Reason reason = Reason::none, bool cordon = false);
 
-    // Keeps a log of the nodes whose lanes are taken or given, as shared bookings always do.
-    void logChanges() { changes_.resize(nodes_.size()); }
-    [[nodiscard]] std::uint64_t changeCount() const { return changeCount_; }
-    // The nodes logged since changeCount() was `seen`, with repetitions; all nodes where that is long ago.
-    [[nodiscard]] std::vector<NodeId> changedSince(std::uint64_t seen) const;
+    // From now on, a node joins the returned set when its lanes or its stock change. The one caller clears the set.
+    NodeSet& watchChanges();
 
     // The functions from here on need shared bookings.
     [[nodiscard]] std::uint32_t held(OwnerId who) const { return owners_[who].held; }
@@ -137,6 +132,7 @@ private:
         Node& node = nodes_[run.node.index()];
         Holder* first = &holders_[node.first + run.lane];
         *first = holder;
+        if (watched_) watched_->set(run.node);
         if (run.lanes > 1) std::fill_n(first, run.lanes, holder);
         return node;
     }
@@ -147,6 +143,7 @@ private:
     std::vector<Node> nodes_;
     std::vector<Holder> holders_;  // by lane
     std::vector<Stock> stocks_;    // by node
+    std::optional<NodeSet> watched_;
     bool shared_;
     std::vector<Owner> owners_;
     std::uint32_t free_ = 0;

@@ -86,7 +86,7 @@ void Holdings::give(Bookings::Stock& stock, TaskId task, NodeId node, std::uint3
 void Holdings::reserveLimited(TaskId task, Slots taskSlots) {
     forEachNode(task, taskSlots, [&](NodeId node, std::uint32_t parts) {
         if (!apartOf(task).empty()) apart_[node.index()].push_back(apartOf(task));
-        take(bookings_->stock(node), task, node, parts);
+        take(bookings_->changeStock(node), task, node, parts);
         if (!own_.empty()) take(own_[node.index()], task, node, parts);
     });
 }
@@ -94,11 +94,11 @@ void Holdings::reserveLimited(TaskId task, Slots taskSlots) {
 [[gnu::noinline]] void Holdings::releaseLimited(TaskId task, Slots taskSlots, bool ran) {
     forEachNode(task, taskSlots, [&](NodeId node, std::uint32_t parts) {
         if (!apartOf(task).empty()) std::erase(apart_[node.index()], apartOf(task));
-        give(bookings_->stock(node), task, node, parts);
+        give(bookings_->changeStock(node), task, node, parts);
         if (!own_.empty()) give(own_[node.index()], task, node, parts);
         const auto device = deviceOf(task, node);
         for (std::uint32_t part = 0; device && ran && part < parts; ++part)
-            bookings_->stock(node).devices[*device].giveBack({owner_, graph_->kind(task)});
+            bookings_->changeStock(node).devices[*device].giveBack({owner_, graph_->kind(task)});
     });
 }
 
@@ -107,7 +107,7 @@ Time Holdings::setUpDevices(TaskId task, Slots taskSlots) {
     forEachNode(task, taskSlots, [&](NodeId node, std::uint32_t parts) {
         const auto device = deviceOf(task, node);
         for (std::uint32_t part = 0; device && part < parts; ++part)
-            if (bookings_->stock(node).devices[*device].take({owner_, graph_->kind(task)}))
+            if (bookings_->changeStock(node).devices[*device].take({owner_, graph_->kind(task)}))
                 longest = std::max(longest, platform_->node(node).accelerators[*device].setupSeconds());
     });
     return Time::fromSeconds(longest);

@@ -36,12 +36,11 @@ FleetLoad::FleetLoad(const Scenario& scenario, const FleetKinds& kinds, Bookings
       bookings_(&bookings),
       estimate_(scenario.estimator()),
       period_(period),
-      changed_(platform_->nodeCount()),
+      changed_(bookings.watchChanges()),
       results_(*graph_, platform_->nodeCount(), changed_),
       tasks_(graph_->taskCount()),
       nodes_(platform_->nodeCount()),
       hasReplicas_(!replicasOf(scenario).empty()) {
-    bookings.logChanges();
     if (hasReplicas_) requests_.perNode.assign(kinds.kinds.size(), system_->requestsPerReplica);
 }
 
@@ -268,23 +267,6 @@ bool FleetLoad::isIdle(NodeId id) const {
            bookings_->freeLanes(id) == bookings_->laneCount(id);
 }
 
-PodCapacity FleetLoad::freeOn(NodeId id) const {
-    const Bookings::Stock& stock = bookings_->stock(id);
-    return {static_cast<double>(bookings_->freeLanes(id)), stock.freeMemory,
-            std::accumulate(stock.freeDevices.begin(), stock.freeDevices.end(), 0.0)};
-}
-
-IndexSet& FleetLoad::changedNodes() {
-    for (const NodeId node : bookings_->changedSince(std::exchange(bookingsSeen_, bookings_->changeCount()))) markChanged(node);
-    // Memory and devices can be taken later than the lanes, which the bookings do not log.
-    for (const FleetKinds::Kind& kind : kinds_->kinds) {
-        if (kind.nodes.empty() || !bookings_->stock(kind.nodes.front()).limited) continue;
-        for (const NodeId id : kind.nodes)
-            if (const PodCapacity free = freeOn(id); std::exchange(nodes_[id.index()].lastFree, free) != free) markChanged(id);
-    }
-    return changed_;
-}
-
 std::optional<double> FleetLoad::useOf(NodeId id, Time now) {
     assert(!period_.isNever());
     Node& node = nodes_[id.index()];
@@ -300,7 +282,8 @@ FleetNode FleetLoad::show(NodeId id) const {
     shown.pinned = results_.anyOn(id) || node.tied + node.placed + node.transfers > 0 ||
                    node.busyLanes + freeLanes < bookings_->laneCount(id);
     if (isIdle(id)) shown.idleSince = node.lastActive;
-    shown.free = freeOn(id);
+    const Bookings::Stock& stock = bookings_->stock(id);
+    shown.free = {static_cast<double>(freeLanes), stock.freeMemory, std::accumulate(stock.freeDevices.begin(), stock.freeDevices.end(), 0.0)};
     shown.pods = node.pods;
     shown.resultBytes = results_.bytesOn(id);
     if (!hasReplicas_) return shown;

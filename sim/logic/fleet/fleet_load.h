@@ -40,8 +40,8 @@ public:
     void read(const Record& record);
 
     // The nodes for which show() may answer differently than when the caller last cleared the set.
-    IndexSet& changedNodes();
-    void markChanged(NodeId node) { changed_.set(node.value); }
+    NodeSet& changedNodes() { return changed_; }
+    void markChanged(NodeId node) { changed_.set(node); }
     // The groups of tasks with pods that have not begun.
     [[nodiscard]] std::span<const PodGroup* const> unbegun() const { return unbegun_; }
     // Whether nothing runs or waits there, and no data moves to or from it.
@@ -71,10 +71,8 @@ private:
         // Only for the first node of a replica, from its gauges:
         double utilisation = 0, waitingRequests = 0, runningRequests = 0;
         bool isLoading = false;
-        PodCapacity lastFree = {};  // at the last call of changedNodes()
     };
 
-    [[nodiscard]] PodCapacity freeOn(NodeId id) const;
     [[nodiscard]] ShapeKey keyOf(TaskId task) const;
     Shape& useShape(TaskId task, std::size_t users);
     void leaveShape(Shape& shape, std::size_t users);
@@ -98,8 +96,7 @@ private:
     Estimator estimate_;
     Time period_;
     Time periodBegan_;  // the start of the period up to which use was last counted
-    IndexSet changed_;
-    std::uint64_t bookingsSeen_ = 0;
+    NodeSet& changed_;  // owned by the bookings
     NeededResults results_;
     PartCollector parts_;
     std::vector<Task> tasks_;

@@ -2,7 +2,7 @@
 
 namespace loom {
 
-NeededResults::NeededResults(const TaskGraph& graph, std::size_t nodes, IndexSet& changed)
+NeededResults::NeededResults(const TaskGraph& graph, std::size_t nodes, NodeSet& changed)
     : graph_(&graph), changed_(&changed), objects_(graph.dataCount()), nodes_(nodes), fed_(graph.taskCount()) {
     for (std::size_t t = 0; t < graph.taskCount(); ++t)
         for (const DataId data : graph.inputs(TaskId(t))) ++objects_[data.index()].readers;

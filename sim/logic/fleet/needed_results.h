@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/domains/scaling/index_set.h"
+#include "core/model/platform/node_set.h"
 #include "core/model/graph/task_graph.h"
 
 namespace loom {
@@ -12,7 +12,7 @@ namespace loom {
 // It adds the nodes whose results change to `changed`, which must outlive it, as must the graph.
 class NeededResults {
 public:
-    NeededResults(const TaskGraph& graph, std::size_t nodes, IndexSet& changed);
+    NeededResults(const TaskGraph& graph, std::size_t nodes, NodeSet& changed);
 
     void committed(TaskId task, NodeId node);
     void begun(TaskId task) { setFed(task, true); }
@@ -39,7 +39,7 @@ private:
         double bytes = 0, kept = 0;
     };
     Node& change(NodeId node) {
-        changed_->set(node.value);
+        changed_->set(node);
         return nodes_[node.index()];
     }
     void setFed(TaskId task, bool fed);
@@ -47,7 +47,7 @@ private:
     void count(DataId data, int sign);
 
     const TaskGraph* graph_;
-    IndexSet* changed_;
+    NodeSet* changed_;
     std::vector<Object> objects_;
     std::vector<Node> nodes_;
     std::vector<bool> fed_;  // by task

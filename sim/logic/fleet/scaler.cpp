@@ -73,13 +73,14 @@ Scaler::Scaler(const Scenario& scenario, ManagedNodes managed, Bookings& booking
       mayDrain_(std::ranges::all_of(scenario.graph->distinctTerms(), [](const TaskTerms& terms) { return terms.near.empty(); })),
       stocks_(kinds_.kinds.size()),
       pools_(managed_.pools.size()),
-      positionInKind_(kinds_.ofNode.size()) {
+ inAnyKind_(kinds_.ofNode.size()) {
     view_.nodes = view_.fixed = FleetNodes(kinds_.ofNode.size(), stocks_.size());
     for (std::size_t k = 0; k < stocks_.size(); ++k) {
         const FleetKinds::Kind& kind = kinds_.kinds[k];
         view_.kinds.push_back(kind.shown);
-        stocks_[k].off = IndexSet(kind.nodes.size());
-        for (std::uint32_t i = 0; i < kind.nodes.size(); ++i) positionInKind_[kind.nodes[i].index()] = i;
+        stocks_[k].off = NodeSet(kinds_.ofNode.size());
+        assert(std::ranges::is_sorted(kind.nodes));
+for (const NodeId node : kind.nodes) inAnyKind_.set(node);
     }
     for (const ManagedPool& pool : managed_.pools)
         for (const NodeId node : pool.nodes) {
@@ -112,7 +113,7 @@ void Scaler::nodeChanged(NodeId node, Provider::State from, Provider::State to) 
     Stock& stock = stocks_[kind];
     PoolCount& pool = pools_[poolOf(kind)];
     load_.markChanged(node);
-    stock.off.set(positionInKind_[node.index()].value(), to == Provider::State::off);
+    stock.off.set(node, to == Provider::State::off);
     if (from == Provider::State::draining) stock.draining.erase(node);
     if (to == Provider::State::draining) stock.draining.insert(node);
     if (countsForScaling(from) && !countsForScaling(to)) {
@@ -188,7 +189,7 @@ std::vector<std::uint32_t> Scaler::showKinds() {
 }
 
 bool Scaler::isShown(NodeId node) const {
-    if (!positionInKind_[node.index()]) return false;
+    if (!inAnyKind_.contains(node)) return false;
     return view_.kinds[kinds_.ofNode[node.index()]].managed ? countsForScaling(provider_->state(node))
                                                             : provider_->takesWork(node);
 }
@@ -220,10 +221,10 @@ void Scaler::showNodes(Time now) {
     if (std::exchange(unmanagedSeen_, provider_->unmanagedChanges()) != provider_->unmanagedChanges())
         for (std::size_t k = 0; k < stocks_.size() && !kinds_.kinds[k].pool; ++k)
             for (const NodeId node : kinds_.kinds[k].nodes) load_.markChanged(node);
-    IndexSet& changed = load_.changedNodes();
-    for (const std::uint32_t index : changed) {
-        FleetNodes& shown = view_.kinds[kinds_.ofNode[index]].managed ? view_.nodes : view_.fixed;
-        if (const NodeId node(index); isShown(node))
+    NodeSet& changed = load_.changedNodes();
+    for (const NodeId node : changed) {
+        FleetNodes& shown = view_.kinds[kinds_.ofNode[node.index()]].managed ? view_.nodes : view_.fixed;
+        if (isShown(node))
             shown.put(show(node));
         else
             shown.erase(node);
@@ -241,7 +242,7 @@ std::uint32_t Scaler::addOfKind(std::size_t kind, std::uint32_t count, Context& 
     std::uint32_t added = 0;
     for (; added < count && !stock.draining.empty(); ++added) provider_->reopen(*stock.draining.begin(), context);
     for (; added < count && orderable(kind) > 0; ++added)
-        provider_->order(kinds_.kinds[kind].nodes[*stock.off.begin()], managed_.pools[poolOf(kind)].startup, context);
+        provider_->order(stock.off.first(), managed_.pools[poolOf(kind)].startup, context);
     return added;
 }
 

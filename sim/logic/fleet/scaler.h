@@ -32,7 +32,7 @@ public:
 
 private:
     struct Stock {     // the nodes of a kind
-        IndexSet off;  // by position in the kind
+        NodeSet off;
         std::set<NodeId> draining;
         std::uint32_t counted = 0;  // nodes that are on or starting
         std::uint32_t lost = 0;     // lost and not yet replaced
@@ -71,7 +71,7 @@ private:
     bool mayDrain_;  // no task asks to be near a result, which a cordoned node would deny it
     std::vector<Stock> stocks_;
     std::vector<PoolCount> pools_;
-    std::vector<std::optional<std::uint32_t>> positionInKind_;  // by node; unset for one that is in no kind
+    NodeSet inAnyKind_;
     std::uint32_t counted_ = 0, paid_ = 0;
     std::optional<std::uint64_t> unmanagedSeen_;  // Provider::unmanagedChanges() when the nodes were last shown
     FleetView view_;
