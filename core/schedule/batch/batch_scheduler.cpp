@@ -211,10 +211,11 @@ double BatchScheduler::keyOf(const QueuedJob& job, Time now) const {
 
 void BatchScheduler::countFree() {
     const auto free = static_cast<std::uint32_t>(totalsOf(view()).freeCores);
-    if (partitions().any()) {
-        for (Pool& pool : pools_) pool.free = 0;
-        for (NodeId node = left_.open().first(); node.valid(); node = left_.open().next(NodeId(node.value + 1)))
-            pools_[partitions().poolOf(node)].free += view().nodes[node.index()].freeCores;
+    for (std::uint32_t pool = 1; pool < pools_.size(); ++pool) {
+        if (pools_[pool].waiting == 0) continue;
+        std::uint32_t cores = 0;
+        for (const NodeId node : partitions().inPool(pool, left_.open())) cores += view().nodes[node.index()].freeCores;
+        pools_[pool].free = cores;
     }
     unexpectedChange_ = unexpectedChange_ || free != free_;
     if (unexpectedChange_) runnable_ = TaskId::none();
@@ -264,16 +265,16 @@ JobPlacement BatchScheduler::findPlacement(TaskId task, const PartsAllowed& allo
     const TaskTerms& terms = view().estimate.graph().terms(task);
     RoomOfTask room(left_, alike(), task);
     const auto partsOn = [&, seen = view().nodes, part = view().estimate.graph().cores(task)](NodeId node, std::uint32_t most) {
-        if (seen[node.index()].freeCores < part || !partitions().allows(task, node)) return 0U;
+        if (seen[node.index()].freeCores < part) return 0U;
         if (allowed) most = std::min(most, allowed(task, node));
         return most > 0 ? terms.partsTaken(std::min(most, room.on(node))) : 0;
     };
-    const NodeSet& open = left_.open();
     const bool scores = options_.scoring != NodeScoring::none;
     NodeParts first;
     NodeId lowest;  // with room
     double best = -1;
-    for (NodeId node = open.first(); node.valid(); node = open.next(NodeId(node.value + 1))) {
+    const NodeSet::Iterator open = partitions().allowedAmong(task, left_.open());
+for (const NodeId node : open) {
         const std::uint32_t parts = partsOn(node, terms.parts);
         if (parts == 0) continue;
         if (!lowest.valid()) lowest = node;
@@ -289,8 +290,9 @@ JobPlacement BatchScheduler::findPlacement(TaskId task, const PartsAllowed& allo
     std::vector<NodeParts> nodes;
     nodes.reserve(missing / context_->maxLanes + 2);
     nodes.push_back(first);
-    for (NodeId node = lowest; node.valid() && missing > 0; node = open.next(NodeId(node.value + 1))) {
-        const std::uint32_t parts = node == first.node ? 0 : partsOn(node, missing);
+    for (const NodeId node : open) {
+if (missing == 0) break;
+        const std::uint32_t parts = node < lowest || node == first.node ? 0 : partsOn(node, missing);
         if (parts > 0) nodes.emplace_back() = {node, parts};
         missing -= parts;
     }

@@ -72,7 +72,7 @@ protected:
     [[nodiscard]] const NodesLeft& left() const { return left_; }
     [[nodiscard]] const QueueNodes& partitions() const { return context_->partitions; }
     [[nodiscard]] const AlikeNodes& alike() const { return context_->alike; }
-    // The free cores of a pool of partitions; pool 0 covers the whole cluster.
+    // The free cores of a pool of partitions in which jobs wait; pool 0 covers the whole cluster.
     [[nodiscard]] std::uint32_t freeCores(std::uint32_t pool) const { return pool == 0 ? free_ : pools_[pool].free; }
     [[nodiscard]] std::uint32_t freeCoresFor(TaskId task) const { return freeCores(partitions().poolOf(task)); }
     // Pool 0 counts the jobs that may run anywhere.

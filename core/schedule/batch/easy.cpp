@@ -130,10 +130,11 @@ private:
     }
 
     [[nodiscard]] double mostFreeMemory() const {
-        const NodeSet& open = left().open();
         double most = 0;
-        for (NodeId node = open.first(); node.valid() && !std::isinf(most); node = open.next(NodeId(node.value + 1)))
-            if (pool_ == 0 || partitions().poolOf(node) == pool_) most = std::max(most, left()[node].freeMemory);
+        for (const NodeId node : partitions().inPool(pool_, left().open())) {
+            most = std::max(most, left()[node].freeMemory);
+            if (std::isinf(most)) break;
+        }
         return most;
     }
 

@@ -42,9 +42,7 @@ bool Outlook::canUseAnyCore() const {
 
 void Outlook::countByNodes() {
     if (std::exchange(byNodes_, true)) return;
-    const NodeSet& open = now_->open();
-    for (NodeId node = open.first(); node.valid(); node = open.next(NodeId(node.value + 1)))
-        if (partitions_->allows(task_, node)) stockOf(node);
+    for (const NodeId node : partitions_->allowedAmong(task_, now_->open())) stockOf(node);
     for (const Change& change : deferred_) apply(change);
 }
 

@@ -51,8 +51,8 @@ QueueNodes::QueueNodes(const Estimator& estimate, double usable)
         if (nodes.back().empty() && nodes[estimate.graph().queue(TaskId(task))].empty()) nodes.back() = open;
     for (std::size_t queue = 1; queue < nodes.size(); ++queue) {
         if (nodes[queue].size() == estimate.workers().size()) nodes[queue].clear();
-        if (!nodes[queue].empty()) members_[queue].resize(poolOfNode_.size());
-        for (const NodeId node : nodes[queue]) members_[queue][node.index()] = true;
+        if (!nodes[queue].empty()) members_[queue] = NodeSet(poolOfNode_.size());
+        for (const NodeId node : nodes[queue]) members_[queue].set(node);
     }
     formPools(nodes);
     if (any()) byTask_.resize(estimate.graph().taskCount());
@@ -78,7 +78,9 @@ void QueueNodes::formPools(const std::vector<std::vector<NodeId>>& nodes) {
         if (pool == 0) pool = poolCount_++;
         poolOfPartition_[partition] = pool;
     }
-    for (std::size_t node = 0; node < poolOfNode_.size(); ++node) poolOfNode_[node] = poolOfPartition_[someOfNode[node]];
+    nodesOfPool_.assign(poolCount_, NodeSet(poolOfNode_.size()));
+for (std::size_t node = 0; node < poolOfNode_.size(); ++node) {poolOfNode_[node] = poolOfPartition_[someOfNode[node]];
+nodesOfPool_[poolOfNode_[node]].set(NodeId(node));}
 }
 
 void QueueNodes::admit(TaskId task) {
@@ -86,11 +88,12 @@ void QueueNodes::admit(TaskId task) {
     if (members_[queue].empty()) queue = static_cast<std::uint32_t>(members_.size() - 1);
     if (members_[queue].empty()) return;
     std::uint64_t room = 0;
-    const bool fits = std::ranges::any_of(estimate_->workers(), [&](NodeId node) {
-        if (members_[queue][node.index()]) room += partsOnIdle(*estimate_, task, node);
-        return room >= estimate_->graph().terms(task).parts;
-    });
-    if (fits) byTask_[task.index()] = queue;
+    const std::uint32_t parts = estimate_->graph().terms(task).parts;
+    for (const NodeId node : members_[queue]) {
+        room += partsOnIdle(*estimate_, task, node);
+        if (room >= parts) break;
+    }
+    if (room >= parts) byTask_[task.index()] = queue;
 }
 
 }  // namespace loom
