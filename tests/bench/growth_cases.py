@@ -37,7 +37,9 @@ ALL_RESERVED = Need("as every waiting job is reserved again when one ends off it
 ALL_PARENTS = Need("as the lookahead of each task reads all parents of its child", 2)
 ALL_NODES = Need("as the lookahead tries each child on all nodes, for each node of its parent", 2)
 ALL_SHAPES = Need("as Ray has a queue for each distinct request, and each draws a node whenever the raylets learn more", 2)
-WIDE_NEEDS = {"wba": ALL_READY, "portfolio": ALL_READY, "conservative-count": ALL_RESERVED, "conservative-machines": ALL_RESERVED}
+ALL_ON_NODE = Need("as HBMCT schedules a node's share of a layer again whenever a task joins it", 2)
+WIDE_NEEDS = {"wba": ALL_READY, "portfolio": ALL_READY, "hbmct": ALL_ON_NODE,
+              "conservative-count": ALL_RESERVED, "conservative-machines": ALL_RESERVED}
 JOIN_NEEDS = {**WIDE_NEEDS, "lookahead-heft": ALL_PARENTS}
 
 

@@ -35,6 +35,8 @@ public:
             schedule.dataReady(task, member.ready);
             members_.push_back(std::move(member));
         }
+        for (const NodeId node : workers_)
+            for (const TaskId task : tasks) durations_.push_back(schedule.estimate().computeTime(task, node));
         parts_.resize(workers_.size());
         ends_.resize(workers_.size(), Time::zero());
         for (std::uint64_t i = 0; i < members_.size() && !schedule.cancelled(); ++i) {
@@ -66,7 +68,7 @@ private:
     };
 
     [[nodiscard]] Time duration(std::size_t member, std::size_t worker) const {
-        return schedule_.estimate().computeTime(members_[member].task, workers_[worker]);
+        return durations_[worker * members_.size() + member];
     }
     [[nodiscard]] bool isSerial(std::size_t worker) const {
         return !schedule_.isScarce() && schedule_.estimate().platform().lanes(workers_[worker]) == 1;
@@ -209,6 +211,7 @@ private:
     const PartialSchedule& schedule_;
     const std::vector<NodeId>& workers_;
     std::vector<Member> members_;
+    std::vector<Time> durations_;  // by worker, then by member
     std::vector<Part> parts_;  // by worker
     std::vector<Time> ends_;   // by worker; zero without a part
 };

@@ -37,11 +37,15 @@ void ScoreTree::remove(TaskId task) {
 
 void ScoreTree::build() {
     std::erase(order_, kGone);
-    order_.insert(order_.end(), late_.begin(), late_.end());
-    late_.clear();
-    std::sort(order_.begin(), order_.end(), [this](std::uint32_t a, std::uint32_t b) {
+    const auto before = [this](std::uint32_t a, std::uint32_t b) {
         return slots_[a].order != slots_[b].order ? slots_[a].order < slots_[b].order : slots_[a].task < slots_[b].task;
-    });
+    };
+    std::sort(late_.begin(), late_.end(), before);
+    std::vector<std::uint32_t> merged(size());
+    std::merge(order_.begin(), order_.end(), late_.begin(), late_.end(), merged.begin(), before);
+    order_ = std::move(merged);
+    late_.clear();
+    lateOffers_ = 0;
     for (std::size_t i = 0; i < order_.size(); ++i) slots_[order_[i]].position = static_cast<std::uint32_t>(i);
     const std::size_t leafCount = (order_.size() + kGroup - 1) / kGroup;
     firsts_.assign(2 * leafCount, TaskId::none());

@@ -30,7 +30,9 @@ public:
     // better task than the best so far. Sets of one task have low = high: they are offered by take(row, task).
     template <class Rule>
     void search(const std::vector<double>& idle, Rule& rule) {
-        if (late_.size() > kFew + order_.size() / 8) build();
+        // The tree is made again once the tasks outside it have cost about as much as that does.
+        lateOffers_ += late_.size();
+        if (late_.size() > kFew && lateOffers_ > 2 * size()) build();
         for (const std::uint32_t slot : late_) offerTask(slot, idle, rule);
         if (!boxes_.empty() && promiseOf(1, idle, rule) > kNoPromise) descend(1, idle, rule);
     }
@@ -105,6 +107,7 @@ private:
     std::vector<double> boxes_;         // by node of the tree: 1 is the root, leaves are the second half
     std::vector<TaskId> firsts_;        // by node: the lowest task index; none() when empty
     std::vector<double> low_, high_;    // scratch
+    std::size_t lateOffers_ = 0;        // looks at tasks in late_ since the tree was built
 };
 
 // Searches tasks with different resource needs. A node becomes free at a different time for each kind of task.
