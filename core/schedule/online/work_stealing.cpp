@@ -8,13 +8,13 @@
 // fail and are tried again later - a thief looks at every victim at once.
 // O(p m) an instant in which p tasks are placed, plus the new ready tasks.
 #include <algorithm>
-#include <deque>
 #include <map>
 
 #include "core/base/rng.h"
 #include "core/schedule/online/online_scheduler.h"
 #include "core/schedule/online/online_schedulers.h"
 #include "core/schedule/online/ready_book.h"
+#include "core/schedule/online/task_deque.h"
 
 namespace loom {
 
@@ -48,7 +48,7 @@ private:
                 ++at;
                 continue;
             }
-            for (const TaskId task : at->second.tasks) deques_[at->first.index()].push_back(task);
+            for (const TaskId task : at->second.tasks) pushBottom(at->first, task);
             at = underWay_.erase(at);
         }
     }
@@ -59,18 +59,18 @@ private:
         placedAt_.resize(view.estimate.graph().taskCount(), 0);
         nodeOf_.resize(placedAt_.size());
         const auto add = [&](TaskId task) {
-            deques_[homeOf(view, task).index()].push_back(task);
+            pushBottom(homeOf(view, task), task);
             if (fitsAnyCore(view, task)) ++plain_;
             else demanding_.insert(idle().width(task), {0, task, idle().smallestLike(task)});
         };
         const auto drop = [&](TaskId task) {
             leave(view, task);
-            for (std::deque<TaskId>& deque : deques_)
-                if (const auto at = std::find(deque.begin(), deque.end(), task); at != deque.end()) deque.erase(at);
+            for (TaskDeque& deque : deques_) deque.erase(task);
             for (auto& [thief, loot] : underWay_) std::erase(loot.tasks, task);
         };
         book_.sync(view, add, drop);
     }
+    void pushBottom(NodeId node, TaskId task) { deques_[node.index()].pushBottom(task, idle().smallestLike(task)); }
     [[nodiscard]] static bool fitsAnyCore(const View& view, TaskId task) {
         return view.estimate.isPlain(task) && view.estimate.graph().distinctTerms().empty();
     }
@@ -91,11 +91,9 @@ private:
     bool takeOne(const View& view, NodeId node) {
         const auto fits = [&](TaskId task) { return idle().fits(task, node); };
         if (plain_ == 0 && !demanding_.first(idle().widest(node), fits).valid()) return false;
-        std::deque<TaskId>& own = deques_[node.index()];
-        auto at = std::find_if(own.rbegin(), own.rend(), fits);
-        if (at != own.rend()) {
-            const TaskId task = *at;
-            own.erase(std::next(at).base());
+        TaskDeque& own = deques_[node.index()];
+        if (const TaskId task = own.bottom(fits); task.valid()) {
+            own.erase(task);
             start(view, task, node, Text("the node takes the task at the bottom of its own deque"));
             return true;
         }
@@ -118,35 +116,34 @@ private:
     NodeId victimOf(const View& view, NodeId thief) {
         std::vector<NodeId> victims;
         for (const NodeId node : view.estimate.workers())
-            if (node != thief && topFor(node, thief) != deques_[node.index()].end()) victims.push_back(node);
+            if (node != thief && deques_[node.index()].size() > 0 && topFor(node, thief).valid()) victims.push_back(node);
         if (victims.empty()) return {};
         if (!locality_) return victims[RandomStream(view.seed, Purpose::scheduler, step()).below(victims.size())];
         NodeId best;
         double most = -1;
         for (const NodeId node : victims) {
-            const double bytes = localBytes(view, *topFor(node, thief), thief);
+            const double bytes = localBytes(view, topFor(node, thief), thief);
             if (bytes <= most) continue;
             most = bytes;
             best = node;
         }
         return best;
     }
-    std::deque<TaskId>::iterator topFor(NodeId victim, NodeId thief) {
-        std::deque<TaskId>& deque = deques_[victim.index()];
-        return std::find_if(deque.begin(), deque.end(), [&](TaskId task) { return idle().fits(task, thief); });
+    TaskId topFor(NodeId victim, NodeId thief) {
+        return deques_[victim.index()].top([&](TaskId task) { return idle().fits(task, thief); });
     }
     // Takes the victim's top task out, and with `half` moves the next ones to the thief's deque, top first. In time they go
     // with the first.
     TaskId steal(NodeId victim, NodeId thief) {
-        std::deque<TaskId>& from = deques_[victim.index()];
+        TaskDeque& from = deques_[victim.index()];
         const std::size_t share = (from.size() + 1) / 2;
-        const auto top = topFor(victim, thief);
-        const TaskId task = *top;
-        from.erase(top);
+        const TaskId task = topFor(victim, thief);
+        from.erase(task);
         for (std::size_t i = 1; half_ && i < share; ++i) {
-            if (latency_ > Time::zero()) underWay_[thief].tasks.push_back(from.front());
-            else deques_[thief.index()].push_back(from.front());
-            from.pop_front();
+            const TaskId next = from.top([](TaskId) { return true; });
+            if (latency_ > Time::zero()) underWay_[thief].tasks.push_back(next);
+            else pushBottom(thief, next);
+            from.erase(next);
         }
         return task;
     }
@@ -165,7 +162,7 @@ private:
     std::size_t plain_ = 0;                   // ready tasks that fit any free core
     WidthQueue demanding_;                    // the other ready tasks: no deque is searched when nothing fits
     std::map<NodeId, Loot> underWay_;         // by thief
-    std::vector<std::deque<TaskId>> deques_;  // by node; the front is the top
+    std::vector<TaskDeque> deques_;           // by node
     std::vector<std::uint64_t> placedAt_;     // by task: number of the decision, from 1; 0 = not placed
     std::vector<NodeId> nodeOf_;              // by task
 };

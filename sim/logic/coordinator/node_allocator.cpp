@@ -23,6 +23,8 @@ NodeAllocator::NodeAllocator(const CoordinatorSetup& setup, Bookings& bookings, 
       planOrder_(setup.planned ? tasks.size() : 0, kUnplanned),
       devices_(setup.graph, setup.platform) {
     if (setup.planned) return;
+    // With terms or a share, the dispatcher notes why each task of a queue waits, and so must see them all.
+    if (setup.queued && (!holdings_.isLight() || holdings_.anyLimited()) && setup.graph.distinctTerms().empty() && setup.share == nullptr) classes_.emplace(setup.estimate);
     const auto truth = [this](NodeId node) { return viewOf(node); };
     view_ = std::make_unique<SchedulerView>(setup.graph, setup.platform.nodeCount(), truth, setup.options.viewDelay,
                                             setup.options.host.needsLink(), setup.wantsNews);
@@ -127,7 +129,7 @@ bool NodeAllocator::enter(TaskId task, Slots taskSlots) {
 
 void NodeAllocator::enqueue(TaskId task, NodeId node, std::uint64_t rank) {
     assert(setup_.queued);
-    queues_.enter(task, node, rank);
+    queues_.enter(task, node, rank, classes_ ? classes_->smallestLike(task) : TaskId::none());
     showChange(node);
 }
 

@@ -4,10 +4,12 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <span>
 #include <vector>
 
+#include "core/schedule/online/request_classes.h"
 #include "sim/logic/booking/holdings.h"
 #include "sim/logic/booking/slot_table.h"
 #include "sim/logic/coordinator/plan_lanes.h"
@@ -154,6 +156,7 @@ private:
     std::set<TaskId> outOfLine_;                        // the tasks of elsewhere_ that stand in no lane
     LaneTable lanes_;                                   // empty unless tasks are lined
     NodeQueues queues_;                                 // empty unless tasks are queued
+    std::optional<RequestClasses> classes_;  // for the queues, where a task may not fit a free core
     SlotFinder finder_;
     std::vector<std::uint64_t> planOrder_;  // by task; a linear extension of the graph
     DeviceTurns devices_;

@@ -51,16 +51,19 @@ void TaskDispatcher::beginLined(TaskId task, Context& context) {
 // The node's free cores go to the first tasks of its queue that have their inputs and fit; wider ones may be passed.
 void TaskDispatcher::serveQueue(NodeId node, Context& context) {
     if (!allocator_.isUp(node)) return;
-    Slots taskSlots;
+    TaskId chosen;
     std::size_t passed = 0;  // tasks with terms
+    const auto hasRoom = [&](TaskId task) { return !allocator_.finder().free(task, node).empty(); };
     const auto endsSearch = [&](TaskId task) {
         // A node that went down and came back in one instant has lost the inputs of its queue.
-        taskSlots = tasks_[task].missing == 0 ? allocator_.finder().free(task, node) : Slots();
-        if (!taskSlots.empty() && allocator_.mayTake(taskSlots)) return true;
+        const Slots taskSlots = tasks_[task].missing == 0 ? allocator_.finder().free(task, node) : Slots();
+        if (!taskSlots.empty() && allocator_.mayTake(taskSlots)) {
+            chosen = task;
+            return true;
+        }
         if (setup_.plain) return false;
         if (taskSlots.empty()) noteCrowdedOut(task);
         if (!taskSlots.empty() || setup_.graph.terms(task).parts > 1) heldBackQueues_.insert(node);
-        taskSlots = {};
         return setup_.graph.termsNumber(task) != 0 && ++passed == CoordinatorSetup::kLookAhead;
     };
     while (allocator_.bookings().freeLanes(node) > 0 && allocator_.queues().hasReady(node)) {
@@ -69,10 +72,12 @@ void TaskDispatcher::serveQueue(NodeId node, Context& context) {
             return;
         }
         passed = 0;
-        const TaskId task = allocator_.queues().first(node, endsSearch);
-        if (taskSlots.empty()) return;
-        allocator_.occupyFromQueue(task, taskSlots);
-        begin(task, taskSlots, context);
+        chosen = TaskId::none();
+        allocator_.queues().search(node, hasRoom, endsSearch);
+        if (!chosen.valid()) return;
+        const Slots taskSlots = allocator_.finder().free(chosen, node);
+        allocator_.occupyFromQueue(chosen, taskSlots);
+        begin(chosen, taskSlots, context);
     }
 }
 
