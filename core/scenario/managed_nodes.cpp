@@ -143,4 +143,13 @@ Result<ManagedNodes> manageNodes(const Scenario& scenario) {
     return managed;
 }
 
+NodeSet autoscaledNodes(const Scenario& scenario) {
+    NodeSet nodes(scenario.platform->nodeCount());
+    if (!scenario.file.autoscaling.rule) return nodes;
+    if (const Result<ManagedNodes> managed = manageNodes(scenario))
+        for (const ManagedPool& pool : managed->pools)
+            for (const NodeId node : pool.nodes) nodes.set(node);
+    return nodes;
+}
+
 }  // namespace loom

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/model/platform/node_set.h"
 #include "core/domains/scaling/autoscaler.h"
 #include "core/scenario/scenario.h"
 
@@ -35,5 +36,7 @@ struct ManagedNodes {
 
 // The scenario must have an autoscaler. It never manages the storage node, or nodes that hold a scheduler, checkpoints or data.
 Result<ManagedNodes> manageNodes(const Scenario& scenario);
+// The nodes of all pools; empty if the scenario has no valid autoscaler.
+NodeSet autoscaledNodes(const Scenario& scenario);
 
 }  // namespace loom

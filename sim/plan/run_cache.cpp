@@ -200,12 +200,6 @@ TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const s
     return tried;
 }
 
-// A system's log without failures has no rare events. Its random numbers only choose among nodes, which are usually alike.
-bool drawsOnlyPlacements(const Scenario& scenario) {
-    return scenario.system != nullptr && scenario.population == nullptr && scenario.recordedMakespan &&
-           isAsRecorded(scenario.file);
-}
-
 bool haveSameResult(const RunSample& a, const RunSample& b) {
     const auto same = [](double x, double y) { return std::abs(x - y) <= 1e-6 * std::abs(x); };
     return a.finished() && same(a.makespan, b.makespan) && same(a.nodeSeconds, b.nodeSeconds) &&
@@ -213,6 +207,11 @@ bool haveSameResult(const RunSample& a, const RunSample& b) {
 }
 
 }  // namespace
+
+bool drawsOnlyPlacements(const Scenario& scenario) {
+    return scenario.system != nullptr && scenario.population == nullptr && scenario.recordedMakespan &&
+           isAsRecorded(scenario.file);
+}
 
 void RunCache::openFor(const PlanQuestion& question) {
     std::set<std::string> wanted;

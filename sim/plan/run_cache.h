@@ -40,6 +40,10 @@ struct RunRequest {
     std::size_t first = 0, count = 1;
 };
 
+// A system's log without failures has no rare events. Its random numbers only choose among nodes, which are usually alike.
+// So two seeds that agree stand for all.
+bool drawsOnlyPlacements(const Scenario& scenario);
+
 // Holds the runs of one PlanSubject. Not thread-safe.
 class RunCache {
 public:

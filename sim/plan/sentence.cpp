@@ -273,7 +273,7 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
 
 Message checkSentence(const PlanResult& result, const PlanCheck& check) {
     const PlanOutcome& fresh = check.fresh;
-    if (const Scenario& given = *result.question.subject->scenario; fresh.fixed && given.system && given.recordedMakespan)
+    if (fresh.fixed && drawsOnlyPlacements(*result.question.subject->scenario))
         return Message("A second seed gives the same result, so no further seeds were tried.");
     if (fresh.fixed) return Message("Nothing is random, so every other seed gives the same run.");
     return Message(

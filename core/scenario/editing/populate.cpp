@@ -228,14 +228,10 @@ private:
 
 // The failure detector, which comes after the file's programs, is meant to follow the nodes.
 bool hasAutoscaledProcess(const Scenario& scenario) {
-    if (!scenario.file.autoscaling.rule) return false;
-    const Result<ManagedNodes> managed = manageNodes(scenario);
-    if (!managed) return false;
-    for (const ManagedPool& pool : managed->pools)
-        for (const ProcessPlace& process : scenario.population->processes)
-            if (process.program < scenario.file.programs.size() && std::ranges::binary_search(pool.nodes, process.node))
-                return true;
-    return false;
+    const NodeSet nodes = autoscaledNodes(scenario);
+    return std::ranges::any_of(scenario.population->processes, [&](const ProcessPlace& process) {
+        return process.program < scenario.file.programs.size() && nodes.contains(process.node);
+    });
 }
 
 }  // namespace
@@ -248,6 +244,7 @@ Result<std::shared_ptr<const Population>> populate(const ScenarioFile& file, con
 
 void renewProgramWarnings(Scenario& scenario) {
     constexpr Text kOfPrograms("programs: %1");
+    // The warnings of a saved run have only their English text, and no pattern.
     std::erase_if(scenario.warnings,
                   [&](const Message& warning) { return warning.english().starts_with(Message(kOfPrograms, {""}).english()); });
     if (scenario.population == nullptr) return;

@@ -26,10 +26,13 @@ public:
     // Whether anything other than lanes can run out on the node.
     [[nodiscard]] bool limited(NodeId node) const { return limited_ && (!apart_.empty() || bookings_->stock(node).limited); }
     [[nodiscard]] bool anyLimited() const { return limited_; }
-    [[nodiscard]] std::uint32_t lanesOfPart(TaskId task, NodeId node) const {
-        if (light_) return 1;
-        return graph_->terms(task).wholeNodes ? bookings_->laneCount(node) : graph_->cores(task);
+    // Returns lanesOfPart() as a function of the node, which needs no further look at the graph.
+    [[nodiscard]] auto lanesOfParts(TaskId task) const {
+        return [this, wholeNodes = graph_->terms(task).wholeNodes, cores = graph_->cores(task)](NodeId node) {
+            return wholeNodes ? bookings_->laneCount(node) : cores;
+        };
     }
+    [[nodiscard]] std::uint32_t lanesOfPart(TaskId task, NodeId node) const { return light_ ? 1 : lanesOfParts(task)(node); }
     // Calls act(node, parts) for every node of the allocation.
     template <class Act>
     void forEachNode(TaskId task, Slots taskSlots, Act act) const {

@@ -6,20 +6,6 @@
 
 namespace loom {
 
-namespace {
-
-// Holdings::lanesOfPart() for many nodes, with one look at the graph.
-struct PartLanes {
-    PartLanes(const TaskGraph& graph, TaskId task) : wholeNodes(graph.terms(task).wholeNodes), cores(graph.cores(task)) {}
-    [[nodiscard]] std::uint32_t on(const Bookings& bookings, NodeParts where) const {
-        return where.parts * (wholeNodes ? bookings.laneCount(where.node) : cores);
-    }
-    bool wholeNodes;
-    std::uint32_t cores;
-};
-
-}  // namespace
-
 template <class CapacityOf>
 bool SlotFinder::spread(TaskId task, NodeId first, CapacityOf room) {
     const auto roomOn = [&](NodeId node) {
@@ -40,15 +26,15 @@ Slots SlotFinder::freeOfMany(TaskId task, NodeId first, Slots avoided) {
 
 Slots SlotFinder::free(TaskId task, std::span<const NodeParts> nodes) {
     taskSlots_.clear();
-    const PartLanes part(estimate_->graph(), task);
-    for (const NodeParts& each : nodes) bookings_->findLowest(each.node, part.on(*bookings_, each), taskSlots_);
+    const auto lanesOfPart = holdings_->lanesOfParts(task);
+    for (const NodeParts& each : nodes) bookings_->findLowest(each.node, each.parts * lanesOfPart(each.node), taskSlots_);
     return taskSlots_;
 }
 
 Slots SlotFinder::named(TaskId task, std::span<const NodeParts> nodes) {
-    const PartLanes part(estimate_->graph(), task);
+    const auto lanesOfPart = holdings_->lanesOfParts(task);
     const auto hasRoom = [&](const NodeParts& each) {
-        return bookings_->isUp(each.node) && bookings_->freeLanes(each.node) >= part.on(*bookings_, each) &&
+        return bookings_->isUp(each.node) && bookings_->freeLanes(each.node) >= each.parts * lanesOfPart(each.node) &&
                (!holdings_->anyLimited() || holdings_->room(task, each.node) >= each.parts);
     };
     return std::ranges::all_of(nodes, hasRoom) ? free(task, nodes) : Slots();

@@ -26,11 +26,8 @@ ProgramHost::ProgramHost(const Scenario& scenario, Bookings& bookings, MessageLo
         residents_.push_back(Resident{nullptr, {}, RandomStream(scenario.file.seed, Purpose::process, key), key});
         if (!population_.programs[place.program].program->isService) onNode_[place.node.index()].push_back(ProcessId(i));
     }
-    if (scenario.file.autoscaling.rule)
-        if (const Result<ManagedNodes> managed = manageNodes(scenario))
-            for (const ManagedPool& pool : managed->pools)
-                for (const NodeId node : pool.nodes)
-                    for (const ProcessId process : onNode_[node.index()]) resident(process).autoscaled = true;
+    for (const NodeId node : autoscaledNodes(scenario))
+        for (const ProcessId process : onNode_[node.index()]) resident(process).autoscaled = true;
     unfinished_ = residents_.size();
     if (population_.hasJsonPrograms()) json_.emplace(*log);
     if (verdicts != nullptr && verdicts->hasDetector()) detector_.emplace(scenario, population_.programs.back(), *verdicts);
