@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "core/model/platform/node_set.h"
 #include "core/domains/scaling/autoscaler.h"
+#include "core/model/platform/node_set.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {

@@ -8,8 +8,8 @@
 
 #include "core/base/id.h"
 #include "core/base/time.h"
-#include "core/model/platform/node_set.h"
 #include "core/domains/scaling/scale_step.h"
+#include "core/model/platform/node_set.h"
 
 namespace loom {
 

@@ -274,7 +274,7 @@ JobPlacement BatchScheduler::findPlacement(TaskId task, const PartsAllowed& allo
     NodeId lowest;  // with room
     double best = -1;
     const NodeSet::Iterator open = partitions().allowedAmong(task, left_.open());
-for (const NodeId node : open) {
+    for (const NodeId node : open) {
         const std::uint32_t parts = partsOn(node, terms.parts);
         if (parts == 0) continue;
         if (!lowest.valid()) lowest = node;
@@ -291,7 +291,7 @@ for (const NodeId node : open) {
     nodes.reserve(missing / context_->maxLanes + 2);
     nodes.push_back(first);
     for (const NodeId node : open) {
-if (missing == 0) break;
+        if (missing == 0) break;
         const std::uint32_t parts = node < lowest || node == first.node ? 0 : partsOn(node, missing);
         if (parts > 0) nodes.emplace_back() = {node, parts};
         missing -= parts;

@@ -79,8 +79,10 @@ void QueueNodes::formPools(const std::vector<std::vector<NodeId>>& nodes) {
         poolOfPartition_[partition] = pool;
     }
     nodesOfPool_.assign(poolCount_, NodeSet(poolOfNode_.size()));
-for (std::size_t node = 0; node < poolOfNode_.size(); ++node) {poolOfNode_[node] = poolOfPartition_[someOfNode[node]];
-nodesOfPool_[poolOfNode_[node]].set(NodeId(node));}
+    for (std::size_t node = 0; node < poolOfNode_.size(); ++node) {
+        poolOfNode_[node] = poolOfPartition_[someOfNode[node]];
+        nodesOfPool_[poolOfNode_[node]].set(NodeId(node));
+    }
 }
 
 void QueueNodes::admit(TaskId task) {

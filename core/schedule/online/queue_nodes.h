@@ -22,12 +22,16 @@ public:
     [[nodiscard]] bool any() const { return poolCount_ > 1; }
     [[nodiscard]] std::uint32_t of(TaskId task) const { return any() ? byTask_[task.index()] : 0; }
     [[nodiscard]] bool allows(TaskId task, NodeId node) const { return of(task) == 0 || members_[of(task)].contains(node); }
-    [[nodiscard]] NodeSet::Iterator allowedAmong(TaskId task, const NodeSet& nodes) const { return nodes.alsoIn(of(task) == 0 ? nodes : members_[of(task)]); }
+    [[nodiscard]] NodeSet::Iterator allowedAmong(TaskId task, const NodeSet& nodes) const {
+        return nodes.alsoIn(of(task) == 0 ? nodes : members_[of(task)]);
+    }
 
     [[nodiscard]] std::uint32_t poolCount() const { return poolCount_; }
     [[nodiscard]] std::uint32_t poolOf(TaskId task) const { return poolOfPartition_[of(task)]; }
     [[nodiscard]] std::uint32_t poolOf(NodeId node) const { return poolOfNode_[node.index()]; }
-    [[nodiscard]] NodeSet::Iterator inPool(std::uint32_t pool, const NodeSet& nodes) const { return nodes.alsoIn(pool == 0 ? nodes : nodesOfPool_[pool]); }
+    [[nodiscard]] NodeSet::Iterator inPool(std::uint32_t pool, const NodeSet& nodes) const {
+        return nodes.alsoIn(pool == 0 ? nodes : nodesOfPool_[pool]);
+    }
 
 private:
     void formPools(const std::vector<std::vector<NodeId>>& nodes);

@@ -76,7 +76,10 @@ public:
     void append(OwnerId who, NodeId node, std::vector<TaskId>& tasks) const;
 
     [[nodiscard]] const Stock& stock(NodeId node) const { return stocks_[node.index()]; }
-    [[nodiscard]] Stock& changeStock(NodeId node) { if (watched_) watched_->set(node); return stocks_[node.index()]; }
+    [[nodiscard]] Stock& changeStock(NodeId node) {
+        if (watched_) watched_->set(node);
+        return stocks_[node.index()];
+    }
 
     // A cordoned node is alive but not up: it takes no new tasks, and goes on with all else.
     [[nodiscard]] bool isUp(NodeId node) const { return nodes_[node.index()].up; }

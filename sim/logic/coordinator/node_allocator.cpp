@@ -24,7 +24,9 @@ NodeAllocator::NodeAllocator(const CoordinatorSetup& setup, Bookings& bookings, 
       devices_(setup.graph, setup.platform) {
     if (setup.planned) return;
     // With terms or a share, the dispatcher notes why each task of a queue waits, and so must see them all.
-    if (setup.queued && (!holdings_.isLight() || holdings_.anyLimited()) && setup.graph.distinctTerms().empty() && setup.share == nullptr) classes_.emplace(setup.estimate);
+    if (setup.queued && (!holdings_.isLight() || holdings_.anyLimited()) && setup.graph.distinctTerms().empty() &&
+        setup.share == nullptr)
+        classes_.emplace(setup.estimate);
     const auto truth = [this](NodeId node) { return viewOf(node); };
     view_ = std::make_unique<SchedulerView>(setup.graph, setup.platform.nodeCount(), truth, setup.options.viewDelay,
                                             setup.options.host.needsLink(), setup.wantsNews);

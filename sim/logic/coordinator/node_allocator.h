@@ -156,7 +156,7 @@ private:
     std::set<TaskId> outOfLine_;                        // the tasks of elsewhere_ that stand in no lane
     LaneTable lanes_;                                   // empty unless tasks are lined
     NodeQueues queues_;                                 // empty unless tasks are queued
-    std::optional<RequestClasses> classes_;  // for the queues, where a task may not fit a free core
+    std::optional<RequestClasses> classes_;             // for the queues, where a task may not fit a free core
     SlotFinder finder_;
     std::vector<std::uint64_t> planOrder_;  // by task; a linear extension of the graph
     DeviceTurns devices_;

@@ -283,7 +283,8 @@ FleetNode FleetLoad::show(NodeId id) const {
                    node.busyLanes + freeLanes < bookings_->laneCount(id);
     if (isIdle(id)) shown.idleSince = node.lastActive;
     const Bookings::Stock& stock = bookings_->stock(id);
-    shown.free = {static_cast<double>(freeLanes), stock.freeMemory, std::accumulate(stock.freeDevices.begin(), stock.freeDevices.end(), 0.0)};
+    shown.free = {static_cast<double>(freeLanes), stock.freeMemory,
+                  std::accumulate(stock.freeDevices.begin(), stock.freeDevices.end(), 0.0)};
     shown.pods = node.pods;
     shown.resultBytes = results_.bytesOn(id);
     if (!hasReplicas_) return shown;

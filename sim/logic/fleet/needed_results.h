@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/model/platform/node_set.h"
 #include "core/model/graph/task_graph.h"
+#include "core/model/platform/node_set.h"
 
 namespace loom {
 

@@ -73,14 +73,14 @@ Scaler::Scaler(const Scenario& scenario, ManagedNodes managed, Bookings& booking
       mayDrain_(std::ranges::all_of(scenario.graph->distinctTerms(), [](const TaskTerms& terms) { return terms.near.empty(); })),
       stocks_(kinds_.kinds.size()),
       pools_(managed_.pools.size()),
- inAnyKind_(kinds_.ofNode.size()) {
+      inAnyKind_(kinds_.ofNode.size()) {
     view_.nodes = view_.fixed = FleetNodes(kinds_.ofNode.size(), stocks_.size());
     for (std::size_t k = 0; k < stocks_.size(); ++k) {
         const FleetKinds::Kind& kind = kinds_.kinds[k];
         view_.kinds.push_back(kind.shown);
         stocks_[k].off = NodeSet(kinds_.ofNode.size());
         assert(std::ranges::is_sorted(kind.nodes));
-for (const NodeId node : kind.nodes) inAnyKind_.set(node);
+        for (const NodeId node : kind.nodes) inAnyKind_.set(node);
     }
     for (const ManagedPool& pool : managed_.pools)
         for (const NodeId node : pool.nodes) {

@@ -31,7 +31,7 @@ public:
     std::optional<std::uint32_t> resize(std::int32_t by, std::optional<std::uint32_t> to, Context& context);
 
 private:
-    struct Stock {     // the nodes of a kind
+    struct Stock {  // the nodes of a kind
         NodeSet off;
         std::set<NodeId> draining;
         std::uint32_t counted = 0;  // nodes that are on or starting
