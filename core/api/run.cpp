@@ -52,7 +52,7 @@ Result<Measure> measureCalled(const loom::RunMeasures& measures, std::string_vie
     const loom::RecordDetail needed = loom::detailToMeasure(*run.scenario, name);
     if (auto lacking = checkRecorded(run, needed, "the metric '" + std::string(name) + "'"); lacking && exists) return *lacking;
     if (!found) return Error{{}, {}, found.error().cause.render({.showsHints = false})};
-    return Measure{std::string(name), found->value, loom::unitSymbol(found->unit, *run.scenario),
+    return Measure{std::string(name), found->value, loom::unitSymbol(found->unit, *run.scenario, name),
                    found->unit == loom::MeasureUnit::count};
 }
 

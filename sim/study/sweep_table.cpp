@@ -202,7 +202,7 @@ private:
     [[nodiscard]] std::string unitOfMeasure(const std::string& name, const Scenario& base) const {
         for (const SweepRow& row : *rows_)
             if (const SweptMeasure* own = sweptMeasure(row, name); own != nullptr && own->lack.empty())
-                return unitSymbol(own->unit, base);
+                return unitSymbol(own->unit, base, name);
         return {};
     }
     void addMeasureColumns(const Scenario& base, std::vector<ReportColumn>& all) const {

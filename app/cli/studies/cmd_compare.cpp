@@ -58,7 +58,8 @@ ReportRow systemCells(const std::string& name, const Scenario& scenario, const S
     for (const ComparedMeasure& column : measures) {
         const SweptMeasure* measure = sweptMeasure(row, column.name);
         const bool known = measure != nullptr && !std::isnan(measure->mean);
-        cells.emplace_back(known ? formatMeasure({measure->mean, measure->unit}, row.currency) : kNoFigure);
+        const std::string currency = currencyOfMeasure(scenario, column.name);
+        cells.emplace_back(known ? formatMeasure({measure->mean, measure->unit}, currency) : kNoFigure);
     }
     return cells;
 }

@@ -27,7 +27,8 @@ QString questionMetricsText(const Run& run) {
     QStringList parts;
     for (const std::string& name : run.scenario->file.question->metrics) {
         const Result<MeasureValue> value = measures.value(name);
-        parts << (value ? labelled(questionMetricTitle(*run.scenario, name), toQString(formatMeasure(*value, *run.scenario)))
+        parts << (value ? labelled(questionMetricTitle(*run.scenario, name),
+                                   toQString(formatMeasure(*value, currencyOfMeasure(*run.scenario, name))))
                         : messageText(value.error().cause));
     }
     return parts.join(QStringLiteral("  ·  "));

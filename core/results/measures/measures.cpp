@@ -36,7 +36,7 @@ MeasureUnit unitCalled(const std::string& symbol) {
 }
 
 PartFigure ofSystemCalled(const char* prefix, const Figure& figure, const Scenario& scenario) {
-    const bool isMoney = !figure.unit.empty() && figure.unit == currencyOf(scenario);
+    const bool isMoney = !figure.unit.empty() && figure.unit == currencyOfMeasure(scenario, prefix);
     return {prefix + figure.name, figure.value, isMoney ? MeasureUnit::money : unitCalled(figure.unit)};
 }
 
@@ -194,6 +194,16 @@ const Bill* RunMeasures::bill() const {
 
 std::string unitSymbol(MeasureUnit unit, const Scenario& scenario) {
     return unit == MeasureUnit::money ? currencyOf(scenario) : unitSymbol(unit);
+}
+
+std::string unitSymbol(MeasureUnit unit, const Scenario& scenario, std::string_view name) {
+    return unit == MeasureUnit::money ? currencyOfMeasure(scenario, name) : unitSymbol(unit);
+}
+
+bool isSystemMeasure(std::string_view name) { return name.starts_with("system.") || name.starts_with("formula."); }
+
+std::string currencyOfMeasure(const Scenario& scenario, std::string_view name) {
+    return scenario.system != nullptr && isSystemMeasure(name) ? scenario.system->currency : currencyOf(scenario);
 }
 
 std::string formatMeasure(MeasureValue measure, const std::string& currency) {

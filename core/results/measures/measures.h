@@ -30,7 +30,7 @@ struct DeviceUsage;
 struct PrivacyAudit;
 struct ProgramCheck;
 
-// A share runs from 0 to 1; a count is a whole number; money is in the currency of the scenario's prices; grams are of CO2e.
+// A share runs from 0 to 1; a count is a whole number; money is in currencyOfMeasure(); grams are of CO2e.
 enum class MeasureUnit : std::uint8_t {
     count,
     number,
@@ -49,6 +49,12 @@ enum class MeasureUnit : std::uint8_t {
 const char* unitSymbol(MeasureUnit unit);
 // The same, with the scenario's currency for money.
 std::string unitSymbol(MeasureUnit unit, const Scenario& scenario);
+// The same for a metric that may be a system's.
+std::string unitSymbol(MeasureUnit unit, const Scenario& scenario, std::string_view name);
+// Whether the metric is a figure of a system, or the formula for one.
+bool isSystemMeasure(std::string_view name);
+// A system pays in its own currency, which need not be that of the prices.
+std::string currencyOfMeasure(const Scenario& scenario, std::string_view name);
 
 // Whether a metric is among the `metrics` of JSON output and of saved runs.
 enum class MeasureListing : std::uint8_t {
