@@ -65,5 +65,35 @@ TEST(CrowdOutputs, WithoutATruthThereIsNoAccuracyAndNamesStayText) {
     EXPECT_THAT(readFile(folder.path() / "a.html"), AllOf(HasSubstr("&lt;b&gt;x,y"), Not(HasSubstr("<b>x,y"))));
 }
 
+TEST(CrowdBillCli, PeopleAreRentedOnlyIfARowNamesThem) {
+    const ScratchFolder folder;
+    folder.write("all.json", R"({"date": "2026-03", "source": "assumed", "currency": "USD", "nodes": [{"perHour": 3600}]})");
+    folder.write(
+        "named.json",
+        R"({"date": "2026-03", "source": "assumed", "currency": "USD", "nodes": [{"on": "people", "perHour": 3600}, {"perHour": 0}]})");
+    const auto measured = [&](const std::string& options) {
+        const CommandResult run = clusterloom("run 'labelling[items=20]' " + options, folder.path());
+        EXPECT_EQ(run.errors, "");
+        return std::stod(run.output);
+    };
+    const double makespan = measured("--metric makespan");
+    EXPECT_NEAR(measured("--prices all.json --metric cost"), makespan, 0.01);
+    EXPECT_NEAR(measured("--prices all.json --metric nodeSeconds"), makespan, 0.01);
+    EXPECT_NEAR(measured("--prices named.json --metric cost"), 20 * makespan, 0.01);
+}
+
+TEST(CrowdBillCli, AnAutoscalerWarnsUnlessItNamesItsNodes) {
+    EXPECT_THAT(clusterloom("run 'labelling[items=20]' --set autoscaler=queue").errors, testing::HasSubstr("stops people"));
+    EXPECT_EQ(clusterloom("run 'labelling[items=20]' --set 'autoscaler=queue[nodes=people]'").errors, "");
+}
+
+TEST(CrowdBillCli, ThePayKeepsItsCurrencyBesidePricesInAnother) {
+    for (const std::string command : {"sweep --set system.currency=CHF --vary seed=1,2", "sweep --vary system.currency=EUR,CHF",
+                                      "compare --systems 'crowd,crowd[currency=CHF]'"})
+        EXPECT_THAT(clusterloom(command + " --prices example:cloud 'labelling[items=20]'").output,
+                    testing::ContainsRegex("[0-9] CHF .*[0-9] USD"))
+            << command;
+}
+
 }  // namespace
 }  // namespace loom::test

@@ -99,7 +99,7 @@ void NodeLeases::close(NodeId node, Time now, Reason why) {
     const Time length = now - state.since;
     if (length == Time::zero()) return;  // for example a node that is off from the start
     if (why == Reason::reclaimed && length < price.freeIfReclaimed) return;
-    if (&price == &free_ && !scenario_->platform->computes(node)) return;
+    if (&price == &free_ && (!scenario_->platform->computes(node) || scenario_->platform->node(node).person)) return;
     const double seconds = billedLength(length, price).seconds();
     Sum& sum = sumOf(node);
     sum.seconds += seconds;

@@ -69,10 +69,10 @@ Status loadSheet(const char* key, const SheetSource& source, const std::string& 
     return Done{};
 }
 
-// Belonging to a group does not make the storage node a machine of that kind.
+// Belonging to a group does not make the storage node a machine of that kind. A row is for people only if it names them.
 bool isOfKind(const NodeInfo& node, const SheetNodes& kind) {
     if (node.cores == 0) return std::ranges::find(kind.on, node.name) != kind.on.end();
-    return kind.on.empty() || !nameAnswering(node, kind.on).empty();
+    return kind.on.empty() ? !node.person : !nameAnswering(node, kind.on).empty();
 }
 
 // The nodes selected by "spot" or "FIRST..LAST", which cannot be decided node by node. Empty if the row has neither.
@@ -113,9 +113,10 @@ std::vector<std::uint32_t> rowsOfNodes(const Scenario& scenario, const std::vect
 void warnOfNodesWithoutRow(Scenario& scenario, const std::vector<std::uint32_t>& rowOf, const char* key, const Message& effect) {
     std::size_t count = 0;
     std::string first;
-    for (std::size_t n = 0; n < rowOf.size(); ++n)
-        if (rowOf[n] == Tariff::kNoRow && scenario.platform->computes(NodeId(n)) && count++ == 0)
-            first = scenario.platform->node(NodeId(n)).name;
+    for (std::size_t n = 0; n < rowOf.size(); ++n) {
+        const NodeInfo& node = scenario.platform->node(NodeId(n));
+        if (rowOf[n] == Tariff::kNoRow && node.cores > 0 && !node.person && count++ == 0) first = node.name;
+    }
     if (count == 0) return;
     const Message others = count == 1 ? Message() : Message(" and %1 more", {count - 1});
     scenario.warnings.push_back(Message("%1: no row is for node '%2'%3; such a node %4", {key, first, others, effect}));

@@ -80,6 +80,13 @@ Status checkContinuousRun(Scenario& scenario) {
 
 bool breaksNetwork(const FailurePlan& plan) { return !plan.cuts.empty() || !plan.randomCuts.empty() || !plan.partitions.empty(); }
 
+bool scalesEveryNode(const Autoscaling& autoscaling) {
+    if (!autoscaling.rule) return false;
+    if (!autoscaling.pools.empty()) return std::ranges::count(autoscaling.pools, "*", &NodePool::nodes) > 0;
+    const std::string* nodes = autoscaling.rule->find("nodes");
+    return nodes == nullptr || *nodes == "*";
+}
+
 // Requests are no tasks, and only data between replicas moves as flows.
 Status checkReplicatedRun(Scenario& scenario) {
     const ScenarioFile& file = scenario.file;
@@ -153,6 +160,9 @@ Status resolveSystem(Scenario& scenario, const Scenario* like) {
             Message("the system %1 keeps its data on the nodes, and does not use 'storage'", {file.system->name}));
     if (scenario.system->system->family == SystemFamily::people && breaksNetwork(file.failures))
         scenario.warnings.emplace_back(Text("cuts and partitions do not hold up items and answers, which use no network"));
+    if (scenario.system->system->family == SystemFamily::people && scalesEveryNode(file.autoscaling))
+        scenario.warnings.emplace_back(
+            Text("the autoscaler starts and stops people as if they were machines; name its nodes, as in nodes=people"));
     if (!scenario.system->replicas.empty()) return checkReplicatedRun(scenario);
     if (scenario.system->system->runsContinuously) return checkContinuousRun(scenario);
     return Done{};
