@@ -151,7 +151,7 @@ public:
             return messageText(Message(pattern, {subject.toStdString(), now.toStdString(), before.toStdString()}));
         };
         const QString ends = !baseline.run_.complete() ? say(Text("%1 ends at %2; the baseline did not finish."))
-                             : ofJobs                  ? waitsAgainst(*baseline.digest_.jobs)
+                             : ofJobs                  ? jobsAgainst(*baseline.digest_.jobs)
                              : now == before           ? say(Text("%1 still ends at %2."))
                                                        : say(Text("%1 ends at %2 instead of %3."));
         const QStringList added = faults(baseline.scenario_.file.failures), removed = baseline.faults(scenario_.file.failures);
@@ -229,6 +229,17 @@ private:
             return tr("The mean wait is still %1, and 95 % start within %2.").arg(mean, p95);
         return tr("Mean wait %1 instead of %2; 95th percentile %3 instead of %4.")
             .arg(mean, briefSeconds(other.meanWait, jobs.meanWait), p95, briefSeconds(other.p95Wait, jobs.p95Wait));
+    }
+
+    // A killed job frees its nodes early, so the waits alone would hide the harm.
+    [[nodiscard]] QString jobsAgainst(const JobLedger& other) const {
+        const JobCounts &now = digest_.jobs->counts, &before = other.counts;
+        QStringList said;
+        if (now.killed != before.killed)
+            said << tr("Killed at their time limit: %1 instead of %2.").arg(countText(now.killed), countText(before.killed));
+        if (now.missed != before.missed)
+            said << tr("Deadlines missed: %1 instead of %2.").arg(countText(now.missed), countText(before.missed));
+        return joinedSentences(said << waitsAgainst(other));
     }
 
     [[nodiscard]] QString jobsDetail() const {

@@ -213,6 +213,17 @@ private slots:
         LOOM_TRY_CONTAINS(window_->page().sentence().text, "instead of");
     }
 
+    void theHeadlineNamesJobsThatASliderKills() {
+        const std::string keys =
+            R"("scheduler": "easy-count", "workload": {"tasks": [{"id": "a", "work": 100, "estimate": 150}]})";
+        QVERIFY(window_->open(keys));
+        studio().document().addSlider("cost");
+        window_->watch().reveal("what-if");
+        enter("costValue", "2");
+        QVERIFY(rerun());
+        LOOM_TRY_CONTAINS(window_->page().sentence().text, "Killed at their time limit: 1 instead of 0.");
+    }
+
     void operationIsSetInSentences() {
         QVERIFY(openMorning());
         window_->showView("operation");
