@@ -5,6 +5,7 @@
 
 #include "core/base/typed_text.h"
 #include "core/import/clusters/slurm_cluster.h"
+#include "core/io/text/json_fault.h"
 #include "core/io/text/recognise.h"
 
 namespace loom {
@@ -58,7 +59,7 @@ Message foreignKind(std::string_view content) {
         const std::string keys = keysOf(text);
         return keys.empty() ? Message("JSON without a key") : Message("JSON with the keys %1", {keys});
     }
-    if (text.starts_with("[")) return Message("a JSON list");
+    if (text.starts_with("[") && meansJson(text)) return Message("a JSON list");
     const std::string root = lowerCase(xmlRoot(content));
     if (root == "html" || lowerCase(text.substr(0, 14)) == "<!doctype html") return Message("a web page");
     if (!root.empty()) return Message("XML with the root element '%1'", {root.substr(0, 40)});

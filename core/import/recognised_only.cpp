@@ -1,5 +1,6 @@
 // Formats that are told apart only to say what is wrong with giving them as a workload.
 #include "core/import/formats.h"
+#include "core/io/text/json_fault.h"
 #include "core/io/text/recognise.h"
 
 namespace loom {
@@ -29,6 +30,13 @@ bool isExecutionTrace(std::string_view content) {
     return firstTopLevelKey(content, {"schema", "nodes"}) == "schema" && firstTopLevelKey(content, {"pid", "nodes"}) == "pid";
 }
 
+// Slurm's daemons begin each line with a time such as "[2022-06-01T01:02:35.148]".
+bool isSlurmDaemonLog(std::string_view content) {
+    if (!content.starts_with('[') || meansJson(content)) return false;
+    const auto has = [head = content.substr(0, 1 << 16)](const char* word) { return head.find(word) != std::string_view::npos; };
+    return has("slurm") || has("JobId=");
+}
+
 }  // namespace
 
 std::span<const WorkloadImporter> recognisedOnly() {
@@ -44,6 +52,9 @@ std::span<const WorkloadImporter> recognisedOnly() {
                        "'task', 'start' and 'end'")},
         {.name = "PyTorch execution trace (Chakra)", .recognises = isExecutionTrace,
          .refusal = Text("has no durations; give the trace that torch.profiler's export_chrome_trace() writes")},
+        {.name = "slurmctld or slurmd log", .recognises = isSlurmDaemonLog,
+         .refusal = Text("is not read; give the output of 'sacct -a -X -P -S YYYY-MM-DD -o "
+                         "JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList'")},
     };
     return all;
 }

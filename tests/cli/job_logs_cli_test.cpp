@@ -117,5 +117,13 @@ TEST(QueuesCli, FixedArrivalsAreNotRandom) {
         ::testing::HasSubstr("Nothing is random"));
 }
 
+TEST(DaemonLogCli, IsNotTakenForJson) {
+    const ScratchFolder folder;
+    folder.write("ctl.log", "[2026-03-01T08:00:00.000] sched: Allocate JobId=1 NodeList=c1 #CPUs=2 Partition=main\n");
+    folder.write("other.log", "[2026-03-01 08:00:00] started\n");
+    EXPECT_THAT(clusterloom("run ctl.log", folder.path()).errors, testing::ContainsRegex("slurmctld.*sacct -a"));
+    EXPECT_THAT(clusterloom("run other.log", folder.path()).errors, testing::HasSubstr("unknown format"));
+}
+
 }  // namespace
 }  // namespace loom::test

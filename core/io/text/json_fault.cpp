@@ -267,6 +267,8 @@ Message causeIn(std::string what) {
 }  // namespace
 
 bool meansJson(std::string_view text) {
+    // Many logs begin with a date in brackets, such as "[2022-06-01".
+    if (text.starts_with('[') && text.find_first_not_of("0123456789", 1) == 5 && text[5] == '-') return false;
     for (std::size_t at = 0; at < text.size();) {
         if (isJsonBlank(text[at])) {
             ++at;
