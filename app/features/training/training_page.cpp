@@ -198,7 +198,11 @@ void TrainingPage::watchOption() {
     if (isAnswered()) study_->watch(option());
 }
 
-Report TrainingPage::report() const { return {describeTraining(*plan_, option())}; }
+Report TrainingPage::report() const {
+    ReportSection head = describeTraining(*plan_, option());
+    for (const Message& warning : study_->warnings()) head.line(Message("Warning: %1.", {warning}));
+    return {head};
+}
 
 void TrainingPage::showAnswer() {
     if (plan_ != study_->plan()) {

@@ -95,8 +95,9 @@ BackgroundStudy::Work TrainingPlanStudy::work() {
         const Result<TrainingQuestion> question = trainingQuestionOf(asked->plan, *asked);
         Result<TrainingPlan> found = question ? planTraining(*question) : question.error();
         if (!found) return found.error();
-        post([this, made = std::make_shared<const TrainingPlan>(std::move(*found))] {
+        post([this, asked, made = std::make_shared<const TrainingPlan>(std::move(*found))] {
             plan_ = made;
+            warnings_ = trainingWarnings(made->question, *asked);
             answered();
         });
         return Done{};

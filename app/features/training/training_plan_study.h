@@ -27,6 +27,7 @@ public:
 
     // Null after an error.
     [[nodiscard]] TrainingPlanPtr plan() const { return error() ? nullptr : plan_; }
+    [[nodiscard]] const Messages& warnings() const { return warnings_; }
     [[nodiscard]] bool hasAnswer() const override { return plan() != nullptr; }
     // Simulates an option of the plan in Watch.
     void watch(const TrainingOption& option);
@@ -37,6 +38,7 @@ private:
     [[nodiscard]] Work work() override;
 
     TrainingPlanPtr plan_;
+    Messages warnings_;  // about the question that plan_ answers
 };
 
 }  // namespace loom

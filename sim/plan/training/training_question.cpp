@@ -250,11 +250,11 @@ Messages trainingWarnings(const TrainingQuestion& question, const ScenarioFile& 
     if (given.system && savesBySteps(*given.system) && !question.stops.interval)
         warnings.push_back(
             Message("checkpointEvery counts steps, whose time differs between clusters; the plan saves at Daly's interval "
-                    "instead (--checkpoint-every sets another)"));
+                    "instead%hint{ (--checkpoint-every sets another)}"));
     if (!given.failures.empty())
-        warnings.push_back(
-            Message("the plan leaves out the scenario's 'failures', which a simulation of the answer adds; --interruptions sets "
-                    "how often servers fail"));
+        warnings.push_back(Message(
+            "the plan leaves out the scenario's 'failures', which a simulation of the answer adds%hint{; --interruptions sets "
+            "how often servers fail}"));
     if (given.autoscaling.rule)
         warnings.push_back(Message("the plan leaves out the autoscaler and finds a fixed number of GPUs"));
     if (given.billing.power != Billing{}.power)
@@ -263,9 +263,10 @@ Messages trainingWarnings(const TrainingQuestion& question, const ScenarioFile& 
     if (given.plan.contains("price")) return warnings;
     const std::string price = formatNumber(question.price) + " " + question.currency + " a GPU-hour";
     if (given.billing.prices != Billing{}.prices) {
-        warnings.push_back(Message("the plan leaves out the scenario's 'prices' and assumes %1; --price sets another", {price}));
+        warnings.push_back(
+            Message("the plan leaves out the scenario's 'prices' and assumes %1%hint{; --price sets another}", {price}));
     } else if (question.cluster.gpu.name != kGpuOfUsualPrice) {
-        warnings.push_back(Message("%1 is assumed for the %2 as for the %3; give --price before comparing their costs",
+        warnings.push_back(Message("%1 is assumed for the %2 as for the %3%hint{; give --price before comparing their costs}",
                                    {price, question.cluster.gpu.name, kGpuOfUsualPrice}));
     }
     return warnings;

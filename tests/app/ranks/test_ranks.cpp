@@ -209,6 +209,14 @@ private slots:
         QVERIFY(drawn.data().contains("activations") && !drawn.data().contains("others"));
     }
 
+    void aTrainingPlanShowsItsWarnings() {
+        window_->showView("start");
+        QTest::mouseClick(child<QAbstractButton>("trainingTile"), Qt::LeftButton);
+        studio().part<TrainingPlanStudy>().type(TrainingPlanStudy::kGpu, "h200");
+        QTRY_VERIFY_WITH_TIMEOUT(sentence().contains("is assumed for the h200"), 20'000);
+        QVERIFY(!sentence().contains("--price"));
+    }
+
     void aTighterDeadlineTakesMoreGpus() {
         window_->showView("start");
         QTest::mouseClick(child<QAbstractButton>("trainingTile"), Qt::LeftButton);
