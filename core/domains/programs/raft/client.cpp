@@ -9,6 +9,8 @@ namespace {
 
 constexpr std::uint32_t kFirstRegister = 23;  // x, y, z, a, b, ...
 constexpr std::uint32_t kSerialsPerLife = 1U << 24;
+constexpr std::uint32_t kMaxClientSerial = 0xFFFFFFFF;
+constexpr std::size_t kSerialRanges = kMaxClientSerial / kSerialsPerLife + 1;
 
 }  // namespace
 
@@ -46,9 +48,11 @@ Client::Client(const Params& params, const ProgramInstance& servers, std::uint32
       sessions_(static_cast<std::size_t>(params.integer("window"))) {}
 
 // A restarted client begins its commands again. Its serials must exceed all earlier ones, or servers would discard them as
-// duplicates.
+// duplicates. Each life takes a new range of serials. The last range serves all later lives, so its serials are written to disk.
 void Client::start(ProcessContext& context) {
-    lastSerial_ = static_cast<std::uint32_t>(context.stored().size()) * kSerialsPerLife;
+    const StableStorage& lives = context.stored();
+    lastSerial_ = static_cast<std::uint32_t>(lives.size() < kSerialRanges ? lives.size() * kSerialsPerLife
+                                                                          : lives[lives.size() - 1].front());
     const std::array<std::uint64_t, 1> life{lastSerial_};
     beginning_ = context.save(life, Time::zero());
     context.enter(clientBusy);
@@ -76,6 +80,7 @@ void Client::elapsed(WaitId wait, ProcessContext& context) {
 
 void Client::issue(Session& session, ProcessContext& context) {
     if (issued_ == count_) return;
+    if (lastSerial_ == kMaxClientSerial) return context.fail(Message("a Raft client has used up its serial numbers"));
     const auto which = static_cast<std::uint32_t>((kFirstRegister + context.rng().below(registers_)) % kRegisters);
     // Written values are unique across clients until they overflow, so a history shows which write each read saw.
     const auto value = static_cast<std::uint32_t>((issued_ * clients_ + self_ + 1) & kMaxValue);
@@ -83,6 +88,7 @@ void Client::issue(Session& session, ProcessContext& context) {
     ++issued_;
     session.command = reads ? readCommand(which) : writeCommand(which, value);
     session.serial = ++lastSerial_;
+    if (context.stored().size() >= kSerialRanges) context.disk().append(std::array<std::uint64_t, 1>{lastSerial_});
     session.begun = context.now();
     send(session, context);
 }

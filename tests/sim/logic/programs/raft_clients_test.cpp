@@ -45,5 +45,18 @@ TEST(RaftClients, AreJudgedWithHundredsOfCommandsUnderWay) {
 
 TEST(RaftClients, MayAskForOldValues) { EXPECT_EQ(violationsOf(*played(scenarioOf(manyClients("", ",reads=local")))), ""); }
 
+TEST(RaftClients, WriteAfterHundredsOfRestarts) {
+    std::string crashes;
+    for (int second = 2; second < 302; ++second)
+        crashes +=
+            std::string(crashes.empty() ? "" : ",") + R"({"node": "n1", "repair": 0.5, "at": )" + std::to_string(second) + "}";
+    const RunPtr run = played(scenarioOf(R"({"clusterloom": 1, "platform": "star[nodes=2]", "until": 303, "programs": [
+        {"name": "log", "run": "raft", "on": ["n0"]},
+        {"name": "client", "run": "raft-client[to=log,every=10s]", "on": ["n1"]}], "failures": {"crashes": [)" +
+                                         crashes + "]}}"));
+    EXPECT_EQ(violationsOf(*run), "");
+    EXPECT_EQ(figureOf(*run, "commands committed"), 301);
+}
+
 }  // namespace
 }  // namespace loom::test
