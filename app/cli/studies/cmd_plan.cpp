@@ -242,6 +242,7 @@ int runServingPlan(const PlanCommandOptions& options, ScenarioFile given) {
     host.reportKept();
     host.show(study->report);
     host.showData(dataOf(study->report), "cells");
+    if (host.progress().cancelled()) return reportError(failure("interrupted; this is the answer so far"), kRunFailed);
     const Sizing& sizing = study->sizing;
     if (std::ranges::all_of(sizing.options, [](const SizingOption& option) { return option.leastReplicas <= 1; }))
         warnOfUnused("--network", "only prefill replicas send data over the simulated network");

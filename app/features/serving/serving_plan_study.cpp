@@ -122,6 +122,7 @@ BackgroundStudy::Work ServingPlanStudy::work() {
         RunCache cache;
         Result<Sizing> found = question ? sizeServing(std::move(*question), cache, progress) : question.error();
         if (!found) return found.error();
+        if (found->interrupted) return failure("interrupted");
         post([this, made = std::make_shared<const Sizing>(std::move(*found))] {
             sizing_ = made;
             answered();

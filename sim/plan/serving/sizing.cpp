@@ -81,6 +81,7 @@ void tryFleets(const SizingQuestion& question, const std::vector<ReplicaBracket*
         SizingVerdict verdict = outcomes[i].enough ? SizingVerdict::enough : SizingVerdict::misses;
         if (outcomes[i].enough && question.isSteady) {
             const double capacity = capacityOfFleet(question, brackets[i]->option(), replicas, runner);
+            if (runner.stopped()) return;
             if (capacity > 0 && capacity < offeredRateOf(*question.job)) verdict = SizingVerdict::overloaded;
         }
         brackets[i]->enter(replicas, verdict, std::move(outcomes[i]));
@@ -155,7 +156,7 @@ double Sizing::utilisation() const { return curve.capacity > 0 ? offeredRateOf(*
 
 bool Sizing::isNearSaturation() const {
     constexpr double kHighUtilisation = 0.9, kLargeAmplification = 1.5;
-    if (!meetsGoals()) return false;
+    if (!hasRange()) return false;
     const auto tail = curve.hasTokens ? &LoadPoint::p99Ttft : &LoadPoint::p99Latency;
     return utilisation() * speedError >= kHighUtilisation ||
            loadPointOf(slower).*tail >= kLargeAmplification * speedError * loadPointOf(answer().outcome).*tail;
@@ -176,7 +177,12 @@ Result<Sizing> sizeServing(SizingQuestion question, RunCache& cache, Progress& p
         sizing.curve =
             loadCurveOf(answer.outcome.point, capacityOfFleet(sizing.question, answer, answer.replicas, runner), runner);
     }
-    if (runner.stopped()) return runner.status() ? failure("interrupted") : runner.status().error();
+    if (!runner.status()) return runner.status().error();
+    if (!runner.stopped()) return sizing;
+    sizing.interrupted = true;
+    std::erase_if(sizing.options, [](const SizingOption& option) { return option.verdict == SizingVerdict::dearer; });
+    if (sizing.options.empty() || sizing.answer().replicas == 0)
+        return failure("interrupted before the first configuration was simulated");
     return sizing;
 }
 

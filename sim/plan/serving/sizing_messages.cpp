@@ -134,7 +134,7 @@ Messages sizingAssumptions(const Sizing& sizing) {
     if (const auto* model = std::get_if<LanguageModel>(&question.job->model))
         sentences.push_back(
             Message("The model is %1, with %2 of weights.", {question.job->name, bytesText(model->weightBytes())}));
-    if (!sizing.meetsGoals()) return sentences;
+    if (!sizing.hasRange()) return sentences;
     if (sizing.answer().gpusOfReplica > 1)
         sentences.push_back(
             Message("Up to %1 GPUs of a replica share a server, whatever the platform states.", {GpuCluster{}.gpus}));
@@ -177,6 +177,9 @@ Message sizingSentence(const Sizing& sizing) {
                          : offeredRateOf(job) > 0 ? Message("At %1 requests a second", {formatNumber(offeredRateOf(job), 4)})
                          : job.concurrency > 0    ? Message("For %1 concurrent %plural{user|users}1", {job.concurrency})
                                                   : Message("For %1 %plural{request|requests}1 at once", {job.requests.size()});
+    if (sizing.interrupted)
+        return Message("%1, %2 %plural{keeps|keep}3 %4, for %5 an hour. This answer is preliminary.",
+                       {load, fleet, answer.replicas, goals, sizingMoneyText(answer.hourlyCost(), question)});
     const Message range = sizing.mostReplicas == 0
                               ? Message("at least %1, but perhaps no number is enough", {sizing.fewestReplicas})
                           : sizing.fewestReplicas == sizing.mostReplicas
@@ -232,7 +235,7 @@ Report sizingReport(const Sizing& sizing) {
                                      {"currency", question.market.currency},
                                      {"answer", table.data(0)}});
     if (question.fit != nullptr && !doubtAboutFit(*question.fit).empty()) head.line(doubtAboutFit(*question.fit));
-    if (sizing.meetsGoals()) {
+    if (sizing.hasRange()) {
         addSizingWarnings(sizing, head);
         const std::uint32_t replicas = sizing.answer().replicas;
         constexpr Text kWithReplicas("With %1 %plural{replica|replicas}1, %2.");
@@ -252,7 +255,7 @@ Report sizingReport(const Sizing& sizing) {
     options.table(table);
     options.data["cells"] = table.data();
     Report report{head, options};
-    if (sizing.meetsGoals()) report.push_back(loadCurveSection(sizing.curve));
+    if (sizing.hasRange()) report.push_back(loadCurveSection(sizing.curve));
     if (question.fit != nullptr) report.push_back(servingFitSection(*question.fit));
     return report;
 }

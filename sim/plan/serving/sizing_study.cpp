@@ -98,13 +98,14 @@ Result<SizingStudy> studySizing(const PlanRequest& request, ScenarioFile& file, 
     if (!sizing) return sizing.error();
     SizingStudy study{std::move(*sizing)};
     study.report = sizingReport(study.sizing);
-    if (!request.check || !study.sizing.meetsGoals()) return study;
+    if (!request.check || !study.sizing.hasRange()) return study;
 
     PlanResult result{study.sizing.question.plan, {study.sizing.answer().outcome}};
     result.question.price = study.sizing.answer().offer.price;
     PlanRunner runner(result.question, cache, host.progress());
     const std::optional<PlanCheck> check = host.step("checking", [&] { return checkPlan(result, kCheckedSeeds, runner); });
-    if (!check) return failure("interrupted");
+    if (!runner.status()) return runner.status().error();
+    if (!check) return study;
     study.holds = check->holds;
     study.report.push_back(planCheckSection(result, check));
     return study;

@@ -148,5 +148,22 @@ TEST(Sizing, GoalsHaveSeveralSpellings) {
     EXPECT_FALSE(parseServingGoal("ttft < 1 s", false));
 }
 
+TEST(Sizing, AnInterruptedSearchGivesTheAnswerSoFar) {
+    Progress progress;
+    RunCache cache(1);
+    const Result<SizingQuestion> question = sizingQuestionOf({}, fileToSize("llm[rate=2,count=50]"), progress);
+    ASSERT_TRUE(question.ok());
+    // The runs of the load curve come last, and are the only batch of more than eight.
+    progress.whenPolled([&] {
+        if (progress.total() > 8) progress.cancel();
+    });
+    const Result<Sizing> sizing = sizeServing(*question, cache, progress);
+    ASSERT_TRUE(sizing.ok());
+    EXPECT_TRUE(sizing->interrupted);
+    EXPECT_TRUE(sizingSentence(*sizing).english().ends_with("This answer is preliminary."));
+    EXPECT_EQ(sizingReport(*sizing).size(), 2U);
+    EXPECT_FALSE(sizeServing(*question, cache, progress).ok());
+}
+
 }  // namespace
 }  // namespace loom::test
