@@ -43,7 +43,7 @@ public:
         if (onGpus) {
             task.terms.partsPerNode = 1;
             task.accelerator.clear();
-            ++withoutGpus;
+            ++(holds(task.terms.parts, 1, true) ? shortOfCores : withoutGpus);
         } else if (task.cores <= widest_ && holds(task.terms.parts, task.cores, false)) {
             return;
         }
@@ -61,7 +61,7 @@ public:
 
     [[nodiscard]] bool inParts() const { return inParts_; }
 
-    std::size_t folded = 0, withoutGpus = 0, spread = 0;
+    std::size_t folded = 0, withoutGpus = 0, shortOfCores = 0, spread = 0;
 
 private:
     static constexpr double kRecordedSpeed = 1e9;  // flop/s at which imported runtimes are true
@@ -139,13 +139,15 @@ std::shared_ptr<const TaskGraph> foldCores(const TaskGraph& graph, const Platfor
     if (room.folded > 0) warnings.push_back(foldedWarning(room.folded, room.inParts()));
     if (room.spread > 0)
         warnings.push_back(
-            Message("%1 %plural{job asks for more GPUs on a node than fit; it is|jobs ask for more GPUs on a node than fit; they "
+            Message("%1 %plural{job asks for more GPUs, cores or memory on a node than fit; it is|jobs ask for more GPUs, cores or memory on a node than fit; they "
                     "are}1 spread over more nodes",
                     {room.spread}));
-    if (room.withoutGpus > 0)
-        warnings.push_back(
-            Message("%1; %2", {Message("%1 %plural{job asks|jobs ask}1 for more GPUs than fit", {room.withoutGpus}),
-                               Message("%plural{it runs|they run}1 without any for the recorded time", {room.withoutGpus})}));
+    const auto warnOfLostGpus = [&](std::size_t jobs, const Text& cause) {
+        if (jobs == 0) return;
+        warnings.push_back(Message("%1; %2", {Message(cause, {jobs}), Message("%plural{it runs|they run}1 without any for the recorded time", {jobs})}));
+    };
+    warnOfLostGpus(room.withoutGpus, Text("%1 %plural{job asks|jobs ask}1 for more GPUs than fit"));
+    warnOfLostGpus(room.shortOfCores, Text("the GPU nodes have too few cores, so %1 %plural{job asks|jobs ask}1 for more GPUs than can be used"));
     return std::make_shared<const TaskGraph>(std::move(*built));
 }
 

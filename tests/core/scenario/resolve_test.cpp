@@ -252,6 +252,9 @@ TEST(FoldCores, AJobKeepsItsRecordedPartsWhereTheyFit) {
     EXPECT_TRUE(warnings.empty());
     EXPECT_EQ(shapesOn("star[nodes=4,cores=6]"), "16*1 1 GB 10; 8*1 2 GB 10; ");
     EXPECT_THAT(warnings, testing::ElementsAre("1 job asks for more GPUs than fit; it runs without any for the recorded time"));
+    shapesOn("star[nodes=8,cores=2,gpus=1]");
+    ASSERT_EQ(warnings.size(), 1U);
+    EXPECT_THAT(warnings[0].english(), testing::StartsWith("the GPU nodes have too few cores"));
     EXPECT_EQ(shapesOn("star[nodes=2,cores=12]", 2), "1*12 16 GB 10; 1*8 16 GB 10; ");
 }
 
