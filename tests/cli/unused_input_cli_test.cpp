@@ -42,5 +42,11 @@ TEST(UnusedInputCli, SeveralPlatformsForASystem) {
     EXPECT_EQ(clusterloom("sweep chain --system dask --vary 'platform=star[nodes=2],star[nodes=3]'").status, 0);
 }
 
+TEST(UnusedInputCli, TheArgumentsOfAProtocolsOwnWorkload) {
+    const CommandResult run = clusterloom("run 'quorum[workload=lin-kv[count=50]]'");
+    EXPECT_THAT(run.output, testing::ContainsRegex("count=50.*cas=0"));
+    EXPECT_EQ(run.errors, "");
+}
+
 }  // namespace
 }  // namespace loom::test

@@ -50,6 +50,16 @@ Result<Params> takeProtocolSettings(Spec& run, const Program& program, std::uint
     return checkParams(taken, settings);
 }
 
+// A program may depend on the arguments of its own workload, such as cas=0, so those that `text` does not set are kept.
+Result<Spec> workloadOfProtocol(const std::string& text, const Program& program) {
+    Result<Spec> given = parseSpec(text);
+    const Result<Spec> declared = parseSpec(program.defaults.workload);
+    if (!given || !declared || !sameWord(given->name, declared->name)) return given;
+    for (const auto& [name, value] : declared->arguments)
+        if (given->find(name) == nullptr) given->set(name, value);
+    return given;
+}
+
 }  // namespace
 
 Result<std::string> readLuaSource(const std::string& baseFolder, const std::string& name, const std::string& inlineSource) {
@@ -120,7 +130,7 @@ Result<ScenarioFile> protocolScenario(ProgramSpec spec, std::uint32_t nodes) {
     file.platform = Spec{"star", {{"nodes", std::to_string(settings->integer("nodes"))}, {"latency", "5ms"}}};
     file.programs.push_back(std::move(spec));
     if (const std::string& workload = settings->text("workload"); !workload.empty() && workload != "none") {
-        Result<Spec> clients = parseSpec(workload);
+        Result<Spec> clients = workloadOfProtocol(workload, program);
         if (!clients) return failureAt("workload", clients.error().cause);
         clients->arguments.insert(clients->arguments.begin(), {"workload", clients->name});
         clients->name = "clients";
