@@ -70,12 +70,13 @@ void Watched::watch() {
         const auto now = std::chrono::steady_clock::now();
         // Planning and simulating are counted one after the other, each from zero.
         if (progress_.done() == 0 || progress_.done() < counted) since = now;
+        const bool advanced = progress_.done() > counted;
         counted = progress_.done();
         if (now < nextLine || !isFirstRank()) continue;
         const double elapsed = std::chrono::duration<double>(now - since).count();
         const double left = secondsLeft(progress_, elapsed);
-        // The parts may take longer and longer: said again when it has doubled.
-        if (!terminal && left > 0 && elapsed > 1 && elapsed + left >= std::max(kLongWait, 2 * told)) {
+        // The parts may take longer and longer: said again when it has doubled. While one part lasts, the estimate only grows.
+        if (!terminal && advanced && left > 0 && elapsed > 1 && elapsed + left >= std::max(kLongWait, 2 * told)) {
             told = elapsed + left;
             std::fprintf(stderr, "%s takes about %.0f s\n", label_.c_str(), elapsed + left);
         }

@@ -24,7 +24,6 @@ namespace loom {
 namespace {
 
 constexpr std::size_t kFewestJobsToFit = 10;
-constexpr std::uint64_t kUsualRunsOfFit = 80;
 constexpr int kRoundsOfFit = 4;
 constexpr double kLeastGainOfFit = 0.02;  // a setting must reduce the error by this share
 // Shares of the mean wait. A large log is searched on only if the first guesses come within the first. Settings that do not
@@ -161,10 +160,6 @@ private:
         for (const FitPoint& point : points)
             if (const auto [slot, isNew] = errors_.try_emplace(settingsText(plainSettingsOf(point)), kNoFitError); isNew)
                 open.emplace_back(&point, &slot->second);
-        if (const std::uint64_t done = progress_.done(); done + open.size() >= progress_.total()) {
-            progress_.begin(done + open.size() + kUsualRunsOfFit / 4);
-            progress_.advanceTo(done);
-        }
         std::atomic<std::size_t> next{0};
         const auto work = [&] {
             for (std::size_t i = next++; i < open.size() && !progress_.cancelled(); i = next++) {
@@ -365,7 +360,7 @@ Result<PastFit> fitPast(const ScenarioPtr& scenario, const PastFitOptions& optio
         progress.add(1);
         return Done{};
     };
-    progress.begin(kUsualRunsOfFit);
+    progress.begin(0);  // the number of runs is not known beforehand
     if (const Status judged = judge(scenario, &PastFitPart::before); !judged) return judged.error();
     PastFitter fitter(scenario, variation, *imports, first, options, progress);
     if (const Status found = fitter.search(); !found) return found.error();
@@ -375,7 +370,6 @@ Result<PastFit> fitPast(const ScenarioPtr& scenario, const PastFitOptions& optio
     const Result<ScenarioPtr> fitted = fitter.scenario();
     if (!fitted) return fitted.error();
     if (const Status judged = judge(*fitted, &PastFitPart::after); !judged) return judged.error();
-    progress.advanceTo(progress.total());
     fit.settings = fitter.settings();
     fit.scenario = *fitted;
     fit.helps = !fit.settings.empty() && fit.judged.after.error < 0.95 * fit.judged.before.error;

@@ -159,6 +159,12 @@ TEST_F(Past, TheJudgedPartHasNoSayAndCanSpeakAgainstTheFit) {
     EXPECT_THAT(pastFitVerdict(fit), HasSubstr("the fit does not help"));
 }
 
+TEST_F(Past, AFitDoesNotGuessItsNumberOfRuns) {
+    Progress progress;
+    ASSERT_TRUE(fitPast(scenarioOfLog(logOf({}), "star[nodes=24]", "easy-count"), {}, progress).ok());
+    EXPECT_EQ(progress.total(), 0U);
+}
+
 TEST_F(Past, WhatIsRightOrFixedStays) {
     EXPECT_TRUE(fitOfPast(scenarioOfLog(logOf({}), "star[nodes=24]", "easy-count")).settings.empty());
     const ScenarioPtr scenario = scenarioOfLog(logOf({}), "star[nodes=26]", "fcfs");
