@@ -70,7 +70,8 @@ std::vector<std::string> sweptColumns(const std::vector<SweptCase>& cases) {
 std::string sweptCurrency(const SweepPlan& plan, const SweepRow& row, const SweptMeasure& measure) {
     if (measure.unit != MeasureUnit::money || !isSystemMeasure(measure.name)) return row.currency;
     const auto changesSystem = [](const Setting& setting) { return setting.path.starts_with("system"); };
-    if (plan.base->system != nullptr && std::ranges::none_of(row.settings, changesSystem)) return currencyOfMeasure(*plan.base, measure.name);
+    if (plan.base->system != nullptr && std::ranges::none_of(row.settings, changesSystem))
+        return currencyOfMeasure(*plan.base, measure.name);
     const Result<ScenarioFile> file = ScenarioVariation(plan.base->file).with(row.settings);
     const Result<std::string> currency = file ? ScenarioVariation(*file).valueAt("system.currency") : file.error();
     return currency ? *currency : row.currency;

@@ -139,15 +139,18 @@ std::shared_ptr<const TaskGraph> foldCores(const TaskGraph& graph, const Platfor
     if (room.folded > 0) warnings.push_back(foldedWarning(room.folded, room.inParts()));
     if (room.spread > 0)
         warnings.push_back(
-            Message("%1 %plural{job asks for more GPUs, cores or memory on a node than fit; it is|jobs ask for more GPUs, cores or memory on a node than fit; they "
+            Message("%1 %plural{job asks for more GPUs, cores or memory on a node than fit; it is|jobs ask for more GPUs, cores "
+                    "or memory on a node than fit; they "
                     "are}1 spread over more nodes",
                     {room.spread}));
     const auto warnOfLostGpus = [&](std::size_t jobs, const Text& cause) {
         if (jobs == 0) return;
-        warnings.push_back(Message("%1; %2", {Message(cause, {jobs}), Message("%plural{it runs|they run}1 without any for the recorded time", {jobs})}));
+        warnings.push_back(Message(
+            "%1; %2", {Message(cause, {jobs}), Message("%plural{it runs|they run}1 without any for the recorded time", {jobs})}));
     };
     warnOfLostGpus(room.withoutGpus, Text("%1 %plural{job asks|jobs ask}1 for more GPUs than fit"));
-    warnOfLostGpus(room.shortOfCores, Text("the GPU nodes have too few cores, so %1 %plural{job asks|jobs ask}1 for more GPUs than can be used"));
+    warnOfLostGpus(room.shortOfCores,
+                   Text("the GPU nodes have too few cores, so %1 %plural{job asks|jobs ask}1 for more GPUs than can be used"));
     return std::make_shared<const TaskGraph>(std::move(*built));
 }
 
