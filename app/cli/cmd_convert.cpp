@@ -121,7 +121,7 @@ std::string formatsHelp() {
     std::string help = "Formats:\n";
     for (const Exporter& exporter : exporters()) {
         std::string line = "  " + exporter.name;
-        line.resize(13, ' ');
+        line.resize(14, ' ');
         for (const std::string& extension : exporter.extensions) line += "." + extension + " ";
         line.resize(std::max<std::size_t>(line.size(), 28), ' ');
         help += line + (exporter.subject == ExportSubject::run ? "run       " : exporter.subject == ExportSubject::workload ? "workload  " : "platform  ") +

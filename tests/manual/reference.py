@@ -54,10 +54,10 @@ def registry(command: str, level: str) -> str:
         rows: list[Row] = []
         for name, parameter in zip(names, entry["parameters"]):
             meaning, choices = escaped(parameter["help"]), parameter.get("choices", [])
-            if not all(choice in meaning for choice in choices):
+            if not all(f"{choice}:" in meaning for choice in choices):
                 meaning += f" ({', '.join(map(code, choices))})"
             rows.append((code(name), code(parameter["default"]), meaning))
-        summary = entry["description"] + (f" ({entry['reference']})" if entry.get("reference") else "")
+        summary = entry["description"].removesuffix(".") + (f" ({entry['reference']})" if entry.get("reference") else "")
         text += f"{level} {entry['name']}\n\n{escaped(summary[0].upper() + summary[1:])}.\n\n"
         text += table_without_repeats(entry["name"], ("parameter", "default", "meaning"), rows, first_entry)
     return text
