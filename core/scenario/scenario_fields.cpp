@@ -120,7 +120,7 @@ void describeDiskModel(Fields& f, DiskModel& disks) {
 
 // The registry of kernels belongs to sim, so the window adds the sliders of "kernel".
 void describeRealSpec(Fields& f, RealSpec& real) {
-    f.key("kernel").byDefault(RealSpec().kernel).spec(real.kernel);
+    f.key("kernel", "what a task executes; 'clusterloom kernels' lists them").byDefault(RealSpec().kernel).spec(real.kernel);
     f.key("workers", "number of threads; 0: one for each core of the platform, at most this computer's cores")
         .slider(Text("worker threads"))
         .whole(real.workers, 0, kMaxRealWorkers);

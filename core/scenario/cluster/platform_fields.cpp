@@ -286,12 +286,13 @@ void describeInlineLinks(Fields& f, InlinePlatform& platform) {
         f.fail(Message("needs either 'full' or 'star' or 'graph'"));
     for (const bool isStar : {false, true}) {
         const char* key = isStar ? "star" : "full";
-        f.key(key).presentIf(!platform.graph.has_value() && platform.star == isStar).object(key, [&](Fields& network) {
+        const char* help = isStar ? "every node has a link to one switch" : "every pair of nodes has its own link";
+        f.key(key, help).presentIf(!platform.graph.has_value() && platform.star == isStar).object(key, [&](Fields& network) {
             describeRegularNetwork(network, platform, isStar);
         });
     }
-    f.key("graph").object("linkGraph", platform.graph, describeLinkGraph);
-    f.key("profiles").objects("linkProfiles", platform.profiles, describeLinkProfiles);
+    f.key("graph", "a network of switches and cables").object("linkGraph", platform.graph, describeLinkGraph);
+    f.key("profiles", "how links change over time").objects("linkProfiles", platform.profiles, describeLinkProfiles);
 }
 
 void describeInlinePosition(Fields& f, InlinePosition& position) {

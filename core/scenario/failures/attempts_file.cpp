@@ -110,8 +110,14 @@ void describeRetryPolicy(Fields& f, RetryPolicy& retry) {
     f.key("then", "whether a task that fails permanently ends the run or is dropped")
         .byDefault(absent.dropsFailed)
         .choice(retry.dropsFailed, {"fail", "drop"});
-    f.key("budget").shortFor("share").title(Text("retry budget")).object("retryBudget", retry.budget, describeRetryBudget);
-    f.key("breaker").shortFor("failures").title(Text("circuit breaker")).object("breaker", retry.breaker, describeCircuitBreaker);
+    f.key("budget", "retry budget; a number alone is its 'share'")
+        .shortFor("share")
+        .title(Text("retry budget"))
+        .object("retryBudget", retry.budget, describeRetryBudget);
+    f.key("breaker", "circuit breaker; a number alone is its 'failures'")
+        .shortFor("failures")
+        .title(Text("circuit breaker"))
+        .object("breaker", retry.breaker, describeCircuitBreaker);
 }
 
 void describeTaskReplication(Fields& f, TaskReplication& copies) {

@@ -157,7 +157,10 @@ void describeMessageFault(Fields& f, MessageFault& fault) {
     f.key("from", "sender: a process, a program, or * for all").byDefault("*").text(fault.from);
     f.key("to", "receiver: a process, a program, or * for all").byDefault("*").text(fault.to);
     f.key("at").slider(Text("start time")).time(fault.at);
-    f.key("duration").byDefault(Time::never()).slider(Text("duration", "slider")).time(fault.duration);
+    f.key("duration", "how long the fault lasts; absent: for ever")
+        .byDefault(Time::never())
+        .slider(Text("duration", "slider"))
+        .time(fault.duration);
     f.key("loss", "probability that a message is lost").slider(Text("share lost")).fraction(fault.loss);
     f.key("duplicate", "probability that a message arrives twice").slider(Text("share duplicated")).fraction(fault.duplicate);
     f.key("delay", "fixed delay added to each message").slider(Text("delay")).seconds(fault.delay);
@@ -174,7 +177,7 @@ void describePartition(Fields& f, Partition& partition) {
     f.title(Text("Partition %1"));
     declareFaultStart(f.key("at"), partition.at, partition.moment);
     declareSpellDuration(f.key("duration", "how long it lasts; with 'every', the mean"), spellMembersOf(partition));
-    f.key("groups")
+    f.key("groups", "the nodes on each side of the partition")
         .required()
         .schemaPatch(R"({"minItems": 2})")
         .list(partition.groups, [](FieldDef& group, std::vector<std::string>& nodes) {
@@ -235,7 +238,7 @@ void describeStragglers(Fields& f, Stragglers& stragglers) {
 void describeCorruption(Fields& f, Corruption& corruption) {
     f.schemaNeedsOneOf({"chance", "every"});
     f.title(Text("Corruption %1"));
-    f.key("of").choice(corruption.what, {"results", "transfers", "disks"});
+    f.key("of", "what is corrupted").choice(corruption.what, {"results", "transfers", "disks"});
     const bool disks = corruption.what == Corruption::Of::disks;
     if (const char* other = disks ? "chance" : "every"; f.has(other))
         f.fail(other, Message("disks take 'every', results and transfers take 'chance'"));

@@ -12,7 +12,7 @@ namespace {
 constexpr double kLongestRecoveryTime = 1e9;  // s; a few of them add up to less than simulated time can count
 
 void describeFailureDetection(Fields& f, FailureDetection& detection) {
-    f.key("use").required().registry(detectorEntries).slider().spec(detection.use);
+    f.key("use", "the failure detector").required().registry(detectorEntries).slider().spec(detection.use);
     f.key("on", "the node whose failure detector informs the schedulers").text(detection.on);
     f.key("actOn", "the state in swim at which a node is treated as failed").choice(detection.hasty, {"dead", "suspect"});
 }

@@ -32,7 +32,11 @@ void describeNodePool(Fields& f, NodePool& pool) {
 }
 
 void describeAutoscaler(Fields& f, Autoscaling& scaling) {
-    f.key("use").required().registry(autoscalerRegistry).slider().spec(scaling.rule);
+    f.key("use", "the autoscaler; 'clusterloom autoscalers' lists them")
+        .required()
+        .registry(autoscalerRegistry)
+        .slider()
+        .spec(scaling.rule);
     f.key("pools", "node pools, each with its own limits").objects("nodePool", scaling.pools, describeNodePool);
 }
 

@@ -109,13 +109,17 @@ void declareNodeWords(FieldDef field, std::vector<std::string>& words) {
 
 void describeSheetNodes(Fields& f, SheetNodes& kind) {
     f.key("name", "name of the row on the bill").text(kind.name);
-    declareNodeWords(f.key("on"), kind.on);
+    declareNodeWords(
+        f.key("on", "the nodes of this row; default: all that compute. A node takes the first row that has room for it"),
+        kind.on);
     if (f.reads() && !f.has("name")) kind.name = joinTexts(kind.on, ", ");
     f.key("count", "limits the row to this number of nodes, from the first").whole(kind.count, 1, 100'000'000);
 }
 
 void describeSheetOrigin(Fields& f, SheetOrigin& origin) {
-    f.key("date").schemaPatch(R"({"pattern": "^[0-9]{4}-[0-9]{2}(-[0-9]{2})?$"})").text(origin.date);
+    f.key("date", "month or day of the values, such as 2026-03 or 2026-03-02")
+        .schemaPatch(R"({"pattern": "^[0-9]{4}-[0-9]{2}(-[0-9]{2})?$"})")
+        .text(origin.date);
     if (f.has("date")) {
         const std::string day = origin.date.size() == 7 ? origin.date + "-01" : origin.date;
         const Result<WallTime> date = parseWallTime(day);
@@ -133,8 +137,10 @@ void describeNodePrice(Fields& f, NodePrice& price, const NodePrice& common) {
     f.key("cores", "cores of an instance type that 'plan' may add; such a row has a name and no 'on'")
         .schemaPatch(kSchemaWithoutMaximum)
         .whole(price.type.cores, 1, 1'000'000);
-    f.key("gpus").schemaPatch(kSchemaWithoutMaximum).whole(price.type.gpus, 0, 10'000);
-    f.key("memory").schema(R"({"type": ["number", "string"]})").quantity(price.type.memory, Dimension::memory, 1);
+    f.key("gpus", "GPUs of the instance type").schemaPatch(kSchemaWithoutMaximum).whole(price.type.gpus, 0, 10'000);
+    f.key("memory", "memory of the instance type, in bytes or with a unit")
+        .schema(R"({"type": ["number", "string"]})")
+        .quantity(price.type.memory, Dimension::memory, 1);
     if (f.has("cores") || f.has("gpus") || f.has("memory")) {
         f.require("cores");
         f.require("name");
@@ -142,19 +148,20 @@ void describeNodePrice(Fields& f, NodePrice& price, const NodePrice& common) {
             f.fail("name", Message("an instance type has a name of one word, and no 'on'"));
         price.kind.on = {price.type.name = price.kind.name};
     }
-    f.key("terms").choice(price.terms, priceTermsWords());
+    f.key("terms", "how the nodes are bought; a reserved node is paid for whatever happens to it")
+        .choice(price.terms, priceTermsWords());
     bool hasRate = false;
     const auto declarePrice = [&](const FieldDef& field, double& rate) {
         hasRate = hasRate || field.given() != nullptr;
         declareRate(field, rate);
     };
-    declarePrice(f.key("perHour"), price.perHour);
-    declarePrice(f.key("perCoreHour"), price.perCoreHour);
-    declarePrice(f.key("perDeviceHour"), price.perDeviceHour);
+    declarePrice(f.key("perHour", "price of a node for an hour"), price.perHour);
+    declarePrice(f.key("perCoreHour", "price of a core for an hour"), price.perCoreHour);
+    declarePrice(f.key("perDeviceHour", "price of an accelerator for an hour"), price.perDeviceHour);
     declarePrice(f.key("perGigabyteHour", "price of a gigabyte of memory for an hour"), price.perGigabyteHour);
-    declarePrice(f.key("perStart"), price.perStart);
-    f.key("minimum").time(price.minimum);
-    f.key("step").time(price.step);
+    declarePrice(f.key("perStart", "price added once to each lease"), price.perStart);
+    f.key("minimum", "minimum billed duration of a lease; default: the list's").time(price.minimum);
+    f.key("step", "a lease is rounded up to whole steps; default: the list's").time(price.step);
     f.key("freeIfReclaimed", "a spot lease shorter than this is free if the provider ends it").time(price.freeIfReclaimed);
     f.key("paidWhileFailed", "whether a failed node is still billed; default true")
         .byDefault(true)
@@ -168,15 +175,15 @@ void describeNodePrice(Fields& f, NodePrice& price, const NodePrice& common) {
 
 void describePriceTier(Fields& f, std::pair<double, double>& tier) {
     double bytes = 0;
-    f.key("size").quantity(bytes, Dimension::bytes, 1);
+    f.key("size", "bytes that this tier covers; only the last tier may omit it").quantity(bytes, Dimension::bytes, 1);
     if (f.reads()) tier.first = bytes / kBytesInGigabyte;
-    declareRate(f.key("perGigabyte").required(), tier.second);
+    declareRate(f.key("perGigabyte", "price of a gigabyte in this tier").required(), tier.second);
 }
 
 void describeTrafficPrice(Fields& f, TrafficPrice& price) {
-    f.key("name").text(price.name);
-    declareNodeWords(f.key("from"), price.from);
-    declareNodeWords(f.key("to"), price.to);
+    f.key("name", "name of the row on the bill").text(price.name);
+    declareNodeWords(f.key("from", "the sending nodes; default: all"), price.from);
+    declareNodeWords(f.key("to", "the receiving nodes; default: all"), price.to);
     if (f.reads() && !f.has("name") && (!price.from.empty() || !price.to.empty()))
         price.name = (price.from.empty() ? "*" : joinTexts(price.from, ", ")) + " > " +
                      (price.to.empty() ? "*" : joinTexts(price.to, ", "));
@@ -187,12 +194,14 @@ void describeTrafficPrice(Fields& f, TrafficPrice& price) {
         });
     if (f.reads() && !f.has("name") && price.name.empty())
         price.name = joinTexts(price.across, ", ", [](Boundary each) { return kBoundaryWords[static_cast<std::size_t>(each)]; });
-    f.key("tiers").atMost(kMaxSheetRows, kTooManySheetRows).objects("priceTier", price.tiers, describePriceTier);
+    f.key("tiers", "prices by volume, instead of 'perGigabyte'")
+        .atMost(kMaxSheetRows, kTooManySheetRows)
+        .objects("priceTier", price.tiers, describePriceTier);
     for (std::size_t i = 0; i + 1 < price.tiers.size(); ++i)
         if (price.tiers[i].first == 0) f.fail("tiers", Message("every tier but the last needs a 'size'"));
     if (f.has("perGigabyte") == !price.tiers.empty()) f.fail(Message("needs either 'perGigabyte' or 'tiers'"));
     double flat = 0;
-    declareRate(f.key("perGigabyte"), flat);
+    declareRate(f.key("perGigabyte", "price of a gigabyte (10^9 bytes)"), flat);
     if (f.has("perGigabyte")) price.tiers.emplace_back(0, flat);
     f.key("period", "billing period after which the tiers start again")
         .byDefault(Time::never())
@@ -201,7 +210,7 @@ void describeTrafficPrice(Fields& f, TrafficPrice& price) {
 }
 
 void describeStoragePrice(Fields& f, StoragePrice& price) {
-    declareRate(f.key("perGigabyteMonth"), price.perGigabyteMonth);
+    declareRate(f.key("perGigabyteMonth", "price of storing a gigabyte for 730 hours"), price.perGigabyteMonth);
     f.key("bytes", "bytes stored throughout the run, in addition to the workload's data")
         .quantity(price.bytes, Dimension::bytes, 0, kGreatestRate * kBytesInGigabyte);
     declareRate(f.key("perRequest", "price of a transfer from or to the storage node, or of a request to an object store"),
@@ -217,7 +226,7 @@ void describePowerCurve(Fields& f, NodePower& power, std::vector<std::string>& c
     std::vector<std::string> names;
     for (const PublishedServer& server : publishedServers()) names.emplace_back(server.name);
     std::size_t chosen = 0;
-    f.key("server").writtenIf(false).choice(chosen, names);
+    f.key("server", "a published power curve, instead of 'watts' or 'idle' and 'peak'").writtenIf(false).choice(chosen, names);
     if (f.has("server")) {
         const PublishedServer& server = publishedServers()[chosen];
         power.table.assign(server.watts.begin(), server.watts.end());
@@ -232,37 +241,42 @@ void describePowerCurve(Fields& f, NodePower& power, std::vector<std::string>& c
         f.fail("watts", Message("falls with the load: the idle node's value comes first"));
     for (const char* end : {"idle", "peak"})
         if (hasEnds) f.require(end);
-    declareWatts(f.key("idle"), power.idle);
-    declareWatts(f.key("peak"), power.peak);
+    declareWatts(f.key("idle", "power of a node without load"), power.idle);
+    declareWatts(f.key("peak", "power of a node when all its cores compute"), power.peak);
     if (power.peak < power.idle) f.fail("peak", Message("is less than 'idle'"));
-    f.key("curve").choice(power.fan, {"line", "fan"});
+    f.key("curve", "how power rises from 'idle' to 'peak': linearly, or by the curve of Fan et al.")
+        .choice(power.fan, {"line", "fan"});
     if (!power.table.empty() && f.has("curve")) f.fail("curve", Message("goes with 'idle' and 'peak', not with a table"));
 }
 
 void describeNodePower(Fields& f, NodePower& power, const PowerSheet& sheet, std::vector<std::string>& credits) {
     describeSheetNodes(f, power.kind);
     describePowerCurve(f, power, credits);
-    declareWatts(f.key("deviceIdle"), power.deviceIdle);
-    declareWatts(f.key("devicePeak"), power.devicePeak, power.deviceIdle);
+    declareWatts(f.key("deviceIdle", "power of each idle accelerator"), power.deviceIdle);
+    declareWatts(f.key("devicePeak", "power of each busy accelerator; default: deviceIdle"), power.devicePeak, power.deviceIdle);
     if (power.devicePeak < power.deviceIdle) f.fail("devicePeak", Message("is less than 'deviceIdle'"));
-    declareWatts(f.key("off"), power.off);
-    declareWatts(f.key("starting"), power.starting, f.reads() ? power.wattsAt(1) : 0);
-    f.key("sleepAfter").byDefault(Time::never()).time(power.sleepAfter);
-    declareWatts(f.key("asleep"), power.asleep, power.off);
+    declareWatts(f.key("off", "power of a node that is off"), power.off);
+    declareWatts(f.key("starting", "power of a node while it starts; default: that at full load"), power.starting,
+                 f.reads() ? power.wattsAt(1) : 0);
+    f.key("sleepAfter", "idle time after which a node sleeps; default: never").byDefault(Time::never()).time(power.sleepAfter);
+    declareWatts(f.key("asleep", "power of a sleeping node; default: the value of 'off'"), power.asleep, power.off);
     if (f.has("asleep")) f.require("sleepAfter");
     if (f.reads()) {
         power.pue = sheet.pue;
         power.carbon = sheet.carbon;
     }
     f.key("pue", kPueHelp).alwaysWritten().number(power.pue, 1, kGreatestPue);
-    declareDayCurve(f.key("carbon"), power.carbon);
+    declareDayCurve(f.key("carbon", "carbon intensity in g CO2e per kWh; default: the sheet's"), power.carbon);
 }
 
 }  // namespace
 
 void describePriceList(Fields& f, PriceList& list) {
     describeSheetOrigin(f, list.origin);
-    f.key("currency").required().schemaPatch(R"({"minLength": 1, "maxLength": 16})").text(list.currency);
+    f.key("currency", "unit of all prices, such as EUR")
+        .required()
+        .schemaPatch(R"({"minLength": 1, "maxLength": 16})")
+        .text(list.currency);
     const auto isControl = [](unsigned char c) { return c < ' '; };
     if (list.currency.empty() || list.currency.size() > kLongestCurrency || std::ranges::any_of(list.currency, isControl))
         f.fail("currency", Message("expected a short word such as \"EUR\""));
@@ -289,8 +303,8 @@ void describePriceFile(Fields& f, PriceList& list) {
 void describePowerSheet(Fields& f, PowerSheet& sheet) {
     describeSheetOrigin(f, sheet.origin);
     declareWatts(f.key("base", "power of all equipment other than the nodes"), sheet.base);
-    declareWatts(f.key("perLink"), sheet.perLink);
-    declareRate(f.key("joulesPerGigabyte"), sheet.joulesPerGigabyte);
+    declareWatts(f.key("perLink", "power of each direction of a cable"), sheet.perLink);
+    declareRate(f.key("joulesPerGigabyte", "energy of the data that arrives at another node"), sheet.joulesPerGigabyte);
     f.key("pue", kPueHelp).byDefault(1).number(sheet.pue, 1, kGreatestPue);
     declareDayCurve(f.key("carbon", "carbon intensity in g CO2e per kWh"), sheet.carbon);
     std::vector<std::string> credits;

@@ -18,9 +18,15 @@ constexpr double kLargestStoredFile = 1e21;  // B
 void describeStoredFile(Fields& f, StoredFileSpec& file) {
     f.title(Text("%1"), {file.name});
     f.key("name").required().schemaPatch(R"({"minLength": 1})").text(file.name);
-    f.key("size").required().slider(Text("size")).quantity(file.bytes, Dimension::bytes, 0, kLargestStoredFile);
-    f.key("count").byDefault(1).slider(Text("number of files")).whole(file.count, 1, StorageLayout::kMaxFiles);
-    f.key("at").slider(Text("time of writing")).time(file.at);
+    f.key("size", "size of each file")
+        .required()
+        .slider(Text("size"))
+        .quantity(file.bytes, Dimension::bytes, 0, kLargestStoredFile);
+    f.key("count", "number of files; several are named NAME/0, NAME/1 ...")
+        .byDefault(1)
+        .slider(Text("number of files"))
+        .whole(file.count, 1, StorageLayout::kMaxFiles);
+    f.key("at", "when the files are written; absent: they exist from the start").slider(Text("time of writing")).time(file.at);
     f.key("from", "the node that writes the files, or wrote them before the run").text(file.from);
     f.key("on", "the data nodes that hold the files at the start; default: all").text(file.on);
 }
@@ -43,7 +49,7 @@ void walkStoreParameters(const NumberWalk& at, Spec& store) {
 
 void describeStore(Fields& f, Storage& storage) {
     Spec& store = engaged(storage.use);
-    f.key("use")
+    f.key("use", "the store; 'clusterloom stores' lists them")
         .required()
         .registry(storageRegistry)
         .slidersBy([&](const NumberWalk& at) { walkStoreParameters(at, store); })

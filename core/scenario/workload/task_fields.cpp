@@ -75,7 +75,7 @@ void describeInlineTask(Fields& f, InlineTask& task) {
         });
     if (task.serialFraction.has_value() && !task.efficiency.empty())
         f.fail(Message("task '%1' takes either 'serialFraction' or 'efficiency'", {task.id}));
-    f.key("memory").slider(Text("memory"), kMemoryRange).quantity(task.memory, Dimension::memory);
+    f.key("memory", "memory that the task needs").slider(Text("memory"), kMemoryRange).quantity(task.memory, Dimension::memory);
     f.key("accelerator", "kind of device needed").text(task.accelerator);
     describeKernelTerms(f, task.terms.kernel);
     f.key("firstItem", "first item (image, record) the task works on").whole(task.firstItem, 0, kMaxTaskItems);
@@ -95,8 +95,8 @@ void describeInlineTask(Fields& f, InlineTask& task) {
 
 void describeInlineEdge(Fields& f, InlineEdge& edge) {
     f.title(Text("Edge %1 → %2"), {edge.from, edge.to});
-    f.key("from").required().text(edge.from);
-    f.key("to").required().text(edge.to);
+    f.key("from", "the task that produces the data").required().text(edge.from);
+    f.key("to", "the task that waits for it").required().text(edge.to);
     f.key("bytes").slider(Text("size")).quantity(edge.bytes, Dimension::bytes);
 }
 

@@ -139,7 +139,11 @@ void describeSchedulerHost(Fields& f, Spec& scheduler, SchedulerHost& host) {
     };
     f.about("a scheduler that runs on a node or has delays");
     f.schemaPatch(R"({"dependentRequired": {"takeover": ["on"]}})");
-    f.key("use").required().registry(schedulerRegistry).slider().spec(scheduler);
+    f.key("use", "the scheduler; 'clusterloom schedulers' lists them")
+        .required()
+        .registry(schedulerRegistry)
+        .slider()
+        .spec(scheduler);
     f.key("on", "the node that hosts the scheduler; messages cross the network, and the scheduler fails with this node")
         .text(host.on);
     declareDelay(

@@ -26,7 +26,7 @@ void describeLabelSource(Fields& f, std::string& path, LabelFileOptions& options
     if (options.truthFile.starts_with('/')) f.fail("truthFile", Message("must be a path from the folder of the label set"));
     f.key("wide", "a row is an item and a column a worker").boolean(options.wide);
     f.key("models", "workers that are models; a final * matches any ending").texts(options.models);
-    f.key("truthIsModelLabelled").boolean(options.truthIsModelLabelled);
+    f.key("truthIsModelLabelled", "a model gave the true classes, and reports say so").boolean(options.truthIsModelLabelled);
 }
 
 Result<SystemJob> jobOfGuessTable(std::string_view content, const std::string& path) {

@@ -119,10 +119,11 @@ void declareRecordedSetting(FieldDef& field, std::pair<std::string, std::string>
 
 void describeRecordedApplication(Fields& f, RecordedApplication& recorded) {
     f.about("what a log says of the whole application");
-    f.key("version").text(recorded.version);
+    f.key("version", "version of Spark, such as 3.5.1").text(recorded.version);
     f.key("settings", "NAME=VALUE, as logged").list(recorded.settings, declareRecordedSetting);
     f.key("cluster").object("recordedCluster", recorded.cluster, describeRecordedCluster);
-    f.key("executors").objects("recordedExecutor", recorded.executors, describeRecordedExecutor);
+    f.key("executors", "the executors that came late or left early")
+        .objects("recordedExecutor", recorded.executors, describeRecordedExecutor);
 }
 
 void describeDatasetAmounts(Fields& f, DatasetSpec& set) {
@@ -172,7 +173,7 @@ private:
 
     void describeDependency(Fields& f, DatasetDependency& parent) const {
         f.about("how a dataset reads an earlier one");
-        declareDatasetName(f.key("dataset").required(), parent.dataset);
+        declareDatasetName(f.key("dataset", "name of the earlier dataset").required(), parent.dataset);
         f.key("by", "kind of dependency").choice(parent.kind, {"partition", "shuffle", "broadcast"});
         f.key("combine", "share of a shuffle's bytes that is left after the combiner").byDefault(1).fraction(parent.combine);
         f.key("combineWork", "work of the combiner per input byte").quantity(parent.combineWork, Dimension::work, 0, 1e9);
@@ -210,7 +211,7 @@ private:
         const auto number = static_cast<std::uint32_t>(&job - spec_.actions.data());
         f.about("a job; without submit and after it comes after the action before it");
         f.key("name", "default \"job N\", from 0").text(job.name);
-        declareDatasetName(f.key("dataset").required(), job.dataset);
+        declareDatasetName(f.key("dataset", "name of the dataset that the job computes").required(), job.dataset);
         f.key("output", "where the result goes; 'store' writes it to the file system")
             .choice(job.output, {"store", "collect", "discard", "shuffle"});
         f.key("replicas", "replication factor of the output; default: the system's").whole(job.replicas, 1, 512);
@@ -227,7 +228,7 @@ private:
                 actions_.declare(each, before, nameOfAction(spec_.actions[before], before));
             });
         f.key("pause", "time between the end of those actions and the submission").seconds(job.pause, 0, kLatestSubmission);
-        f.key("pool").text(job.pool);
+        f.key("pool", "name of the job's fair scheduling pool").text(job.pool);
         f.key("uncache", "datasets that are evicted from the cache when the action ends")
             .orOne()
             .list(job.uncache, [&](FieldDef& each, std::uint32_t& dataset) { declareDatasetName(each, dataset); });

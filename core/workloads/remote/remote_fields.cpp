@@ -28,12 +28,12 @@ const std::vector<RemoteVerb>& remoteVerbs() {
         {"put", "the new name", {"count", "bytes"}},
         {"get", "ray.get", {"catch"}},
         {"wait", "ray.wait for all"},
-        {"compute", ""},
+        {"compute", "time for which the caller computes"},
         {"reserve", "a placement group", {"as", "count"}},
         {"remove", "placement groups"},
         {"kill", "actors"},
         {"del", "names"},
-        {"repeat", "", {"calls"}}};
+        {"repeat", "how many times the steps in 'calls' run", {"calls"}}};
     return verbs;
 }
 
@@ -54,8 +54,8 @@ void declareRemoteRetries(Fields& f, const char* key, Member& retries) {
 }
 
 void describeRemoteResources(Fields& f, RemoteResources& resources) {
-    f.key("cpus").alwaysWritten().number(resources.cpus, 0, 1e6);
-    f.key("gpus").number(resources.gpus, 0, 1e6);
+    f.key("cpus", "requested CPUs; default 1 for a function, otherwise 0").alwaysWritten().number(resources.cpus, 0, 1e6);
+    f.key("gpus", "requested GPUs").number(resources.gpus, 0, 1e6);
     f.key("memory", "requested memory").quantity(resources.memory, Dimension::memory, 0, 1e15);
 }
 
@@ -86,18 +86,20 @@ void describeRemoteStep(Fields& f, RemoteStep& step) {
     for (std::size_t i = 0; i < verbs.size(); ++i)
         declareRemoteVerb(key(verbs[i].key, verbs[i].help), static_cast<RemoteStep::Kind>(i), step);
     declareRemoteName(key("as", "name of the step's result"), step.as);
-    key("count").alwaysWritten().whole(step.count, 1, kMaxRemoteCount);
+    key("count", "number of calls, actors, objects or placement groups; default 1")
+        .alwaysWritten()
+        .whole(step.count, 1, kMaxRemoteCount);
     key("window", "call i waits for call i - window").whole(step.window, 0, kMaxRemoteCount);
     declareRemoteName(key("actor", "the function is a method of these actors"), step.actor);
     key("args", "objects that every call receives").orOne().texts(step.args);
     key("each", "objects that are divided among the calls").orOne().texts(step.each);
     declareRemoteName(key("group", "placement groups"), step.group);
-    key("bundle").whole(step.bundle, 0, kMaxRemoteCount);
+    key("bundle", "index of a bundle of 'group', from 0; default: any").whole(step.bundle, 0, kMaxRemoteCount);
     key("level", "recursion level of the call").whole(step.level, 0, kMaxRemoteCount);
     key("less", "how far the recursion level is below the caller's").whole(step.less, 0, kMaxRemoteCount);
-    key("bytes").quantity(step.bytes, Dimension::bytes, 0, 1e15);
+    key("bytes", "size of each object of 'put'").quantity(step.bytes, Dimension::bytes, 0, 1e15);
     key("catch", "an error does not end the caller").boolean(step.catches);
-    key("calls").objects("remoteStep", step.calls, describeRemoteStep);
+    key("calls", "the steps that 'repeat' repeats").objects("remoteStep", step.calls, describeRemoteStep);
     if (step.bundle.has_value()) f.require("group");
     if (!step.actor.empty() && !step.group.empty()) f.fail("group", Message("a method runs where its actor is"));
 }
@@ -108,12 +110,14 @@ void describeRemoteCallee(Fields& f, RemoteFunction& function) {
     f.key("variation", "standard deviation of the time over its mean").number(function.variation, 0, 10);
     describeRemoteResources(f, function.needs);
     f.key("uses", "memory that is actually used").quantity(function.uses, Dimension::memory, 0, 1e15);
-    f.key("strategy").choice(function.strategy, {"default", "spread", "each-node"});
+    f.key("strategy", "scheduling strategy; each-node binds call i to the ith node after the head")
+        .choice(function.strategy, {"default", "spread", "each-node"});
     f.key("on", "names, labels or groups of nodes").orOne().texts(function.on);
     f.key("soft", "allows other nodes while all those in 'on' are down").boolean(function.soft);
     if (!function.on.empty() && function.strategy == RemoteStrategy::eachNode)
         f.fail("on", Message("cannot be combined with 'each-node'"));
-    f.key("calls").objects("remoteStep", function.calls, describeRemoteStep);
+    f.key("calls", "steps that the function or constructor takes after its 'time'")
+        .objects("remoteStep", function.calls, describeRemoteStep);
 }
 
 void describeRemoteFunction(Fields& f, RemoteFunction& function) {
@@ -121,7 +125,7 @@ void describeRemoteFunction(Fields& f, RemoteFunction& function) {
     if (f.reads()) function.needs.cpus = 1;
     describeRemoteCallee(f, function);
     f.key("bytes", "size of each result").quantity(function.bytes, Dimension::bytes, 0, 1e15);
-    f.key("outputs").byDefault(1).whole(function.outputs, 1, 1'000'000);
+    f.key("outputs", "number of results of a call").byDefault(1).whole(function.outputs, 1, 1'000'000);
     declareRemoteRetries(f, "maxRetries", function.maxRetries);
     f.key("base", "base case: a call below this recursion level skips its steps").whole(function.base, 0, kMaxRemoteCount);
     declareRemoteName(f.key("gives", "name of the references that the function returns"), function.gives);
@@ -133,7 +137,7 @@ void describeRemoteActor(Fields& f, RemoteFunction& actor) {
     describeRemoteCallee(f, actor);
     declareRemoteRetries(f, "maxRestarts", actor.maxRestarts);
     declareRemoteRetries(f, "maxTaskRetries", actor.maxTaskRetries);
-    f.key("maxConcurrency").byDefault(1).whole(actor.maxConcurrency, 1, 10'000);
+    f.key("maxConcurrency", "calls that one actor runs at a time").byDefault(1).whole(actor.maxConcurrency, 1, 10'000);
     f.key("detached", "whether the actor outlives its owner").boolean(actor.detached);
 }
 
@@ -151,7 +155,10 @@ void describeRemoteBundles(Fields& f, std::vector<RemoteResources>& bundles) {
 void describeRemoteGroup(Fields& f, RemoteGroup& group) {
     f.about("a placement group");
     declareRemoteName(f.key("name").required(), group.name);
-    f.key("strategy").choice(group.strategy, bundleStrategyNames());
+    f.key("strategy",
+          "bundles go to few nodes (PACK) or to different ones (SPREAD); STRICT_PACK demands one node, STRICT_SPREAD a node for "
+          "each")
+        .choice(group.strategy, bundleStrategyNames());
     f.key("bundles").required().each([&](FieldDef& each) { each.object("remoteBundle", group.bundles, describeRemoteBundles); });
     if (group.bundles.empty()) f.fail("bundles", Message("a placement group needs a bundle"));
 }
@@ -161,7 +168,7 @@ void describeRemoteProgram(Fields& f, RemoteDescription& program) {
     f.key("functions").objects("remoteFunction", program.functions, describeRemoteFunction);
     f.key("actors").objects("remoteActor", program.actors, describeRemoteActor);
     f.key("groups").objects("remoteGroup", program.groups, describeRemoteGroup);
-    f.key("calls").required().objects("remoteStep", program.calls, describeRemoteStep);
+    f.key("calls", "the steps of the driver").required().objects("remoteStep", program.calls, describeRemoteStep);
 }
 
 // A program is written back as it was read.

@@ -104,7 +104,8 @@ void describeVertexParameters(Fields& f, Spec& algorithm) {
             const char* schema = takesFlag                         ? R"({"type": ["boolean", "string"]})"
                                  : param.type == ParamType::choice ? R"({"type": "string"})"
                                                                    : R"({"type": ["number", "string"]})";
-            f.key(param.name)
+            // The help of "iterations" names a default that differs between the algorithms.
+            f.key(param.name, param.name == "iterations" ? "number of iterations of pagerank or cdlp" : param.help.c_str())
                 .readBy([&](const Json& value) { return readVertexParameter(value, param.name, algorithm); })
                 .schema(schema)
                 .writtenIf(false)

@@ -34,6 +34,12 @@ Json scenarioSchema() {
 
 std::string plainValue(const Json& value) { return value.is_string() ? value.get<std::string>() : value.dump(); }
 
+// A double cannot hold the largest seed, so the bounds of an integer are printed as they are.
+std::string boundText(const Json& schema, const char* bound) {
+    return plainValue(schema.value("type", Json())) == "integer" ? schema[bound].dump()
+                                                                 : formatNumber(schema[bound].get<double>());
+}
+
 // What a schema accepts, in a few words of Markdown.
 std::string valuesOf(const Json& schema) {
     if (schema.contains("$ref")) {
@@ -51,8 +57,8 @@ std::string valuesOf(const Json& schema) {
     }
     if (schema.contains("additionalProperties")) return "names, each with " + valuesOf(schema["additionalProperties"]);
     std::string text = joinTexts(forms, " or ");
-    if (schema.contains("minimum")) text += " from " + formatNumber(schema["minimum"].get<double>());
-    if (schema.contains("maximum")) text += " to " + formatNumber(schema["maximum"].get<double>());
+    if (schema.contains("minimum")) text += " from " + boundText(schema, "minimum");
+    if (schema.contains("maximum")) text += " to " + boundText(schema, "maximum");
     return text;
 }
 

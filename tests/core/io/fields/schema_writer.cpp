@@ -14,14 +14,14 @@ namespace {
 
 struct QuantityDefinition {
     Dimension dimension;
-    const char *name, *unit, *example;
+    const char *name, *unit, *example;  // a plain number has no unit
 };
 
 constexpr QuantityDefinition kQuantityDefinitions[]{
     {Dimension::time, "time", "seconds", "20 ms"},        {Dimension::bytes, "bytes", "bytes", "1.5 GB"},
     {Dimension::memory, "bytes", "bytes", "1.5 GB"},      {Dimension::bandwidth, "bandwidth", "bytes a second", "10 Gbps"},
     {Dimension::speed, "speed", "flop a second", "3 Gf"}, {Dimension::work, "work", "flop", "5 Gflop"},
-    {Dimension::number, "number", "a number", "2"}};
+    {Dimension::number, "number", nullptr, "2"}};
 
 Json schemaReference(const std::string& name) { return {{"$ref", "#/$defs/" + name}}; }
 
@@ -230,11 +230,13 @@ Json formatSchema(const char* title, DescribeFields describe) {
     definitions.get_ref<Json::object_t&>().reserve(kUsualDefinitions);
     for (const QuantityDefinition& each : kQuantityDefinitions) {
         Json& definition = definitions[each.name] = Json::object();
-        definition["description"] = std::string(each.unit) + ": a number, or text with a unit such as \"" + each.example + "\"";
+        const std::string forms = each.unit != nullptr ? std::string(each.unit) + ": a number, or text with a unit"
+                                                       : "a number, which may be written as text";
+        definition["description"] = forms + " such as \"" + each.example + "\"";
         definition["anyOf"] = Json::parse(R"([{"type": "number", "minimum": 0}, {"type": "string", "pattern": "^\\s*[0-9.]"}])");
     }
-    definitions["spec"] =
-        Json::parse(R"({"description": "registry text: name or name[key=value,...]", "type": "string", "minLength": 1})");
+    definitions["spec"] = Json::parse(R"({"description": "a name with optional parameters: name or name[key=value,...]",
+                        "type": "string", "minLength": 1})");
     Json schema{{"$schema", "https://json-schema.org/draft/2020-12/schema"}, {"title", title}};
     schema.update(SchemaWriter(definitions).schemaOf(describe));
     schema["$defs"] = std::move(definitions);
