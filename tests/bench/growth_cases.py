@@ -50,8 +50,9 @@ def scheduler_cases(name: str, family: str) -> list[Case]:
     options = f"{STAR} {scheduler}"
     shapes = [("tasks in more layers", DEEP, {}), ("tasks in wider layers", WIDE, WIDE_NEEDS),
               ("parents of one task", "fork-join[width={n}]", JOIN_NEEDS)]
-    cases = [Case(grows, 150 if name in needs else size, f"run {workload} {options}", need=needs.get(name, Need()))
-             for grows, workload, needs in shapes]
+    quadratic_size = size if name == "hbmct" else 150
+    cases = [Case(grows, quadratic_size if name in needs else size, f"run {workload} {options}",
+                  need=needs.get(name, Need())) for grows, workload, needs in shapes]
     cases.append(Case("nodes", 50, f"run layered[tasks={size // 4}] {NODES} {scheduler}",
                       need=ALL_NODES if name == "lookahead-heft" else Need()))
     if family in ("online policies", "named systems", "batch queues") and name not in WIDE_NEEDS:
