@@ -18,6 +18,17 @@ TEST(UnusedInputCli, AnAssumptionThatNoTaskNeeds) {
             << assumption;
 }
 
+TEST(UnusedInputCli, EngineSettingsOfAnotherGpu) {
+    const ScratchFolder folder;
+    folder.write("result.json",
+                 R"({"backend": "vllm", "model_id": "llama3-8b", "gpu": "A100", "max_num_seqs": 7, "request_rate": 1,
+        "completed": 2, "total_input_tokens": 20, "total_output_tokens": 8, "input_lens": [10, 10], "output_lens": [4, 4]})");
+    const std::string run = "run 'llm[requests=result.json]' --platform 'gpu-cluster[gpu=h100]'";
+    EXPECT_THAT(clusterloom(run, folder.path()).errors, HasSubstr("[maxNumSeqs=7] were recorded on the GPU a100"));
+    EXPECT_THAT(clusterloom(run + " --system 'serving[maxNumSeqs=7]'", folder.path()).errors,
+                testing::Not(HasSubstr("maxNumSeqs")));
+}
+
 TEST(UnusedInputCli, GpusWithoutWatts) {
     const ScratchFolder folder;
     folder.write("power.json", R"({"nodes": [{"idle": 100, "peak": 350}]})");

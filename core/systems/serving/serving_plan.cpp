@@ -82,6 +82,20 @@ Status checkServedRequests(ServingPlan& plan) {
     return Done{};
 }
 
+// The size of the cache is left out, because it cannot apply to another GPU.
+void warnOfUnusedEngineSettings(ServingPlan& plan, const Spec& given, const GpuCluster& cluster) {
+    const RecordedEngine& engine = plan.job->engine;
+    if (engine.gpu.empty() || engine.gpu == cluster.gpu.name) return;
+    Spec unused;
+    for (const auto& [name, value] : engine.settings.arguments)
+        if (name != "numGpuBlocks" && given.find(name) == nullptr) unused.set(name, value);
+    if (unused.arguments.empty()) return;
+    plan.warnings.push_back(
+        Message("serving: the engine settings %1 were recorded on the GPU %2, and are not used on another; state those that "
+                "should apply as parameters of the system",
+                {unused.text(), engine.gpu}));
+}
+
 Result<std::shared_ptr<SystemPlan>> planServing(const SystemInput& input) {
     const auto plan = std::make_shared<ServingPlan>();
     const auto job = input.job.serving.get();
@@ -97,6 +111,7 @@ Result<std::shared_ptr<SystemPlan>> planServing(const SystemInput& input) {
     Result<ReplicaSetup> setup = replicaSetupFor(given, *plan->job, cluster);
     if (!setup) return setup.error();
     plan->setup = std::move(*setup);
+    warnOfUnusedEngineSettings(*plan, given, cluster);
     if (const Status placed = placeServingReplicas(*plan, input, cluster); !placed) return placed.error();
     if (const Status added = addServingWorkers(*plan, input.platform); !added) return added.error();
     if (const Status fits = checkServedRequests(*plan); !fits) return fits.error();
