@@ -6678,9 +6678,9 @@
   <translation>"vertices" 中有 %1 个顶点，应为每个顶点各给出一个</translation></message>
 <message><source>expected one word, such as eu-west</source>
   <translation>应为一个词，例如 eu-west</translation></message>
-<message><source>expected registry text, {"file": ...} or {"nodes": ...}, found %1</source>
+<message><source>expected name[key=value], {"file": ...} or {"nodes": ...}, found %1</source>
   <translation>应为“名称[参数]”形式的文本、{"file": ...} 或 {"nodes": ...}，实际为 %1</translation></message>
-<message><source>expected registry text, {"file": ...} or {"tasks": ...}, found %1</source>
+<message><source>expected name[key=value], {"file": ...} or {"tasks": ...}, found %1</source>
   <translation>应为“名称[参数]”形式的文本、{"file": ...} 或 {"tasks": ...}，实际为 %1</translation></message>
 <message><source>expected text</source>
   <translation>应为文本</translation></message>

@@ -303,7 +303,7 @@ void describeInlinePosition(Fields& f, InlinePosition& position) {
 
 Status readPlatformText(const Json& value, PlatformSource& source) {
     if (!value.is_string())
-        return failure("expected registry text, {\"file\": ...} or {\"nodes\": ...}, found %1", {kindOf(value)});
+        return failure("expected name[key=value], {\"file\": ...} or {\"nodes\": ...}, found %1", {kindOf(value)});
     std::string text;
     if (Status read = readText(value, text); !read) return read;
     Result<PlatformSource> named = parsePlatformSource(text);

@@ -89,7 +89,7 @@ constexpr double kLongestDelay = 1e9;  // s; a few of them add up to less than s
 
 Status readWorkloadText(const Json& value, WorkloadSource& source) {
     if (!value.is_string())
-        return failure("expected registry text, {\"file\": ...} or {\"tasks\": ...}, found %1", {kindOf(value)});
+        return failure("expected name[key=value], {\"file\": ...} or {\"tasks\": ...}, found %1", {kindOf(value)});
     std::string text;
     if (Status read = readText(value, text); !read) return read;
     Result<WorkloadSource> named = parseWorkloadSource(text);
