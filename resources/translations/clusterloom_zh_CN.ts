@@ -5338,6 +5338,14 @@
         <source>Simulating: %1 of %2 runs are done…</source>
         <translation>正在仿真：%2 次运行中已完成 %1 次…</translation>
     </message>
+    <message>
+        <source>Killed at their time limit: %1 instead of %2.</source>
+        <translation>%1 个作业因超时被终止，原为 %2 个。</translation>
+    </message>
+    <message>
+        <source>Deadlines missed: %1 instead of %2.</source>
+        <translation>错过 %1 个截止时间，原为 %2 个。</translation>
+    </message>
 </context>
 <context>
     <name>RunMenus</name>

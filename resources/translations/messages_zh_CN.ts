@@ -208,8 +208,8 @@
   <translation>%1 张图像</translation></message>
 <message><source>%1 %plural{job asks for a part of a core or GPU and takes a whole one|jobs ask for parts of cores or GPUs and take whole ones}1</source>
   <translation>%1 个作业申请了不足一个的核或 GPU，按整个计算</translation></message>
-<message><source>%1 %plural{job asks for more GPUs on a node than fit; it is|jobs ask for more GPUs on a node than fit; they are}1 spread over more nodes</source>
-  <translation>%1 个作业在单个节点上申请的 GPU 放不下，改为分散到更多节点上</translation></message>
+<message><source>%1 %plural{job asks for more GPUs, cores or memory on a node than fit; it is|jobs ask for more GPUs, cores or memory on a node than fit; they are}1 spread over more nodes</source>
+  <translation>%1 个作业在单个节点上申请的 GPU、核或内存放不下，改为分散到更多节点上</translation></message>
 <message><source>%1 %plural{job asks|jobs ask}1 for more GPUs than fit</source>
   <translation>%1 个作业申请的 GPU 放不下</translation></message>
 <message><source>%1 %plural{job belongs to a queue|jobs belong to queues}1</source>
@@ -710,8 +710,8 @@
   <translation>%1 也出现在第 %2 行；每人只能占一行</translation></message>
 <message><source>%1 is ambiguous; write %2 or %3</source>
   <translation>%1 有歧义；请写 %2 或 %3</translation></message>
-<message><source>%1 is assumed for the %2 as for the %3; give --price before comparing their costs</source>
-  <translation>假设 %2 的价格与 %3 相同，都是 %1；比较两者的费用之前，请给出 --price</translation></message>
+<message><source>%1 is assumed for the %2 as for the %3%hint{; give --price before comparing their costs}</source>
+  <translation>假设 %2 的价格与 %3 相同，都是 %1%hint{；比较两者的费用之前，请给出 --price}</translation></message>
 <message><source>%1 is best here: the next, %2, takes %3 longer.</source>
   <translation>这里 %1 最好：其次是 %2，用时多 %3。</translation></message>
 <message><source>%1 is best on average: the next, %2, takes %3 longer.</source>
@@ -1088,6 +1088,8 @@
   <translation>%1、%2</translation></message>
 <message><source>%1, %2 %plural{class|classes}2 found, true labels unknown</source>
   <translation>%1，识别出 %2 个类别，真实标签未知</translation></message>
+<message><source>%1, %2 %plural{keeps|keep}3 %4, for %5 an hour. This answer is preliminary.</source>
+  <translation>%1，%2 可使 %4，每小时费用为 %5。这是初步答案。</translation></message>
 <message><source>%1, %2 %plural{keeps|keep}3 %4, for %5 an hour; allowing for the simulation's error, you need %6.</source>
   <translation>%1，%2 可使 %4，每小时费用为 %5；计入仿真误差，所需副本数 %6。</translation></message>
 <message><source>%1, %2 and %3 replace that; write it there</source>
@@ -4618,6 +4620,8 @@
   <translation>Pareto 分布只在 shape 大于 1 时才有均值</translation></message>
 <message><source>a Parquet table</source>
   <translation>Parquet 表</translation></message>
+<message><source>a Raft client has used up its serial numbers</source>
+  <translation>一个 Raft 客户端的序列号已用尽</translation></message>
 <message><source>a SPLITDUPLEX link needs the direction UP or DOWN, found '%1'</source>
   <translation>SPLITDUPLEX 链路需要方向 UP 或 DOWN，写的是 '%1'</translation></message>
 <message><source>a TASK has an id, a transformation and a runtime</source>
@@ -6050,8 +6054,8 @@
   <translation>检查点耗时</translation></message>
 <message><source>checkpoint time so far</source>
   <translation>累计写检查点时间</translation></message>
-<message><source>checkpointEvery counts steps, whose time differs between clusters; the plan saves at Daly's interval instead (--checkpoint-every sets another)</source>
-  <translation>checkpointEvery 按训练步计，而每步的用时因集群而异；规划改按 Daly 间隔保存（可用 --checkpoint-every 另设间隔）</translation></message>
+<message><source>checkpointEvery counts steps, whose time differs between clusters; the plan saves at Daly's interval instead%hint{ (--checkpoint-every sets another)}</source>
+  <translation>checkpointEvery 按训练步计，而每步的用时因集群而异；规划改按 Daly 间隔保存%hint{（可用 --checkpoint-every 另设间隔）}</translation></message>
 <message><source>checkpoints</source>
   <translation>检查点</translation></message>
 <message><source>checkpoints</source><comment>systems</comment>
@@ -6674,14 +6678,14 @@
   <translation>应为 key=value，而不是 %1，原文：</translation></message>
 <message><source>expected makespan</source>
   <translation>期望完工时间</translation></message>
-<message><source>expected one for each of the %1 in "vertices"</source>
-  <translation>"vertices" 中有 %1 个顶点，应为每个顶点各给出一个</translation></message>
-<message><source>expected one word, such as eu-west</source>
-  <translation>应为一个词，例如 eu-west</translation></message>
 <message><source>expected name[key=value], {"file": ...} or {"nodes": ...}, found %1</source>
   <translation>应为“名称[参数]”形式的文本、{"file": ...} 或 {"nodes": ...}，实际为 %1</translation></message>
 <message><source>expected name[key=value], {"file": ...} or {"tasks": ...}, found %1</source>
   <translation>应为“名称[参数]”形式的文本、{"file": ...} 或 {"tasks": ...}，实际为 %1</translation></message>
+<message><source>expected one for each of the %1 in "vertices"</source>
+  <translation>"vertices" 中有 %1 个顶点，应为每个顶点各给出一个</translation></message>
+<message><source>expected one word, such as eu-west</source>
+  <translation>应为一个词，例如 eu-west</translation></message>
 <message><source>expected text</source>
   <translation>应为文本</translation></message>
 <message><source>expected the names of the nodes to copy, such as 'g01*2 c01'</source>
@@ -7183,7 +7187,7 @@
 <message><source>interrupted</source>
   <translation>已中断</translation></message>
 <message><source>interrupted before the first configuration was simulated</source>
-  <translation>还没仿真第一个配置就被中断了</translation></message>
+  <translation>第一个配置尚未完成仿真就被中断</translation></message>
 <message><source>interrupted every</source>
   <translation>中断间隔</translation></message>
 <message><source>interruption rate</source>
@@ -7314,6 +7318,8 @@
   <translation>不是 OTF2 档案的组成部分</translation></message>
 <message><source>is not read; 'mapred job -history all FILE' prints the times of its tasks, for a table with the columns 'task', 'start' and 'end'</source>
   <translation>无法读取；'mapred job -history all FILE' 会打印各任务的时间，可据此做一张含 'task'、'start' 和 'end' 列的表</translation></message>
+<message><source>is not read; give the output of 'sacct -a -X -P -S YYYY-MM-DD -o JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList'</source>
+  <translation>无法读取；请改用 'sacct -a -X -P -S YYYY-MM-DD -o JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList' 的输出</translation></message>
 <message><source>is not what the last record says</source>
   <translation>与最后一条记录不符</translation></message>
 <message><source>is one action; give several as a list</source>
@@ -9836,6 +9842,8 @@
   <translation>serving：副本的 KV 缓存容纳不下其中 %1 个请求，这些请求会被拒绝</translation></message>
 <message><source>serving: each node counts as one GPU with the speed of one core; the platform gpu-cluster has real GPUs</source>
   <translation>serving：每个节点算作一块 GPU，速度取一个核的速度；平台 gpu-cluster 才有真正的 GPU</translation></message>
+<message><source>serving: the engine settings %1 were recorded on the GPU %2, and are not used on another; state those that should apply as parameters of the system</source>
+  <translation>serving：引擎设置 %1 是在 GPU %2 上记录的，不会用于其他 GPU；请把需要沿用的设置写成该系统的参数</translation></message>
 <message><source>serving: the nodes differ, but all get the speed and memory of %1</source>
   <translation>serving：各节点并不相同，但都按 %1 的速度和内存计算</translation></message>
 <message><source>serving: the requests could take more than thirty years</source>
@@ -10518,6 +10526,8 @@
   <translation>GPU %1 缺少每小时的价格%hint{；可用 --price 给出}</translation></message>
 <message><source>the GPU has a speed of its own, and takes these values from the '%1': %2</source>
   <translation>该 GPU 有自己的算力，下列数值取自 '%1'：%2</translation></message>
+<message><source>the GPU nodes have too few cores, so %1 %plural{job asks|jobs ask}1 for more GPUs than can be used</source>
+  <translation>GPU 节点的核数不足，%1 个作业申请的 GPU 无法全部使用</translation></message>
 <message><source>the JOB_FINISH record is cut off</source>
   <translation>JOB_FINISH 记录不完整</translation></message>
 <message><source>the JSON parser failed: %1</source>
@@ -10582,6 +10592,8 @@
   <translation>与 SimGrid 一样忽略 &lt;peer&gt; 的 lat 属性：距离由坐标决定</translation></message>
 <message><source>the autoscaler can have only one replica; `replicas` and the platform set the maximum</source>
   <translation>自动扩缩容最多只能有一个副本；上限由 `replicas` 和平台决定</translation></message>
+<message><source>the autoscaler starts and stops people as if they were machines; name its nodes, as in nodes=people</source>
+  <translation>自动伸缩器会把人员当作机器来启停；请指明它管理的节点，例如 nodes=people</translation></message>
 <message><source>the bandwidth must be positive</source>
   <translation>带宽必须为正数</translation></message>
 <message><source>the bandwidth of link '%1' must be positive and finite</source>
@@ -11222,12 +11234,12 @@
   <translation>规划不考虑自动伸缩，求出的是固定的 GPU 数</translation></message>
 <message><source>the plan leaves out the autoscaler and finds a fixed number of replicas</source>
   <translation>规划不考虑自动伸缩，求出的是固定的副本数</translation></message>
-<message><source>the plan leaves out the scenario's 'failures', which a simulation of the answer adds; --interruptions sets how often servers fail</source>
-  <translation>规划不考虑场景的 'failures'，对答案做仿真时才会加上；可用 --interruptions 设置服务器的故障频率</translation></message>
+<message><source>the plan leaves out the scenario's 'failures', which a simulation of the answer adds%hint{; --interruptions sets how often servers fail}</source>
+  <translation>规划不考虑场景的 'failures'，对答案做仿真时才会加上%hint{；可用 --interruptions 设置服务器的故障频率}</translation></message>
 <message><source>the plan leaves out the scenario's 'power': its energy is that of the GPUs alone, at their rated watts</source>
   <translation>规划不考虑场景的“power”：其能耗只计 GPU 本身，按额定功率计算</translation></message>
-<message><source>the plan leaves out the scenario's 'prices' and assumes %1; --price sets another</source>
-  <translation>规划不考虑场景的 'prices'，而是假设为 %1；可用 --price 另设价格</translation></message>
+<message><source>the plan leaves out the scenario's 'prices' and assumes %1%hint{; --price sets another}</source>
+  <translation>规划不考虑场景的 'prices'，而是假设为 %1%hint{；可用 --price 另设价格}</translation></message>
 <message><source>the platform has %1 nodes; at most %2 are written as SimGrid XML</source>
   <translation>平台有 %1 个节点；写成 SimGrid XML 时最多 %2 个</translation></message>
 <message><source>the platform has more than %1 cores</source>
