@@ -66,17 +66,6 @@ std::vector<std::string> sweptColumns(const std::vector<SweptCase>& cases) {
     return names;
 }
 
-// A row has the currency of its prices. That of its system may be another, and may be varied.
-std::string sweptCurrency(const SweepPlan& plan, const SweepRow& row, const SweptMeasure& measure) {
-    if (measure.unit != MeasureUnit::money || !isSystemMeasure(measure.name)) return row.currency;
-    const auto changesSystem = [](const Setting& setting) { return setting.path.starts_with("system"); };
-    if (plan.base->system != nullptr && std::ranges::none_of(row.settings, changesSystem))
-        return currencyOfMeasure(*plan.base, measure.name);
-    const Result<ScenarioFile> file = ScenarioVariation(plan.base->file).with(row.settings);
-    const Result<std::string> currency = file ? ScenarioVariation(*file).valueAt("system.currency") : file.error();
-    return currency ? *currency : row.currency;
-}
-
 ReportRow sweptCells(const SweptCase& one, const SweepRow& row, const std::vector<std::string>& names) {
     ReportRow cells = sweptPointCells(row);
     if (!one.name.empty()) cells.insert(cells.begin(), one.name);

@@ -150,7 +150,7 @@ std::shared_ptr<const TaskGraph> foldCores(const TaskGraph& graph, const Platfor
     };
     warnOfLostGpus(room.withoutGpus, Text("%1 %plural{job asks|jobs ask}1 for more GPUs than fit"));
     warnOfLostGpus(room.shortOfCores,
-                   Text("the GPU nodes have too few cores, so %1 %plural{job asks|jobs ask}1 for more GPUs than can be used"));
+                   Text("%1 %plural{job asks|jobs ask}1 for more GPUs than the GPU nodes have cores for"));
     return std::make_shared<const TaskGraph>(std::move(*built));
 }
 

@@ -162,7 +162,8 @@ Status resolveSystem(Scenario& scenario, const Scenario* like) {
         scenario.warnings.emplace_back(Text("cuts and partitions do not hold up items and answers, which use no network"));
     if (scenario.system->system->family == SystemFamily::people && scalesEveryNode(file.autoscaling))
         scenario.warnings.emplace_back(
-            Text("the autoscaler starts and stops people as if they were machines; name its nodes, as in nodes=people"));
+            Text("the autoscaler starts and stops people as if they were machines; name the machines in its 'nodes', or write "
+                 "nodes=people if you intend this"));
     if (!scenario.system->replicas.empty()) return checkReplicatedRun(scenario);
     if (scenario.system->system->runsContinuously) return checkContinuousRun(scenario);
     return Done{};

@@ -59,6 +59,7 @@ constexpr Text kFleetFallsBehind("requests arrive faster than they are answered"
 Message sizingVerdictClause(const Sizing& sizing, const SizingOption& option) {
     switch (option.verdict) {
         case SizingVerdict::enough:
+            if (sizing.interrupted) return Message("meets the goals");
             return &option == &sizing.answer() ? Message("meets the goals at the lowest cost")
                                                : Message("meets the goals, but is no cheaper");
         case SizingVerdict::misses:
@@ -167,6 +168,8 @@ Message sizingSentence(const Sizing& sizing) {
     const SizingOption& answer = sizing.answer();
     const Message kind = replicaKindPhrase(question, answer), goals = sizingGoalsPhrase(question.plan);
     const Message fleet("%1 %plural{replica|replicas}1 of %2", {answer.replicas, kind});
+    if (!sizing.meetsGoals() && sizing.interrupted)
+        return Message("The search was interrupted before it found a fleet that keeps %1.", {goals});
     if (!sizing.meetsGoals())
         return Message("Nothing that was tried keeps %1; with %2, %3.",
                        {goals, answer.replicas > 0 ? fleet : kind, sizingVerdictClause(sizing, answer)});

@@ -254,7 +254,7 @@ TEST(FoldCores, AJobKeepsItsRecordedPartsWhereTheyFit) {
     EXPECT_THAT(warnings, testing::ElementsAre("1 job asks for more GPUs than fit; it runs without any for the recorded time"));
     shapesOn("star[nodes=8,cores=2,gpus=1]");
     ASSERT_EQ(warnings.size(), 1U);
-    EXPECT_THAT(warnings[0].english(), testing::StartsWith("the GPU nodes have too few cores"));
+    EXPECT_THAT(warnings[0].english(), testing::HasSubstr("than the GPU nodes have cores for"));
     EXPECT_EQ(shapesOn("star[nodes=2,cores=12]", 2), "1*12 16 GB 10; 1*8 16 GB 10; ");
 }
 
