@@ -212,6 +212,8 @@
   <translation>%1 个作业在单个节点上申请的 GPU、核或内存放不下，改为分散到更多节点上</translation></message>
 <message><source>%1 %plural{job asks|jobs ask}1 for more GPUs than fit</source>
   <translation>%1 个作业申请的 GPU 放不下</translation></message>
+<message><source>%1 %plural{job asks|jobs ask}1 for more GPUs than the GPU nodes have cores for</source>
+  <translation>GPU 节点的核数不足，%1 个作业申请的 GPU 无法全部使用</translation></message>
 <message><source>%1 %plural{job belongs to a queue|jobs belong to queues}1</source>
   <translation>%1 个作业有所属队列</translation></message>
 <message><source>%1 %plural{job belongs to a user|jobs belong to users}1</source>
@@ -4230,6 +4232,8 @@
   <translation>搜索改变了种子，没有注入故障。</translation></message>
 <message><source>The search varied the seed and added these kinds of fault: %1.</source>
   <translation>搜索改变了种子，并注入了以下类别的故障：%1。</translation></message>
+<message><source>The search was interrupted before it found a fleet that keeps %1.</source>
+  <translation>搜索在找到可使 %1 的配置之前就被中断了。</translation></message>
 <message><source>The sentence is too long.</source>
   <translation>句子太长了。</translation></message>
 <message><source>The server averages the updates (%2) of round %1, weighted by the sites' records.</source>
@@ -7896,6 +7900,8 @@
   <translation>标注用时中位数</translation></message>
 <message><source>median time to first token</source>
   <translation>首词元延迟中位数</translation></message>
+<message><source>meets the goals</source>
+  <translation>达到目标</translation></message>
 <message><source>meets the goals at the lowest cost</source>
   <translation>达到目标，且费用最低</translation></message>
 <message><source>meets the goals, but is no cheaper</source>
@@ -10526,8 +10532,6 @@
   <translation>GPU %1 缺少每小时的价格%hint{；可用 --price 给出}</translation></message>
 <message><source>the GPU has a speed of its own, and takes these values from the '%1': %2</source>
   <translation>该 GPU 有自己的算力，下列数值取自 '%1'：%2</translation></message>
-<message><source>the GPU nodes have too few cores, so %1 %plural{job asks|jobs ask}1 for more GPUs than can be used</source>
-  <translation>GPU 节点的核数不足，%1 个作业申请的 GPU 无法全部使用</translation></message>
 <message><source>the JOB_FINISH record is cut off</source>
   <translation>JOB_FINISH 记录不完整</translation></message>
 <message><source>the JSON parser failed: %1</source>
@@ -10592,8 +10596,8 @@
   <translation>与 SimGrid 一样忽略 &lt;peer&gt; 的 lat 属性：距离由坐标决定</translation></message>
 <message><source>the autoscaler can have only one replica; `replicas` and the platform set the maximum</source>
   <translation>自动扩缩容最多只能有一个副本；上限由 `replicas` 和平台决定</translation></message>
-<message><source>the autoscaler starts and stops people as if they were machines; name its nodes, as in nodes=people</source>
-  <translation>自动伸缩器会把人员当作机器来启停；请指明它管理的节点，例如 nodes=people</translation></message>
+<message><source>the autoscaler starts and stops people as if they were machines; name the machines in its 'nodes', or write nodes=people if you intend this</source>
+  <translation>自动伸缩器会把人员当作机器来启停；请在它的 'nodes' 中指明机器，若确有此意则写 nodes=people</translation></message>
 <message><source>the bandwidth must be positive</source>
   <translation>带宽必须为正数</translation></message>
 <message><source>the bandwidth of link '%1' must be positive and finite</source>
