@@ -30,9 +30,9 @@ public:
     // better task than the best so far. Sets of one task have low = high: they are offered by take(row, task).
     template <class Rule>
     void search(const std::vector<double>& idle, Rule& rule) {
-        // The tree is made again once the tasks outside it have cost about as much as that does.
+        // The tree is made again once the tasks outside it are many, or have cost about as much as that does.
         lateOffers_ += late_.size();
-        if (late_.size() > kFew && lateOffers_ > 2 * size()) build();
+        if (late_.size() > kFew + (lateOffers_ > 2 * size() ? 0 : order_.size() / 8)) build();
         for (const std::uint32_t slot : late_) offerTask(slot, idle, rule);
         if (!boxes_.empty() && promiseOf(1, idle, rule) > kNoPromise) descend(1, idle, rule);
     }
