@@ -2,6 +2,7 @@
 
 #include <QBoxLayout>
 #include <QLabel>
+#include <QLocale>
 #include <QRegularExpression>
 
 #include "app/frame/controls.h"
