@@ -108,7 +108,7 @@ public:
         addRunColumns(all);
         for (ReportColumn& column : all)
             if (describesOnlyWorkers(*plan.base, column.key)) column.key.clear();
-        addMeasureColumns(plan, all);
+        addMeasureColumns(all);
         if (options_.deadline) addDeadlineColumns(*options_.deadline, all);
         return all;
     }
@@ -199,21 +199,20 @@ private:
     }
 
     // Only a row that has a value of a metric knows its unit. A column with several currencies has none.
-    [[nodiscard]] std::string unitOfMeasure(const std::string& name, const SweepPlan& plan) const {
+    [[nodiscard]] std::string unitOfMeasure(const std::string& name) const {
         std::optional<std::string> common;
         for (const SweepRow& row : *rows_) {
             const SweptMeasure* own = sweptMeasure(row, name);
             if (own == nullptr || !own->lack.empty()) continue;
             if (own->unit != MeasureUnit::money) return unitSymbol(own->unit);
-            const std::string currency = sweptCurrency(plan, row, *own);
-            if (common && common != currency) return {};
-            common = currency;
+            if (common && common != own->currency) return {};
+            common = own->currency;
         }
         return common.value_or("");
     }
-    void addMeasureColumns(const SweepPlan& plan, std::vector<ReportColumn>& all) const {
+    void addMeasureColumns(std::vector<ReportColumn>& all) const {
         for (const SweptMeasure& measure : measures_) {
-            const std::string unit = unitOfMeasure(measure.name, plan);
+            const std::string unit = unitOfMeasure(measure.name);
             all.insert(all.end(), {{measure.name, {}, nullptr, unit}, {measure.name + ".ci95", {}, nullptr, unit}});
         }
         all.insert(all.end(), {{"currency"}, {"example"}});
@@ -259,16 +258,6 @@ private:
 };
 
 }  // namespace
-
-std::string sweptCurrency(const SweepPlan& plan, const SweepRow& row, const SweptMeasure& measure) {
-    if (measure.unit != MeasureUnit::money || !isSystemMeasure(measure.name)) return row.currency;
-    const auto changesSystem = [](const Setting& setting) { return setting.path.starts_with("system"); };
-    if (plan.base->system != nullptr && std::ranges::none_of(row.settings, changesSystem))
-        return currencyOfMeasure(*plan.base, measure.name);
-    const Result<ScenarioFile> file = ScenarioVariation(plan.base->file).with(row.settings);
-    const Result<std::string> currency = file ? ScenarioVariation(*file).valueAt("system.currency") : file.error();
-    return currency ? *currency : row.currency;
-}
 
 std::vector<ReportColumn> sweptPointColumns(const SweepPlan& plan) {
     std::vector<ReportColumn> columns;

@@ -24,9 +24,6 @@ inline constexpr TimeColumn kTimeColumns[] = {{"meanResponse", Text("mean respon
 std::vector<ReportColumn> sweptPointColumns(const SweepPlan& plan);
 ReportRow sweptPointCells(const SweepRow& row);
 
-// A row has the currency of its prices. That of its system may be another, and may be varied.
-std::string sweptCurrency(const SweepPlan& plan, const SweepRow& row, const SweptMeasure& measure);
-
 struct SweepTableOptions {
     bool times = false;  // adds the processor time of each row, which alone differs from run to run
     std::optional<DeadlineTerms> deadline = {};

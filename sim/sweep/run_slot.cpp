@@ -44,7 +44,7 @@ void listFields(Fields& fields, ShapeFigure& each) {
 
 template <class Fields>
 void listFields(Fields& fields, SweptMeasure& each) {
-    fields(each.name, each.unit, each.mean, each.lack);
+    fields(each.name, each.unit, each.mean, each.lack, each.currency);
 }
 
 template <class Fields>

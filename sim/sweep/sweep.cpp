@@ -178,7 +178,8 @@ private:
             const Result<MeasureValue> value = run.value(name);
             slot.measures.push_back(value ? value->value : SweepRow::kNone);
             row.measures.push_back({name, value ? value->unit : MeasureUnit::number, slot.measures.back(), 0,
-                                    value ? std::string() : value.error().cause.english()});
+                                    value ? std::string() : value.error().cause.english(),
+                                    currencyOfMeasure(*run.run().scenario, name)});
         }
         row.currency = currencyOf(*run.run().scenario);
         row.example = usesExamples(*run.run().scenario);

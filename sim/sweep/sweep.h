@@ -38,6 +38,7 @@ struct SweptMeasure {
     double mean = 0;      // NaN: some run has no value
     double half95 = 0;    // half the width of the mean's 95 % interval
     std::string lack{};  // why the first seed has no value
+    std::string currency{};  // a system's metric may have another currency than the row's prices
 };
 
 struct ProgramFigure {

@@ -72,11 +72,10 @@ ReportRow sweptCells(const SweptCase& one, const SweepRow& row, const std::vecto
     for (const std::string& name : names) {
         const SweptMeasure* measure = sweptMeasure(row, name);
         const bool known = measure != nullptr && std::isfinite(measure->mean);
-        const std::string currency = known ? sweptCurrency(*one.plan, row, *measure) : "";
-        cells.emplace_back(known ? formatMeasure({measure->mean, measure->unit}, currency) : kNoFigure);
+        cells.emplace_back(known ? formatMeasure({measure->mean, measure->unit}, measure->currency) : kNoFigure);
         if (one.plan->repeat > 1)
             cells.emplace_back(known && (row.makespans.size() > 1 || measure->half95 > 0)
-                                   ? formatMeasure({measure->half95, measure->unit}, currency)
+                                   ? formatMeasure({measure->half95, measure->unit}, measure->currency)
                                    : kNoFigure);
     }
     return cells;
