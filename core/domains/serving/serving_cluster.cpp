@@ -7,7 +7,7 @@ namespace loom {
 
 Result<ReplicaSetup> replicaSetupFor(const Spec& system, const ServingJob& job, const GpuCluster& cluster) {
     const RegistryEntry entry{system.name, "", "", replicaParams()};
-    Spec recorded = job.engine.gpu.empty() || job.engine.gpu == cluster.gpu.name ? job.engine.settings : Spec();
+    Spec recorded = job.engine.appliesTo(cluster.gpu.name) ? job.engine.settings : Spec();
     // The recorded size of the cache holds only for the settings that led to it.
     for (const char* name : {"tensorParallelSize", "dataParallelSize", "gpuMemoryUtilization", "blockSize", "kvCacheDtype"})
         if (const std::string* given = system.find(name), *then = recorded.find(name);

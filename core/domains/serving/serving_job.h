@@ -77,6 +77,8 @@ struct RecordedEngine {
     std::string gpu = {};       // a name of the catalogue, or empty
     Spec settings = {};         // parameters of the system `serving`
     bool hasOnlyMeans = false;  // the result is a summary, so every request has the mean latencies of the whole run
+
+    [[nodiscard]] bool appliesTo(std::string_view otherGpu) const { return gpu.empty() || gpu == otherGpu; }
 };
 
 // Immutable once it is shared.

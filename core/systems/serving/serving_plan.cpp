@@ -85,7 +85,7 @@ Status checkServedRequests(ServingPlan& plan) {
 // The size of the cache is left out, because it cannot apply to another GPU.
 void warnOfUnusedEngineSettings(ServingPlan& plan, const Spec& given, const GpuCluster& cluster) {
     const RecordedEngine& engine = plan.job->engine;
-    if (engine.gpu.empty() || engine.gpu == cluster.gpu.name) return;
+    if (engine.appliesTo(cluster.gpu.name)) return;
     Spec unused;
     for (const auto& [name, value] : engine.settings.arguments)
         if (name != "numGpuBlocks" && given.find(name) == nullptr) unused.set(name, value);
