@@ -5,6 +5,7 @@
 #include <cassert>
 #include <cstdint>
 #include <iterator>
+#include <span>
 #include <vector>
 
 #include "core/base/id.h"
@@ -47,6 +48,7 @@ public:
     [[nodiscard]] std::uint32_t size() const { return size_; }
     [[nodiscard]] bool empty() const { return size_ == 0; }
     [[nodiscard]] bool contains(NodeId node) const { return (words_[node.index() / 64] >> (node.value % 64) & 1U) != 0; }
+    [[nodiscard]] std::span<const std::uint64_t> words() const { return words_; }
     void set(NodeId node, bool isMember = true) {
         if (contains(node) == isMember) return;
         words_[node.index() / 64] ^= std::uint64_t{1} << (node.value % 64);

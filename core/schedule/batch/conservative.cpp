@@ -105,20 +105,11 @@ private:
         loose_ = true;
     }
 
-    // A bit for each node of the job's partition; empty if the job may run anywhere.
-    std::span<const std::uint64_t> partitionOf(TaskId task) {
-        if (partitions().of(task) == 0) return {};
-        const auto [mask, isNew] = masks_.try_emplace(partitions().of(task), (view().nodes.size() + 63) / 64);
-        for (std::size_t n = 0; isNew && n < view().nodes.size(); ++n)
-            if (partitions().allows(task, NodeId(n))) mask->second[n / 64] |= std::uint64_t{1} << (n % 64);
-        return mask->second;
-    }
-
     // Sets found_ to the lowest-numbered nodes with room from `start` for the whole estimate. Returns the cores that the job
     // takes there, or 0 if too few nodes have room.
     std::uint32_t findNodes(const QueuedJob& waiting, Time start) {
         const TaskId task = waiting.task;
-        if (!nodes_.search(start, start + waiting.estimate, waiting.width, partitionOf(task))) return 0;
+        if (!nodes_.search(start, start + waiting.estimate, waiting.width, partitions().maskOf(task))) return 0;
         const Estimator& estimate = view().estimate;
         const TaskTerms& terms = estimate.graph().terms(task);
         auto limitsOn = alike().memoised(
@@ -241,7 +232,6 @@ private:
     CapacityProfile all_{0};
     NodeProfiles nodes_;  // empty unless machines are reserved
     std::vector<NodeParts> found_;
-    std::map<std::uint32_t, std::vector<std::uint64_t>> masks_;    // by partition
     std::unordered_map<std::uint32_t, Reservation> reservations_;  // by task
     bool full_ = false;                                            // some jobs lack a reservation only because of the depth limit
     bool outdated_ = true;  // the profiles no longer match the running jobs and reservations

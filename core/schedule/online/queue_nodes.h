@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <vector>
 
 #include "core/model/cost/estimator.h"
@@ -24,6 +25,10 @@ public:
     [[nodiscard]] bool allows(TaskId task, NodeId node) const { return of(task) == 0 || members_[of(task)].contains(node); }
     [[nodiscard]] NodeSet::Iterator allowedAmong(TaskId task, const NodeSet& nodes) const {
         return nodes.alsoIn(of(task) == 0 ? nodes : members_[of(task)]);
+    }
+    // A bit for each node of the job's partition; empty if the job may run anywhere.
+    [[nodiscard]] std::span<const std::uint64_t> maskOf(TaskId task) const {
+        return of(task) == 0 ? std::span<const std::uint64_t>() : members_[of(task)].words();
     }
 
     [[nodiscard]] std::uint32_t poolCount() const { return poolCount_; }
