@@ -13,6 +13,7 @@
 #include "core/model/graph/graph_builder.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/results/trace/metrics/job_times.h"
+#include "core/scenario/cluster/fold_cores.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/own_schedulers.h"
@@ -58,16 +59,15 @@ std::size_t jobsOnGpus(const TaskGraph& graph) {
 // Why a job was cut down to fit, and would do a part of its work and look fast; empty where none was. GPUs that today's
 // cluster lacks as well do not count.
 Message cutDownIn(const Scenario& scenario, const PlanSubject& subject) {
-    const auto warning = [](const Scenario& of, const char* words) {
-        const auto found = std::ranges::find_if(
-            of.warnings, [&](const Message& each) { return each.english().find(words) != std::string::npos; });
+    const auto warning = [](const Scenario& of, bool (*tells)(const Message&)) {
+        const auto found = std::ranges::find_if(of.warnings, tells);
         if (found == of.warnings.end()) return Message();
         return found->arguments().empty() ? *found : found->arguments().front();  // the cause without its consequence
     };
-    Message cores = warning(scenario, " for more cores than ");
+    Message cores = warning(scenario, tellsOfMissingCores);
     if (!cores.empty()) return cores;
-    Message gpus = warning(scenario, " for more GPUs than ");
-    if (gpus.empty() || warning(*subject.scenario, " for more GPUs than ").empty()) return gpus;
+    Message gpus = warning(scenario, tellsOfMissingGpus);
+    if (gpus.empty() || warning(*subject.scenario, tellsOfMissingGpus).empty()) return gpus;
     return jobsOnGpus(*scenario.graph) < jobsOnGpus(*subject.scenario->graph) ? gpus : Message();
 }
 

@@ -10,7 +10,8 @@ namespace loom {
 
 namespace {
 
-constexpr const char* kAnyNodeHas = "any node has; ";
+// The warnings of a saved run are only text, so they are recognised by their words.
+bool warningHasWords(const Message& warning, const char* words) { return warning.english().find(words) != std::string::npos; }
 
 // What recorded tasks can ask of a platform.
 class RoomForTasks {
@@ -105,7 +106,9 @@ Message foldedWarning(std::size_t folded, bool spansNodes) {
 
 }  // namespace
 
-bool tellsOfNarrowNodes(const Message& warning) { return warning.english().find(kAnyNodeHas) != std::string::npos; }
+bool tellsOfNarrowNodes(const Message& warning) { return warningHasWords(warning, "any node has; "); }
+bool tellsOfMissingCores(const Message& warning) { return warningHasWords(warning, " for more cores than "); }
+bool tellsOfMissingGpus(const Message& warning) { return warningHasWords(warning, " for more GPUs than "); }
 
 std::uint32_t widestNode(const Platform& platform) {
     std::uint32_t cores = 0;

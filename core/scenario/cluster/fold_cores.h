@@ -23,5 +23,8 @@ std::shared_ptr<const TaskGraph> foldCores(const TaskGraph& graph, const Platfor
                                            Messages& warnings);
 // Whether that is its warning about tasks that were squeezed onto one node.
 bool tellsOfNarrowNodes(const Message& warning);
+// Whether that is its warning about tasks that got fewer cores than they ask for, or none of their GPUs.
+bool tellsOfMissingCores(const Message& warning);
+bool tellsOfMissingGpus(const Message& warning);
 
 }  // namespace loom
