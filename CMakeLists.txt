@@ -93,7 +93,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
 endif()
 
 add_subdirectory(core/include)
-if(LOOM_PYTHON AND NOT LOOM_SANITIZE AND NOT LOOM_FUZZ)  # a sanitizer's runtime must be in the program, here the interpreter
+if(LOOM_PYTHON AND NOT LOOM_FUZZ AND NOT (LOOM_SANITIZE AND LOOM_PYTHON STREQUAL AUTO))  # a usual Python cannot load a sanitized module
   add_subdirectory(app/python)
 endif()
 if(NOT LOOM_PROGRAMS)

@@ -2,7 +2,7 @@
 # Installs what is missing, adds the tests to the release that app/start.sh builds, and runs them all. No argument.
 #   LOOM_CI=1    also format and lint, the sanitizers on the engine and the command line, and the fingerprints of g++ beside clang's;
 #                the properties of the schedulers draw 100 cases instead of 25
-#   LOOM_ALL=1   the same, with all tests and the window under the sanitizers, and the Python module with assertions
+#   LOOM_ALL=1   the same, with all tests, the window and the Python module under the sanitizers
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 cd "$root"
@@ -53,9 +53,9 @@ part "release: tests" run_tests release || true
 if [ -n "$ci" ]; then
   part "format and lint" python3 tests/ci/lint.py build/release || true
   if [ -n "${LOOM_ALL:-}" ]; then
-    sanitize run_tests asan -DLOOM_GUI=ON -DLOOM_SANITIZE_EXCEPT= || true
-    sanitize run_tests tsan || true
-    part "dev: build" resources/cmake/build.sh dev && part "dev: tests of Python" ctest --preset dev -R '^python:' || true
+    sanitize run_tests asan -DLOOM_GUI=ON -DLOOM_PYTHON=ON -DLOOM_SANITIZE_EXCEPT= || true
+    sanitize run_tests tsan -DLOOM_PYTHON=ON || true
+    part "dev: build" resources/cmake/build.sh dev || true
   else
     sanitize run_third_of_short_tests asan || true
     sanitize run_short_tests tsan || true
