@@ -104,7 +104,8 @@ void configureOpenCv() {
     std::call_once(once, [] {
         cv::setNumThreads(1);
         cv::utils::logging::setLogLevel(cv::utils::logging::LOG_LEVEL_SILENT);
-        registerXnnpackConvolution();
+        // The AVX2 kernel of Debian 12's XNNPACK keeps an accumulator on the stack, and takes twice the time of OpenCV's.
+        if (cv::checkHardwareSupport(CV_CPU_AVX_512F)) registerXnnpackConvolution();
     });
 }
 

@@ -7,7 +7,8 @@
 
 namespace loom {
 
-// Makes the calling process's OpenCV quiet and single-threaded; workers are the only parallelism. XNNPACK gets its convolutions.
+// Makes the calling process's OpenCV quiet and single-threaded; workers are the only parallelism.
+// On a processor with AVX-512, XNNPACK gets its convolutions.
 void configureOpenCv();
 
 // Takes a network over, sets backend and target, and runs it once on zeros. Errors instead of exceptions.

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <limits>
 #include <memory>
+#include <mutex>
 #include <opencv2/dnn.hpp>
 #include <opencv2/dnn/all_layers.hpp>
 
@@ -147,7 +148,9 @@ cv::Ptr<cv::dnn::Layer> makeConvolutionLayer(cv::dnn::LayerParams& params) {
 }  // namespace
 
 void registerXnnpackConvolution() {
-    if (xnn_initialize(nullptr) == xnn_status_success) cv::dnn::LayerFactory::registerLayer("Convolution", makeConvolutionLayer);
+    if (xnn_initialize(nullptr) != xnn_status_success) return;
+    static std::once_flag once;  // OpenCV refuses to register the same function again
+    std::call_once(once, cv::dnn::LayerFactory::registerLayer, "Convolution", makeConvolutionLayer);
 }
 
 }  // namespace loom

@@ -3,8 +3,8 @@
 
 namespace loom {
 
-// Makes all networks that this process builds or reads from now on use the layer. Call it once. On a processor that XNNPACK does
-// not support, OpenCV keeps its own layer.
+// Makes all networks that this process builds or reads from now on use the layer. On a processor that XNNPACK does not support,
+// OpenCV keeps its own layer.
 void registerXnnpackConvolution();
 
 }  // namespace loom

@@ -5,6 +5,7 @@
 
 #include "sim/real/kernels/opencv_classifier.h"
 #include "sim/real/kernels/transpose.h"
+#include "sim/real/kernels/xnnpack_convolution.h"
 
 namespace loom::xnnpack_convolution_test {
 namespace {
@@ -73,6 +74,7 @@ float naiveOutput(const Case& of, const cv::Vec4i& at) {
 
 cv::dnn::Net networkOf(Case& of) {
     configureOpenCv();
+    registerXnnpackConvolution();  // also without AVX-512
     cv::dnn::Net net;
     net.addLayerToPrev("only", "Convolution", of.params);
     net.setInput(of.input);
