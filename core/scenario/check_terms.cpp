@@ -71,6 +71,7 @@ std::uint64_t roomFor(const TaskGraph& graph, const Platform& platform, TaskId t
 
 Status checkParts(const TaskGraph& graph, const Platform& platform, const AlikeNodes& alike, TaskId task) {
     const std::uint32_t parts = graph.terms(task).parts;
+    if (parts == 1) return Done{};
     std::uint64_t room = 0;
     for (std::size_t n = 0, end = 0; n < platform.nodeCount() && room < parts; n = end) {
         end = alike.end(task, NodeId(n));
@@ -97,7 +98,7 @@ Status checkCombination(const TaskGraph& graph, const Platform& platform, TaskId
 
 Status checkNodeWords(const std::vector<std::string>& words, const Platform& platform, const std::string& place) {
     for (const std::string& word : words) {
-        bool known = false;
+        bool known = platform.find(word).valid();
         for (std::size_t n = 0; n < platform.nodeCount() && !known; ++n) known = answersTo(platform.node(NodeId(n)), word);
         if (!known)
             return failureAt(place, "no node, label or group is called '%1'%2", {word, didYouMean(word, placeNames(platform))});

@@ -33,6 +33,15 @@ Places::Places(const TaskGraph& graph, const Platform& platform) : graph_(&graph
     }
 }
 
+PinnedNodes::PinnedNodes(const TaskGraph& graph, const Platform& platform) : platform_(&platform) {
+    if (std::ranges::all_of(graph.distinctTerms(), [](const TaskTerms& terms) { return terms.on.empty(); })) return;
+    for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
+        const NodeInfo& node = platform.node(NodeId(n));
+        groupsAndLabels_.insert(node.group);
+        for (const std::string& label : node.labels) groupsAndLabels_.insert({label, placeOfLabel(label)});
+    }
+}
+
 std::vector<DataId> nearData(const TaskGraph& graph) {
     const std::span<const TaskTerms> all = graph.distinctTerms();
     std::vector<DataId> out(all.size(), DataId::none());

@@ -1,6 +1,7 @@
 // Where tasks may run that ask for certain nodes (TaskTerms::on) or for the neighbourhood of their data (TaskTerms::near).
 #pragma once
 
+#include <set>
 #include <string_view>
 #include <vector>
 
@@ -31,6 +32,20 @@ private:
     std::size_t nodes_;
     std::vector<std::uint32_t> rowOf_;  // by TaskGraph::termsNumber
     std::vector<bool> allowed_;         // row x node
+};
+
+// Finds the node of a task whose `on` is one node's name, without a search through all nodes. The platform must outlive it.
+class PinnedNodes {
+public:
+    PinnedNodes(const TaskGraph& graph, const Platform& platform);
+    // The result is none() if other nodes may be named too.
+    [[nodiscard]] NodeId of(const TaskTerms& terms) const {
+        return terms.on.size() == 1 && !groupsAndLabels_.contains(terms.on[0]) ? platform_->find(terms.on[0]) : NodeId::none();
+    }
+
+private:
+    const Platform* platform_;
+    std::set<std::string_view> groupsAndLabels_;
 };
 
 // The object that each of graph.distinctTerms() wants to be near; none() where it names none, or none is called so.

@@ -12,6 +12,7 @@
 
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/estimator.h"
+#include "core/model/cost/places.h"
 #include "core/results/trace/metrics/metrics.h"
 
 namespace loom {
@@ -53,6 +54,7 @@ public:
 
 private:
     Time search(TaskId task) {
+        if (const NodeId only = pinned_.of(graph_.terms(task)); only.valid() && platform_.computes(only)) return timeOn(task, only);
         if (hasDeviceModel_ && graph_.runtimes(task).empty()) return smallest(task, graph_.terms(task).on.empty() ? unlike_ : byFallingSpeed_);
         if (!graph_.runtimes(task).empty()) return smallest(task, byFallingSpeed_);
         if (const std::string_view kind = graph_.accelerator(task); !kind.empty())
@@ -100,6 +102,7 @@ private:
 
     const TaskGraph& graph_;
     const Platform& platform_;
+    PinnedNodes pinned_{graph_, platform_};
     std::vector<double> factors_;  // by node: of its nominal speed
     std::vector<NodeId> byFallingSpeed_;  // nodes with cores
     bool hasDeviceModel_ = usesDeviceModel(graph_, platform_);

@@ -81,6 +81,21 @@ TEST(Places, ANodeAnswersToItsNameItsLabelsAndItsGroup) {
     EXPECT_EQ(answering(""), "");  // d has no group, which is not a name
 }
 
+TEST(Places, ANamePinsATaskUnlessItIsAlsoAGroupOrALabel) {
+    std::vector<NodeInfo> nodes(3);
+    nodes[0].name = nodes[2].group = "a";
+    nodes[1].name = "b";
+    nodes[2].name = "c";
+    nodes[2].labels = {"b"};
+    const Platform platform = fullPlatform(nodes, std::vector<double>(9, 1e9), std::vector<double>(9, 0), NodeId::none()).value();
+    GraphBuilder builder;
+    builder.addTask(asking({"c"}));
+    const PinnedNodes pinned(builder.build().value(), platform);
+    EXPECT_EQ(pinned.of(asking({"c"}).terms), NodeId(2));
+    for (const TaskAttributes& task : {asking({}), asking({"a"}), asking({"b"}), asking({"c", "a"})})
+        EXPECT_FALSE(pinned.of(task.terms).valid());
+}
+
 TEST(Places, TasksRunWhereTheyAskTo) {
     const Platform platform = labelled();
     GraphBuilder builder;
