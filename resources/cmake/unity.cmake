@@ -15,7 +15,7 @@ if(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release)
     # These passes take a twentieth of the time and only polish single instructions.
     list(APPEND LOOM_COLD_LEVEL -fno-forward-propagate -fno-cprop-registers -fno-shrink-wrap -fno-dce -fno-tree-fre -fno-tree-sink
          -fno-tree-slsr -fno-tree-copy-prop -fno-ipa-reference -fno-reorder-blocks -fira-algorithm=priority -fno-strict-aliasing
-         -fno-ipa-pure-const)
+         -fno-ipa-pure-const -fno-guess-branch-probability)
     # These passes take a sixth of the time of -O3, and no benchmark gains from them.
     list(APPEND LOOM_HOT_LEVEL -fno-schedule-insns2 -fno-ipa-icf -fno-ipa-cp-clone -fno-ipa-vrp -fno-ipa-bit-cp -fno-gcse -fno-tree-pta
          -fno-gcse-after-reload -fno-rerun-cse-after-loop -fno-split-paths -fno-predictive-commoning -fno-tree-slp-vectorize
@@ -26,7 +26,7 @@ if(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release)
       list(APPEND ${level} -fstack-reuse=none -fno-lifetime-dse -fno-ipa-modref -ftrack-macro-expansion=0)
     endforeach()
     # The window and the tests spend their time in Qt and in the engine, so they add these options, which compile faster still.
-    set(LOOM_LESS_OPTIMISED --param=early-inlining-insns=6 -fno-ipa-profile -fno-guess-branch-probability -fno-tree-ccp -fno-tree-forwprop)
+    set(LOOM_LESS_OPTIMISED --param=early-inlining-insns=6 -fno-ipa-profile -fno-tree-ccp -fno-tree-forwprop)
   endif()
 elseif(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Debug)
   set(LOOM_HOT_LEVEL -O1)

@@ -39,7 +39,7 @@ void LatestWork::finish() {
     if (!busy() || !watcher_->isFinished()) return;
     const std::unique_ptr<Piece> done = std::move(running_);
     const bool cancelled = progress_->cancelled();
-    watcher_->waitForFinished();  // rethrows an exception from the pool thread
+    watcher_->waitForFinished();  // an exception of the pool thread must not pass unnoticed
     if (pending_) start(std::move(pending_));
     if (!cancelled) done->deliver();
 }
