@@ -16,9 +16,11 @@ if(LOOM_GUI)
   list(APPEND variables CLUSTERLOOM_GUI=$<TARGET_FILE:clusterloom-gui>)
 endif()
 find_package(Python QUIET COMPONENTS Interpreter Development.Embed)
-if(Python_Development.Embed_FOUND OR LOOM_SANITIZE)  # clang-tidy needs the compile command in every build
+if(Python_Development.Embed_FOUND)  # clang-tidy needs the compile command in every build
   add_executable(sanitized_python EXCLUDE_FROM_ALL python/interpreter.cpp)
   target_link_libraries(sanitized_python PRIVATE Python::Python loom_options)
+elseif(LOOM_SANITIZE)
+  message(FATAL_ERROR "Testing the Python module under a sanitizer needs libpython (libpython3-dev)")
 endif()
 if(LOOM_SANITIZE)
   add_dependencies(loom_python sanitized_python)
