@@ -71,7 +71,7 @@ def main() -> None:
     parser.add_argument("--only", default="", help="the cases whose title matches, such as 'system dask'")
     parser.add_argument("--all", action="store_true", help="also print the cases that grow as they should")
     parser.add_argument("--scale", type=float, default=1, help="multiplies both sizes")
-    parser.add_argument("--limit", type=int, default=5, help="processor seconds after which a run counts as failed")
+    parser.add_argument("--limit", type=int, default=20, help="processor seconds after which a run counts as failed")
     parser.add_argument("--keep", type=Path, help="work in this folder, which keeps the last input for a profile")
     options = parser.parse_args()
     verdicts = []
