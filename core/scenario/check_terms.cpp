@@ -11,7 +11,6 @@
 #include "core/base/units.h"
 #include "core/model/cost/estimator.h"
 #include "core/model/cost/places.h"
-#include "core/model/platform/location.h"
 #include "core/scenario/check_scenario.h"
 #include "core/schedule/alike_nodes.h"
 
@@ -24,17 +23,6 @@ constexpr double kMaxTaskCheckpoints = 1e6;     // per task
 constexpr double kShortestSaveInterval = 1e-6;  // s
 
 std::string called(const TaskGraph& graph, TaskId task) { return "task '" + std::string(graph.name(task)) + "'"; }
-
-std::vector<std::string> placeNames(const Platform& platform) {
-    std::set<std::string> names;
-    for (std::size_t n = 0; n < platform.nodeCount() && names.size() < kMaxCompared; ++n) {
-        const NodeInfo& node = platform.node(NodeId(n));
-        names.insert(node.name);
-        if (!node.group.empty()) names.insert(node.group);
-        for (const std::string& label : node.labels) names.emplace(placeOfLabel(label));
-    }
-    return {names.begin(), names.end()};
-}
 
 // The data's location must be known when the task becomes ready.
 Status checkNear(const TaskGraph& graph, TaskId task, DataId data) {
@@ -96,13 +84,10 @@ Status checkCombination(const TaskGraph& graph, const Platform& platform, TaskId
 
 }  // namespace
 
-Status checkNodeWords(const std::vector<std::string>& words, const Platform& platform, const std::string& place) {
-    for (const std::string& word : words) {
-        bool known = platform.find(word).valid();
-        for (std::size_t n = 0; n < platform.nodeCount() && !known; ++n) known = answersTo(platform.node(NodeId(n)), word);
-        if (!known)
-            return failureAt(place, "no node, label or group is called '%1'%2", {word, didYouMean(word, placeNames(platform))});
-    }
+Status checkNodeWords(const std::vector<std::string>& words, const NodesByWord& named, const std::string& place) {
+    for (const std::string& word : words)
+        if (named.of(word).empty())
+            return failureAt(place, "no node, label or group is called '%1'%2", {word, didYouMean(word, named.words())});
     return Done{};
 }
 
@@ -111,6 +96,7 @@ Status checkTerms(const TaskGraph& graph, const Platform& platform) {
     if (all.empty()) return Done{};
     const std::vector<DataId> near = nearData(graph);
     const AlikeNodes alike(graph, platform);
+    const NodesByWord named(platform);
     std::vector<bool> seen(all.size());
     // Constraints that were already checked; many groups repeat them.
     std::set<std::tuple<std::vector<std::string>, std::string, bool>> places;
@@ -121,7 +107,7 @@ Status checkTerms(const TaskGraph& graph, const Platform& platform) {
         if (!seen[number]) {
             if (Status sound = checkCombination(graph, platform, task); !sound) return sound;
             if (places.emplace(all[number].on, all[number].save.to, all[number].save.bytes > 0).second) {
-                if (Status on = checkNodeWords(all[number].on, platform, called(graph, task) + ", on"); !on) return on;
+                if (Status on = checkNodeWords(all[number].on, named, called(graph, task) + ", on"); !on) return on;
                 const std::string place = called(graph, task) + ", save.to";
                 if (Status keeper = checkSaveKeeper(all[number].save, all[number], platform, place); !keeper) return keeper;
             }

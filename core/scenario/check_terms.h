@@ -4,6 +4,7 @@
 #include <string>
 
 #include "core/base/result.h"
+#include "core/model/cost/places.h"
 #include "core/model/graph/task_graph.h"
 #include "core/model/platform/platform.h"
 
@@ -29,6 +30,6 @@ Status checkSaveKeeper(const CheckpointSpec& save, const TaskTerms& terms, const
 Message whyTooManySaves(const TaskGraph& graph, const Platform& platform, TaskId task, double every);
 
 // Some node must answer to each word.
-Status checkNodeWords(const std::vector<std::string>& words, const Platform& platform, const std::string& place);
+Status checkNodeWords(const std::vector<std::string>& words, const NodesByWord& named, const std::string& place);
 
 }  // namespace loom

@@ -8,11 +8,32 @@
 
 namespace loom {
 
+namespace {
+
+// Offers `test` each word to which the node answers, until it accepts one. An empty word names nothing, as many nodes have no
+// group.
+template <class Test>
+bool anyWordOf(const NodeInfo& node, Test test) {
+    const auto accepts = [&](std::string_view word) { return !word.empty() && test(word); };
+    if (accepts(node.name) || accepts(node.group)) return true;
+    for (const std::string& label : node.labels)
+        if (accepts(placeOfLabel(label)) || accepts(label)) return true;
+    return false;
+}
+
+}  // namespace
+
 bool answersTo(const NodeInfo& node, std::string_view word) {
-    if (word.empty()) return false;  // an empty word must not match nodes without a group
-    return node.name == word || node.group == word || std::ranges::any_of(node.labels, [&](const std::string& label) {
-               return label == word || placeOfLabel(label) == word;
-           });
+    return anyWordOf(node, [word](std::string_view own) { return own == word; });
+}
+
+std::vector<std::string_view> wordsNaming(const NodeInfo& node) {
+    std::vector<std::string_view> words;
+    anyWordOf(node, [&](std::string_view word) {
+        if (std::ranges::count(words, word) == 0) words.push_back(word);
+        return false;
+    });
+    return words;
 }
 
 bool isNamed(const TaskTerms& terms, const NodeInfo& node) {
@@ -20,25 +41,44 @@ bool isNamed(const TaskTerms& terms, const NodeInfo& node) {
            std::any_of(terms.on.begin(), terms.on.end(), [&](const std::string& word) { return answersTo(node, word); });
 }
 
+const NodesByWord::Index& NodesByWord::index() const {
+    if (!index_.empty()) return index_;
+    for (std::size_t n = 0; n < platform_->nodeCount(); ++n)
+        for (const std::string_view word : wordsNaming(platform_->node(NodeId(n)))) index_[word].emplace_back(n);
+    return index_;
+}
+
+std::span<const NodeId> NodesByWord::of(std::string_view word) const {
+    const auto found = index().find(word);
+    return found == index_.end() ? std::span<const NodeId>() : found->second;
+}
+
+NodeId NodesByWord::pinOf(const TaskTerms& terms) const {
+    if (terms.on.size() != 1) return NodeId::none();
+    const std::span<const NodeId> nodes = of(terms.on.front());
+    return nodes.size() == 1 ? nodes.front() : NodeId::none();
+}
+
+std::vector<std::string> NodesByWord::words() const {
+    std::vector<std::string> all;
+    for (const auto& entry : index()) all.emplace_back(entry.first);
+    return all;
+}
+
 Places::Places(const TaskGraph& graph, const Platform& platform) : graph_(&graph), nodes_(platform.nodeCount()) {
     const std::span<const TaskTerms> all = graph.distinctTerms();
     if (std::all_of(all.begin(), all.end(), [](const TaskTerms& terms) { return terms.on.empty(); })) return;
+    const NodesByWord named(platform);
     std::map<std::vector<std::string>, std::uint32_t> rows;
     for (const TaskTerms& terms : all) {
+        const std::size_t first = allowed_.size();
         const auto [row, isNew] =
-            rows.try_emplace(terms.on, terms.on.empty() ? kAnywhere : static_cast<std::uint32_t>(allowed_.size() / nodes_));
+            rows.try_emplace(terms.on, terms.on.empty() ? kAnywhere : static_cast<std::uint32_t>(first / nodes_));
         rowOf_.push_back(row->second);
-        for (std::size_t n = 0; isNew && !terms.on.empty() && n < nodes_; ++n)
-            allowed_.push_back(isNamed(terms, platform.node(NodeId(n))));
-    }
-}
-
-PinnedNodes::PinnedNodes(const TaskGraph& graph, const Platform& platform) : platform_(&platform) {
-    if (std::ranges::all_of(graph.distinctTerms(), [](const TaskTerms& terms) { return terms.on.empty(); })) return;
-    for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
-        const NodeInfo& node = platform.node(NodeId(n));
-        groupsAndLabels_.insert(node.group);
-        for (const std::string& label : node.labels) groupsAndLabels_.insert({label, placeOfLabel(label)});
+        if (!isNew || terms.on.empty()) continue;
+        allowed_.resize(first + nodes_);
+        for (const std::string& word : terms.on)
+            for (const NodeId node : named.of(word)) allowed_[first + node.index()] = true;
     }
 }
 

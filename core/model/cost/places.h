@@ -1,7 +1,8 @@
 // Where tasks may run that ask for certain nodes (TaskTerms::on) or for the neighbourhood of their data (TaskTerms::near).
 #pragma once
 
-#include <set>
+#include <map>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -12,9 +13,31 @@ namespace loom {
 
 // Whether the node is called so, has this label, or is in the group of this name.
 bool answersTo(const NodeInfo& node, std::string_view word);
+// The words to which the node answers, each once, beginning with its name.
+std::vector<std::string_view> wordsNaming(const NodeInfo& node);
 
 // Whether one of `on` names the node, or the task may run anywhere.
 bool isNamed(const TaskTerms& terms, const NodeInfo& node);
+
+// Finds the nodes that answer to a word without a search through all nodes. The index is built at the first question, so it is
+// for one thread. The platform must outlive it.
+class NodesByWord {
+public:
+    explicit NodesByWord(const Platform& platform) : platform_(&platform) {}
+    // In ascending order.
+    [[nodiscard]] std::span<const NodeId> of(std::string_view word) const;
+    // The node to which `on` pins a task, or none() if it has several words or names several nodes.
+    [[nodiscard]] NodeId pinOf(const TaskTerms& terms) const;
+    // All words to which a node answers, sorted.
+    [[nodiscard]] std::vector<std::string> words() const;
+
+private:
+    using Index = std::map<std::string_view, std::vector<NodeId>>;
+    [[nodiscard]] const Index& index() const;
+
+    const Platform* platform_;
+    mutable Index index_;
+};
 
 // Caches isNamed() for all tasks of a graph. It costs nothing if no task names a node.
 class Places {
@@ -32,20 +55,6 @@ private:
     std::size_t nodes_;
     std::vector<std::uint32_t> rowOf_;  // by TaskGraph::termsNumber
     std::vector<bool> allowed_;         // row x node
-};
-
-// Finds the node of a task whose `on` is one node's name, without a search through all nodes. The platform must outlive it.
-class PinnedNodes {
-public:
-    PinnedNodes(const TaskGraph& graph, const Platform& platform);
-    // The result is none() if other nodes may be named too.
-    [[nodiscard]] NodeId of(const TaskTerms& terms) const {
-        return terms.on.size() == 1 && !groupsAndLabels_.contains(terms.on[0]) ? platform_->find(terms.on[0]) : NodeId::none();
-    }
-
-private:
-    const Platform* platform_;
-    std::set<std::string_view> groupsAndLabels_;
 };
 
 // The object that each of graph.distinctTerms() wants to be near; none() where it names none, or none is called so.

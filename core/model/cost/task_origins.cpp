@@ -8,15 +8,16 @@ namespace loom {
 namespace {
 
 // A privacy rule that leaves a task one node does not pin it: the task still originates from its device.
-NodeId statedPinOf(const TaskTerms& terms, const Platform& platform, const std::vector<NodeTier>& tiers) {
+NodeId statedPinOf(const TaskTerms& terms, const Platform& platform, const NodesByWord& named,
+                   const std::vector<NodeTier>& tiers) {
     const std::vector<std::string>& words = terms.statedOn ? *terms.statedOn : terms.on;
     if (words.size() != 1) return NodeId::none();
     NodeId only = platform.find(words.front());
     if (only.valid()) return only;
-    for (std::size_t n = 0; n < tiers.size(); ++n) {
-        if (!platform.computes(NodeId(n)) || !answersTo(platform.node(NodeId(n)), words.front())) continue;
-        if (only.valid() || tiers[n] != NodeTier::device) return NodeId::none();
-        only = NodeId(n);
+    for (const NodeId node : named.of(words.front())) {
+        if (!platform.computes(node)) continue;
+        if (only.valid() || tiers[node.index()] != NodeTier::device) return NodeId::none();
+        only = node;
     }
     return only;
 }
@@ -27,7 +28,8 @@ TaskOrigins::TaskOrigins(const TaskGraph& graph, const Platform& platform) : gra
     for (std::size_t n = 0; n < platform.nodeCount(); ++n) tiers_.push_back(locationOf(platform.node(NodeId(n))).tier);
     if (const EdgeDevices* devices = platform.edgeDevices())
         for (const EdgeDevice& device : devices->all()) tiers_[device.node.index()] = NodeTier::device;
-    for (const TaskTerms& terms : graph.distinctTerms()) pins_.push_back(statedPinOf(terms, platform, tiers_));
+    const NodesByWord named(platform);
+    for (const TaskTerms& terms : graph.distinctTerms()) pins_.push_back(statedPinOf(terms, platform, named, tiers_));
     if (pins_.empty()) return;
     origins_.resize(graph.taskCount());
     for (const TaskId task : graph.topologicalOrder()) {

@@ -74,9 +74,8 @@ private:
     Status findNodes(const std::vector<std::string>& words, const std::string& place, std::vector<bool>& nodes) const {
         nodes.assign(platform_.nodeCount(), words.empty());
         for (const std::string& word : words)
-            for (std::size_t n = 0; n < nodes.size(); ++n)
-                if (answersTo(platform_.node(NodeId(n)), word)) nodes[n] = true;
-        return checkNodeWords(words, platform_, place);
+            for (const NodeId node : named_.of(word)) nodes[node.index()] = true;
+        return checkNodeWords(words, named_, place);
     }
 
     Status restrictFiles(const std::string& pattern, std::uint32_t restriction, const std::string& place) {
@@ -133,6 +132,7 @@ private:
     const ScenarioFile& file_;
     const TaskGraph& graph_;
     const Platform& platform_;
+    NodesByWord named_{platform_};
     Residency out_;
     std::map<std::vector<std::uint32_t>, std::uint32_t> combined_;  // the restrictions of several rules
 };

@@ -24,7 +24,7 @@ public:
         for (std::size_t n = 0; n < platform_.nodeCount(); ++n)
             if (platform_.computes(NodeId(n))) workers_.emplace_back(n);
         for (const NodeId node : workers_)
-            for (const std::string_view word : wordsOf(node)) answering_[word].push_back(node);
+            for (const std::string_view word : wordsNaming(platform_.node(node))) answering_[word].push_back(node);
     }
 
     // `firstTask` is the id of the graph's first task in Scenario::graph.
@@ -62,20 +62,6 @@ public:
     }
 
 private:
-    [[nodiscard]] std::vector<std::string_view> wordsOf(NodeId id) const {
-        const NodeInfo& node = platform_.node(id);
-        std::vector<std::string_view> words{node.name};
-        const auto add = [&](std::string_view word) {
-            if (!word.empty() && std::ranges::count(words, word) == 0) words.push_back(word);
-        };
-        add(node.group);
-        for (const std::string& label : node.labels) {
-            add(placeOfLabel(label));
-            add(label);
-        }
-        return words;
-    }
-
     [[nodiscard]] std::string placeOf(TaskId task) const { return "task '" + std::string(united_.name(task)) + "'"; }
 
     // What the task's first rules ask, and through which input each has come.
@@ -119,7 +105,7 @@ private:
         for (const NodeId node : workers_) {
             if (!left[node.index()]) continue;
             std::string_view widest;
-            for (const std::string_view word : wordsOf(node)) {
+            for (const std::string_view word : wordsNaming(platform_.node(node))) {
                 const std::vector<NodeId>& nodes = answering_.at(word);
                 if (!widest.empty() && nodes.size() <= answering_.at(widest).size()) continue;
                 if (std::ranges::all_of(nodes, [&](NodeId each) { return allowed[each.index()]; })) widest = word;

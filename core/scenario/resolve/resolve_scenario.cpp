@@ -86,10 +86,10 @@ Message tooLong(const TaskGraph& graph, const Platform& platform, TaskId task) {
 
 Status checkTasks(const TaskGraph& graph, const Platform& platform) {
     if (const Status terms = checkTerms(graph, platform); !terms) return terms;
-    const PinnedNodes pinned(graph, platform);
+    const NodesByWord named(platform);
     for (std::size_t i = 0; i < graph.taskCount(); ++i) {
         const TaskId task(i);
-        const NodeId only = graph.termsNumber(task) != 0 ? pinned.of(graph.terms(task)) : NodeId::none();
+        const NodeId only = graph.termsNumber(task) != 0 ? named.pinOf(graph.terms(task)) : NodeId::none();
         bool runs = only.valid() && !trueComputeTime(graph, platform, task, only).isNever();
         for (std::size_t n = 0; n < platform.nodeCount() && !runs; ++n)
             runs = !trueComputeTime(graph, platform, task, NodeId(n)).isNever();

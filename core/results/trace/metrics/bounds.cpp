@@ -54,7 +54,7 @@ public:
 
 private:
     Time search(TaskId task) {
-        if (const NodeId only = pinned_.of(graph_.terms(task)); only.valid() && platform_.computes(only)) return timeOn(task, only);
+        if (const NodeId only = named_.pinOf(graph_.terms(task)); only.valid() && platform_.computes(only)) return timeOn(task, only);
         if (hasDeviceModel_ && graph_.runtimes(task).empty()) return smallest(task, graph_.terms(task).on.empty() ? unlike_ : byFallingSpeed_);
         if (!graph_.runtimes(task).empty()) return smallest(task, byFallingSpeed_);
         if (const std::string_view kind = graph_.accelerator(task); !kind.empty())
@@ -102,7 +102,7 @@ private:
 
     const TaskGraph& graph_;
     const Platform& platform_;
-    PinnedNodes pinned_{graph_, platform_};
+    NodesByWord named_{platform_};
     std::vector<double> factors_;  // by node: of its nominal speed
     std::vector<NodeId> byFallingSpeed_;  // nodes with cores
     bool hasDeviceModel_ = usesDeviceModel(graph_, platform_);

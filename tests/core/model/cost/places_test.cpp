@@ -71,8 +71,12 @@ TEST(AlikeNodes, GiveTheTimeOfEveryNodeFromOneOfEachRange) {
 
 TEST(Places, ANodeAnswersToItsNameItsLabelsAndItsGroup) {
     const Platform platform = labelled();
+    const NodesByWord named(platform);
     const auto answering = [&](std::string_view word) {
-        return nodesOf(platform, [&](NodeId n) { return answersTo(platform.node(n), word); });
+        std::string indexed;
+        for (const NodeId node : named.of(word)) indexed += platform.node(node).name;
+        EXPECT_EQ(indexed, nodesOf(platform, [&](NodeId n) { return answersTo(platform.node(n), word); }));
+        return indexed;
     };
     EXPECT_EQ(answering("c"), "c");
     EXPECT_EQ(answering("ssd"), "bd");
@@ -88,12 +92,11 @@ TEST(Places, ANamePinsATaskUnlessItIsAlsoAGroupOrALabel) {
     nodes[2].name = "c";
     nodes[2].labels = {"b"};
     const Platform platform = fullPlatform(nodes, std::vector<double>(9, 1e9), std::vector<double>(9, 0), NodeId::none()).value();
-    GraphBuilder builder;
-    builder.addTask(asking({"c"}));
-    const PinnedNodes pinned(builder.build().value(), platform);
-    EXPECT_EQ(pinned.of(asking({"c"}).terms), NodeId(2));
+    const NodesByWord named(platform);
+    EXPECT_EQ(named.words(), (std::vector<std::string>{"a", "b", "c"}));
+    EXPECT_EQ(named.pinOf(asking({"c"}).terms), NodeId(2));
     for (const TaskAttributes& task : {asking({}), asking({"a"}), asking({"b"}), asking({"c", "a"})})
-        EXPECT_FALSE(pinned.of(task.terms).valid());
+        EXPECT_FALSE(named.pinOf(task.terms).valid());
 }
 
 TEST(Places, TasksRunWhereTheyAskTo) {
