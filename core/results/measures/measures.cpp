@@ -200,10 +200,9 @@ std::string unitSymbol(MeasureUnit unit, const Scenario& scenario, std::string_v
     return unit == MeasureUnit::money ? currencyOfMeasure(scenario, name) : unitSymbol(unit);
 }
 
-bool isSystemMeasure(std::string_view name) { return name.starts_with("system.") || name.starts_with("formula."); }
-
 std::string currencyOfMeasure(const Scenario& scenario, std::string_view name) {
-    return scenario.system != nullptr && isSystemMeasure(name) ? scenario.system->currency : currencyOf(scenario);
+    const bool isOfSystem = name.starts_with("system.") || name.starts_with("formula.");
+    return scenario.system != nullptr && isOfSystem ? scenario.system->currency : currencyOf(scenario);
 }
 
 std::string formatMeasure(MeasureValue measure, const std::string& currency) {

@@ -51,8 +51,6 @@ const char* unitSymbol(MeasureUnit unit);
 std::string unitSymbol(MeasureUnit unit, const Scenario& scenario);
 // The same for a metric that may be a system's.
 std::string unitSymbol(MeasureUnit unit, const Scenario& scenario, std::string_view name);
-// Whether the metric is a figure of a system, or the formula for one.
-bool isSystemMeasure(std::string_view name);
 // A system pays in its own currency, which need not be that of the prices.
 std::string currencyOfMeasure(const Scenario& scenario, std::string_view name);
 
