@@ -289,11 +289,13 @@ void PlanPage::showKeptAnswer() {
     const std::optional<std::size_t> column = isJudged ? columnOfKeptAnswer(*answer, sentence) : std::nullopt;
     const bool outdated = isJudged && !column;
     kept_->setForegroundRole(outdated ? QPalette::BrightText : QPalette::PlaceholderText);
-    // The scenario holds a finished sentence, so only one that still holds can be said again in another language.
-    // A Chinese one has the full stop U+3002.
+    // The scenario holds a finished sentence, so only the present answer can be said in another language. It stands for the kept
+    // one if that still holds and does not come from other seeds, which give another interval. A Chinese one has the full stop
+    // U+3002.
     const bool isInOwnLanguage = sentence.contains(QChar(0x3002)) == (QLocale().language() == QLocale::Chinese);
+    const bool isRestated = column && !planner_->keptOtherSeeds();
     const QString quoted = isInOwnLanguage ? sentence.left(300)
-                           : column        ? sentenceToKeep(*answer, *column)
+                           : isRestated    ? sentenceToKeep(*answer, *column)
                                            : tr("an answer in another language; point here to read it");
     kept_->setToolTip(isInOwnLanguage ? QString() : plainTip(sentence.left(300)));
     kept_->setText((outdated ? tr("⚠ The kept answer differs from the present one: %1 (seeds %2, Clusterloom %3)")

@@ -76,6 +76,8 @@ void Planner::keepAnswer(const QString& sentence) {
 
 QString Planner::stored(const char* key) const { return stored_.contains(key) ? toQString(stored_.at(key)) : QString(); }
 
+bool Planner::keptOtherSeeds() const { return stored_.contains("seeds") && stored_.at("seeds") != seedsOfAnswer(*answer_); }
+
 Planner::StoredPlan Planner::question() const {
     const FilePtr file = studio().original();
     if (!file || file->plan.empty()) return {};

@@ -33,6 +33,8 @@ public:
     void keepAnswer(const QString& sentence);
     // A member of the document's key "plan"; empty if absent.
     [[nodiscard]] QString stored(const char* key) const;
+    // Whether the kept answer comes from other seeds than the present one, which must exist.
+    [[nodiscard]] bool keptOtherSeeds() const;
     // The key "plan" with all current inputs and no saved answer, for use with another workload. Empty if nothing was asked.
     [[nodiscard]] std::map<std::string, std::string> question() const;
     // The inputs as text; those that are set wait for a basis and do not edit the document.

@@ -151,6 +151,13 @@ private slots:
         studio_->part<Planner>().keepAnswer("5 个节点在 1:00 前完成，费用 16.00 EUR。");
         QTRY_VERIFY2(kept->text().contains("differs from the present one: an answer in another language"),
                      qPrintable(kept->text()));
+
+        // The present figures are not attributed to other seeds.
+        file = std::make_shared<ScenarioFile>(*file);
+        file->plan["seeds"] = "7..9";
+        open(file);
+        kept = page_->findChild<QLabel*>("planKept");
+        QVERIFY2(kept->text().startsWith("Kept in the scenario: an answer in another language"), qPrintable(kept->text()));
     }
 
     void aKeptTrainingAnswerIsNotJudgedAsAClusterPlan() {
