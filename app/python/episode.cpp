@@ -6,6 +6,10 @@
 #include <string>
 #include <utility>
 
+#ifdef LOOM_THREAD_SANITIZER
+#include <sanitizer/tsan_interface.h>
+#endif
+
 namespace clusterloom::python {
 
 namespace {
@@ -31,6 +35,24 @@ struct Episode::Fibers {
     boost::context::fiber own;  // one for all runs
 
     void leave() { caller = std::move(caller).resume(); }
+
+    // `jump` goes to the fiber's stack and comes back. The thread sanitizer keeps a call stack of its own and must be told of
+    // that.
+#ifdef LOOM_THREAD_SANITIZER
+    template <class Jump>
+    void enter(Jump jump) {
+        void* const outside = __tsan_get_current_fiber();
+        __tsan_switch_to_fiber(sanitizerFiber.get(), 0);
+        jump();
+        __tsan_switch_to_fiber(outside, 0);
+    }
+    std::unique_ptr<void, void (*)(void*)> sanitizerFiber{__tsan_create_fiber(0), __tsan_destroy_fiber};
+#else
+    template <class Jump>
+    void enter(Jump jump) {
+        jump();
+    }
+#endif
 };
 
 Episode::Episode(Layout layout, Recording recording)
@@ -43,10 +65,15 @@ Episode::Episode(Layout layout, Recording recording)
         serve();
         return std::move(fibers_->caller);
     };
-    fibers_->own = boost::context::fiber(std::allocator_arg, boost::context::protected_fixedsize_stack(kFiberStackBytes), body);
+    fibers_->enter([&] {
+        fibers_->own =
+            boost::context::fiber(std::allocator_arg, boost::context::protected_fixedsize_stack(kFiberStackBytes), body);
+    });
 }
 
-void Episode::resume() { fibers_->own = std::move(fibers_->own).resume(); }
+void Episode::resume() {
+    fibers_->enter([this] { fibers_->own = std::move(fibers_->own).resume(); });
+}
 
 // Destroying a fiber that has not returned would unwind it by an exception, which the library's catch (...) would swallow.
 Episode::~Episode() {
