@@ -8,6 +8,7 @@
 #include "app/cli/common/unused_options.h"
 #include "app/cli/scenario_options.h"
 #include "app/common/version.h"
+#include "core/base/ranges.h"
 #include "core/io/archive/run_file_open.h"
 #include "core/base/file.h"
 #include "core/files/export/exporter.h"
@@ -145,7 +146,7 @@ int convert(const ConvertOptions& options) {
     const Result<const Exporter*> exporter = chooseExporter(*source, options.output, format);
     if (!exporter) return reportError(exporter.error().in(options.output));
     if ((*exporter)->subject != ExportSubject::run) warnOfUnused("--fail --table", "a workload or a platform is written, and no run");
-    if (std::ranges::find((*exporter)->extensions, "html") == (*exporter)->extensions.end())
+    if (ranges::find((*exporter)->extensions, "html") == (*exporter)->extensions.end())
         warnOfUnused("--language", "only HTML pages have a language");
     const std::vector<std::string> files = filesWritten(**exporter, options.output);
     for (const std::string& file : files)

@@ -7,6 +7,7 @@
 #include "app/cli/common/output.h"
 #include "app/cli/scenario_options.h"
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/domains/programs/program.h"
 #include "core/domains/programs/script/program_script.h"
 #include "core/domains/scaling/autoscaler.h"
@@ -127,7 +128,7 @@ void addRegistryParamLines(const std::vector<ParamDef>& params, ReportSection& s
         values = std::max(values, shown(param).size());
     }
     for (const ParamDef& param : params) {
-        const bool said = std::all_of(param.choices.begin(), param.choices.end(), [&](const std::string& choice) { return param.help.find(choice) != std::string::npos; });
+        const bool said = ranges::all_of(param.choices, [&](const std::string& choice) { return param.help.find(choice) != std::string::npos; });
         section.line(Message("      %1 = %2  %3%4", {padded(documentedName(param.name), names), padded(shown(param), values),
                                                      param.help, said ? "" : " (" + joinTexts(param.choices, "|") + ")"}));
     }

@@ -8,6 +8,7 @@
 #include "app/cli/common/output.h"
 #include "app/course/format/lesson_units.h"
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/io/report/write_data.h"
 
@@ -225,7 +226,7 @@ std::string classResultsCsv(const ClassResults& results, bool questionsOnly) {
     // Lessons without questions still get a heading.
     std::string csv = rows.size() > 0 ? writeCsv(rows, "\r\n") : writeTableCsv(table, "\r\n");
     // Excel reads UTF-8 only behind a byte order mark.
-    if (std::any_of(csv.begin(), csv.end(), [](unsigned char c) { return c >= 0x80; })) csv.insert(0, "\xEF\xBB\xBF");
+    if (ranges::any_of(csv, [](unsigned char c) { return c >= 0x80; })) csv.insert(0, "\xEF\xBB\xBF");
     return csv;
 }
 

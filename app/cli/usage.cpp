@@ -5,6 +5,7 @@
 #include "app/cli/common/arguments.h"
 #include "app/cli/common/input.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/domains/programs/program.h"
 #include "core/model/platform/platform.h"
@@ -38,7 +39,7 @@ std::string meantBy(const CLI::App& command, const std::string& word, const std:
     const std::string bare = word.substr(std::min(word.find_first_not_of('-'), word.size()));
     const auto known = [&](const std::string& name) {
         const auto options = command.get_options();
-        return std::any_of(options.begin(), options.end(), [&](const CLI::Option* option) { return option->check_lname(name); });
+        return ranges::any_of(options, [&](const CLI::Option* option) { return option->check_lname(name); });
     };
     const std::string name = bare.substr(0, bare.find('='));
     if (word.starts_with("-") && !word.starts_with("--") && known(name)) return "; options begin with two hyphens: --" + name;
@@ -81,7 +82,7 @@ std::vector<std::string> commandWords(std::vector<std::string> words, const std:
 }
 
 Status checkCommand(const CLI::App& parent, const std::string& word, const std::vector<std::string>& commands) {
-    if (std::find(commands.begin(), commands.end(), word) != commands.end()) return Done{};
+    if (ranges::find(commands, word) != commands.end()) return Done{};
     if (isFile(word)) return failure("a command is missing before the file: %1 %2", {usualCommand(parent), word});
     return failure(unknownWord(Message("command"), word, commands));
 }

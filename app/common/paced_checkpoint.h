@@ -3,15 +3,15 @@
 
 #include <algorithm>
 #include <chrono>
-#include <functional>
 #include <utility>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 
 namespace loom {
 
 // Calls `save` when forced; else at most once a second, and for at most a tenth of the time.
-inline std::function<Status(bool forced)> pacedCheckpoint(std::function<Status()> save) {
+inline Function<Status(bool forced)> pacedCheckpoint(Function<Status()> save) {
     using Clock = std::chrono::steady_clock;
     return [save = std::move(save), due = Clock::time_point()](bool forced) mutable -> Status {
         const Clock::time_point begun = Clock::now();

@@ -1,7 +1,5 @@
 #include "app/frame/page.h"
 
-#include <algorithm>
-
 #include <QAction>
 #include <QBoxLayout>
 #include <QLabel>
@@ -18,6 +16,8 @@
 #include "app/frame/view_table.h"
 #include "app/style/theme.h"
 #include "app/style/widget_style.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -112,14 +112,14 @@ void Page::setPageSwitch(QWidget* pageSwitch) {
     toolRow_->show();
 }
 
-QAction* Page::makeAction(const QString& name, const QString& text, const std::function<void()>& action) {
+QAction* Page::makeAction(const QString& name, const QString& text, const Function<void()>& action) {
     auto* made = new QAction(text, this);
     made->setObjectName(name);
     connect(made, &QAction::triggered, this, action);
     return made;
 }
 
-QAction* Page::addTool(const QString& name, const QString& text, const std::function<void()>& action) {
+QAction* Page::addTool(const QString& name, const QString& text, const Function<void()>& action) {
     QAction* tool = makeAction(name, text, action);
     tools_->addAction(tool);
     auto* button = qobject_cast<QToolButton*>(tools_->widgetForAction(tool));
@@ -144,7 +144,7 @@ QAction* Page::addToolField(const QString& label, QWidget* field) {
     return tools_->addWidget(pair);
 }
 
-QAction* Page::addSentenceAction(const QString& name, const QString& text, const std::function<void()>& action) {
+QAction* Page::addSentenceAction(const QString& name, const QString& text, const Function<void()>& action) {
     QAction* made = makeAction(name, text, action);
     sentenceBar_->addButton(made);
     return made;
@@ -176,7 +176,7 @@ QWidget* Page::addFoldingView(const QString& key, QWidget* view) {
     return place;
 }
 
-void Page::addPanel(const QString& key, std::function<QWidget*()> make) {
+void Page::addPanel(const QString& key, Function<QWidget*()> make) {
     parts_[key].make = std::move(make);
     panelBar_->offer(key, true);
 }
@@ -213,7 +213,7 @@ void Page::focusNextView(int direction) {
     for (const QString& key : viewsInSight()) stops << view(key);
     stops << panelBar_;
     const QWidget* focused = window()->focusWidget();
-    qsizetype at = std::ranges::find_if(stops, [&](const QWidget* stop) { return stop->isAncestorOf(focused); }) - stops.begin();
+    qsizetype at = ranges::find_if(stops, [&](const QWidget* stop) { return stop->isAncestorOf(focused); }) - stops.begin();
     for (qsizetype tried = 0; tried < stops.size() && window()->focusWidget() == focused; ++tried) {
         at = (at + direction + stops.size()) % stops.size();
         if (stops[at]->isVisible()) focusFirstIn(stops[at]);

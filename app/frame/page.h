@@ -1,12 +1,12 @@
 // The base of all pages. From top to bottom: tools, a headline, at most five views, and the panel bar.
 #pragma once
 
-#include <functional>
 #include <map>
 
 #include <QWidget>
 
 #include "app/text/headline.h"
+#include "core/base/function.h"
 
 class QHBoxLayout;
 class QSplitter;
@@ -68,11 +68,11 @@ protected:
     [[nodiscard]] Studio& studio() const { return *studio_; }
 
     // Actions that do not fit go behind a », so fields come first. Ctrl+K finds the actions. `name` is the object name.
-    QAction* addTool(const QString& name, const QString& text, const std::function<void()>& action);
+    QAction* addTool(const QString& name, const QString& text, const Function<void()>& action);
     QAction* addToolField(const QString& label, QWidget* field);
     [[nodiscard]] QToolBar* tools() const { return tools_; }
     // A button right of the sentence, shown while the action is visible.
-    QAction* addSentenceAction(const QString& name, const QString& text, const std::function<void()>& action);
+    QAction* addSentenceAction(const QString& name, const QString& text, const Function<void()>& action);
     // Marks a tool or a sentence's action as the main action of the page.
     static void setPrimary(const QAction* action);
     void setSentence(const Headline& sentence);
@@ -87,16 +87,16 @@ protected:
     // Moves a view of addFoldingView() to the panel bar, or back to the body.
     void setFolded(const QString& key, bool folded);
     // A view of the panel bar, made when it is first opened.
-    void addPanel(const QString& key, std::function<QWidget*()> make);
+    void addPanel(const QString& key, Function<QWidget*()> make);
     [[nodiscard]] PanelBar* panelBar() const { return panelBar_; }
 
 private:
     struct Part {
         QWidget* widget = nullptr;
         QWidget* place = nullptr;  // the container of a folding view in the body
-        std::function<QWidget*()> make{};
+        Function<QWidget*()> make{};
     };
-    QAction* makeAction(const QString& name, const QString& text, const std::function<void()>& action);
+    QAction* makeAction(const QString& name, const QString& text, const Function<void()>& action);
     void showPanel();
     void paintEvent(QPaintEvent* event) override;
 

@@ -1,9 +1,10 @@
 #include "app/frame/view_hooks.h"
 
-#include <algorithm>
 #include <utility>
 
 #include <QWidget>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -15,8 +16,8 @@ QWidget* ViewHooks::attach(QWidget* view, Calls calls) {
 }
 
 bool ViewHooks::anyBusy(const QObject& holder) {
-    return std::ranges::any_of(holder.findChildren<ViewHooks*>(),
-                               [](const ViewHooks* hooks) { return hooks->calls_.isBusy && hooks->calls_.isBusy(); });
+    return ranges::any_of(holder.findChildren<ViewHooks*>(),
+                          [](const ViewHooks* hooks) { return hooks->calls_.isBusy && hooks->calls_.isBusy(); });
 }
 
 void ViewHooks::finishAll(const QObject& holder) {

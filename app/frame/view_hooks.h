@@ -1,9 +1,9 @@
 // Lets a page wait for its views and fit them without knowing their classes.
 #pragma once
 
-#include <functional>
-
 #include <QObject>
+
+#include "core/base/function.h"
 
 class QWidget;
 
@@ -16,9 +16,9 @@ class ViewHooks : public QObject {
 public:
     // Each function may be empty.
     struct Calls {
-        std::function<bool()> isBusy{};  // background work will change what the view shows
-        std::function<void()> finish{};  // blocks until the view can be drawn; for pictures and tests
-        std::function<void()> fit{};
+        Function<bool()> isBusy{};  // background work will change what the view shows
+        Function<void()> finish{};  // blocks until the view can be drawn; for pictures and tests
+        Function<void()> fit{};
     };
 
     // Returns `view`.

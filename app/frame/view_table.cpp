@@ -1,6 +1,5 @@
 #include "app/frame/view_table.h"
 
-#include <algorithm>
 #include <cassert>
 #include <string_view>
 #include <utility>
@@ -12,6 +11,7 @@
 #include "app/frame/feature.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -79,7 +79,7 @@ std::span<const ViewInfo> partsOfPage(const QString& key) {
     const ViewInfo* page = findView(key);
     assert(page != nullptr && page->kind == ViewKind::page);
     const std::span<const ViewInfo> rest = viewTable().subspan(static_cast<std::size_t>(page - viewTable().data()) + 1);
-    return {rest.begin(), std::ranges::find(rest, ViewKind::page, &ViewInfo::kind)};
+    return {rest.begin(), ranges::find(rest, ViewKind::page, &ViewInfo::kind)};
 }
 
 QString tabTitle(MainTab tab) {

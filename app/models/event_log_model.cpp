@@ -7,6 +7,8 @@
 #include "app/models/table_text.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -138,7 +140,7 @@ bool EventLogModel::continueFilter(std::size_t records) {
 
 int EventLogModel::rowBefore(std::size_t count) const {
     if (!selects()) return static_cast<int>(std::min(count, published_)) - 1;
-    return static_cast<int>(std::lower_bound(rows_.begin(), rows_.end(), count) - rows_.begin()) - 1;
+    return static_cast<int>(ranges::lower_bound(rows_, count) - rows_.begin()) - 1;
 }
 
 std::size_t EventLogModel::recordNumber(int row) const {
@@ -175,7 +177,7 @@ QVariant EventLogModel::cell(const Run& run, std::size_t number, int column) {
     }
 }
 
-std::function<QVariant(std::size_t, int)> EventLogModel::frozen() const {
+Function<QVariant(std::size_t, int)> EventLogModel::frozen() const {
     if (!selects()) return [run = run_](std::size_t row, int column) { return cell(*run, row, column); };
     return [run = run_, rows = rows_](std::size_t row, int column) { return cell(*run, rows[row], column); };
 }

@@ -1,11 +1,11 @@
 // The event log as a table over the trace: no row is copied, a filter keeps only the numbers of the rows it lets through.
 #pragma once
 
-#include <functional>
 #include <vector>
 
 #include <QAbstractTableModel>
 
+#include "core/base/function.h"
 #include "core/results/trace/run.h"
 
 namespace loom {
@@ -36,7 +36,7 @@ public:
     [[nodiscard]] std::size_t recordNumber(int row) const;
     [[nodiscard]] const RunPtr& run() const { return run_; }
     // The cells of the rows shown now, times as seconds, for another thread.
-    [[nodiscard]] std::function<QVariant(std::size_t row, int column)> frozen() const;
+    [[nodiscard]] Function<QVariant(std::size_t row, int column)> frozen() const;
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;

@@ -1,6 +1,5 @@
 #include "app/models/run_table_model.h"
 
-#include <algorithm>
 #include <cmath>
 #include <numeric>
 
@@ -10,6 +9,7 @@
 #include "app/text/job_messages.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/results/bill/bill_text.h"
 
@@ -109,7 +109,7 @@ void RunTableModel::arrange() {
 
 std::optional<double> RunTableModel::number(int row, std::string_view column) const {
     const auto columns = table_->def->columns;
-    const auto at = std::find_if(columns.begin(), columns.end(), [&](const RunColumn& each) { return each.name == column; });
+    const auto at = ranges::find_if(columns, [&](const RunColumn& each) { return each.name == column; });
     if (at == columns.end()) return {};
     const double value =
         table_->columns[static_cast<std::size_t>(at - columns.begin())].numbers[order_[static_cast<std::size_t>(row)]];
@@ -117,7 +117,7 @@ std::optional<double> RunTableModel::number(int row, std::string_view column) co
 }
 
 int RunTableModel::rowOf(std::size_t place) const {
-    const auto at = std::find(order_.begin(), order_.end(), place);
+    const auto at = ranges::find(order_, place);
     return at == order_.end() ? -1 : static_cast<int>(at - order_.begin());
 }
 

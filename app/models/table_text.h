@@ -2,7 +2,6 @@
 #pragma once
 
 #include <deque>
-#include <functional>
 #include <memory>
 #include <string>
 
@@ -11,6 +10,7 @@
 #include <QPointer>
 #include <QStringList>
 
+#include "core/base/function.h"
 #include "core/base/progress.h"
 #include "core/base/result.h"
 
@@ -26,7 +26,7 @@ enum class TableFormat : std::uint8_t { csv, json };
 struct TableSnapshot {
     QStringList columns;
     std::size_t rows = 0;
-    std::function<QVariant(std::size_t row, int column)> cell;
+    Function<QVariant(std::size_t row, int column)> cell;
 };
 
 // Copies a model in slices between events, and begins again when its rows change meanwhile. An event log is not copied: it keeps

@@ -2,9 +2,10 @@
 #pragma once
 
 #include <cstddef>
-#include <functional>
 
 #include <QTimer>
+
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -12,7 +13,7 @@ namespace loom {
 class CatchUp {
 public:
     // Reads at most `records` records; true while some are left.
-    using Slice = std::function<bool(std::size_t records)>;
+    using Slice = Function<bool(std::size_t records)>;
 
     // `records`: what takes a few milliseconds.
     CatchUp(std::size_t records, Slice slice) : records_(records), slice_(std::move(slice)) {

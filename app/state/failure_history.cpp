@@ -1,8 +1,8 @@
 #include "app/state/failure_history.h"
 
-#include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/domains/storage/storage_history.h"
 #include "core/domains/storage/storage_records.h"
@@ -220,7 +220,7 @@ void FailureHistory::readAlert(const Record& record) {
 const TroubleSpan* FailureHistory::at(Trouble trouble, std::uint32_t subject, Time time) const {
     const auto course = each_.find({trouble, subject});
     if (course == each_.end()) return nullptr;
-    const auto span = std::ranges::upper_bound(course->second.spans, time, {}, &TroubleSpan::end);
+    const auto span = ranges::upper_bound(course->second.spans, time, {}, &TroubleSpan::end);
     return span != course->second.spans.end() && span->begin <= time ? &*span : nullptr;
 }
 
@@ -258,8 +258,7 @@ const StorageState* FailureHistory::blocksAfter(std::size_t count) const {
 std::size_t FailureHistory::repairedOn(NodeId node, Time begin, Time end) const {
     const auto times = repairedOn_.find(node);
     if (times == repairedOn_.end() || end < begin) return 0;
-    return static_cast<std::size_t>(std::ranges::upper_bound(times->second, end) -
-                                    std::ranges::lower_bound(times->second, begin));
+    return static_cast<std::size_t>(ranges::upper_bound(times->second, end) - ranges::lower_bound(times->second, begin));
 }
 
 }  // namespace loom

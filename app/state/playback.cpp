@@ -6,6 +6,7 @@
 
 #include "app/style/theme.h"
 #include "app/text/job_traits.h"
+#include "core/base/ranges.h"
 #include "core/domains/programs/message_paths.h"
 
 namespace loom {
@@ -143,7 +144,7 @@ bool Playback::stepFailure(int direction) {
                                        RecordKind::diskDown,       RecordKind::linkDown,        RecordKind::partitionBegin,
                                        RecordKind::nodeSuspected,  RecordKind::resultCorrupted, RecordKind::taskDropped};
     return stepTo(direction, [](const Record& r) {
-        return std::ranges::count(kKinds, r.kind) > 0 || (r.kind == RecordKind::taskRetry && static_cast<Reason>(r.a) == Reason::taskError);
+        return ranges::count(kKinds, r.kind) > 0 || (r.kind == RecordKind::taskRetry && static_cast<Reason>(r.a) == Reason::taskError);
     });
 }
 
@@ -178,8 +179,8 @@ bool Playback::stepTurn(int direction) {
 bool Playback::stepBookmark(int direction) {
     setPlaying(false);
     const std::vector<Bookmark>& marks = state_->bookmarks();
-    const auto next = direction > 0 ? std::ranges::upper_bound(marks, state_->cursor(), {}, &Bookmark::at)
-                                    : std::ranges::lower_bound(marks, state_->cursor(), {}, &Bookmark::at);
+    const auto next = direction > 0 ? ranges::upper_bound(marks, state_->cursor(), {}, &Bookmark::at)
+                                    : ranges::lower_bound(marks, state_->cursor(), {}, &Bookmark::at);
     if (next == (direction > 0 ? marks.end() : marks.begin())) return false;
     state_->setCursor((direction > 0 ? next : next - 1)->at);
     return true;
@@ -188,7 +189,7 @@ bool Playback::stepBookmark(int direction) {
 void Playback::toggleBookmark() {
     std::vector<Bookmark> marks = state_->bookmarks();
     const Time at = state_->cursor();
-    if (std::erase_if(marks, [at](const Bookmark& mark) { return mark.at == at; }) == 0) marks.push_back({at, {}});
+    if (ranges::erase_if(marks, [at](const Bookmark& mark) { return mark.at == at; }) == 0) marks.push_back({at, {}});
     state_->setBookmarks(std::move(marks));
 }
 

@@ -1,6 +1,5 @@
 #include "app/text/job_messages.h"
 
-#include <algorithm>
 #include <cmath>
 
 #include <QCoreApplication>
@@ -9,6 +8,7 @@
 
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/results/trace/node_ranges.h"
 #include "core/results/trace/place_messages.h"
 
@@ -63,8 +63,7 @@ QString holdText(const Hold& hold, const Scenario& scenario) {
 }
 
 std::optional<std::size_t> holdAt(const TaskReasons& reasons, Time now) {
-    const auto after =
-        static_cast<std::size_t>(std::ranges::upper_bound(reasons.holds, now, {}, &Hold::at) - reasons.holds.begin());
+    const auto after = static_cast<std::size_t>(ranges::upper_bound(reasons.holds, now, {}, &Hold::at) - reasons.holds.begin());
     if (after == 0 || now - reasons.holds[after - 1].at >= reasons.heldFor(after - 1)) return std::nullopt;
     return after - 1;
 }

@@ -7,13 +7,14 @@
 
 #include "app/style/icons.h"
 #include "app/text/action_text.h"
+#include "core/base/function.h"
 
 namespace loom {
 
 ActionSet::ActionSet(QWidget* window) : QObject(window), window_(window) {}
 
 QAction* ActionSet::add(QMenu* menu, const QString& name, const QString& text, const QList<QKeySequence>& keys,
-                        const std::function<void()>& action, const QString& icon) {
+                        const Function<void()>& action, const QString& icon) {
     assert(findChild<QAction*>(name) == nullptr);
     auto* added = new QAction(text, this);
     added->setObjectName(name);

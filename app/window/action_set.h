@@ -1,11 +1,11 @@
 // The actions of the window in one language. Their keys work whichever tab is visible.
 #pragma once
 
-#include <functional>
-
 #include <QKeySequence>
 #include <QList>
 #include <QObject>
+
+#include "core/base/function.h"
 
 class QAction;
 class QMenu;
@@ -21,7 +21,7 @@ public:
 
     // `name` is the object name, by which pages and Ctrl+K find the action. No two have the same.
     QAction* add(QMenu* menu, const QString& name, const QString& text, const QList<QKeySequence>& keys,
-                 const std::function<void()>& action, const QString& icon = {});
+                 const Function<void()>& action, const QString& icon = {});
     // An unknown name changes nothing.
     void trigger(const QString& name) const;
 

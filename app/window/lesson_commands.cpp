@@ -19,12 +19,13 @@
 #include "app/views/export/export_items.h"
 #include "app/views/save/save_dialog.h"
 #include "core/base/file.h"
+#include "core/base/function.h"
 
 namespace loom {
 
 namespace {
 
-void confirmInLesson(QWidget* window, const QString& title, const QString& text, const std::function<void()>& action) {
+void confirmInLesson(QWidget* window, const QString& title, const QString& text, const Function<void()>& action) {
     auto* question = new QMessageBox(QMessageBox::Question, title, text, QMessageBox::Yes | QMessageBox::Cancel, window);
     question->setDefaultButton(QMessageBox::Cancel);
     question->setAttribute(Qt::WA_DeleteOnClose);
@@ -69,7 +70,7 @@ QString LessonCommands::lessonFolder() {
 
 void LessonCommands::fillMenu(ActionSet& actions, QMenu* menu) {
     ofOpenLesson_.clear();
-    const auto add = [&](const char* name, const QString& text, const std::function<void()>& action) {
+    const auto add = [&](const char* name, const QString& text, const Function<void()>& action) {
         ofOpenLesson_ << actions.add(menu, name, text, {}, action);
     };
     actions.add(menu, "allLessonsPage", tr("&All lessons"), {}, [this] { navigator_.showView("course"); });
@@ -151,7 +152,7 @@ void LessonCommands::saveAnswers() {
 }
 
 void LessonCommands::writeLessonFile(const QString& suffix, const QString& ending,
-                                     const std::function<Result<std::string>(const Progress&)>& make) {
+                                     const Function<Result<std::string>(const Progress&)>& make) {
     const QString stem = toQString(player_.played().lesson().id) + '-' + suffix;
     const QString filter = QStringLiteral("%1 (*.%2)").arg(ending.toUpper(), ending);
     const QString path =

@@ -1,7 +1,6 @@
 // Lessons in the window: opening and leaving, the Lesson menu, and the files that a lesson gives.
 #pragma once
 
-#include <functional>
 #include <string>
 
 #include <QObject>
@@ -9,6 +8,7 @@
 
 #include "app/window/action_set.h"
 #include "app/window/navigator.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -38,7 +38,7 @@ private:
     void saveAnswers();
     // Asks for a path, then runs `make` on another thread.
     void writeLessonFile(const QString& suffix, const QString& ending,
-                         const std::function<Result<std::string>(const Progress&)>& make);
+                         const Function<Result<std::string>(const Progress&)>& make);
 
     const Navigator& navigator_;
     Studio& studio_;

@@ -1,6 +1,5 @@
 #include "app/window/picture.h"
 
-#include <algorithm>
 #include <cstdio>
 #include <vector>
 
@@ -20,6 +19,7 @@
 #include "app/views/export/record_figure.h"
 #include "app/window/main_window.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 
 namespace loom {
@@ -56,7 +56,7 @@ Status awaitOpening(MainWindow& window, const PictureOrder& order) {
     for (const Feature& feature : features()) files.insert(files.end(), feature.files.begin(), feature.files.end());
     const auto withoutDocument = [&] {
         return studio.document().empty() && window.pages().current().tab != MainTab::watch && !studio.engine().busy() &&
-               std::ranges::none_of(files, [&](const FeatureFiles& each) { return each.isBusy(studio); });
+               ranges::none_of(files, [&](const FeatureFiles& each) { return each.isBusy(studio); });
     };
     if (!waitFor(order.patience * 1000, [&] { return !opened || window.ready() || withoutDocument(); }))
         return failure("the run did not end within %1 s", {order.patience});
@@ -77,7 +77,7 @@ void awaitPage(MainWindow& window) {
 // Something selected shows what the inspector can say.
 void selectFirstTaskAtWork(ViewState& view) {
     const std::vector<TaskStatus>& tasks = view.replay()->tasks();
-    const auto running = std::ranges::find(tasks, TaskState::running, &TaskStatus::state);
+    const auto running = ranges::find(tasks, TaskState::running, &TaskStatus::state);
     if (running != tasks.end()) view.select(TaskId(static_cast<std::size_t>(running - tasks.begin())));
 }
 

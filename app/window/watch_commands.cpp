@@ -15,13 +15,14 @@
 #include "app/views/timeline/recorded_pane.h"
 #include "app/views/timeline/timeline_view.h"
 #include "app/window/help_dialogs.h"
+#include "core/base/function.h"
 
 namespace loom {
 
 namespace {
 
 // Updates the action's check mark whenever the menu opens.
-void checkBy(QMenu* menu, QAction* action, const std::function<bool()>& on) {
+void checkBy(QMenu* menu, QAction* action, const Function<bool()>& on) {
     action->setCheckable(true);
     QObject::connect(menu, &QMenu::aboutToShow, action, [action, on] { action->setChecked(on()); });
 }
@@ -38,7 +39,7 @@ void WatchCommands::followTab() {
 }
 
 QAction* WatchCommands::addWatchAction(QMenu* menu, const QString& name, const QString& text, const QList<QKeySequence>& keys,
-                                       const std::function<void()>& action, const QString& icon) {
+                                       const Function<void()>& action, const QString& icon) {
     const auto inWatch = [this, action] {
         navigator_.enterWatch();
         if (studio_.view().run()) action();

@@ -1,12 +1,11 @@
 // The actions of the Watch page: display, playback, faults and comparisons. Their shortcuts work only on that page.
 #pragma once
 
-#include <functional>
-
 #include <QObject>
 
 #include "app/window/action_set.h"
 #include "app/window/navigator.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -24,7 +23,7 @@ public:
 
 private:
     QAction* addWatchAction(QMenu* menu, const QString& name, const QString& text, const QList<QKeySequence>& keys,
-                            const std::function<void()>& action, const QString& icon = {});
+                            const Function<void()>& action, const QString& icon = {});
     void fillColorMenu(QMenu* menu);
     void fillStepMenu(QMenu* menu);
     void fillCompareMenu(QMenu* menu);

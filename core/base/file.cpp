@@ -17,6 +17,7 @@
 #include <utility>
 
 #include "core/base/file_pieces.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -103,7 +104,7 @@ bool writeAll(int descriptor, std::string_view content) {
     return true;
 }
 
-Status writeIntoStream(const std::string& path, const std::function<void(const TextSink&)>& make) {
+Status writeIntoStream(const std::string& path, const Function<void(const TextSink&)>& make) {
     const bool toOutput = isStandardOutput(path);
     const int descriptor = toOutput ? STDOUT_FILENO : ::open(path.c_str(), O_WRONLY | O_CLOEXEC | O_NOCTTY);
     if (descriptor < 0) return systemError(path, Message("cannot be written"));
@@ -180,7 +181,7 @@ Status writeFileAtomically(const std::string& path, std::string_view content) {
     return writeFileAtomically(path, [content](const TextSink& sink) { sink(content); });
 }
 
-Status writeFileAtomically(const std::string& path, const std::function<void(const TextSink&)>& make) {
+Status writeFileAtomically(const std::string& path, const Function<void(const TextSink&)>& make) {
     if (isStream(path)) return writeIntoStream(path, make);
     Result<ReplacementFile> file = ReplacementFile::beside(path);
     if (!file) return file.error();

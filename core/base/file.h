@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <string>
 #include <string_view>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 
 namespace loom {
@@ -44,8 +44,8 @@ bool isStandardOutput(const std::string& path);
 // a pipe and standard output are written into.
 Status writeFileAtomically(const std::string& path, std::string_view content);
 // The same of a text too long to be kept whole: `make` hands over its pieces in order.
-using TextSink = std::function<void(std::string_view piece)>;
-Status writeFileAtomically(const std::string& path, const std::function<void(const TextSink&)>& make);
+using TextSink = Function<void(std::string_view piece)>;
+Status writeFileAtomically(const std::string& path, const Function<void(const TextSink&)>& make);
 // Reads at most `limit` bytes; a larger file is refused before memory is taken. A pipe is read, up to 128 MB;
 // when nothing comes out of it for a second it is refused, and so are folders and devices. Errors name the file.
 Result<std::string> readWholeFile(const std::string& path, std::uint64_t limit);

@@ -1,12 +1,12 @@
 #include "core/base/message.h"
 
-#include <algorithm>
 #include <cstdlib>
 #include <ostream>
 #include <utility>
 
 #include "core/base/catalogue.h"
 #include "core/base/pattern.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -231,7 +231,7 @@ Message joinedRange(const Message* first, std::size_t count, const Text& between
 }  // namespace
 
 void addOnce(Messages& messages, Message message) {
-    if (std::ranges::find(messages, message) == messages.end()) messages.push_back(std::move(message));
+    if (ranges::find(messages, message) == messages.end()) messages.push_back(std::move(message));
 }
 
 Message joinMessages(const Messages& parts, const Text& between) { return joinedRange(parts.data(), parts.size(), between); }

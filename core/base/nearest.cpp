@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -72,7 +73,7 @@ std::vector<std::string_view> synonymsOf(std::string_view word) {
     const auto isWord = [&](std::string_view term) { return !term.empty() && synonymKey(term) == key; };
     std::vector<std::string_view> others;
     for (const auto& row : kSynonymRows) {
-        if (std::ranges::none_of(row, isWord)) continue;
+        if (ranges::none_of(row, isWord)) continue;
         for (const std::string_view term : row)
             if (!term.empty() && !isWord(term)) others.push_back(term);
     }

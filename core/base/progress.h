@@ -3,8 +3,9 @@
 
 #include <atomic>
 #include <cstdint>
-#include <functional>
 #include <utility>
+
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -20,7 +21,7 @@ public:
     void isPartOf(const Progress& outer) { outer_ = &outer; }
     // For a watcher without a thread of its own: some of the worker's polls call `polled`, which may cancel. Before the work
     // begins, and only for work on one thread.
-    void whenPolled(std::function<void()> polled) { polled_ = std::move(polled); }
+    void whenPolled(Function<void()> polled) { polled_ = std::move(polled); }
 
     void begin(std::uint64_t total) {
         done_.store(0, std::memory_order_relaxed);
@@ -37,7 +38,7 @@ public:
 private:
     static constexpr std::uint32_t kPollsOfCall = 16;
 
-    std::function<void()> polled_;
+    Function<void()> polled_;
     mutable std::uint32_t polls_ = 0;
     const Progress* outer_ = nullptr;
     std::atomic<bool> cancelled_{false};

@@ -8,6 +8,7 @@
 
 #include "core/base/join.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 
@@ -104,7 +105,7 @@ Message argumentFault(const Spec& before, std::string_view argument) {
     const auto isDigit = [](char c) { return std::isdigit(static_cast<unsigned char>(c)) != 0; };
     if (argument.empty() || !isDigit(argument[0]) || last.empty())
         return Message("expected key=value, not %1, in ", {shortened(argument)});
-    if (!std::all_of(last.begin(), last.end(), isDigit))
+    if (!ranges::all_of(last, isDigit))
         return Message("the values of a list are separated by ';', not by a comma as before %1, in ", {shortened(argument)});
     const auto digits = static_cast<std::size_t>(std::find_if_not(argument.begin(), argument.end(), isDigit) - argument.begin());
     if (digits == 3)
@@ -145,7 +146,7 @@ Result<std::string> knownWord(const ParamDef& def, const std::string& text) {
     for (const std::string& word : boolean ? kTruth : def.choices)
         if (sameWord(word, text)) return word;
     const auto joined = [](std::string word) {
-        std::erase_if(word, [](char letter) { return letter == '-' || letter == '_'; });
+        ranges::erase_if(word, [](char letter) { return letter == '-' || letter == '_'; });
         return word;
     };
     for (const std::string& word : def.choices)  // "allreduce" and "all_reduce" for "all-reduce"
@@ -280,13 +281,13 @@ std::optional<std::uint32_t> Params::optionalCount(std::string_view name) const 
     return has(name) ? std::optional(count(name)) : std::nullopt;
 }
 
-bool Params::isGiven(std::string_view name) const { return std::find(given_.begin(), given_.end(), name) != given_.end(); }
+bool Params::isGiven(std::string_view name) const { return ranges::find(given_, name) != given_.end(); }
 
 Result<Params> checkParams(const Spec& spec, const RegistryEntry& entry) {
     std::vector<std::string> known;
     for (const ParamDef& def : entry.params) known.push_back(documentedName(def.name));
     for (const auto& [key, value] : spec.arguments)
-        if (std::none_of(known.begin(), known.end(), [&key = key](const std::string& name) { return sameParameter(name, key); }))
+        if (ranges::none_of(known, [&key = key](const std::string& name) { return sameParameter(name, key); }))
             return failure(known.empty() ? Message("'%1' takes no parameters, so '%2' means nothing", {entry.name, key})
                                          : unknownWord(Message("parameter of %1", {entry.name}), key, known));
     if (const Status commas = checkCommas(spec, entry); !commas) return failure("%1: %2", {entry.name, commas.error().cause});
@@ -300,7 +301,7 @@ Result<Params> checkParams(const Spec& spec, const RegistryEntry& entry) {
             if (!word) return failure("%1: %2", {entry.name, word.error().cause});
             text = std::move(*word);
             if (def.type == ParamType::choice)
-                params.numbers_[def.name] = static_cast<double>(std::ranges::find(def.choices, text) - def.choices.begin());
+                params.numbers_[def.name] = static_cast<double>(ranges::find(def.choices, text) - def.choices.begin());
         } else if (text.empty() && def.defaultValue.empty()) {
             continue;
         } else {

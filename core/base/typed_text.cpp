@@ -4,6 +4,8 @@
 #include <array>
 #include <cstdint>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -46,7 +48,7 @@ std::uint32_t plain(std::uint32_t code) {
 }
 
 bool isAscii(std::string_view text) {
-    return std::all_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x80; });
+    return ranges::all_of(text, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
 }
 
 // The length in bytes of the leading spaces and invisible characters.

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <limits>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/base/unit_words.h"
@@ -36,7 +37,7 @@ std::size_t groupedLength(std::string_view text) {
 Result<std::string> withoutGroups(std::string_view number, const std::string& quoted) {
     const std::size_t last = number.find_last_of(",.'_ ");
     const char mark = number[last];
-    const std::size_t marks = static_cast<std::size_t>(std::count(number.begin(), number.end(), mark));
+    const std::size_t marks = static_cast<std::size_t>(ranges::count(number, mark));
     const bool one = number.find_first_of(",.'_ ") == last;
     std::string digits;
     for (const char c : number)
@@ -143,7 +144,7 @@ Result<double> clockTime(std::string_view text, const std::string& quoted) {
     };
     bool right = dash == std::string_view::npos || part(text.substr(0, dash), days);
     std::string_view clock = dash == std::string_view::npos ? text : text.substr(dash + 1);
-    const auto colons = std::count(clock.begin(), clock.end(), ':');
+    const auto colons = ranges::count(clock, ':');
     if (colons == 1) return failure("%1 could be hours and minutes or minutes and seconds; write h:min:s, as 0:05:00", {quoted});
     for (int i = 0; i < 3 && right; ++i) {
         const std::size_t end = i < 2 ? clock.find(':') : clock.size();

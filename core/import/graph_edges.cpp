@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/io/text/lines.h"
 
@@ -15,7 +16,7 @@ bool looksLikeGraphEdges(std::string_view content) {
         start.begin(), start.end(), [](char c) { return c == ',' || c == ';' || c == '"'; }, ' ');
     Lines lines(start);
     std::vector<std::string_view> words;
-    const auto has = [&](std::string_view word) { return std::find(words.begin(), words.end(), word) != words.end(); };
+    const auto has = [&](std::string_view word) { return ranges::find(words, word) != words.end(); };
     int edges = 0;
     for (std::string_view line; edges < 3 && lines.next(line);) {
         splitWords(line, words);

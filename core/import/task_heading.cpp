@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/import/table/log_table.h"
 #include "core/io/text/column_matcher.h"
@@ -46,7 +47,7 @@ void takeRowOfUnits(TaskHeading& heading) {
     const auto unitOf = [&](TaskHeading::Field field) {
         const std::size_t index = heading.columns[field].index;
         std::string unit = index < next.cells().size() ? next.cells()[index] : std::string();
-        std::erase_if(unit, [](char c) { return std::string_view("()[]-").find(c) != std::string_view::npos; });
+        ranges::erase_if(unit, [](char c) { return std::string_view("()[]-").find(c) != std::string_view::npos; });
         return withTimeSymbol(unit);
     };
     const std::string time = unitOf(TaskHeading::duration);

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/base/wall_time.h"
@@ -163,7 +164,7 @@ public:
         if (hasNotes) lastColumn_ = heading->width;
         // Merged titles and headings stay single cells.
         const std::size_t headingRow = rowOfLine_[heading->line];
-        std::erase_if(merges_, [&](const auto& merge) { return merge.first.row <= headingRow; });
+        ranges::erase_if(merges_, [&](const auto& merge) { return merge.first.row <= headingRow; });
         if (hasNotes || !merges_.empty()) readAgain(std::move(merges_));
         if (!status_) return status_.error();
         std::string csv = std::move(csv_);
@@ -293,9 +294,9 @@ private:
             const auto found = merged_.find(text.first);
             return found != merged_.end() && found->second.lastRow >= rows_;
         };
-        std::erase_if(texts, isCovered);
+        ranges::erase_if(texts, isCovered);
         if (texts.empty()) return;
-        std::erase_if(merged_, [&](const auto& each) { return each.second.lastRow < rows_; });
+        ranges::erase_if(merged_, [&](const auto& each) { return each.second.lastRow < rows_; });
         for (const auto& [column, text] : texts)
             if (const auto range = applied_.find({rows_, column}); range != applied_.end())
                 merged_[column] = {range->second, text};
@@ -327,7 +328,7 @@ private:
     void append(const std::string& text) {
         if (!spend(text.size())) return;
         csv_ += text;
-        lines_ += static_cast<std::size_t>(std::ranges::count(text, '\n'));
+        lines_ += static_cast<std::size_t>(ranges::count(text, '\n'));
     }
 
     ZipArchive archive_;

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom::laws {
@@ -22,7 +23,7 @@ using VoteChances = std::map<VoteCounts, double>;
 
 double chanceOfRightChoice(const VoteCounts& votes, int classes) {
     if (votes.right < votes.first()) return 0;
-    return 1.0 / (votes.right == 0 ? classes : 1 + static_cast<int>(std::ranges::count(votes.wrong, votes.right)));
+    return 1.0 / (votes.right == 0 ? classes : 1 + static_cast<int>(ranges::count(votes.wrong, votes.right)));
 }
 
 void addNextAnswer(const Voters& voters, const VoteCounts& votes, double chance, VoteChances& next) {
@@ -37,7 +38,7 @@ void addNextAnswer(const Voters& voters, const VoteCounts& votes, double chance,
     add(voters.accuracy, [](VoteCounts& after) { ++after.right; });
     const double each = (1 - voters.accuracy) / (voters.classes - 1);
     for (std::size_t i = 0, equal = 0; i < votes.wrong.size(); i += equal) {
-        equal = static_cast<std::size_t>(std::ranges::count(votes.wrong, votes.wrong[i]));
+        equal = static_cast<std::size_t>(ranges::count(votes.wrong, votes.wrong[i]));
         add(each * static_cast<double>(equal), [i](VoteCounts& after) { ++after.wrong[i]; });
     }
     add(each * (voters.classes - 1 - static_cast<int>(votes.wrong.size())), [](VoteCounts& after) { after.wrong.push_back(1); });

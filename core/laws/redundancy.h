@@ -4,9 +4,10 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <vector>
+
+#include "core/base/function.h"
 
 namespace loom::laws {
 
@@ -29,7 +30,7 @@ struct VoteCounts {
 
 enum class AfterVotes : std::uint8_t { askAnother, decide, askExpert };
 // A rule must not distinguish the right class from the others.
-using AskingRule = std::function<AfterVotes(const VoteCounts&)>;
+using AskingRule = Function<AfterVotes(const VoteCounts&)>;
 
 struct VotingOutcome {
     double right = 0;        // probability that the voters decide correctly; ties are broken at random

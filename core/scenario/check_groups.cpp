@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/scenario/check_terms.h"
 #include "core/schedule/group_rule.h"
 #include "core/schedule/planning/gang_index.h"
@@ -45,7 +46,7 @@ public:
             for (const TaskId task : members_[free[i]])
                 for (const TaskId next : graph_.successors(task))
                     if (--open[pointOf_[next.index()]] == 0) free.push_back(pointOf_[next.index()]);
-        const auto stuck = std::find_if(open.begin(), open.end(), [](std::uint32_t count) { return count > 0; });
+        const auto stuck = ranges::find_if(open, [](std::uint32_t count) { return count > 0; });
         return stuck == open.end() ? Status(Done{}) : refused(static_cast<std::uint32_t>(stuck - open.begin()), open);
     }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/model/cost/estimator.h"
 #include "core/model/cost/places.h"
@@ -39,7 +40,7 @@ Status checkNear(const TaskGraph& graph, TaskId task, DataId data) {
     if (!producer.valid())
         return failureAt(place, "no task makes '%1', so no node holds it more than another; name the nodes with 'on'", {name});
     const auto before = graph.predecessors(task);
-    if (std::find(before.begin(), before.end(), producer) == before.end())
+    if (ranges::find(before, producer) == before.end())
         return failureAt(place, "the task does not wait for %1, which makes '%2'", {called(graph, producer), name});
     return Done{};
 }

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/scenario/check_scenario.h"
 #include "core/scenario/check_terms.h"
 #include "core/scenario/failures/attempts_file.h"
@@ -91,7 +92,7 @@ Status checkWorkloads(const Scenario& scenario) {
     if (!status) return status;
     const auto grouped = [](const TaskTerms& terms) { return !terms.together.empty(); };
     const std::span<const TaskTerms> terms = scenario.graph->distinctTerms();
-    if (file.fetchAhead && std::any_of(terms.begin(), terms.end(), grouped))
+    if (file.fetchAhead && ranges::any_of(terms, grouped))
         return failureAt("fetch", "'ahead' cannot be used with tasks that start together");
     return Done{};
 }

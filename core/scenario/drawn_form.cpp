@@ -6,6 +6,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/scenario/cluster/link_graph.h"
 #include "core/scenario/inline_form.h"
 #include "core/scenario/resolve/resolve_inline.h"
@@ -112,7 +113,7 @@ private:
     // Adds a cable, and returns the names of its links.
     std::vector<std::string> add(InlineCable cable) {
         const auto taken = [&](const std::string& name) { return cableNames_.contains(name); };
-        while (taken(cableName(cable)) || std::ranges::any_of(cableLinks(cable), taken))
+        while (taken(cableName(cable)) || ranges::any_of(cableLinks(cable), taken))
             cable.id = cableName(cable) + "-" + std::to_string(graph_.cables.size());
         std::vector<std::string> names = cableLinks(cable);
         cableNames_.insert(cableName(cable));
@@ -166,7 +167,7 @@ RouteMatch compareRoutes(const Platform& original, const Platform& drawn, const 
         if (from == to) continue;
         std::vector<LinkId> before, after;
         const bool joined = original.route(from, to, before), joins = drawn.route(from, to, after);
-        const bool incomplete = std::ranges::any_of(before, [&](LinkId link) { return names[link.index()].empty(); });
+        const bool incomplete = ranges::any_of(before, [&](LinkId link) { return names[link.index()].empty(); });
         if (joined && (!joins || (incomplete && count <= kMaxMeshedNodes))) return RouteMatch::lost;
         if (joined != joins || original.extraLatency(from, to) != 0 || !std::ranges::equal(before, after, sameLink))
             match = RouteMatch::different;

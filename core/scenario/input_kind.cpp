@@ -1,9 +1,9 @@
 #include "core/scenario/input_kind.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <system_error>
 
+#include "core/base/ranges.h"
 #include "core/import/importer.h"
 #include "core/scenario/workload/job_sources.h"
 
@@ -18,7 +18,7 @@ bool isWorkloadAlone(const ScenarioFile& file, const std::string& path) {
     return named == path || std::filesystem::equivalent(named, path, failed);
 }
 
-bool hasMixedNodes(const ImportReport& log) { return std::ranges::count(log.read, Message(kMixedClusterLine)) > 0; }
+bool hasMixedNodes(const ImportReport& log) { return ranges::count(log.read, Message(kMixedClusterLine)) > 0; }
 
 std::optional<Spec> clusterOfLog(const ImportReport& log) {
     for (const std::string& line : inEnglish(log.read))

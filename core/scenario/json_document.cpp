@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/io/text/json_fault.h"
 #include "core/io/text/recognise.h"
 
@@ -43,7 +44,7 @@ struct CountingIterator {
 
 std::string lineAndColumn(std::string_view text, std::size_t offset) {
     const std::string_view before = text.substr(0, std::min(offset, text.size()));
-    const auto line = 1 + std::count(before.begin(), before.end(), '\n');
+    const auto line = 1 + ranges::count(before, '\n');
     const std::size_t lastBreak = before.rfind('\n');
     const std::size_t column = lastBreak == std::string_view::npos ? before.size() : before.size() - lastBreak - 1;
     return std::to_string(line) + ":" + std::to_string(std::max<std::size_t>(column, 1));

@@ -8,6 +8,7 @@
 
 #include "core/base/join.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/io/text/lines.h"
 #include "core/scenario/json_document.h"
@@ -65,7 +66,7 @@ Result<std::vector<std::string>> splitPath(const std::string& path) {
         else
             parts.back() += c;
     }
-    if (std::find(parts.begin(), parts.end(), "") != parts.end()) return failure("a key is missing in the path");
+    if (ranges::find(parts, "") != parts.end()) return failure("a key is missing in the path");
     scenarioOutline().follow(parts);
     return parts;
 }
@@ -94,7 +95,7 @@ Status setParameter(std::string& text, const std::string& owner, std::span<const
         if (Status inner = setParameter(written, owner + "." + key, keys.subspan(1), value); !inner) return inner;
     }
     if (value == "null" && keys.size() == 1)
-        std::erase_if(spec->arguments, [&](const auto& argument) { return sameParameter(argument.first, key); });
+        ranges::erase_if(spec->arguments, [&](const auto& argument) { return sameParameter(argument.first, key); });
     else
         spec->set(key, written);
     const Result<Spec> back = parseSpec(spec->text());
@@ -150,9 +151,9 @@ std::string ownerOf(const std::string& name, const Json& root) {
 bool isSchedulerParameter(const Json& text, const std::string& key) {
     const Result<Spec> spec = parseSpec(text.is_string() ? text.get<std::string>() : std::string());
     if (!spec) return false;
-    if (std::ranges::any_of(spec->arguments, [&](const auto& argument) { return argument.first == key; })) return true;
+    if (ranges::any_of(spec->arguments, [&](const auto& argument) { return argument.first == key; })) return true;
     const Result<const RegistryEntry*> entry = findEntry(schedulerRegistry(), spec->name, Message("scheduler"));
-    return entry && std::ranges::any_of((*entry)->params, [&](const ParamDef& param) { return sameParameter(param.name, key); });
+    return entry && ranges::any_of((*entry)->params, [&](const ParamDef& param) { return sameParameter(param.name, key); });
 }
 
 // A scheduler is registry text, or an object with that text as "use". Gives the one of the two that has `next`, the path's next
@@ -179,7 +180,7 @@ Json absentValue(const std::string& path, const std::string& next) {
 bool addsElement(const Json& list, const std::vector<std::string>& parts, std::size_t depth, std::span<const Setting> all) {
     if (parseExactly<std::size_t>(parts[depth]) != list.size()) return false;
     if (list.empty() || depth + 1 == parts.size()) return true;
-    return std::ranges::any_of(all, [&](const Setting& setting) {
+    return ranges::any_of(all, [&](const Setting& setting) {
         const Result<std::vector<std::string>> other = splitPath(setting.path);
         return other && *other != parts && other->size() > depth &&
                std::ranges::equal(std::span(parts).first(depth + 1), std::span(*other).first(depth + 1));

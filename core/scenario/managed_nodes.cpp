@@ -4,6 +4,7 @@
 #include <sstream>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/places.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -57,7 +58,7 @@ std::vector<bool> indispensableNodes(const Scenario& scenario) {
 Result<ManagedPool> managePool(const NodePool& stated, const Platform& platform, Time startup, std::vector<bool>& taken) {
     Result<std::vector<NodeId>> nodes = selectNodes(stated.nodes, platform);
     if (!nodes) return nodes.error();
-    std::erase_if(*nodes, [&](NodeId node) { return taken[node.index()]; });
+    ranges::erase_if(*nodes, [&](NodeId node) { return taken[node.index()]; });
     if (nodes->empty())
         return failure(
             "every node of '%1' is in an earlier pool, is needed by the system throughout, is the storage node, hosts a "

@@ -1,14 +1,14 @@
 // Every path that stands in a scenario file.
 #pragma once
 
-#include <functional>
 #include <string>
 
+#include "core/base/function.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
 
-using PathVisitor = std::function<void(std::string& path)>;
+using PathVisitor = Function<void(std::string& path)>;
 
 // Visits the paths of workloads, platform, scripts, images, prices and power.
 void forEachPath(ScenarioFile& file, const PathVisitor& visit);

@@ -1,8 +1,7 @@
 #include "core/scenario/scheduler_choice.h"
 
-#include <algorithm>
-
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/scenario/system_file.h"
 #include "core/scenario/task_workload.h"
 
@@ -28,8 +27,7 @@ void useSystem(ScenarioFile& file, const Spec& system) {
 }
 
 bool usesOwnScheduler(const ScenarioFile& file) {
-    return file.workloads.empty() ||
-           std::ranges::any_of(file.workloads, [](const WorkloadSpec& each) { return !each.scheduler; });
+    return file.workloads.empty() || ranges::any_of(file.workloads, [](const WorkloadSpec& each) { return !each.scheduler; });
 }
 
 std::vector<Spec> schedulersInUse(const ScenarioFile& file) {
@@ -37,7 +35,7 @@ std::vector<Spec> schedulersInUse(const ScenarioFile& file) {
     std::vector<Spec> all;
     for (const WorkloadSpec& workload : file.workloads) {
         const Spec& scheduler = workload.scheduler ? *workload.scheduler : file.scheduler;
-        if (std::ranges::find(all, scheduler) == all.end()) all.push_back(scheduler);
+        if (ranges::find(all, scheduler) == all.end()) all.push_back(scheduler);
     }
     return all;
 }

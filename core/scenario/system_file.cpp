@@ -1,9 +1,9 @@
 #include "core/scenario/system_file.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <string>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/import/importer.h"
 #include "core/scenario/workload/job_sources.h"
@@ -47,7 +47,7 @@ Status checkSystemKeys(const ScenarioFile& file) {
     const Text none("none of the systems does that");
     const auto pinsTasks = [&](const System& row) { return row.pinsTasks && sameWord(row.entry.name, file.system->name); };
     const CoordinatorFeature features[]{
-        {!file.privacy.rules.empty() && std::ranges::none_of(systemRegistry(), pinsTasks), "privacy",
+        {!file.privacy.rules.empty() && ranges::none_of(systemRegistry(), pinsTasks), "privacy",
          Text("it places tasks and copies data by its own rules, which know no regions; use a scheduler instead")},
         {!file.workloads.empty(), "workloads", jobs},
         {!file.additions.empty(), "additions", jobs},

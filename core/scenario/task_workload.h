@@ -2,17 +2,17 @@
 // 0.
 #pragma once
 
-#include <algorithm>
 #include <cstddef>
 #include <string>
 
+#include "core/base/ranges.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
 
 inline std::size_t workloadOf(const Scenario& scenario, TaskId task) {
     if (scenario.members.empty()) return 0;
-    const auto next = std::ranges::upper_bound(scenario.members, task.value, {}, &GraphMember::firstTask);
+    const auto next = ranges::upper_bound(scenario.members, task.value, {}, &GraphMember::firstTask);
     return static_cast<std::size_t>(next - scenario.members.begin()) - 1;
 }
 

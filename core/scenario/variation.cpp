@@ -1,12 +1,12 @@
 #include "core/scenario/variation.h"
 
-#include <algorithm>
 #include <mutex>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string_view>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/resolve/resolve_platform.h"
@@ -35,7 +35,7 @@ Result<ScenarioFile> withTypedFailures(ScenarioFile file, std::span<const Settin
 }
 
 bool concerns(std::span<const Setting> settings, std::string_view key) {
-    return std::ranges::any_of(settings, [&](const Setting& setting) { return topKeyOf(setting.path) == key; });
+    return ranges::any_of(settings, [&](const Setting& setting) { return topKeyOf(setting.path) == key; });
 }
 
 // What follows from a system that settings have given to a file without one, where they do not say otherwise.
@@ -59,12 +59,12 @@ void followSettings(ScenarioFile& file, const ScenarioFile& base, std::span<cons
         return;
     }
     if (!concerns(settings, "platform")) return;
-    const bool named = std::ranges::count(settings, "platform", &Setting::path) > 0;
+    const bool named = ranges::count(settings, "platform", &Setting::path) > 0;
     const Spec fitted = named || file.platform == base.platform ? Spec{} : std::get<Spec>(file.platform);
     file.platform = std::move(platform);
     if (auto* set = std::get_if<Spec>(&file.platform); set != nullptr && set->name == fitted.name)
         for (const auto& [key, value] : fitted.arguments)
-            if (std::ranges::count(settings, "platform." + key, &Setting::path) == 0) set->set(key, value);
+            if (ranges::count(settings, "platform." + key, &Setting::path) == 0) set->set(key, value);
 }
 
 // A program that is set to run something else does not keep the source of what it ran before.
@@ -79,7 +79,7 @@ void dropReplacedSources(ScenarioFile& file, const ScenarioFile& base) {
 // Names only the settings under the key that the error is about, if there are any.
 Error blamed(std::span<const Setting> settings, const Error& error) {
     std::vector<Setting> suspects(settings.begin(), settings.end());
-    std::erase_if(suspects, [&](const Setting& each) { return topKeyOf(canonicalPath(each.path)) != topKeyOf(error.place); });
+    ranges::erase_if(suspects, [&](const Setting& each) { return topKeyOf(canonicalPath(each.path)) != topKeyOf(error.place); });
     return failureAt(settingsText(suspects.empty() ? settings : suspects), error.message());
 }
 
@@ -123,15 +123,15 @@ const Result<MeasuredCluster>& ScenarioVariation::cluster(ImportCache* imports) 
 
 Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) const {
     if (settings.empty()) return base_;
-    if (std::ranges::count(settings, kFailPath, &Setting::path) > 0) {
+    if (ranges::count(settings, kFailPath, &Setting::path) > 0) {
         std::vector<Setting> keyed(settings.begin(), settings.end());
-        std::erase_if(keyed, [](const Setting& setting) { return setting.path == kFailPath; });
+        ranges::erase_if(keyed, [](const Setting& setting) { return setting.path == kFailPath; });
         Result<ScenarioFile> file = with(keyed);
         return file ? withTypedFailures(std::move(*file), settings) : file;
     }
-    if (std::ranges::any_of(settings, isClusterSetting)) {
+    if (ranges::any_of(settings, isClusterSetting)) {
         std::vector<Setting> keyed(settings.begin(), settings.end());
-        std::erase_if(keyed, isClusterSetting);
+        ranges::erase_if(keyed, isClusterSetting);
         Result<ScenarioFile> file = with(keyed);
         if (!file) return file;
         const MeasuredCluster* known = haveSameCluster(*file, base_) && cluster(nullptr) ? &*cluster(nullptr) : nullptr;
@@ -155,7 +155,7 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
     if (!file) return blamed(settings, file.error());
     file->baseFolder = base_.baseFolder;
     keepOwnCode(base_, *file);
-    if (std::ranges::count(settings, "programs", &Setting::path) == 0) dropReplacedSources(*file, base_);
+    if (ranges::count(settings, "programs", &Setting::path) == 0) dropReplacedSources(*file, base_);
     if (!whole) {
         file->workload = base_.workload;
         file->platform = base_.platform;

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 std::size_t CapacityProfile::stepAt(Time time) const {
-    const auto after = std::upper_bound(steps_.begin(), steps_.end(), time, [](Time t, const Step& s) { return t < s.at; });
+    const auto after = ranges::upper_bound(steps_, time, [](Time t, const Step& s) { return t < s.at; });
     return static_cast<std::size_t>(after - steps_.begin()) - 1;
 }
 
@@ -80,7 +82,7 @@ void CapacityProfile::occupy(Time start, Time end, std::uint64_t amount) {
 }
 
 CapacityProfile CapacityProfile::from(Time time) const {
-    auto first = std::lower_bound(steps_.begin(), steps_.end(), time, [](const Step& s, Time t) { return s.at < t; });
+    auto first = ranges::lower_bound(steps_, time, [](const Step& s, Time t) { return s.at < t; });
     if (first != steps_.begin()) --first;  // in force at `time`
     CapacityProfile later(0);
     later.steps_.assign(first, steps_.end());

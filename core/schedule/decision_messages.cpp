@@ -1,4 +1,5 @@
 #include "core/schedule/decision_messages.h"
+#include "core/base/ranges.h"
 #include "core/schedule/own_schedulers.h"
 
 #include <algorithm>
@@ -83,8 +84,8 @@ const Candidate* runnerUp(const Decision& decision) {
 }
 
 const Candidate* chosenOf(const Decision& decision) {
-    const auto found = std::find_if(decision.candidates.begin(), decision.candidates.end(),
-                                    [&](const Candidate& option) { return option.node == decision.chosen; });
+    const auto found =
+        ranges::find_if(decision.candidates, [&](const Candidate& option) { return option.node == decision.chosen; });
     return found == decision.candidates.end() ? nullptr : &*found;
 }
 

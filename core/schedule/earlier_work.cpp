@@ -5,6 +5,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/schedule/lane_rule.h"
 #include "core/schedule/part_capacity.h"
 #include "core/schedule/planning/partial_schedule.h"
@@ -21,7 +22,7 @@ void closeGaps(std::map<Time, std::int64_t>& freed) {
         change->second = std::max<std::int64_t>(0, used - most);
         most += change->second;
     }
-    std::erase_if(freed, [](const auto& change) { return change.second == 0; });
+    ranges::erase_if(freed, [](const auto& change) { return change.second == 0; });
 }
 
 }  // namespace

@@ -1,6 +1,6 @@
 #include "core/schedule/families.h"
 
-#include <algorithm>
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -25,14 +25,14 @@ const std::vector<SchedulerFamily>& schedulerFamilies() {
 
 std::string familyOf(const std::string& scheduler) {
     for (const SchedulerFamily& family : schedulerFamilies())
-        if (std::find(family.members.begin(), family.members.end(), scheduler) != family.members.end()) return family.title;
+        if (ranges::find(family.members, scheduler) != family.members.end()) return family.title;
     return {};
 }
 
 Idling idlingOf(const Spec& scheduler) {
     static const std::vector<std::string> greedy = {"fifo", "list", "priority-queue", "power-of-d", "work-stealing"};
     if (familyOf(scheduler.name).empty() || scheduler.name == "hadoop") return Idling::always;
-    const bool isGreedy = std::find(greedy.begin(), greedy.end(), scheduler.name) != greedy.end() &&
+    const bool isGreedy = ranges::find(greedy, scheduler.name) != greedy.end() &&
                           scheduler.find("queues") == nullptr && scheduler.find("latency") == nullptr;
     return isGreedy ? Idling::never : Idling::amongSeveral;
 }

@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "core/base/hash.h"
+#include "core/base/ranges.h"
 #include "core/schedule/part_capacity.h"
 
 namespace loom {
@@ -52,7 +53,7 @@ public:
             kind.task = std::min(kind.task, t);
             kind.parts += graph_.terms(t).parts;
         }
-        if (!std::all_of(kinds_.begin(), kinds_.end(), [this](Kind& kind) { return countPlaces(kind); })) return false;
+        if (!ranges::all_of(kinds_, [this](Kind& kind) { return countPlaces(kind); })) return false;
         order_.resize(members_.size());
         std::iota(order_.begin(), order_.end(), std::size_t{0});
         std::ranges::sort(order_, {}, [this](std::size_t member) {
@@ -175,7 +176,7 @@ private:
         if (!node.up || node.freeCores == held.cores || !estimate_.canRun(task, id)) return 0;
         if (const std::string_view apart = graph_.terms(task).apart; !apart.empty()) {
             const auto isRival = [&](TaskId other) { return other != task && graph_.terms(other).apart == apart; };
-            if (std::ranges::count(node.apart, apart) > 0 || std::ranges::any_of(held.apart, isRival)) return 0;
+            if (ranges::count(node.apart, apart) > 0 || ranges::any_of(held.apart, isRival)) return 0;
         }
         std::uint32_t devices = 0;
         if (const auto device = deviceFor(graph_, estimate_.platform(), task, id)) {
@@ -231,7 +232,7 @@ bool packGroup(const Estimator& estimate, std::span<const NodeView> nodes, std::
     if (!isEnoughInTotal(estimate.graph(), nodes, members)) return false;
     GroupPacker packer(estimate, nodes, members);
     if (!packer.rank()) return false;
-    const bool wishes = std::ranges::any_of(members, [](const GroupMember& member) { return member.wanted.valid(); });
+    const bool wishes = ranges::any_of(members, [](const GroupMember& member) { return member.wanted.valid(); });
     return (wishes && packer.pack(true)) || packer.pack(false);
 }
 

@@ -1,12 +1,12 @@
 // Schedulers supplied by a program that uses the library. Scenarios name them `own:NAME`.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <memory>
 #include <string>
 #include <string_view>
 
+#include "core/base/function.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -19,7 +19,7 @@ inline bool namesBuiltInScheduler(const Spec& spec) { return !namesScript(spec) 
 
 struct OwnSchedulers {
     // Factories by name, including the prefix. Each is called once for every workload of a run, by any number of threads.
-    std::map<std::string, std::function<Result<std::unique_ptr<Scheduler>>()>> makers;
+    std::map<std::string, Function<Result<std::unique_ptr<Scheduler>>()>> makers;
 };
 
 // Fails if `own` is null or lacks the scheduler.

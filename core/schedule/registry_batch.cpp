@@ -1,6 +1,7 @@
-#include <algorithm>
 #include <utility>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/schedule/batch/batch_options.h"
 #include "core/schedule/batch/batch_rules.h"
@@ -19,7 +20,7 @@ const std::vector<std::string> kBackfillWords{"none", "easy-count", "easy-machin
 
 template <class Enum>
 Enum chosenAmong(const std::vector<std::string>& words, const std::string& word) {
-    return static_cast<Enum>(std::ranges::find(words, word) - words.begin());
+    return static_cast<Enum>(ranges::find(words, word) - words.begin());
 }
 
 ParamDef jobOrderParam() {
@@ -70,7 +71,7 @@ Result<SchedulerPtr> makeBatch(BatchOptions options, const Params& p) {
     return makeConservative(options);
 }
 
-SchedulerRow batchRow(RegistryEntry entry, std::function<BatchOptions(const Params&)> optionsOf) {
+SchedulerRow batchRow(RegistryEntry entry, Function<BatchOptions(const Params&)> optionsOf) {
     entry.params.push_back(choiceParam("estimates", kEstimateWords,
                                        "runtime estimates: as jobs state them, else exact; the run time; that rounded up as "
                                        "users do; or that times a number drawn between 1 and the factor"));
@@ -107,7 +108,7 @@ SchedulerRow conservativeRow(const char* name, const char* summary, Backfill bac
 bool isBatchPolicy(const Spec& scheduler) {
     std::vector<SchedulerRow> rows;
     addBatchRows(rows);
-    return std::ranges::any_of(rows, [&](const SchedulerRow& row) { return sameWord(row.entry.name, scheduler.name); });
+    return ranges::any_of(rows, [&](const SchedulerRow& row) { return sameWord(row.entry.name, scheduler.name); });
 }
 
 void addBatchRows(std::vector<SchedulerRow>& rows) {

@@ -1,5 +1,5 @@
-#include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/schedule/heuristics/parametric.h"
 #include "core/schedule/registry_row.h"
 
@@ -19,7 +19,7 @@ const std::vector<std::string>& comparators() {
 }
 template <class Enum>
 Enum chosen(const std::vector<std::string>& names, const std::string& name) {
-    return static_cast<Enum>(std::find(names.begin(), names.end(), name) - names.begin());
+    return static_cast<Enum>(ranges::find(names, name) - names.begin());
 }
 
 }  // namespace

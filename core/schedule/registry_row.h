@@ -1,9 +1,9 @@
 // How the rows of the registry are written; registry.cpp puts the families together.
 #pragma once
 
-#include <functional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/param_defs.h"
 #include "core/schedule/schedulers.h"
 
@@ -12,7 +12,7 @@ namespace loom {
 // A row and what makes it.
 struct SchedulerRow {
     RegistryEntry entry;
-    std::function<Result<SchedulerPtr>(const Params&)> make;
+    Function<Result<SchedulerPtr>(const Params&)> make;
 };
 
 // Families in files of their own.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/schedule/online/online_scheduler.h"
 #include "core/schedule/part_capacity.h"
 
@@ -15,7 +16,7 @@ bool isNearData(const View& view, TaskId task, NodeId node) {
 bool couldHoldAll(const View& view, TaskId task) {
     const std::uint32_t parts = view.estimate.graph().terms(task).parts;
     std::uint64_t room = 0;
-    return std::ranges::any_of(view.estimate.workers(), [&](NodeId node) {
+    return ranges::any_of(view.estimate.workers(), [&](NodeId node) {
         if (view.nodes[node.index()].up) room += partsOnIdle(view.estimate, task, node);
         return room >= parts;
     });
@@ -132,7 +133,7 @@ NodeId TermsFit::take(TaskId task, NodeId node) {
 void TermsFit::takeGang(TaskId task, NodeId node) {
     const TaskGraph& graph = view().estimate.graph();
     const std::vector<GroupMember> members = packed(task, node);
-    const bool movable = std::ranges::all_of(members, [&](const GroupMember& each) { return graph.terms(each.task).parts == 1; });
+    const bool movable = ranges::all_of(members, [&](const GroupMember& each) { return graph.terms(each.task).parts == 1; });
     for (const GroupMember& member : members) {
         for (const NodeParts& each : member.nodes) freeCores_ -= nodes_->take(member.task, each);
         booked_[member.task] = {member.nodes.front().node, movable};

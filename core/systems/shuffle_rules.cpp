@@ -4,6 +4,7 @@
 #include <cmath>
 #include <string>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 
 namespace loom {
@@ -46,7 +47,7 @@ void ShuffleRules::beginFlow(std::size_t index, const Record& record) {
     OpenFlow flow{sized->task, sized->bytes, record, index, !nodes_[record.a].down && !nodes_[record.b].down};
     if (flowPurposeOf(record) == FlowPurpose::shuffle && facts_.sources && flow.task < plan_.graph->taskCount()) {
         const std::vector<KindId> sources = facts_.sources(TaskId(flow.task));
-        flow.hasSource = std::ranges::any_of(sources, [&](KindId kind) { return kinds_[record.a].contains(kind); });
+        flow.hasSource = ranges::any_of(sources, [&](KindId kind) { return kinds_[record.a].contains(kind); });
     }
     if (!flows_.insert_or_assign(record.subject, flow).second) blame(" begins while it is under way");
 }

@@ -3,13 +3,13 @@
 
 #include <array>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -17,9 +17,9 @@ namespace loom {
 // What a plan knows of its shuffles. Either may be empty: its rule is not checked then.
 struct ShuffleFacts {
     // The bytes that an attempt of the task must have fetched when it commits; none where that is decided while the run goes on.
-    std::function<std::optional<double>(TaskId task)> partitionBytes = {};
+    Function<std::optional<double>(TaskId task)> partitionBytes = {};
     // The kinds of task whose outputs it fetches.
-    std::function<std::vector<KindId>(TaskId task)> sources = {};
+    Function<std::vector<KindId>(TaskId task)> sources = {};
 };
 
 // - "flow": flows begin and end in pairs, arrive only between nodes that were up all the time, and none outlasts a finished run;

@@ -1,8 +1,8 @@
 #include "core/systems/system.h"
 
-#include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 
 namespace loom {
@@ -28,7 +28,7 @@ constexpr JobFormText kJobFormTexts[]{
 };
 
 bool acceptsJob(const System& system, const SystemJob& job) {
-    return std::ranges::any_of(system.accepts, [&](JobFormKind kind) { return job.has(kind); });
+    return ranges::any_of(system.accepts, [&](JobFormKind kind) { return job.has(kind); });
 }
 
 Message whatRuns(const SystemJob& job) {

@@ -3,12 +3,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <span>
 #include <string>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/spec.h"
 #include "core/base/wall_time.h"
 #include "core/domains/crowd/given_answer.h"
@@ -55,7 +55,7 @@ struct NodeStay {
     Time from, to;
 };
 
-using TrafficListener = std::function<void(NodeId from, NodeId to, double bytes)>;
+using TrafficListener = Function<void(NodeId from, NodeId to, double bytes)>;
 
 // A job as one system runs it on one cluster. Immutable once made, shared by any number of runs.
 class SystemPlan {
@@ -135,9 +135,9 @@ struct SystemSetting {
     WallTime begins = {};
     std::span<const GivenAnswer> yourAnswers = {};
     // The text of the file that System::fileParameter names, by the path as written.
-    std::function<Result<std::string>(const std::string& path)> read = {};
+    Function<Result<std::string>(const std::string& path)> read = {};
     // What the failure plan does to these nodes. Empty if there is none.
-    std::function<GangCrashes(const std::vector<NodeId>&)> crashesOf = {};
+    Function<GangCrashes(const std::vector<NodeId>&)> crashesOf = {};
     TrainingRevision trainingRevision = TrainingRevision::current;  // as in ScenarioFile
 };
 

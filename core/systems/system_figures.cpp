@@ -1,8 +1,9 @@
 #include "core/systems/system_figures.h"
 
-#include <algorithm>
 #include <limits>
 #include <string>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -17,7 +18,7 @@ const char* figureUnit(Dimension dimension) {
 }
 
 void addToFigure(std::vector<Figure>& figures, const char* name, double value) {
-    const auto found = std::ranges::find(figures, name, &Figure::name);
+    const auto found = ranges::find(figures, name, &Figure::name);
     if (found == figures.end())
         figures.push_back({name, value, ""});
     else
@@ -82,7 +83,7 @@ SystemTotals systemTotals(const SystemPlan& plan, const Trace& trace) {
 }
 
 bool SystemTotals::wants(const std::string& name) const {
-    return wantedMetrics == nullptr || std::ranges::count(*wantedMetrics, "system." + name) > 0;
+    return wantedMetrics == nullptr || ranges::count(*wantedMetrics, "system." + name) > 0;
 }
 
 std::vector<Figure> systemFigures(const SystemPlan& plan, const SystemTotals& totals) {

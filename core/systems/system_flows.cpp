@@ -4,6 +4,8 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -70,7 +72,7 @@ std::vector<SystemFlow> flowsBetweenNodes(const Trace& trace, std::size_t record
         flows.push_back(flow);
         flows.back().end = trace[records - 1].time;
     }
-    std::erase_if(flows, [nodes](const SystemFlow& flow) {
+    ranges::erase_if(flows, [nodes](const SystemFlow& flow) {
         return flow.from == flow.to || flow.from.index() >= nodes || flow.to.index() >= nodes;
     });
     std::stable_sort(flows.begin(), flows.end(), [](const SystemFlow& a, const SystemFlow& b) { return a.begin < b.begin; });

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/money_text.h"
+#include "core/base/ranges.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -120,8 +121,8 @@ SystemFigureTable systemFigureTable(const SystemPlan& plan, double makespan, std
     const auto valueOf = [&](const char* name) { return figureValue(all, name).value_or(0); };
     const auto saysSomething = [&](const Figure& figure) {
         if (figure.name == "worstCulprit") return valueOf("culpritSeconds") > 0;  // the number of a rank, which may be 0
-        if (std::ranges::count(plan.tabulatedFigures, figure.name) > 0) return false;
-        if (std::ranges::count(plan.keyFigures, figure.name) > 0) return true;
+        if (ranges::count(plan.tabulatedFigures, figure.name) > 0) return false;
+        if (ranges::count(plan.keyFigures, figure.name) > 0) return true;
         return figure.value != 0 && !((figure.name == "goodput" || figure.name == "usefulTime") && valueOf("goodput") == 1);
     };
     SystemFigureTable made{ReportTable({{"", Message::verbatim(plan.system->entry.name)},

@@ -6,6 +6,7 @@
 #include <limits>
 #include <string_view>
 
+#include "core/base/ranges.h"
 #include "core/base/time.h"
 #include "core/base/trim.h"
 #include "core/base/wall_time.h"
@@ -21,7 +22,7 @@ constexpr double kNoLongest = std::numeric_limits<double>::infinity();
 double roundedAsUsersDo(double seconds) {
     static constexpr std::array<double, 17> kMinutes{1,   5,   10,  15,  20,  30,   60,   120, 180,
                                                      240, 360, 480, 600, 720, 1080, 1440, 2160};
-    const auto next = std::ranges::lower_bound(kMinutes, seconds, {}, [](double minutes) { return minutes * 60; });
+    const auto next = ranges::lower_bound(kMinutes, seconds, {}, [](double minutes) { return minutes * 60; });
     return next != kMinutes.end() ? *next * 60 : std::ceil(seconds / kSecondsInDay) * kSecondsInDay;
 }
 
@@ -128,7 +129,7 @@ std::vector<std::string> JobEstimates::words() { return {"exact", "rounded", "to
 
 JobEstimates::JobEstimates(const std::string& word, double factor, double longest) : factor_(factor), longest_(longest) {
     const std::vector<std::string> known = words();
-    habit_ = static_cast<EstimateStyle>(std::ranges::find(known, word) - known.begin());
+    habit_ = static_cast<EstimateStyle>(ranges::find(known, word) - known.begin());
 }
 
 double JobEstimates::draw(RandomStream stream, double runTime) const {
@@ -168,7 +169,7 @@ Result<JobQueues> JobQueues::of(const std::string& text) {
 
 std::string JobQueues::draw(RandomStream stream, double askedFor) const {
     if (names_.empty()) return {};
-    const auto index = std::ranges::lower_bound(bounds_, byChance_ ? stream.uniform() : askedFor) - bounds_.begin();
+    const auto index = ranges::lower_bound(bounds_, byChance_ ? stream.uniform() : askedFor) - bounds_.begin();
     return names_[std::min(static_cast<std::size_t>(index), names_.size() - 1)];
 }
 
@@ -179,7 +180,7 @@ JobUsers::JobUsers(std::size_t users, double skew) {
 
 std::string JobUsers::draw(RandomStream stream) const {
     if (summed_.empty()) return {};
-    return "user" + std::to_string(std::ranges::lower_bound(summed_, stream.uniform() * summed_.back()) - summed_.begin() + 1);
+    return "user" + std::to_string(ranges::lower_bound(summed_, stream.uniform() * summed_.back()) - summed_.begin() + 1);
 }
 
 }  // namespace loom

@@ -1,7 +1,7 @@
 // Kernels that may run on cores or devices, each with an input and an output of its own.
-#include <algorithm>
 #include <string>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/device_cost.h"
 #include "core/workloads/generator.h"
 
@@ -23,7 +23,7 @@ Result<TaskGraph> buildDeviceKernels(const Params& params, std::uint64_t) {
         else if (letter != ' ')
             devices.back() += letter;
     }
-    if (std::ranges::count(devices, "") > 0) return failure("'devices' holds an empty name");
+    if (ranges::count(devices, "") > 0) return failure("'devices' holds an empty name");
     if (devices.size() == 1) {
         if (devices[0] != kCoresKind) kernel.accelerator = devices[0];
         devices.clear();

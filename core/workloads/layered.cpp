@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/workloads/generator.h"
 
@@ -17,7 +18,7 @@ void drawDistinct(RandomStream& random, std::uint32_t count, std::uint32_t bound
     drawn.clear();
     while (drawn.size() < count) {
         const auto next = static_cast<std::uint32_t>(random.below(bound));
-        const auto at = std::lower_bound(drawn.begin(), drawn.end(), next);
+        const auto at = ranges::lower_bound(drawn, next);
         if (at == drawn.end() || *at != next) drawn.insert(at, next);
     }
 }

@@ -1,7 +1,6 @@
 #include "core/workloads/unit_distribution.h"
 
-#include <algorithm>
-
+#include "core/base/ranges.h"
 #include "core/workloads/generator.h"
 
 namespace loom {
@@ -13,7 +12,7 @@ std::vector<std::string> UnitDistribution::words() {
 // Each shape follows from the second moment, which is 1 + spread^2.
 UnitDistribution::UnitDistribution(const std::string& word, double spread, double shape) {
     const std::vector<std::string> known = words();
-    family_ = static_cast<Family>(std::ranges::find(known, word) - known.begin());
+    family_ = static_cast<Family>(ranges::find(known, word) - known.begin());
     const double moment = 1 + spread * spread;
     if (family_ >= Family::weibull && spread < 1e-3 && shape == 0) family_ = Family::fixed;
     if (family_ == Family::lognormal) {

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <numbers>
 
+#include "core/base/ranges.h"
 #include "core/workloads/generator.h"
 
 namespace loom {
@@ -32,7 +33,7 @@ WeekPattern::WeekPattern(double daily, double peak, double weekend, WallTime beg
 double WeekPattern::timeOf(double even) const {
     if (before_.empty() || !std::isfinite(even)) return even;
     const double sinceMonday = evenAtBeginning_ + even, inWeek = std::fmod(sinceMonday, kPatternWeek);
-    const auto step = static_cast<std::size_t>(std::ranges::upper_bound(before_, inWeek) - before_.begin()) - 1;
+    const auto step = static_cast<std::size_t>(ranges::upper_bound(before_, inWeek) - before_.begin()) - 1;
     const double steps = static_cast<double>(step) + (inWeek - before_[step]) / (before_[step + 1] - before_[step]);
     return sinceMonday - inWeek + steps * kPatternStep - begins_;
 }

@@ -152,7 +152,7 @@ public:
     LibraryPlanHost(WatchedWork& watched, unsigned threads) : watched_(watched), farm_({.threads = threads}) {}
 
     [[nodiscard]] loom::Progress& progress() override { return watched_.progress; }
-    void doStep(const char* label, loom::Progress&, const std::function<void()>& work) override {
+    void doStep(const char* label, loom::Progress&, const loom::Function<void()>& work) override {
         watched_.progress.begin(0);
         watched_.step = label;
         work();

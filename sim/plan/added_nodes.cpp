@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/scenario/cluster/node_kinds.h"
 #include "sim/plan/round_values.h"
 
@@ -28,7 +29,7 @@ std::vector<AddedNodes> stepsOnOffer(const Scenario& scenario) {
     for (const InstanceType& type : types) {
         const auto isAlike = [&](const KindOfNode& kind) { return (kind.gpus > 0) == (type.gpus > 0); };
         for (const KindOfNode& kind : kinds) {
-            if (!isAlike(kind) && std::ranges::any_of(kinds, isAlike)) continue;
+            if (!isAlike(kind) && ranges::any_of(kinds, isAlike)) continue;
             const double each = type.gpus > 0 && kind.gpus > 0 ? 1.0 * kind.gpus / type.gpus : 1.0 * kind.cores / type.cores;
             steps.push_back(
                 {kind.first, static_cast<std::uint32_t>(std::clamp(std::ceil(each * stepOf(kind)), 1.0, kMaxNodesOfStep)), type});
@@ -83,7 +84,7 @@ std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
 }
 
 Messages addedNodesSentences(const PlanSubject& subject, const PlanOutcome& cell) {
-    const auto setting = std::ranges::find(cell.point, kClusterAdd, &Setting::path);
+    const auto setting = ranges::find(cell.point, kClusterAdd, &Setting::path);
     const Result<std::vector<AddedNodes>> list = parseAddedNodes(setting == cell.point.end() ? "" : setting->value);
     if (!list || cell.nodes <= subject.cluster.nodes) return {};
     const std::vector<const AddedNodes*> originals = originalsOfAdded(*list, cell.nodes - subject.cluster.nodes);
@@ -100,8 +101,7 @@ Messages addedNodesSentences(const PlanSubject& subject, const PlanOutcome& cell
                                 : Message("Add %1 of the instance type '%2' to the partition '%3'.", {count, type, partition}));
     }
     const auto copiesOf = [&](const std::string& node) {
-        return std::ranges::count_if(originals,
-                                     [&](const AddedNodes* each) { return each->type.cores == 0 && each->like == node; });
+        return ranges::count_if(originals, [&](const AddedNodes* each) { return each->type.cores == 0 && each->like == node; });
     };
     for (const KindOfNode& kind : nodeKindsOf(platform))
         if (const auto count = copiesOf(kind.first); count > 0)

@@ -5,6 +5,7 @@
 #include <functional>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "sim/plan/round_values.h"
@@ -49,7 +50,7 @@ double assumedValue(const PlanSubject& subject, const PlanPoint& point, const ch
     // A speed is set relative to the largest node of the cluster as given, which a resized cluster may lack.
     PlanPoint unresized = point;
     if (path == std::string_view(kClusterSpeed))
-        std::erase_if(unresized, [](const Setting& each) {
+        ranges::erase_if(unresized, [](const Setting& each) {
             return each.path == kClusterNodes || each.path == kClusterAdd || each.path == kClusterCores;
         });
     const Result<ScenarioFile> file = scenarioOfRun(subject, unresized, 0);
@@ -104,7 +105,7 @@ private:
         if (!outcome || !least) return std::nullopt;
         AssumptionCase tried{1, *outcome, std::nullopt, least->cost};
         if (!sizes_.empty())
-            tried.nodes = least->enough ? settingNumber(std::ranges::find(least->point, path_, &Setting::path)->value) : 0;
+            tried.nodes = least->enough ? settingNumber(ranges::find(least->point, path_, &Setting::path)->value) : 0;
         return tried;
     }
 
@@ -149,7 +150,7 @@ private:
 
 bool goalsExcludeEachOther(const PlanResult& result) {
     for (std::size_t goal = 0; goal < result.question.goals.size(); ++goal)
-        if (std::ranges::none_of(result.outcomes, [&](const PlanOutcome& cell) {
+        if (ranges::none_of(result.outcomes, [&](const PlanOutcome& cell) {
                 return cell.runs > 0 && reachesShare(cell.goals[goal].met, cell.runs, result.question.share);
             }))
             return false;

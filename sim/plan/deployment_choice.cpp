@@ -4,6 +4,7 @@
 #include <set>
 #include <tuple>
 
+#include "core/base/ranges.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/sites/deployment.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -62,12 +63,12 @@ std::vector<std::string> usualDeployments(const PlanSubject& subject) {
 
 bool choosesDeploymentByDefault(const PlanSubject& subject) {
     if (!statesSitesOrDevices(*subject.file)) return false;
-    return !subject.file->autoscaling.rule && std::ranges::count(usualDeployments(subject), kTierDeployments[0]) > 0;
+    return !subject.file->autoscaling.rule && ranges::count(usualDeployments(subject), kTierDeployments[0]) > 0;
 }
 
 Message deploymentSentences(const PlanResult& result, const SettingNames& names) {
     const PlanQuestion& question = result.question;
-    const auto found = std::ranges::find(question.axes, kDeploymentPath, &Axis::path);
+    const auto found = ranges::find(question.axes, kDeploymentPath, &Axis::path);
     if (found == question.axes.end()) return {};
     const auto axis = static_cast<std::size_t>(found - question.axes.begin());
     const std::size_t chosen = question.indexOnAxis(axis, result.chosen);

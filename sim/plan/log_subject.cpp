@@ -1,9 +1,9 @@
 #include "sim/plan/log_subject.h"
 
-#include <algorithm>
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/results/measures/task_statistic.h"
 #include "sim/plan/round_values.h"
@@ -45,7 +45,7 @@ Messages assumptionsOfModel(const BatchModel& model, const ScenarioFile& given) 
     const ScenarioFile& file = model.scenario->file;
     const auto percent = [](double share) { return formatNumber(std::round(100 * share)) + " %"; };
     const auto limited = [](const auto& rules) {
-        return std::to_string(std::ranges::count_if(rules, [](const auto& rule) { return rule.most != RunningLimit{}; }));
+        return std::to_string(ranges::count_if(rules, [](const auto& rule) { return rule.most != RunningLimit{}; }));
     };
     Messages all;
     if (file.batch.usable != given.batch.usable)

@@ -4,6 +4,8 @@
 #include <cmath>
 #include <functional>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -72,8 +74,8 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
     }
     const PlanMeasure end{kPlanEnd, MeasureUnit::seconds};
     const std::vector<double> times = valuesOf(question.timeMeasure());
-    outcome.met = static_cast<std::size_t>(std::count(missed.begin(), missed.end(), false));
-    outcome.unfinished = static_cast<std::size_t>(std::ranges::count(valuesOf(end), PlanOutcome::kNone));
+    outcome.met = static_cast<std::size_t>(ranges::count(missed, false));
+    outcome.unfinished = static_cast<std::size_t>(ranges::count(valuesOf(end), PlanOutcome::kNone));
     outcome.interval = pointRuns.fixed ? ShareInterval{outcome.share(), outcome.share()} : wilson95(outcome.met, outcome.runs);
     outcome.enough = reachesShare(outcome.met, outcome.runs, question.share);
     outcome.fixed = pointRuns.fixed;
@@ -86,7 +88,7 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
     if (question.objective) outcome.objective = meanOfFinite(valuesOf(*question.objective));
     for (const PlanMeasure& measure : question.observed)
         outcome.observed.push_back(observedIn(valuesOf(measure), question.share));
-    outcome.usualRun = outcome.firstRun + static_cast<std::size_t>(std::ranges::find(times, outcome.median()) - times.begin());
+    outcome.usualRun = outcome.firstRun + static_cast<std::size_t>(ranges::find(times, outcome.median()) - times.begin());
     outcome.worstRun = outcome.firstRun + static_cast<std::size_t>(std::ranges::max_element(times) - times.begin());
     if (outcome.unfinished > 0) outcome.failure = pointRuns.failures.lower_bound(outcome.firstRun)->second;
     return outcome;

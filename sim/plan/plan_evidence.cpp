@@ -1,9 +1,9 @@
 #include "sim/plan/plan_evidence.h"
 
-#include <algorithm>
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/systems/system.h"
 #include "sim/plan/added_nodes.h"
 #include "sim/plan/round_values.h"
@@ -46,10 +46,10 @@ Messages rangeSentences(const PlanResult& result) {
                                roughValue(value.low, measure), roughValue(value.high, measure)}));
     }
     const auto [least, most] = result.sizeRange();
-    if (all.size() == added || least == 0 || !std::ranges::all_of(question.goals, &PlanGoal::wantsLess)) return all;
+    if (all.size() == added || least == 0 || !ranges::all_of(question.goals, &PlanGoal::wantsLess)) return all;
     // Of sizes below those that were tried, nothing is known.
     const bool bounded =
-        std::ranges::any_of(result.outcomes, [fewest = least](const PlanOutcome& each) { return each.nodes < fewest; });
+        ranges::any_of(result.outcomes, [fewest = least](const PlanOutcome& each) { return each.nodes < fewest; });
     if (most == 0 && !bounded)
         all.emplace_back("At the worse end of its range, every size that was tried misses the goal.");
     else if (most > least && !bounded)

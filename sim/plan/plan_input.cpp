@@ -1,8 +1,8 @@
 #include "sim/plan/plan_input.h"
 
-#include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/import/clusters/logged_cluster.h"
 #include "core/io/text/shell_text.h"
@@ -35,7 +35,7 @@ std::vector<std::string> PlanInput::optionWords(const PlanPoint& point) const {
                                     {"scheduler", &overrides.scheduler},
                                     {"network", &overrides.network},
                                     {"compute", &overrides.compute}})
-        if (!word->empty() && std::ranges::count(point, key, &Setting::path) == 0)
+        if (!word->empty() && ranges::count(point, key, &Setting::path) == 0)
             words.insert(words.end(), {std::string("--") + key, *word});
     for (const std::string& word : overrides.assume) words.insert(words.end(), {"--assume", word});
     for (const std::string& word : overrides.settings) words.insert(words.end(), {"--set", word});

@@ -1,13 +1,13 @@
 // What was given to `plan`, and what its planners do alike with it. An error about an option has it as its file.
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/io/report/report.h"
 #include "sim/parallel/farm/run_farm.h"
 #include "sim/plan/plan_input.h"
@@ -87,7 +87,7 @@ public:
     // Whoever cancels it stops the plan.
     [[nodiscard]] virtual Progress& progress() = 0;
     // Calls `work`, which counts in `counted`. `label` is a literal.
-    virtual void doStep(const char* label, Progress& counted, const std::function<void()>& work) = 0;
+    virtual void doStep(const char* label, Progress& counted, const Function<void()>& work) = 0;
     // Called once at most. The farm must live as long as the host.
     [[nodiscard]] virtual Result<RunFarm*> openFarm(const Scenario& scenario, std::span<const Axis> axes) = 0;
     virtual void warn(const Message& text) = 0;
@@ -100,7 +100,7 @@ public:
         return std::move(*made);
     }
 };
-using PlanListener = std::function<void(PlanStage)>;
+using PlanListener = Function<void(PlanStage)>;
 
 // The question that the scenario keeps, unless there are goals; then what the request says.
 PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file);

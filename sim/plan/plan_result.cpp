@@ -1,8 +1,8 @@
 // What is read from the configurations of a finished search.
-#include <algorithm>
 #include <cmath>
 #include <numeric>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "sim/plan/search.h"
 
@@ -42,7 +42,7 @@ std::pair<std::uint32_t, std::uint32_t> PlanResult::sizeRange() const {
 }
 
 bool PlanResult::steady() const {
-    return std::ranges::all_of(outcomes, [](const PlanOutcome& cell) { return cell.fixed || cell.runs == 0; });
+    return ranges::all_of(outcomes, [](const PlanOutcome& cell) { return cell.fixed || cell.runs == 0; });
 }
 
 std::size_t PlanResult::along(std::size_t cell, std::size_t axis, std::size_t value) const {
@@ -53,7 +53,8 @@ std::size_t PlanResult::along(std::size_t cell, std::size_t axis, std::size_t va
 std::vector<std::size_t> PlanResult::frontier() const {
     std::vector<std::size_t> order(outcomes.size()), front;
     std::iota(order.begin(), order.end(), 0);
-    std::erase_if(order, [&](std::size_t cell) { return outcomes[cell].runs == 0 || !std::isfinite(outcomes[cell].median()); });
+    ranges::erase_if(order,
+                     [&](std::size_t cell) { return outcomes[cell].runs == 0 || !std::isfinite(outcomes[cell].median()); });
     // Costs that differ by rounding alone are equal.
     stableSort(order, {},
                [&](std::size_t cell) { return std::pair(static_cast<float>(outcomes[cell].cost), outcomes[cell].median()); });

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/files/tournament/tournament.h"
@@ -105,8 +106,7 @@ private:
         if (axis.path == kPlanScheduler) {
             axis.values = splitList(text("schedulers").empty() ? kUsualSchedulers : text("schedulers"));
             const std::string own = schedulersInUse(*subject_.file).front().text();
-            if (text("schedulers").empty() && std::ranges::count(axis.values, own) == 0)
-                axis.values.insert(axis.values.begin(), own);
+            if (text("schedulers").empty() && ranges::count(axis.values, own) == 0) axis.values.insert(axis.values.begin(), own);
         } else {
             if (first == std::string::npos || first == second) return failureAt("axis", "expected PATH:FROM:TO");
             const double from = settingNumber(written.substr(first + 1, second - first - 1));
@@ -131,7 +131,7 @@ private:
             if (!axis) return failureAt("vary", axis.error().message());
             if (axis->path == "seed") return failureAt("vary", "a plan chooses its seeds itself; the first is the scenario's");
             const auto isSame = [&](const Axis& other) { return canonicalPath(other.path) == canonicalPath(axis->path); };
-            if (std::ranges::any_of(question_.axes, isSame)) return failureAt("vary", "%1 is varied twice", {axis->path});
+            if (ranges::any_of(question_.axes, isSame)) return failureAt("vary", "%1 is varied twice", {axis->path});
             cells *= axis->values.size();
             if (cells > kMaxPlanCells) return failureAt("vary", "more than %1 configurations", {kMaxPlanCells});
             question_.axes.push_back(std::move(*axis));
@@ -169,7 +169,7 @@ private:
         const auto isNamed = [&](const Axis& axis) {
             return canonicalPath(axis.path) == canonicalPath(word) || (!measure && axis.path == "cluster." + word);
         };
-        if (const auto varied = std::ranges::find_if(axes, isNamed); varied != axes.end()) {
+        if (const auto varied = ranges::find_if(axes, isNamed); varied != axes.end()) {
             std::rotate(axes.begin(), varied, varied + 1);
             return Done{};
         }
@@ -179,7 +179,7 @@ private:
     }
 
     [[nodiscard]] bool variesPlatformBy(std::string_view ending) const {
-        return std::ranges::any_of(
+        return ranges::any_of(
             question_.axes, [&](const Axis& axis) { return axis.path.starts_with("platform.") && axis.path.ends_with(ending); });
     }
 
@@ -204,7 +204,7 @@ private:
             const std::string wanted = settingText(ofCores ? coresOfNode() : *value);
             const bool moot = (input.key == std::string_view("mttr") && !failsAtRandom()) ||
                               variesPlatformBy(input.overruledBy) ||
-                              (ofCores && std::ranges::count(question_.axes, "platform", &Axis::path) > 0);
+                              (ofCores && ranges::count(question_.axes, "platform", &Axis::path) > 0);
             if (wanted != settingText(input.own) && !moot) question_.settings.push_back({input.path, wanted});
         }
         if (!text("scheduler").empty()) question_.settings.push_back({kPlanScheduler, text("scheduler")});
@@ -214,7 +214,7 @@ private:
 
     [[nodiscard]] bool failsAtRandom() const {
         const Result<double> mttf = number("mttf", Dimension::time, subject_.cluster.mttf);
-        return (mttf && *mttf > 0) || std::ranges::count(question_.axes, kClusterMttf, &Axis::path) > 0;
+        return (mttf && *mttf > 0) || ranges::count(question_.axes, kClusterMttf, &Axis::path) > 0;
     }
 
     // Nodes that fail faster than tasks end would never let a run finish. A power of ten keeps runs of use across deadlines.
@@ -274,26 +274,25 @@ std::size_t PlanQuestion::strideOfAxis(std::size_t axis) const {
 }
 
 const Axis* PlanQuestion::sizeAxis() const {
-    const auto found = std::ranges::find_if(axes, isPathOfSize, &Axis::path);
+    const auto found = ranges::find_if(axes, isPathOfSize, &Axis::path);
     return found == axes.end() ? nullptr : &*found;
 }
 
 bool PlanQuestion::variesOnlyDemand() const {
-    return axes.size() == 1 && std::ranges::any_of(kDemandKeys, [&](const DemandKey& key) {
+    return axes.size() == 1 && ranges::any_of(kDemandKeys, [&](const DemandKey& key) {
                return axes[0].path == std::string("workload.assume.") + key.name;
            });
 }
 
 bool PlanQuestion::choosesKinds() const {
-    return subject->isMixed && subject->p95Wait && std::ranges::count(axes, kClusterNodes, &Axis::path) > 0 &&
-           std::ranges::count(axes, kClusterAdd, &Axis::path) == 0;
+    return subject->isMixed && subject->p95Wait && ranges::count(axes, kClusterNodes, &Axis::path) > 0 &&
+           ranges::count(axes, kClusterAdd, &Axis::path) == 0;
 }
 
 PlanPoint PlanQuestion::pointWith(const PlanPoint& varied) const { return changedPoint(settings, varied); }
 
 const PlanGoal* PlanQuestion::timeGoal() const {
-    const auto found =
-        std::ranges::find_if(goals, [](const PlanGoal& goal) { return goal.measure.isTime() && goal.wantsLess(); });
+    const auto found = ranges::find_if(goals, [](const PlanGoal& goal) { return goal.measure.isTime() && goal.wantsLess(); });
     return found == goals.end() ? nullptr : &*found;
 }
 
@@ -302,7 +301,7 @@ PlanMeasure PlanQuestion::timeMeasure() const {
 }
 
 bool PlanQuestion::showsOnClock(const PlanMeasure& measure) const {
-    return std::ranges::any_of(goals, [&](const PlanGoal& goal) { return goal.measure == measure && !goal.clock.empty(); });
+    return ranges::any_of(goals, [&](const PlanGoal& goal) { return goal.measure == measure && !goal.clock.empty(); });
 }
 
 Result<PlanQuestion> planQuestionOf(const PlanKeys& keys, const PlanSubjectPtr& subject, const Progress* progress) {
@@ -343,7 +342,7 @@ std::string axisText(const std::string& path, const std::vector<std::string>& va
 
 PlanPoint changedPoint(PlanPoint point, const PlanPoint& changes) {
     for (const Setting& change : changes) {
-        const auto same = std::ranges::find(point, change.path, &Setting::path);
+        const auto same = ranges::find(point, change.path, &Setting::path);
         if (same == point.end())
             point.push_back(change);
         else
@@ -353,7 +352,7 @@ PlanPoint changedPoint(PlanPoint point, const PlanPoint& changes) {
 }
 
 double quantityAt(const PlanPoint& point, std::string_view path, Dimension dimension, double otherwise) {
-    const auto found = std::ranges::find(point, path, &Setting::path);
+    const auto found = ranges::find(point, path, &Setting::path);
     if (found == point.end()) return otherwise;
     const Result<double> value = parseQuantity(found->value, dimension);
     return value ? *value : otherwise;
@@ -361,7 +360,7 @@ double quantityAt(const PlanPoint& point, std::string_view path, Dimension dimen
 
 Result<ScenarioFile> scenarioOfRun(const PlanSubject& subject, PlanPoint point, std::size_t run) {
     std::optional<Spec> scheduler;
-    const auto chosen = std::ranges::find(point, kPlanScheduler, &Setting::path);
+    const auto chosen = ranges::find(point, kPlanScheduler, &Setting::path);
     if (chosen != point.end() && !subject.file->workloads.empty()) {
         const Result<Spec> spec = parseSpec(chosen->value);
         if (!spec) return spec.error();

@@ -4,6 +4,8 @@
 #include <cmath>
 #include <set>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -86,7 +88,7 @@ std::vector<std::string> sizesOver(double from, double to, std::size_t most, con
         valuesOver({from, to, Dimension::number, static_cast<double>(subject.cluster.nodeStep)}, most);
     if (!subject.p95Wait || most < kMaxPlanColumns) return sizes;
     for (const double size : {static_cast<double>(subject.cluster.nodes), tenNodesMore(subject)}) {
-        const auto next = std::ranges::lower_bound(sizes, size, {}, settingNumber);
+        const auto next = ranges::lower_bound(sizes, size, {}, settingNumber);
         if (next != sizes.begin() && next != sizes.end() && settingNumber(*next) != size) sizes.insert(next, settingText(size));
     }
     return sizes;

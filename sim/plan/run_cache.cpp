@@ -10,6 +10,7 @@
 #include "core/base/draw_count.h"
 #include "core/base/join.h"
 #include "core/base/packed_fields.h"
+#include "core/base/ranges.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/results/trace/metrics/job_times.h"
@@ -60,7 +61,7 @@ std::size_t jobsOnGpus(const TaskGraph& graph) {
 // cluster lacks as well do not count.
 Message cutDownIn(const Scenario& scenario, const PlanSubject& subject) {
     const auto warning = [](const Scenario& of, bool (*tells)(const Message&)) {
-        const auto found = std::ranges::find_if(of.warnings, tells);
+        const auto found = ranges::find_if(of.warnings, tells);
         if (found == of.warnings.end()) return Message();
         return found->arguments().empty() ? *found : found->arguments().front();  // the cause without its consequence
     };
@@ -74,7 +75,7 @@ Message cutDownIn(const Scenario& scenario, const PlanSubject& subject) {
 bool hasNodeOfPartition(const Platform& platform, std::string_view partition) {
     for (std::size_t i = 0; i < platform.nodeCount(); ++i)
         if (const NodeInfo& node = platform.node(NodeId(i));
-            node.group == partition || std::ranges::find(node.labels, partition) != node.labels.end())
+            node.group == partition || ranges::find(node.labels, partition) != node.labels.end())
             return true;
     return false;
 }
@@ -134,12 +135,12 @@ struct PreviousRun {
 
 // A first run shares nothing with the previous scenario, so that all its draws are counted.
 Result<ScenarioPtr> resolvedRun(const PlanSubject& subject, PlanPoint point, std::size_t run, PreviousRun& previous) {
-    const auto load = std::ranges::find(point, kPlanArrivals, &Setting::path);
+    const auto load = ranges::find(point, kPlanArrivals, &Setting::path);
     const double density = load == point.end() ? 1 : settingNumber(load->value);
     if (load != point.end()) point.erase(load);
-    const auto people = std::ranges::find_if(point, isAssumedOfPeople);
+    const auto people = ranges::find_if(point, isAssumedOfPeople);
     const std::optional<Setting> assumed = people == point.end() ? std::nullopt : std::optional(*people);
-    std::erase_if(point, isAssumedOfPeople);
+    ranges::erase_if(point, isAssumedOfPeople);
     if (std::string text = settingsText(point); previous.point != text) {
         Result<ScenarioFile> first = scenarioOfRun(subject, std::move(point), 0);
         if (!first) return first.error();
@@ -228,7 +229,7 @@ void RunCache::openFor(const PlanQuestion& question) {
 }
 
 bool RunCache::lacks(std::span<const RunRequest> requests) const {
-    return std::ranges::any_of(requests, [&](const RunRequest& request) {
+    return ranges::any_of(requests, [&](const RunRequest& request) {
         const auto found = points_.find(settingsText(request.point));
         if (found == points_.end()) return true;
         return !found->second.fixed && !found->second.runs.contains(request.first + request.count - 1);
@@ -266,7 +267,7 @@ Status RunCache::simulateAll(const PlanSubject& subject, std::span<const Missing
                 scenario ? tryRun(subject, *scenario, measures_, *control) : TriedRun{.failure = scenario.error().message()};
             // A program's own scheduler may have random numbers that no stream counts.
             one.fixed = drawsOfThisThread() == drawsBefore &&
-                        (!scenario || std::ranges::none_of(schedulersInUse((*scenario)->file), namesOwnScheduler));
+                        (!scenario || ranges::none_of(schedulersInUse((*scenario)->file), namesOwnScheduler));
             if (!one.fixed && missing[index].run == 0 && scenario && drawsOnlyPlacements(**scenario)) {
                 const Result<ScenarioPtr> next = resolvedRun(subject, *missing[index].point, 1, previous);
                 one.fixed = next && haveSameResult(one.sample, tryRun(subject, *next, measures_, *control).sample);
@@ -305,7 +306,7 @@ double RunCache::value(const RunSample& sample, const PlanMeasure& measure, cons
     if (measure.isEnd()) return sample.makespan;
     if (measure.isCost() && !question.byPrices) return sample.nodeSeconds / 3600 * question.price;
     const auto valueOf = [&](const std::string& name) {
-        return sample.values[static_cast<std::size_t>(std::ranges::find(measures_, name) - measures_.begin())];
+        return sample.values[static_cast<std::size_t>(ranges::find(measures_, name) - measures_.begin())];
     };
     if (!measure.isCost()) return measure.complement ? 1 - valueOf(measure.name) : valueOf(measure.name);
     double cost = 0;

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/function.h"
 #include "sim/plan/added_nodes.h"
 #include "sim/plan/round_values.h"
 
@@ -30,7 +31,7 @@ struct ObjectiveGap {
 // Each step returns false when the runner has stopped.
 class CellRace {
 public:
-    CellRace(const PlanQuestion& question, RunCache& cache, Progress& progress, std::function<void(const PlanResult&)> publish)
+    CellRace(const PlanQuestion& question, RunCache& cache, Progress& progress, Function<void(const PlanResult&)> publish)
         : result_{question}, runner_(result_.question, cache, progress), publish_(std::move(publish)) {}
 
     Status run() {
@@ -297,7 +298,7 @@ private:
 
     PlanResult result_;
     PlanRunner runner_;
-    std::function<void(const PlanResult&)> publish_;
+    Function<void(const PlanResult&)> publish_;
     std::vector<PlanOutcome> cells_;  // of the search's own runs
     std::optional<std::size_t> leader_;
     std::map<std::string, PlanOutcome> confirmed_;  // of fresh runs, by point
@@ -308,7 +309,7 @@ private:
 }  // namespace
 
 Status searchPlan(const PlanQuestion& question, RunCache& cache, Progress& progress,
-                  const std::function<void(const PlanResult&)>& publish) {
+                  const Function<void(const PlanResult&)>& publish) {
     cache.openFor(question);
     return CellRace(question, cache, progress, publish).run();
 }

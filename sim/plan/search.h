@@ -4,11 +4,11 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/plan/outcome.h"
 
 namespace loom {
@@ -45,7 +45,7 @@ struct PlanResult {
 // Blocks. `publish` gets every better result; the last depends on the question alone, and is settled unless `progress` was
 // cancelled. An Error where no run has a metric of the question, or memory or threads run out.
 Status searchPlan(const PlanQuestion& question, RunCache& cache, Progress& progress,
-                  const std::function<void(const PlanResult&)>& publish);
+                  const Function<void(const PlanResult&)>& publish);
 
 struct PlanCheck {
     PlanOutcome fresh{};

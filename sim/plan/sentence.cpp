@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/io/report/number_formats.h"
 #include "sim/plan/deployment_choice.h"
@@ -78,7 +79,7 @@ Message rivalPhrase(const PlanResult& result, const SettingNames& names) {
         return Message("; with %1 they %2", {settingsPhrase({result.varied(index).front()}, names),
                                              shortOfGoalsPhrase(result.question, rival, false)});
     const std::string size =
-        rival.nodes > 0 ? std::to_string(rival.nodes) : std::ranges::find(rival.point, sizes->path, &Setting::path)->value;
+        rival.nodes > 0 ? std::to_string(rival.nodes) : ranges::find(rival.point, sizes->path, &Setting::path)->value;
     return {Text("; %1 %2", "fewer nodes"), {size, shortOfGoalsPhrase(result.question, rival, size == "1")}};
 }
 
@@ -102,7 +103,7 @@ Message nothingEnoughSentence(const PlanResult& result, const SettingNames& name
     const PlanOutcome& cell = result.answer();
     const PlanQuestion& question = result.question;
     const bool onlySize = question.axes.size() == 1 && question.sizeAxis() != nullptr && cell.nodes > 0;
-    const bool doubtful = std::ranges::any_of(result.outcomes, [&](const PlanOutcome& each) {
+    const bool doubtful = ranges::any_of(result.outcomes, [&](const PlanOutcome& each) {
         return !each.fixed && each.met > 0 && each.interval.high >= question.share;
     });
     return Message(
@@ -196,7 +197,7 @@ Message cellPhrase(const PlanQuestion& question, PlanPoint varied, std::uint32_t
     if (nodes == 0) return settingsPhrase(varied, names);
     if (hasNoFixedSize(question)) return {Text("nodes with %1", "plan"), {settingsPhrase(varied, names)}};
     const Axis* size = question.sizeAxis();
-    std::erase_if(varied, [&](const Setting& each) { return each.path == (size != nullptr ? size->path : kClusterNodes); });
+    ranges::erase_if(varied, [&](const Setting& each) { return each.path == (size != nullptr ? size->path : kClusterNodes); });
     if (varied.empty()) return nodesPhrase(nodes);
     return {Text("%1 with %2", "plan"), {nodesPhrase(nodes), settingsPhrase(varied, names)}};
 }

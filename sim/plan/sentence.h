@@ -3,9 +3,9 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <string>
 
+#include "core/base/function.h"
 #include "sim/plan/assumptions.h"
 
 namespace loom {
@@ -13,7 +13,7 @@ namespace loom {
 inline constexpr Text kInPercent("%1 %", "percent");
 
 // What people call a varied value. Null: "PATH=VALUE".
-using SettingNames = std::function<Message(const Setting&)>;
+using SettingNames = Function<Message(const Setting&)>;
 
 // Never rounded up, so that it reaches a share that was asked for only where it is enough: "97 %", "99.5 %".
 Message percentPhrase(double share);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -19,7 +20,7 @@ std::vector<const AttemptTime*> onePerTask(const std::vector<AttemptTime>& attem
         if (attempt.task.index() >= last.size()) last.resize(attempt.task.index() + 1);
         last[attempt.task.index()] = &attempt;
     }
-    std::erase_if(last, [](const AttemptTime* attempt) { return attempt == nullptr || attempt->processor <= 0; });
+    ranges::erase_if(last, [](const AttemptTime* attempt) { return attempt == nullptr || attempt->processor <= 0; });
     stableSort(last, [](const AttemptTime* a, const AttemptTime* b) { return a->processor > b->processor; });
     return last;
 }
@@ -65,7 +66,7 @@ std::optional<AloneTime> aloneTime(const Kernel& kernel, const std::vector<Attem
     std::vector<const AttemptTime*> tasks = onePerTask(attempts);
     for (const AttemptTime* attempt : tasks)
         alone.seconds += workers <= 1 ? (attempt->ended - attempt->begun).seconds() : attempt->processor;
-    std::erase_if(tasks, [](const AttemptTime* attempt) { return !attempt->here; });  // their inputs are on other ranks
+    ranges::erase_if(tasks, [](const AttemptTime* attempt) { return !attempt->here; });  // their inputs are on other ranks
     if (workers <= 1 || tasks.empty()) return alone;
     const std::vector<const AttemptTime*> sample = sampleOf(tasks, kShareOfRun * makespan);
     WallClock clock;

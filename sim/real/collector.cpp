@@ -1,8 +1,8 @@
 #include "sim/real/collector.h"
 
-#include <algorithm>
 #include <numeric>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 
 namespace loom {
@@ -31,7 +31,7 @@ Message sentence(const KernelResults& results) {
         return known == results.answers.size() ? text : Message("%1, %2 without known label", {text, results.answers.size() - known});
     }
     const auto labels =
-        std::count_if(results.labelCounts.begin(), results.labelCounts.end(), [](std::uint64_t n) { return n > 0; });
+        ranges::count_if(results.labelCounts, [](std::uint64_t n) { return n > 0; });
     return Message("%1, %2 %plural{class|classes}2 found, true labels unknown", {text, labels});
 }
 

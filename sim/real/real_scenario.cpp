@@ -6,6 +6,7 @@
 #include <thread>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/places.h"
 #include "core/model/graph/graph_builder.h"
@@ -177,7 +178,7 @@ void shortenFailures(FailurePlan& plan, double factor) {
 // True if a process lives on a node that the workers' platform lacks; then no program runs.
 bool dropProgramsWithoutWorkers(Scenario& real) {
     const auto lacksWorker = [&](const ProcessPlace& process) { return process.node.index() >= real.platform->nodeCount(); };
-    if (real.population == nullptr || std::ranges::none_of(real.population->processes, lacksWorker)) return false;
+    if (real.population == nullptr || ranges::none_of(real.population->processes, lacksWorker)) return false;
     real.population = nullptr;
     real.file.programs.clear();
     real.file.failures.messages.clear();

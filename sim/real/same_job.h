@@ -1,13 +1,13 @@
 // Formula, simulation and real run of one and the same job: the scenario's tasks, done by its kernel on this computer's workers.
 #pragma once
 
-#include <functional>
 #include <limits>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/results/prediction/three_answers.h"
 #include "sim/real/kernels/kernel.h"
 #include "sim/real/ranks/rank_findings.h"
@@ -31,7 +31,7 @@ struct SameJobOptions {
     std::uint32_t oneIn = 1;                                   // shortens the job for all three answers
     double longest = std::numeric_limits<double>::infinity();  // s; a job that is expected to take longer is not run
     std::shared_ptr<ImageFeed> feed{};
-    std::function<void(const SameJob&)> started{};  // called on the calling thread, as the real run begins; not for ranks
+    Function<void(const SameJob&)> started{};  // called on the calling thread, as the real run begins; not for ranks
     // For a job of ranks or of training alone.
     std::uint32_t repeats = 0;          // the median counts; 0: as many as fit in a second
     ProcessGroup* processes = nullptr;  // its ranks, all of which make the same call; null: threads

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 bool Shaper::begin(ActivityId transfer, NodeId from, NodeId to, double bytes, Time now) {
@@ -12,7 +14,7 @@ bool Shaper::begin(ActivityId transfer, NodeId from, NodeId to, double bytes, Ti
 }
 
 void Shaper::cancel(ActivityId transfer, Time now) {
-    std::erase_if(starting_, [&](const Starting& s) { return s.transfer == transfer; });
+    ranges::erase_if(starting_, [&](const Starting& s) { return s.transfer == transfer; });
     if (std::erase(flowing_, transfer) > 0) flows_->remove(FlowId(transfer.value), now);
 }
 

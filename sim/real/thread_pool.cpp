@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "sim/real/worker_pool.h"
 
 namespace loom {
@@ -37,7 +38,7 @@ public:
     [[nodiscard]] bool isHere(std::uint32_t) const override { return true; }
 
     std::vector<Completion> take() override {
-        std::erase_if(leaving_, [](const std::unique_ptr<Worker>& worker) { return worker->gone(); });
+        ranges::erase_if(leaving_, [](const std::unique_ptr<Worker>& worker) { return worker->gone(); });
         return queue_.take();
     }
     bool wait(WallClock::Clock::time_point deadline) override { return queue_.wait(deadline); }

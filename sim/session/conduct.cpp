@@ -1,8 +1,8 @@
 #include "sim/session/conduct.h"
 
-#include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/scenario/cluster/check_devices.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "core/scenario/workload/shapes_in_use.h"
@@ -126,7 +126,7 @@ void Conduct::play(World& world, RunControl& control, ResponseTally* responses) 
     run_.outcome = result.outcome;
     run_.failure = result.failure;
     const auto finished = [](const std::unique_ptr<Coordinator>& coordinator) { return coordinator->finished(); };
-    if (result.outcome == Outcome::timeUp && (system_ ? system_->finished() : std::ranges::all_of(coordinators_, finished)))
+    if (result.outcome == Outcome::timeUp && (system_ ? system_->finished() : ranges::all_of(coordinators_, finished)))
         run_.failure = {};  // programs may well go on for ever
     run_.totals = result.totals;
     if (storage_) storage_->addReadsTo(run_.totals);

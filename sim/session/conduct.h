@@ -2,12 +2,12 @@
 // runs and tests differ in the world and in nothing else.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <optional>
 #include <span>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/results/trace/run.h"
 #include "sim/logic/coordinator/coordinator.h"
 #include "sim/logic/coordinator/late_news.h"
@@ -44,7 +44,7 @@ public:
     Conduct(Run& run, const std::vector<ScheduledGraph>& graphs);
     // Under a system, with another driver than its own.
     Conduct(Run& run, const std::vector<ScheduledGraph>& graphs,
-            const std::function<std::unique_ptr<SystemDriver>(SystemRuntime&)>& driver);
+            const Function<std::unique_ptr<SystemDriver>(SystemRuntime&)>& driver);
     ~Conduct();
 
     // Runs from the first event to the last. Call it once. `responses`, if given, is told every commit.

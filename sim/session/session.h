@@ -1,10 +1,10 @@
 // One call per answer: a resolved scenario in, a Run out.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <optional>
 
+#include "core/base/function.h"
 #include "core/results/trace/run.h"
 #include "sim/loop/control.h"
 
@@ -12,7 +12,7 @@ namespace loom {
 
 // Called on the engine's thread once the run's scenario, plan and (still empty) trace are in place, so that a watcher
 // can follow it while it grows.
-using RunStarted = std::function<void(RunPtr)>;
+using RunStarted = Function<void(RunPtr)>;
 
 // The run of a scenario without its privacy rules, which tells what they cost and doubles the time to simulate.
 enum class Baseline : bool { skipped, simulated };

@@ -1,10 +1,10 @@
 // Who asks for a study: the command line or a program that uses the library.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <utility>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 #include "core/base/spec.h"
 
@@ -12,7 +12,7 @@ namespace loom {
 
 struct Caller {
     bool isCommandLine = false;
-    std::function<void(const Message&)> warn;  // may hear the same warning several times
+    Function<void(const Message&)> warn;  // may hear the same warning several times
 
     // An option as this caller's user spells it.
     [[nodiscard]] std::string option(const std::string& name) const { return isCommandLine ? "--" + name : name; }

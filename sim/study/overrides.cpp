@@ -1,9 +1,9 @@
 #include "sim/study/overrides.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <tuple>
 
+#include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/scenario/cluster/fold_cores.h"
 #include "core/scenario/cluster/named_platform.h"
@@ -47,7 +47,7 @@ Error saidBy(const Overrides& overrides, const Error& error, const std::string& 
 Status placeScripts(std::vector<Spec>& schedulers, ScenarioFile& file) {
     const std::filesystem::path own = file.baseFolder;
     const auto here = [](const Spec& scheduler) { return namesScript(scheduler) && scriptExists(scheduler.name); };
-    const bool move = std::any_of(schedulers.begin(), schedulers.end(), here);
+    const bool move = ranges::any_of(schedulers, here);
     if (move) file = seenFrom(std::move(file), "");
     for (Spec& scheduler : schedulers) {
         if (!namesScript(scheduler) || here(scheduler)) continue;
@@ -70,7 +70,7 @@ void tellWarnings(const Scenario& scenario, const std::string& input, const Over
     const Messages ofPlatform = reference != nullptr ? scenario.platform->warnings() : Messages();
     for (const Message& warning : scenario.warnings) {
         if (overrides.variesCores && tellsOfNarrowNodes(warning)) continue;
-        const bool isOfPlatform = std::find(ofPlatform.begin(), ofPlatform.end(), warning) != ofPlatform.end();
+        const bool isOfPlatform = ranges::find(ofPlatform, warning) != ofPlatform.end();
         const std::string platformFile = platform.empty() && isOfPlatform ? reference->path : platform;
         caller.warn(Message("%1: %2", {isOfPlatform ? platformFile : input, warning}));
     }
@@ -82,7 +82,7 @@ void warnOfNamesakes(const Scenario& scenario, const std::vector<Spec>& schedule
     if (file.system) return;
     const auto* log = std::get_if<FileReference>(&file.workload);
     for (const Spec& scheduler : schedulers.empty() ? schedulersInUse(file) : schedulers) {
-        const auto system = std::ranges::find_if(systemRegistry(), [&](const System& each) {
+        const auto system = ranges::find_if(systemRegistry(), [&](const System& each) {
             return scheduler.name == (each.namesake != nullptr ? each.namesake : each.entry.name);
         });
         if (system == systemRegistry().end()) continue;
@@ -165,7 +165,7 @@ const System* systemTakenFromLog(const std::string& input, const Overrides& over
         return axis.starts_with("scheduler") || axis.starts_with("system=");
     };
     const bool isOpen = overrides.system.empty() && overrides.scheduler.empty() && !overrides.sets("scheduler") &&
-                        std::ranges::none_of(overrides.settings, namesDecider) && std::ranges::none_of(vary, namesDecider);
+                        ranges::none_of(overrides.settings, namesDecider) && ranges::none_of(vary, namesDecider);
     return isOpen && isFile(input) ? systemOfLog(input) : nullptr;
 }
 
@@ -217,14 +217,14 @@ Status applyAssumptions(const std::vector<std::string>& words, ScenarioFile& fil
 }
 
 bool Overrides::sets(std::string_view key) const {
-    return std::ranges::any_of(settings, [key](const std::string& word) {
+    return ranges::any_of(settings, [key](const std::string& word) {
         const Result<Setting> setting = parseSetting(word);
         return setting && topKeyOf(canonicalPath(setting->path)) == key;
     });
 }
 
 bool Overrides::changesScenario() const {
-    return std::ranges::any_of(settings, [](const std::string& word) { return word != kAnonymise; });
+    return ranges::any_of(settings, [](const std::string& word) { return word != kAnonymise; });
 }
 
 Status applySettings(const Overrides& overrides, ScenarioFile& file, const Caller& caller) {
@@ -268,7 +268,7 @@ Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides
     for (const Spec& scheduler : schedulersInUse((*scenario)->file))
         if (namesScript(scheduler))
             if (const auto script = openScheduler(scheduler, (*scenario)->file.baseFolder); !script) return script.error();
-    std::erase_if(named, [&](const NamedFile& each) {
+    ranges::erase_if(named, [&](const NamedFile& each) {
         return (each.role == FileRole::workload && !keepsWorkload) ||
                (each.role == FileRole::platform && !overrides.platform.empty());
     });

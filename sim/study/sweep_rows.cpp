@@ -1,6 +1,6 @@
 #include "sim/study/sweep_rows.h"
 
-#include <algorithm>
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -21,7 +21,7 @@ std::string pointText(const SweepRow& row) {
 }
 
 const SweptMeasure* sweptMeasure(const SweepRow& row, const std::string& name) {
-    const auto found = std::ranges::find(row.measures, name, &SweptMeasure::name);
+    const auto found = ranges::find(row.measures, name, &SweptMeasure::name);
     return found == row.measures.end() ? nullptr : &*found;
 }
 
@@ -35,8 +35,7 @@ std::vector<std::string> lackingMeasures(const std::vector<SweptCase>& cases) {
             lack = measure->lack;
             return lack.empty();
         };
-        const bool some =
-            std::ranges::any_of(cases, [&](const SweptCase& one) { return std::ranges::any_of(one.result->rows, has); });
+        const bool some = ranges::any_of(cases, [&](const SweptCase& one) { return ranges::any_of(one.result->rows, has); });
         if (!some && !lack.empty()) lacks.push_back(lack);
     }
     return lacks;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/shell_text.h"
 #include "core/scenario/cluster/cluster_settings.h"
@@ -24,7 +25,7 @@ ScenarioPtr baseOfSweep(const ScenarioPtr& loaded, const std::string& path, bool
     return base;
 }
 
-bool sweepVaries(const SweepPlan& plan, const std::string& path) { return std::ranges::count(plan.axes, path, &Axis::path) > 0; }
+bool sweepVaries(const SweepPlan& plan, const std::string& path) { return ranges::count(plan.axes, path, &Axis::path) > 0; }
 
 }  // namespace
 
@@ -35,7 +36,7 @@ Result<SweepPlan> planSweep(ScenarioInput input, GridRequest request, std::vecto
             return failureAt("question.slider", found.error().cause).in(input.path);
         axes.push_back({question.slider, question.values});
         for (const std::string& name : question.metrics)
-            if (name != "makespan" && std::ranges::count(request.measures, name) == 0) request.measures.push_back(name);
+            if (name != "makespan" && ranges::count(request.measures, name) == 0) request.measures.push_back(name);
     }
     Overrides& given = request.overrides;
     // A single one takes the place of the scenario's, so that an axis reaches its parameters.
@@ -43,8 +44,8 @@ Result<SweepPlan> planSweep(ScenarioInput input, GridRequest request, std::vecto
         if (list->size() == 1 && list->front() != "all") *own = std::exchange(*list, {}).front();
     Result<std::vector<Spec>> schedulers = schedulerList(request.schedulers, caller);
     if (!schedulers) return schedulers.error();
-    given.variesCores = std::ranges::any_of(axes, isCoresAxis);
-    given.besideSystems = std::ranges::any_of(axes, [](const Axis& axis) { return axis.path == "system"; });
+    given.variesCores = ranges::any_of(axes, isCoresAxis);
+    given.besideSystems = ranges::any_of(axes, [](const Axis& axis) { return axis.path == "system"; });
     const std::string path = input.path;
     const bool namesPlatform = input.namesPlatform || !given.platform.empty() || given.sets("platform") || given.sets("cluster");
     const Result<ScenarioPtr> scenario = resolveInput(std::move(input), given, *schedulers, caller);
@@ -60,7 +61,7 @@ Result<SweepPlan> planSweep(ScenarioInput input, GridRequest request, std::vecto
                    std::move(request.measures)};
     // A system that is set takes the default network for one that nobody chose.
     if (given.besideSystems && plan.networks.empty() && plan.base->file.network == ScenarioFile{}.network &&
-        std::ranges::none_of(plan.axes, [](const Axis& axis) { return axis.path.starts_with("network"); }))
+        ranges::none_of(plan.axes, [](const Axis& axis) { return axis.path.starts_with("network"); }))
         plan.networks = {plan.base->file.network};
     warnOfSavedQuestion(plan, !given.scheduler.empty(), caller);
     return plan;
@@ -119,7 +120,7 @@ void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven, const Calle
             missing.insert(missing.end(), {caller.option("vary"), path + "=" + file.plan.at(key)});
     };
     // As in the window, a number of the platform on an axis takes the place of size and links.
-    if (std::ranges::none_of(plan.axes, [](const Axis& axis) { return axis.path.starts_with("platform."); })) {
+    if (ranges::none_of(plan.axes, [](const Axis& axis) { return axis.path.starts_with("platform."); })) {
         compare("nodes", kClusterNodes, Dimension::number, own->nodes);
         compare("link", kClusterBandwidth, Dimension::bandwidth, own->bandwidth);
     }
@@ -138,12 +139,12 @@ void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven, const Calle
 
 void warnOfNodesThatStayDown(const SweepPlan& plan, const SweepResult& result, const Caller& caller) {
     if (result.rows.empty() || sweepVaries(plan, kClusterMttr)) return;
-    const auto failed = std::ranges::find_if(result.rows, [](const SweepRow& row) { return !row.failure.empty(); });
+    const auto failed = ranges::find_if(result.rows, [](const SweepRow& row) { return !row.failure.empty(); });
     if (failed == result.rows.end() && !sweepVaries(plan, kClusterMttf)) return;
     const SweepRow& row = failed == result.rows.end() ? result.rows.back() : *failed;
     const Result<ScenarioFile> file = ScenarioVariation(plan.base->file).with(row.settings);
     if (!file) return;
-    const auto everyNode = std::ranges::find_if(file->failures.random, isOfEveryNode);
+    const auto everyNode = ranges::find_if(file->failures.random, isOfEveryNode);
     if (everyNode != file->failures.random.end() && everyNode->meanTimeToRepair == 0)
         caller.warn(
             Message("nodes that fail never come back, because no time to repair is given; add one, as %1 cluster.mttr=30min",

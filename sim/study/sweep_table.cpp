@@ -6,6 +6,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/statistics.h"
 #include "core/base/units.h"
 #include "core/results/bill/bill_report.h"
@@ -56,7 +57,7 @@ bool shareSweptColumn(const ProgramFigure& a, const ProgramFigure& b) {
 
 template <class Item>
 auto findInSweptColumn(const std::vector<Item>& items, const Item& column) {
-    return std::find_if(items.begin(), items.end(), [&](const Item& item) { return shareSweptColumn(item, column); });
+    return ranges::find_if(items, [&](const Item& item) { return shareSweptColumn(item, column); });
 }
 
 // What is varied may switch a column on, so the columns are those of all rows. A new one goes before the one that follows it in
@@ -188,7 +189,7 @@ private:
     void addRunColumns(std::vector<ReportColumn>& all) const {
         all.insert(all.end(), {{"records"}, {"fingerprint"}, {"cpu"}, {"failure"}});
         for (const TimeColumn& time : kTimeColumns) {
-            const bool some = std::ranges::any_of(*rows_, [&](const SweepRow& row) { return !std::isnan(row.*time.value); });
+            const bool some = ranges::any_of(*rows_, [&](const SweepRow& row) { return !std::isnan(row.*time.value); });
             all.push_back({time.key, titleIf(showsTasks_ && some, time.title), seconds, "s"});
         }
     }

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/io/report/write_data.h"
 #include "core/results/measures/measures.h"
 #include "core/scenario/own_system.h"
@@ -27,7 +28,7 @@ constexpr std::array<std::pair<const char*, const char*>, 6> kSystemColumns{{{"p
 // The system with each choice of its varied parameter.
 std::vector<std::string> everyVariant(const System& row, Spec system) {
     std::vector<std::string> systems;
-    for (const std::string& choice : std::ranges::find(row.entry.params, row.variedParameter, &ParamDef::name)->choices) {
+    for (const std::string& choice : ranges::find(row.entry.params, row.variedParameter, &ParamDef::name)->choices) {
         system.set(row.variedParameter, choice);
         systems.push_back(system.text());
     }
@@ -64,7 +65,7 @@ Result<std::vector<SystemEntrant>> systemEntrants(const ScenarioInput& input, co
 std::vector<ComparedMeasure> comparedMeasures(const std::vector<SweepPlan>& sweeps, const std::vector<std::string>& asked) {
     std::vector<ComparedMeasure> all;
     const auto add = [&](const std::string& name, const std::string& title) {
-        if (std::ranges::count(all, name, &ComparedMeasure::name) == 0) all.push_back({name, title});
+        if (ranges::count(all, name, &ComparedMeasure::name) == 0) all.push_back({name, title});
     };
     for (const SweepPlan& each : sweeps)
         for (const std::string& name : keyMeasures(*each.base))

@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
@@ -154,7 +155,7 @@ Result<Axis> parseAxis(std::string_view typed) {
     }
     axis.values = splitList(values);
     if (axis.values.size() > kMostAxisValues) return failureAt(axis.path, "more than %1 values", {kMostAxisValues});
-    if (std::find(axis.values.begin(), axis.values.end(), "") != axis.values.end()) return failureAt(axis.path, "a value is missing at a comma");
+    if (ranges::find(axis.values, "") != axis.values.end()) return failureAt(axis.path, "a value is missing at a comma");
     return axis;
 }
 

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 
+#include "core/base/ranges.h"
 #include "core/base/statistics.h"
 
 namespace loom {
@@ -39,7 +40,7 @@ std::vector<ContestCase> independentCases(std::vector<ContestCase> bySeed) {
     if (bySeed.size() < 2) return bySeed;
     const ContestCase& first = bySeed.front();
     const auto isSteady = [&](std::size_t c) {
-        return std::all_of(bySeed.begin(), bySeed.end(), [&](const ContestCase& one) { return one.makespans[c] == first.makespans[c]; });
+        return ranges::all_of(bySeed, [&](const ContestCase& one) { return one.makespans[c] == first.makespans[c]; });
     };
     bool drawn = true;
     for (std::size_t c = 0; c < first.makespans.size(); ++c) drawn = drawn && !isSteady(c);
@@ -72,8 +73,8 @@ std::vector<Standing> Contest::standings() const {
             ratios[i] = own / best(one);
             standing.boundRatio += (one.lowerBound > 0 ? own / one.lowerBound : 1) / count;
             if (own == best(one)) ++standing.best;
-            const auto better = std::count_if(one.makespans.begin(), one.makespans.end(), [&](double other) { return other < own; });
-            const auto equal = std::count(one.makespans.begin(), one.makespans.end(), own);
+            const auto better = ranges::count_if(one.makespans, [&](double other) { return other < own; });
+            const auto equal = ranges::count(one.makespans, own);
             standing.meanRank += (static_cast<double>(better) + (static_cast<double>(equal) + 1) / 2) / count;
         }
         standing.meanRatio = mean(ratios);
@@ -91,12 +92,12 @@ PairedDifference Contest::difference(std::size_t a, std::size_t b) const {
 
 std::size_t Contest::wins(std::size_t a, std::size_t b) const {
     return static_cast<std::size_t>(
-        std::count_if(cases_.begin(), cases_.end(), [&](const ContestCase& one) { return one.makespans[a] < one.makespans[b]; }));
+        ranges::count_if(cases_, [&](const ContestCase& one) { return one.makespans[a] < one.makespans[b]; }));
 }
 
 double Contest::profile(std::size_t contestant, double factor) const {
     if (cases_.empty()) return 0;
-    const auto within = std::count_if(cases_.begin(), cases_.end(), [&](const ContestCase& one) {
+    const auto within = ranges::count_if(cases_, [&](const ContestCase& one) {
         return one.makespans[contestant] <= factor * best(one);
     });
     return static_cast<double>(within) / static_cast<double>(cases_.size());

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/scenario/scenario_fields.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/json_paths.h"
@@ -12,7 +13,7 @@ namespace {
 
 // Whether an axis sets `key` or something in it.
 bool sets(const SweepPlan& plan, const std::string& key) {
-    return std::any_of(plan.axes.begin(), plan.axes.end(),
+    return ranges::any_of(plan.axes,
                        [&](const Axis& axis) { return axis.path == key || axis.path.rfind(key + ".", 0) == 0; });
 }
 
@@ -30,7 +31,7 @@ Status checkPaths(const SweepPlan& plan) {
         for (std::size_t j = 0; j < i; ++j)
             if (canonicalPath(plan.axes[i].path) == canonicalPath(plan.axes[j].path))
                 return failureAt(plan.axes[i].path, "is varied twice");
-    if (!plan.schedulers.empty() && std::ranges::any_of(plan.axes, choosesScheduler)) return failureAt("scheduler", "is varied and listed; give one of the two");
+    if (!plan.schedulers.empty() && ranges::any_of(plan.axes, choosesScheduler)) return failureAt("scheduler", "is varied and listed; give one of the two");
     if (!plan.schedulers.empty() && sets(plan, "system")) return failureAt("system", "is varied, and the listed schedulers take its place; give one of the two");
     if (!plan.networks.empty() && sets(plan, "network")) return failureAt("network", "is varied and listed; give one of the two");
     return Done{};

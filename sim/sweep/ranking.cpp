@@ -6,6 +6,7 @@
 #include <span>
 #include <tuple>
 
+#include "core/base/ranges.h"
 #include "core/base/statistics.h"
 #include "sim/sweep/contest.h"
 
@@ -26,11 +27,11 @@ std::vector<std::vector<TrialResults>> countedTrials(const Tournament& tournamen
     std::vector<std::vector<TrialResults>> bySeed;
     for (std::size_t seed = 0; seed < tournament.question.seeds; ++seed) {
         const TrialResults all(&tournament.results[tournament.question.runOf({firstCase, 0, seed})], cases * schedulers);
-        if (!std::ranges::all_of(all, &TournamentResult::done)) continue;
+        if (!ranges::all_of(all, &TournamentResult::done)) continue;
         std::vector<TrialResults> trials;
         for (std::size_t c = 0; c < cases; ++c) {
             const TrialResults trial = all.subspan(c * schedulers, schedulers);
-            if (std::ranges::none_of(trial, &TournamentResult::finished)) continue;
+            if (ranges::none_of(trial, &TournamentResult::finished)) continue;
             for (std::size_t s = 0; s < schedulers; ++s) ranking.ranks[s].failures += trial[s].finished() ? 0 : 1;
             trials.push_back(trial);
         }
@@ -97,7 +98,7 @@ Ranking rankCases(const Tournament& tournament, std::size_t firstCase, std::size
     const auto bySeed = countedTrials(tournament, firstCase, cases, ranking);
     if (bySeed.empty()) return ranking;
     std::vector<std::size_t> field = ranking.order;
-    std::erase_if(field, [&](std::size_t s) { return ranking.ranks[s].failures > 0; });
+    ranges::erase_if(field, [&](std::size_t s) { return ranking.ranks[s].failures > 0; });
     const std::vector<SeedScores> scores = scoreField(bySeed, field, ranking);
     std::ranges::sort(ranking.order, {},
                       [&](std::size_t s) { return std::tuple(ranking.ranks[s].failures, ranking.ranks[s].makespan, s); });
@@ -117,13 +118,13 @@ Ranking rankCases(const Tournament& tournament, std::size_t firstCase, std::size
 
 std::vector<std::size_t> Ranking::beatenBy(std::size_t a) const {
     std::vector<std::size_t> found = order;
-    std::erase_if(found, [&](std::size_t s) { return !beats(a, s); });
+    ranges::erase_if(found, [&](std::size_t s) { return !beats(a, s); });
     return found;
 }
 
 std::vector<std::size_t> Ranking::contenders() const {
     std::vector<std::size_t> found = order;
-    std::erase_if(found, [&](std::size_t s) { return !ranks[s].ranked() || beats(order.front(), s); });
+    ranges::erase_if(found, [&](std::size_t s) { return !ranks[s].ranked() || beats(order.front(), s); });
     return found;
 }
 
@@ -136,10 +137,9 @@ TournamentRanking rankTournament(const Tournament& tournament) {
     const std::size_t first = all.overall.order.front();
     for (std::size_t c = 0; c < tournament.question.cases(); ++c) {
         const Ranking& here = all.cases.emplace_back(rankCases(tournament, c, 1));
-        if (const auto steady = static_cast<std::size_t>(std::ranges::count(here.ranks, true, &SchedulerRank::steady));
-            steady > 1)
+        if (const auto steady = static_cast<std::size_t>(ranges::count(here.ranks, true, &SchedulerRank::steady)); steady > 1)
             all.steady = {all.steady.cases + 1, all.steady.cases == 0 ? steady : std::min(steady, all.steady.schedulers)};
-        const auto rival = std::ranges::find_if(here.order, [&](std::size_t s) { return here.beats(s, first); });
+        const auto rival = ranges::find_if(here.order, [&](std::size_t s) { return here.beats(s, first); });
         if (!all.overall.ranks[first].ranked() || rival == here.order.end()) continue;
         const double ratio = here.ranks[first].ratio / here.ranks[*rival].ratio;
         if (!all.reversal || ratio > all.reversal->ratio) all.reversal = Reversal{c, *rival, ratio};

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "core/base/hash.h"
+#include "core/base/ranges.h"
 #include "core/base/statistics.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/results/edge/edge_summary.h"
@@ -37,7 +38,7 @@ std::uint64_t keyOfFigure(const std::string& program, const Figure& figure) {
 std::vector<std::string> measuresToSweep(const SweepPlan& plan, const Scenario& scenario) {
     std::vector<std::string> names = plan.measures;
     const auto add = [&](const std::string& name) {
-        if (std::ranges::find(names, name) == names.end()) names.emplace_back(name);
+        if (ranges::find(names, name) == names.end()) names.emplace_back(name);
     };
     if (statesJobFacts(*scenario.graph) || schedulersText(scenario.file).find("preempt") != std::string::npos)
         for (const char* name : {"missedDeadlines", "killedJobs", "preemptions"}) add(name);
@@ -82,7 +83,7 @@ struct SharedWork {
 
     // Its sweep, and its number there.
     std::pair<PlanWork&, std::size_t> find(std::size_t run) {
-        PlanWork& work = *std::prev(std::ranges::upper_bound(plans, run, {}, &PlanWork::firstRun));
+        PlanWork& work = *std::prev(ranges::upper_bound(plans, run, {}, &PlanWork::firstRun));
         return {work, run - work.firstRun};
     }
 };
@@ -211,7 +212,7 @@ void average(const PlanWork& work, std::size_t point, SweepRow& row) {
     }
     for (std::size_t k = 0; k < row.measures.size(); ++k) {
         for (std::size_t seed = 0; seed < seeds; ++seed) values[seed] = work.slots[point + seed * work.rows.size()].measureAt(k);
-        if (std::ranges::count(values, values.front()) == std::ssize(values)) continue;  // a mean of equals may round
+        if (ranges::count(values, values.front()) == std::ssize(values)) continue;  // a mean of equals may round
         row.measures[k].mean = mean(values);
         row.measures[k].half95 = halfWidth95(values);
     }
@@ -229,13 +230,13 @@ void average(const PlanWork& work, std::size_t point, SweepRow& row) {
 void averageStorage(const PlanWork& work, std::size_t point, std::size_t seeds, SweepRow& row) {
     for (std::size_t k = 0; k < row.measures.size(); ++k) {
         SweptMeasure& measure = row.measures[k];
-        if (std::ranges::none_of(storageMeasures(), [&](const MeasureDef& each) { return each.isCalled(measure.name); })) continue;
+        if (ranges::none_of(storageMeasures(), [&](const MeasureDef& each) { return each.isCalled(measure.name); })) continue;
         std::vector<double> values;
         for (std::size_t seed = 0; seed < seeds; ++seed)
             if (const std::vector<double>& all = work.slots[point + seed * work.rows.size()].measures; k < all.size() && !std::isnan(all[k]))
                 values.push_back(all[k]);
         if (values.empty()) continue;
-        const bool alike = std::ranges::count(values, values.front()) == std::ssize(values);
+        const bool alike = ranges::count(values, values.front()) == std::ssize(values);
         measure.mean = alike ? values.front() : mean(values);
         measure.half95 = alike ? 0 : halfWidth95(values);
         measure.lack.clear();

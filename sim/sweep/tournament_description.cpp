@@ -6,6 +6,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/files/tournament/tournament_file.h"
 #include "core/io/report/write_data.h"
 
@@ -45,7 +46,7 @@ Message TournamentDescription::verdict(const Ranking& of) const {
     names.reserve(contenders.size());
     for (const std::size_t s : contenders) names.push_back(Message::verbatim(schedulerName(s)));
     const Message who = names.size() > names_.maxListed ? Message("%1 schedulers", {names.size()}) : joinAsList(names);
-    const bool equal = std::ranges::all_of(contenders, [&](std::size_t s) { return of.ranks[s].ratioHigh == 1; });
+    const bool equal = ranges::all_of(contenders, [&](std::size_t s) { return of.ranks[s].ratioHigh == 1; });
     return equal ? Message("No single winner: %1 are equally fast.", {who})
                  : Message("No clear winner: %1 seeds do not tell %2 apart.", {of.seeds, who});
 }
@@ -65,7 +66,7 @@ Message TournamentDescription::lostTrials() const {
 
 Message TournamentDescription::seedNote() const {
     const std::size_t schedulers = ranking_->overall.ranks.size(), cases = ranking_->cases.size();
-    if (const auto steady = std::ranges::count(ranking_->overall.ranks, true, &SchedulerRank::steady); steady > 1)
+    if (const auto steady = ranges::count(ranking_->overall.ranks, true, &SchedulerRank::steady); steady > 1)
         return Message("the seeds change nothing for %1 of %2 schedulers", {steady, schedulers});
     const SteadyCases& steady = ranking_->steady;
     if (steady.cases == 0) return {};
@@ -78,8 +79,8 @@ Message TournamentDescription::seedNote() const {
 Message TournamentDescription::aheadOf(const Ranking& of, std::size_t scheduler) const {
     const std::vector<std::size_t> beaten = of.beatenBy(scheduler);
     if (beaten.empty()) return Text("none");
-    std::vector<std::size_t> level(std::ranges::find(of.order, scheduler) + 1, of.order.end());
-    std::erase_if(level, [&](std::size_t s) { return !of.ranks[s].ranked() || of.beats(scheduler, s); });
+    std::vector<std::size_t> level(ranges::find(of.order, scheduler) + 1, of.order.end());
+    ranges::erase_if(level, [&](std::size_t s) { return !of.ranks[s].ranked() || of.beats(scheduler, s); });
     if (level.empty()) return Text("all below");
     const bool namesBeaten = beaten.size() <= level.size();
     Messages names;

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <string>
 
+#include "core/base/function.h"
 #include "core/io/report/report.h"
 #include "sim/sweep/ranking.h"
 
@@ -13,8 +13,8 @@ namespace loom {
 
 // What people read as names. A window shortens and translates them; programs always get those of the question.
 struct TournamentNames {
-    std::function<std::string(std::size_t)> ofScheduler = {}, ofCase = {};  // if empty, the question's names are used
-    std::size_t maxListed = SIZE_MAX;                                       // a sentence counts schedulers beyond so many
+    Function<std::string(std::size_t)> ofScheduler = {}, ofCase = {};  // if empty, the question's names are used
+    std::size_t maxListed = SIZE_MAX;                                  // a sentence counts schedulers beyond so many
 };
 
 // A copy is cheap. Tables and data keep what they read.

@@ -1,11 +1,11 @@
 #include "sim/sweep/tournament_run.h"
 
 #include <filesystem>
-#include <functional>
 #include <memory>
 #include <mutex>
 #include <string>
 
+#include "core/base/function.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/scenario.h"
 #include "sim/logic/script/lua_scheduler.h"
@@ -43,7 +43,7 @@ TournamentResult simulateTournamentRun(const Tournament& tournament, std::size_t
 
 // Computes the runs whose `done` is as given. One thread at a time calls `take`, in any order.
 Status computeRuns(const Tournament& tournament, bool done, unsigned threads, Progress& progress,
-                   const std::function<void(std::size_t, TournamentResult)>& take) {
+                   const Function<void(std::size_t, TournamentResult)>& take) {
     std::vector<std::size_t> runs;
     for (std::size_t run = 0; run < tournament.results.size(); ++run)
         if (tournament.results[run].done == done) runs.push_back(run);
@@ -70,7 +70,7 @@ std::string outcomeText(const TournamentResult& result) {
 }  // namespace
 
 Status prepareTournament(Tournament& tournament, const std::string& version, const Progress& progress,
-                         const std::function<void(const Message&)>& warn) {
+                         const Function<void(const Message&)>& warn) {
     if (tournament.runsDone() > 0) {
         if (tournament.version != version)
             return failureAt("version", "begun by version '%1'; this is '%2', which can only run it again",
@@ -102,8 +102,7 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
     return Done{};
 }
 
-Status runTournament(Tournament& tournament, unsigned threads, Progress& progress,
-                     const std::function<Status(bool)>& checkpoint) {
+Status runTournament(Tournament& tournament, unsigned threads, Progress& progress, const Function<Status(bool)>& checkpoint) {
     Status kept = checkpoint(true);
     if (!kept) return kept;
     const Status ran = computeRuns(tournament, false, threads, progress, [&](std::size_t run, TournamentResult result) {

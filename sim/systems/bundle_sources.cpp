@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -125,7 +127,7 @@ NodeId BundleSources::choose(NodeId reader, bool sameRack, double bytes) {
     if (!node.valid()) node = firstBut(sameRack ? otherRack(own) : &racks_[own], reader);
     if (!node.valid()) {
         if (!doubtful_.empty()) return *doubtful_.begin();
-        const auto any = std::ranges::find_if(outputs_.holders(), [](const auto& each) { return !each.second.maps.empty(); });
+        const auto any = ranges::find_if(outputs_.holders(), [](const auto& each) { return !each.second.maps.empty(); });
         return any == outputs_.holders().end() ? NodeId::none() : any->first;
     }
     Sender& sender = senders_[node];

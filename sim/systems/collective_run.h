@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/domains/collectives/collective.h"
 #include "core/domains/collectives/collective_group.h"
 #include "sim/systems/system_runtime.h"
@@ -35,7 +35,7 @@ struct CollectiveOrder {
     // receiver too.
     double eagerBelow = 0;
     // May change the bytes, delay and most rate of each flow, which stands for so many messages. May be empty.
-    std::function<void(FlowOrder&, std::uint32_t messages)> adjust = {};
+    Function<void(FlowOrder&, std::uint32_t messages)> adjust = {};
 };
 
 // A rank begins its next step when its sends and receives of the last have arrived and it has reduced them. It spends no work of
@@ -44,7 +44,7 @@ struct CollectiveOrder {
 class CollectiveRun {
 public:
     // A flow between these two ranks has broken. It is called once, and the collective is cancelled by then.
-    using Broken = std::function<void(std::uint32_t sender, std::uint32_t receiver, Reason reason)>;
+    using Broken = Function<void(std::uint32_t sender, std::uint32_t receiver, Reason reason)>;
 
     CollectiveRun(SystemRuntime& runtime, std::shared_ptr<const CollectiveMembers> members, CollectiveOrder order, Broken broken);
     CollectiveRun(const CollectiveRun&) = delete;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -236,13 +238,13 @@ bool FetchList::isIn(const FetchBatch& batch, std::uint32_t map) const {
     if (batch.isBundle()) return context_.outputs.has(map) && distanceTo(context_.outputs.node(map)) == batch.kind;
     if (batch.kind == FetchBatch::Kind::logged && context_.outputs.firstNodeAt(context_.outputs.positionOf(map)) == batch.from)
         return true;
-    return std::ranges::find(batch.maps, map) != batch.maps.end();
+    return ranges::find(batch.maps, map) != batch.maps.end();
 }
 
 bool FetchList::lacks(std::uint32_t map) const {
     if (starved_ || (cursor_ < context_.outputs.maps() && context_.outputs.positionOf(map) >= cursor_)) return true;
     const auto waiters = context_.waiters.find(map);
-    if (waiters != context_.waiters.end() && std::ranges::find(waiters->second, attempt_) != waiters->second.end()) return true;
+    if (waiters != context_.waiters.end() && ranges::find(waiters->second, attempt_) != waiters->second.end()) return true;
     const auto host = hosts_.find(context_.outputs.node(map));
     return host != hosts_.end() && isIn(host->second.batch, map);
 }

@@ -3,9 +3,9 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <functional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/system_driver.h"
 
 namespace loom {
@@ -28,10 +28,10 @@ struct FetchOrder {
     bool readsDisk = true;     // the holder reads its disk
     double diskShare = 0;      // the share that the reader writes to its disk on arrival
     // Called when everything has arrived.
-    std::function<void()> done = {};
+    Function<void()> done = {};
     // The fetch goes on with the other nodes. What it lacks from this one waits for retry(), or, once it is unregistered, for the
     // next output of its map. The driver may also stop the attempt.
-    std::function<void(const FetchFailure&)> broken = {};
+    Function<void(const FetchFailure&)> broken = {};
     // False: it waits for no output that is not registered, but tells `broken` of it, with Reason::outputLost.
     bool waits = true;
 

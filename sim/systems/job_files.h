@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/id.h"
 #include "core/schedule/frameworks/locality.h"
 #include "sim/systems/system_runtime.h"
@@ -37,7 +37,7 @@ struct FileRead {
 // as the driver.
 class JobFiles {
 public:
-    using ReadThen = std::function<void(const FileRead&)>;
+    using ReadThen = Function<void(const FileRead&)>;
 
     // It takes the news of the runtime's store.
     explicit JobFiles(SystemRuntime& runtime);

@@ -1,5 +1,7 @@
 #include "sim/systems/map_outputs.h"
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 void LogExtract::add(std::uint32_t position, double bytes) {
@@ -8,7 +10,7 @@ void LogExtract::add(std::uint32_t position, double bytes) {
 }
 
 std::span<const std::uint32_t> LogExtract::between(std::uint32_t first, std::uint32_t end) const {
-    const auto from = std::lower_bound(positions_.begin(), positions_.end(), first);
+    const auto from = ranges::lower_bound(positions_, first);
     return {from, std::lower_bound(from, positions_.end(), end)};
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "sim/systems/system_runtime.h"
 
 namespace loom {
@@ -24,7 +26,7 @@ const ObjectTable::Copy* ObjectTable::find(DataId data, NodeId node) const {
 }
 
 std::vector<ObjectTable::Copy>::iterator ObjectTable::position(DataId data, NodeId node) {
-    return std::ranges::find(copies_[data.index()], node, &Copy::node);
+    return ranges::find(copies_[data.index()], node, &Copy::node);
 }
 
 bool ObjectTable::isSpilled(DataId data, NodeId node) const {
@@ -87,13 +89,13 @@ void ObjectTable::lose(DataId data, NodeId node) {
 
 std::vector<DataId> ObjectTable::loseAll(NodeId node, bool onlySpilled) {
     std::vector<DataId> lost = nodes_[node.index()].objects;
-    if (onlySpilled) std::erase_if(lost, [&](DataId data) { return !isSpilled(data, node); });
+    if (onlySpilled) ranges::erase_if(lost, [&](DataId data) { return !isSpilled(data, node); });
     std::sort(lost.begin(), lost.end());
     for (const DataId data : lost) lose(data, node);
     return lost;
 }
 
-void ObjectTable::walkLineage(DataId data, const std::function<bool(TaskId, DataId)>& reopen) const {
+void ObjectTable::walkLineage(DataId data, const Function<bool(TaskId, DataId)>& reopen) const {
     const TaskGraph& graph = runtime_.graph();
     std::vector<DataId> needed{data};
     while (!needed.empty()) {

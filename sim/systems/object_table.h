@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <span>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/model/graph/task_graph.h"
 
 namespace loom {
@@ -50,7 +50,7 @@ public:
     // The tasks that must run again so that `data`, which has no copy, has one: its maker, and the makers of what those read and
     // has no copy either. `reopen(task, needed)` is asked for each, readers before their makers and perhaps more than once. It
     // answers whether the task is taken up by this call, and so true at most once; false ends the walk there.
-    void walkLineage(DataId data, const std::function<bool(TaskId, DataId)>& reopen) const;
+    void walkLineage(DataId data, const Function<bool(TaskId, DataId)>& reopen) const;
 
 private:
     struct NodeRow {

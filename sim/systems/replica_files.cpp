@@ -5,6 +5,8 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -44,7 +46,7 @@ std::vector<NodeId> ReplicaFiles::place(std::uint32_t replicas, NodeId writer, s
     std::uint32_t first = BlockPlacer::kNoNode;
     if (writer.valid()) {
         usable = [this, writer](std::uint32_t at) { return dataNodes_[at] == writer || runtime_.nodes().isOpen(dataNodes_[at]); };
-        first = static_cast<std::uint32_t>(std::ranges::lower_bound(dataNodes_, writer) - dataNodes_.begin());
+        first = static_cast<std::uint32_t>(ranges::lower_bound(dataNodes_, writer) - dataNodes_.begin());
     }
     BlockPlacer::Nodes places;
     placerOf(replicas).place(first, usable, random, places);
@@ -77,7 +79,7 @@ std::vector<NodeId> ReplicaFiles::holders(JobFileId id) const {
 
 bool ReplicaFiles::isLost(JobFileId id) const {
     const Row& row = files_[id.index()];
-    return row.exists && std::ranges::none_of(row.replicas, [this](const Replica& replica) { return isKept(replica); });
+    return row.exists && ranges::none_of(row.replicas, [this](const Replica& replica) { return isKept(replica); });
 }
 
 void ReplicaFiles::read(AttemptId attempt, JobFileId id, JobFiles::ReadThen then, double maxRate, double bytes) {
@@ -91,7 +93,7 @@ void ReplicaFiles::handOver(JobFileId id) {
         if (!runtime_.nodes().isGivenBack(replica.node) || !isKept(replica)) continue;
         std::vector<NodeId> takers;
         for (const NodeId node : dataNodes_)
-            if (!runtime_.nodes().isDown(node) && std::ranges::find(replicas, node, &Replica::node) == replicas.end())
+            if (!runtime_.nodes().isDown(node) && ranges::find(replicas, node, &Replica::node) == replicas.end())
                 takers.push_back(node);
         if (takers.empty()) return;
         const NodeId taker = takers[(id.index() + replica.node.index()) % takers.size()];
@@ -109,7 +111,7 @@ void ReplicaFiles::tryRead(const std::shared_ptr<Read>& read) {
     NodeId best;
     bool away = false;
     for (const Replica& replica : files_[read->file.index()].replicas) {
-        if (!isKept(replica) || std::ranges::find(read->shunned, replica.node) != read->shunned.end()) continue;
+        if (!isKept(replica) || ranges::find(read->shunned, replica.node) != read->shunned.end()) continue;
         if (runtime_.nodes().isDown(replica.node))
             away = true;
         else if (!best.valid() || rank(replica.node) < rank(best))
@@ -152,7 +154,7 @@ void ReplicaFiles::leaveLostNodes() {
         const bool alive = runtime_.isAlive(flight.attempt);
         const bool leaves = alive && runtime_.isUnderWay(flight.ticket) &&
                             (runtime_.nodes().isLost(flight.from) || runtime_.nodes().isLost(flight.to)) &&
-                            (!flight.reads.valid() || std::ranges::any_of(holders(flight.reads), answers));
+                            (!flight.reads.valid() || ranges::any_of(holders(flight.reads), answers));
         if (leaves) {
             runtime_.cancel(flight.ticket);
             runtime_.pause(flight.attempt, Time::zero(), [then = std::move(flight.then)] { then(Reason::suspected); });
@@ -168,7 +170,7 @@ void ReplicaFiles::settle() {
 }
 
 bool ReplicaFiles::anyWaits() const {
-    return std::ranges::any_of(waiting_, [this](const auto& read) { return runtime_.isAlive(read->attempt); });
+    return ranges::any_of(waiting_, [this](const auto& read) { return runtime_.isAlive(read->attempt); });
 }
 
 void ReplicaFiles::write(AttemptId attempt, JobFileId id, SystemRuntime::FlowThen then, double maxRate) {

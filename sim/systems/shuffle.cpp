@@ -5,6 +5,8 @@
 #include <map>
 #include <utility>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "sim/systems/shuffle_fetch.h"
 
 namespace loom {
@@ -92,7 +94,7 @@ public:
     }
 
     [[nodiscard]] bool isAwaited(std::uint32_t map) const {
-        return std::ranges::any_of(fetches_, [map](const auto& each) { return each.second.lacks(map); });
+        return ranges::any_of(fetches_, [map](const auto& each) { return each.second.lacks(map); });
     }
 
 private:
@@ -128,7 +130,7 @@ private:
         if (fetch == nullptr || context_.runtime.finished()) return;
         fetch->proceed();
         if (fetch->complete()) {
-            const std::function<void()> done = std::move(fetch->order().done);
+            const Function<void()> done = std::move(fetch->order().done);
             fetches_.erase(attempt);
             if (context_.runtime.nodes().isSilent(context_.runtime.facts(attempt).node))
                 context_.runtime.pause(attempt, Time::zero(), done);

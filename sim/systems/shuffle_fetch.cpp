@@ -5,6 +5,8 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 ShuffleFetch::ShuffleFetch(ShuffleContext& context, FetchOrder order, std::uint32_t bundleMaps, const Heard& heard)
@@ -12,8 +14,7 @@ ShuffleFetch::ShuffleFetch(ShuffleContext& context, FetchOrder order, std::uint3
 
 bool ShuffleFetch::lacks(std::uint32_t map) const {
     if (map < order_.firstMap || map >= order_.endMap) return false;
-    return list_.lacks(map) ||
-           std::ranges::any_of(flights_, [&](const auto& each) { return list_.isIn(each.second.batch, map); });
+    return list_.lacks(map) || ranges::any_of(flights_, [&](const auto& each) { return list_.isIn(each.second.batch, map); });
 }
 
 void ShuffleFetch::arrive(const FetchBatch& batch) {

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 
+#include "core/base/function.h"
 #include "sim/systems/fetch_list.h"
 
 namespace loom {
@@ -13,7 +13,7 @@ namespace loom {
 class ShuffleFetch {
 public:
     // Called last when a flow has ended, with what the driver is to hear of that. It may destroy the fetch.
-    using Heard = std::function<void(AttemptId, const FetchFailure*)>;
+    using Heard = Function<void(AttemptId, const FetchFailure*)>;
 
     ShuffleFetch(ShuffleContext& context, FetchOrder order, std::uint32_t bundleMaps, const Heard& heard);
     ShuffleFetch(const ShuffleFetch&) = delete;

@@ -1,7 +1,6 @@
 #include "sim/systems/stored_files.h"
 
-#include <algorithm>
-
+#include "core/base/ranges.h"
 #include "sim/systems/replica_files.h"
 
 namespace loom {
@@ -39,7 +38,7 @@ void StoredFiles::answer(Place place, Reason reason) {
 void StoredFiles::leave(Place place, AttemptId attempt) {
     const auto found = reads_.find(place);
     if (found == reads_.end()) return;
-    std::erase_if(found->second.readers, [attempt](const Reader& reader) { return reader.attempt == attempt; });
+    ranges::erase_if(found->second.readers, [attempt](const Reader& reader) { return reader.attempt == attempt; });
     if (!found->second.readers.empty()) return;
     reads_.erase(found);
     store_.cancelRead(place.first, place.second);
@@ -99,7 +98,7 @@ void StoredFiles::settle() {
 }
 
 Message StoredFiles::trouble() const {
-    const auto waits = std::ranges::find_if(reads_, [](const auto& each) { return !each.second.asked; });
+    const auto waits = ranges::find_if(reads_, [](const auto& each) { return !each.second.asked; });
     return waits == reads_.end() ? store_.trouble() : Message("file %1 cannot be read", {store_.name(waits->first.first)});
 }
 

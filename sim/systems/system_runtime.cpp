@@ -5,6 +5,8 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/model/record/recovery_records.h"
 #include "core/scenario/failures/failures_file.h"
 #include "sim/logic/storage/storage_service.h"
@@ -199,7 +201,7 @@ Ticket SystemRuntime::move(const FlowOrder& order, FlowThen then) {
     if (!order.attempt.valid()) return waits_.beginFlow(order, TaskId::none(), std::move(then), *context_);
     const AttemptRow& row = attempts_[order.attempt.index()];
     std::vector<Ticket>& owned = running_[row.slot].owned;
-    if (owned.size() == owned.capacity()) std::erase_if(owned, [this](Ticket each) { return !waits_.names(each); });
+    if (owned.size() == owned.capacity()) ranges::erase_if(owned, [this](Ticket each) { return !waits_.names(each); });
     return owned.emplace_back(waits_.beginFlow(order, row.task, std::move(then), *context_));
 }
 
@@ -356,7 +358,7 @@ void SystemRuntime::vacate(AttemptId attempt, Reason reason, bool commits) {
     for (const auto& then : running.atEnd) then(commits);
 }
 
-void SystemRuntime::atEnd(AttemptId attempt, std::function<void(bool)> then) {
+void SystemRuntime::atEnd(AttemptId attempt, Function<void(bool)> then) {
     if (isAlive(attempt)) running_[attempts_[attempt.index()].slot].atEnd.push_back(std::move(then));
 }
 

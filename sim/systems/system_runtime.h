@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 
+#include "core/base/function.h"
 #include "core/results/faults/attempt_faults.h"
 #include "core/scenario/scenario.h"
 #include "core/systems/node_racks.h"
@@ -30,9 +31,9 @@ struct AttemptFacts {
 // attempt that has ended are not called. Its arguments must outlive it.
 class SystemRuntime final : public Logic, public RecordReader {
 public:
-    using Then = std::function<void()>;
-    using FlowThen = std::function<void(Reason)>;  // Reason::none: all has arrived
-    using DriverMaker = std::function<std::unique_ptr<SystemDriver>(SystemRuntime&)>;
+    using Then = Function<void()>;
+    using FlowThen = Function<void(Reason)>;  // Reason::none: all has arrived
+    using DriverMaker = Function<std::unique_ptr<SystemDriver>(SystemRuntime&)>;
 
     // `store` is null without one.
     SystemRuntime(const Scenario& scenario, Bookings& bookings, StorePort* store, const DriverMaker& maker = makeSystemDriver);
@@ -105,7 +106,7 @@ public:
     void stop(AttemptId attempt, Reason reason);
     // Called as the running attempt ends, in whatever way, with whether it commits. For cleaning up: it may begin or end no
     // attempt.
-    void atEnd(AttemptId attempt, std::function<void(bool)> then);
+    void atEnd(AttemptId attempt, Function<void(bool)> then);
     // Whether the attempt runs, and so does its node.
     [[nodiscard]] bool isAlive(AttemptId attempt) const { return attempts_[attempt.index()].state == AttemptState::running; }
     [[nodiscard]] const AttemptFacts& facts(AttemptId attempt) const { return attempts_[attempt.index()]; }
@@ -167,7 +168,7 @@ private:
         Time since = {};
         std::vector<LaneRun> taskSlots = {};
         std::vector<Ticket> owned = {};  // its flows, including some that have ended
-        std::vector<std::function<void(bool)>> atEnd = {};
+        std::vector<Function<void(bool)>> atEnd = {};
     };
     struct NodeRow {
         bool changed = false;

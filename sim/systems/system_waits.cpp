@@ -2,6 +2,8 @@
 
 #include <cassert>
 
+#include "core/base/function.h"
+
 namespace loom {
 
 namespace {
@@ -20,7 +22,7 @@ Ticket SystemWaits::open(SystemWait wait) {
     return {add(std::move(wait)), serial_};
 }
 
-Ticket SystemWaits::beginFlow(const FlowOrder& order, TaskId task, std::function<void(Reason)> then, Context& context) {
+Ticket SystemWaits::beginFlow(const FlowOrder& order, TaskId task, Function<void(Reason)> then, Context& context) {
     const Ticket ticket = open({.kind = order.data.valid() ? SystemWait::Kind::transfer : SystemWait::Kind::flow,
                                 .attempt = order.attempt,
                                 .flowThen = std::move(then),
@@ -46,7 +48,7 @@ Ticket SystemWaits::beginFlow(const FlowOrder& order, TaskId task, std::function
     return ticket;
 }
 
-Ticket SystemWaits::setTimer(Timer timer, AttemptId attempt, std::function<void()> then, Context& context) {
+Ticket SystemWaits::setTimer(Timer timer, AttemptId attempt, Function<void()> then, Context& context) {
     const Ticket ticket = open({.kind = SystemWait::Kind::timer, .attempt = attempt, .then = std::move(then)});
     timer.id = ticket.slot;
     context.request(timer);

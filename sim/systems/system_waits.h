@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/results/trace/metrics/totals.h"
 #include "core/systems/system_records.h"
 #include "sim/loop/logic.h"
@@ -48,8 +48,8 @@ struct SystemWait {
     Reason reason = Reason::none;
     std::uint64_t serial = 0;
     AttemptId attempt = {};
-    std::function<void()> then = {};
-    std::function<void(Reason)> flowThen = {};
+    Function<void()> then = {};
+    Function<void(Reason)> flowThen = {};
     NodeId from = {}, to = {};
     double bytes = 0;
 };
@@ -65,8 +65,8 @@ public:
 
     Ticket open(SystemWait wait);
     // The flow counts for `task`, which may be none().
-    Ticket beginFlow(const FlowOrder& order, TaskId task, std::function<void(Reason)> then, Context& context);
-    Ticket setTimer(Timer timer, AttemptId attempt, std::function<void()> then, Context& context);
+    Ticket beginFlow(const FlowOrder& order, TaskId task, Function<void(Reason)> then, Context& context);
+    Ticket setTimer(Timer timer, AttemptId attempt, Function<void()> then, Context& context);
     // Ignores attempts and expired tickets.
     void cancel(Ticket ticket, Context& context);
     // Records the end. The wait keeps its slot until it is taken.

@@ -4,7 +4,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <charconv>
 #include <cmath>
@@ -16,7 +15,9 @@
 
 #include "app/cli/common/input.h"
 #include "app/cli/common/output.h"
+#include "core/base/function.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/io/text/shell_text.h"
 #include "core/base/units.h"
 #include "core/base/wall_time.h"
@@ -156,7 +157,7 @@ void addSettings(CLI::App& command, Overrides& overrides) {
                               "call users user1, user2 ... in all that is printed or written");
 }
 
-void addBegins(CLI::App& command, const std::function<void(const std::string&)>& take) {
+void addBegins(CLI::App& command, const Function<void(const std::string&)>& take) {
     const auto check = [](std::string& word) {
         const Result<WallTime> time = parseWallTime(word);
         if (time) word = formatWallTime(*time);
@@ -187,7 +188,7 @@ Status checkOptions(const CLI::App& command, const std::vector<std::string>& wor
         if (word == "--") break;
         const std::string name(word.substr(0, word.find('=')));
         if (word.substr(0, 2) != "--") continue;
-        if (std::find(known.begin(), known.end(), name) != known.end()) {
+        if (ranges::find(known, name) != known.end()) {
             if (const std::string documented = command.get_option(name)->get_name(); !documented.empty() && documented != name)
                 noteTypedAlias(documented, name);
             continue;

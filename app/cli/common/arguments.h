@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <string>
 #include <vector>
 
 #include <CLI/CLI.hpp>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 
 namespace loom {
@@ -42,7 +42,7 @@ void addAssume(CLI::App& command, std::vector<std::string>& assume);
 // --set, --fail, --begins and --anonymise.
 void addSettings(CLI::App& command, Overrides& overrides);
 // `take` gets a text that parseWallTime reads.
-void addBegins(CLI::App& command, const std::function<void(const std::string&)>& take);
+void addBegins(CLI::App& command, const Function<void(const std::string&)>& take);
 void addLanguage(CLI::App& command, std::string& language, const char* help = "language of the HTML pages");
 // In every command of `app` that takes lists, "--scheduler a --scheduler b" becomes "--schedulers a,b"; platforms and networks too.
 void joinRepeatedLists(CLI::App& app);

@@ -1,6 +1,5 @@
 #include "app/cli/common/launched.h"
 
-#include <algorithm>
 #include <array>
 #include <cstdio>
 #include <cstdlib>
@@ -9,6 +8,7 @@
 #include <string_view>
 
 #include "app/cli/common/output.h"
+#include "core/base/ranges.h"
 #include "sim/parallel/processes/mpi_group.h"
 
 namespace loom::cli {
@@ -50,7 +50,7 @@ Result<ProcessGroup*> joinRanks() {
 bool beginRank(const std::string& command) {
     LaunchedRank& self = launchedRank();
     if (!self.launch) return true;
-    self.awaited = std::ranges::find(kCommandsOfRanks, command) != kCommandsOfRanks.end();
+    self.awaited = ranges::find(kCommandsOfRanks, command) != kCommandsOfRanks.end();
     if (!isFirstRank()) {
         keepQuiet();
         return self.awaited;

@@ -1,11 +1,11 @@
 #include "app/cli/common/unused_options.h"
 
-#include <algorithm>
 #include <cassert>
 #include <vector>
 
 #include "app/cli/common/output.h"
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 
 namespace loom::cli {
 
@@ -41,7 +41,7 @@ const CLI::App* runningCommand = nullptr;
 
 std::vector<std::string> givenAmong(std::string_view options) {
     std::vector<std::string> names = CLI::detail::split(std::string(options), ' ');
-    std::erase_if(names, [](const std::string& name) {
+    ranges::erase_if(names, [](const std::string& name) {
         const CLI::Option* option = name.empty() ? nullptr : runningCommand->get_option_no_throw(name);
         return option == nullptr || option->count() == 0;
     });
@@ -52,7 +52,7 @@ void warnByTable(const CLI::App& command) {
     runningCommand = &command;
     for (const UnusedOptions& row : kUnusedOptions) {
         const std::vector<std::string> commands = CLI::detail::split(std::string(row.commands), ' ');
-        if (std::ranges::find(commands, command.get_name()) == commands.end()) continue;
+        if (ranges::find(commands, command.get_name()) == commands.end()) continue;
         if ((row.beside.empty() || !givenAmong(row.beside).empty()) && givenAmong(row.unless).empty())
             warnOfUnused(row.options, row.reason);
     }

@@ -17,6 +17,7 @@
 #include "app/cli/common/run_report.h"
 #include "app/cli/scenario_options.h"
 #include "core/base/file.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/systems/system.h"
 #include "sim/session/measured_run.h"
@@ -169,7 +170,7 @@ struct ParticipantReply {
 
 ParticipantReply awaitReply(const KeyReader& keys, const LabelJob& job) {
     while (const std::optional<char> key = keys.next()) {
-        const auto named = std::ranges::find(job.classes, std::string(1, *key));
+        const auto named = ranges::find(job.classes, std::string(1, *key));
         if (named != job.classes.end()) return {ParticipantReply::Kind::answer, static_cast<Label>(named - job.classes.begin())};
         if (*key == '-') return {ParticipantReply::Kind::answer};
         if (*key == 'u' || *key == 'U' || *key == '\b' || *key == '\x7f') return {ParticipantReply::Kind::undo};
@@ -250,7 +251,7 @@ ReportSection participantScoreSection(const ParticipantState& participant, const
     }
     ReportSection section;
     if (participant.you.answers > 0) section.table(std::move(table));
-    if (const auto late = std::ranges::count(participant.given, true, &ParticipantAnswer::late); late > 0)
+    if (const auto late = ranges::count(participant.given, true, &ParticipantAnswer::late); late > 0)
         section.line(Message("%1 of your answers came too late to count.", {late}));
     section.line(participant.banned    ? Text("You were banned for wrong answers to gold items.")
                  : participant.waiting ? Text("You left while an item waited for you; the others finished the job.")

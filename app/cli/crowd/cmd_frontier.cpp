@@ -1,5 +1,4 @@
 // `clusterloom frontier`: what accuracy costs, for items that people label.
-#include <algorithm>
 #include <cmath>
 #include <cstdio>
 #include <utility>
@@ -9,6 +8,7 @@
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
 #include "app/cli/studies/sweep_report.h"
+#include "core/base/ranges.h"
 #include "sim/plan/labelling/frontier.h"
 #include "sim/sweep/axis.h"
 
@@ -99,7 +99,7 @@ ReportSection crowdFrontierSection(const Frontier& frontier, const ScenarioFile&
     section.paragraph(Text("*: more often right than every cheaper point. ±: 95 % interval of the mean."));
     if (!frontier.model.empty())
         section.line(Message("asked: items that go to people. The others are model-labelled (%1).", {frontier.model}));
-    if (std::ranges::none_of(frontier.points, [](const FrontierPoint& point) { return point.pareto; }))
+    if (ranges::none_of(frontier.points, [](const FrontierPoint& point) { return point.pareto; }))
         section.line(Text("Accuracy needs runs that finish, and items whose truth is known."));
     return section;
 }

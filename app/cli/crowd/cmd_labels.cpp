@@ -1,5 +1,4 @@
 // `clusterloom labels`: what a set of labels says of its items and workers.
-#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
@@ -11,6 +10,7 @@
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
+#include "core/base/ranges.h"
 #include "core/domains/crowd/label_report.h"
 #include "core/domains/crowd/label_tables.h"
 #include "core/files/runfile/run_file.h"
@@ -84,7 +84,7 @@ Result<LabelsInput> labelsOfInput(const LabelsOptions& options) {
 Result<std::vector<std::uint32_t>> workersCalled(const LabelSet& set, const std::vector<std::string>& names) {
     std::vector<std::uint32_t> workers;
     for (const std::string& name : names) {
-        const auto found = std::ranges::find(set.workers, name, &Labeller::name);
+        const auto found = ranges::find(set.workers, name, &Labeller::name);
         const auto nameOf = [&](std::size_t worker) { return set.workers[worker].name; };
         if (found == set.workers.end())
             return Error{"--confusion", {}, nothingCalled(name, "worker", set.workers.size(), nameOf)};

@@ -1,5 +1,4 @@
 // `explain` and `diverge`: what a scheduler compared when it decided.
-#include <algorithm>
 #include <array>
 #include <cmath>
 #include <utility>
@@ -9,6 +8,7 @@
 #include "app/cli/runs/system_report.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
+#include "core/base/ranges.h"
 #include "core/io/archive/run_file_open.h"
 #include "core/base/stable_sort.h"
 #include "core/files/runfile/run_file.h"
@@ -219,7 +219,7 @@ int explain(const ExplainOptions& options) {
     }
     const TaskReasons& reasons = explained->reasons;
     const auto isDrop = [](const TaskStep& step) { return step.event == TaskEvent::dropped; };
-    if (reasons.decisions.empty() && std::ranges::any_of(reasons.steps, isDrop)) {
+    if (reasons.decisions.empty() && ranges::any_of(reasons.steps, isDrop)) {
         printReport(unplacedTaskReport(**scenario, *task, reasons), options.json);
         return kDone;
     }

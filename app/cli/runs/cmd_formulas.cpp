@@ -1,11 +1,11 @@
 // The command `formulas`.
-#include <algorithm>
 #include <cmath>
 #include <utility>
 
 #include "app/cli/commands.h"
 #include "app/cli/common/output.h"
 #include "app/cli/scenario_options.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/laws/catalog.h"
 #include "core/results/measures/measures.h"
@@ -22,7 +22,7 @@ std::vector<std::pair<std::string, std::string>> lawsByViolation(const std::vect
     std::vector<std::pair<std::string, std::string>> out;
     for (const LawValue& law : laws)
         for (const Message& sentence : law.violated) {
-            const auto known = std::find_if(out.begin(), out.end(), [&](const auto& row) { return row.first == sentence; });
+            const auto known = ranges::find_if(out, [&](const auto& row) { return row.first == sentence; });
             if (known == out.end()) out.emplace_back(sentence, law.title);
             else known->second += "; " + law.title.english();
         }

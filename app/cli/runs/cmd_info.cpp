@@ -1,4 +1,3 @@
-#include <algorithm>
 #include <cmath>
 #include <string_view>
 
@@ -8,6 +7,7 @@
 #include "app/cli/common/run_report.h"
 #include "app/cli/common/unused_options.h"
 #include "app/cli/scenario_options.h"
+#include "core/base/ranges.h"
 #include "core/domains/crowd/label_job.h"
 #include "core/domains/dataflow/dataflow.h"
 #include "core/model/graph/graph_measures.h"
@@ -103,7 +103,7 @@ void addLabelFacts(const Scenario& scenario, bool standsAlone, WorkloadFacts& fa
     const auto add = [&](const char* name, auto count) { facts.special.emplace_back(name, static_cast<double>(count)); };
     add("items", job->items.size());
     add("classes", job->classes.size());
-    add("itemsWithTruth", std::ranges::count_if(job->items, [](const LabelItem& item) { return item.truth != kNoLabel; }));
+    add("itemsWithTruth", ranges::count_if(job->items, [](const LabelItem& item) { return item.truth != kNoLabel; }));
     add("people", peopleCount(*scenario.platform));
     add("labellingModels", job->models.size());
     if (job->recorded != nullptr) add("recordedAnswers", job->recorded->votes.size());

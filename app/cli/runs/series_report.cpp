@@ -1,12 +1,12 @@
 #include "app/cli/runs/series_report.h"
 
-#include <algorithm>
 #include <cmath>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/io/promql/functions.h"
 #include "core/results/monitoring/alert_report.h"
 #include "core/scenario/operations/alert_sentence.h"
@@ -65,7 +65,7 @@ ReportTable courseSummaryTable(std::span<const SampledSeries> courses) {
 }  // namespace
 
 ReportSection coursesSection(std::span<const SampledSeries> courses, const char* key, const Message& caption, bool listsAll) {
-    const bool areSingle = std::ranges::all_of(courses, [](const SampledSeries& course) { return course.samples.size() == 1; });
+    const bool areSingle = ranges::all_of(courses, [](const SampledSeries& course) { return course.samples.size() == 1; });
     ReportTable table = listsAll || areSingle ? courseSampleTable(courses) : courseSummaryTable(courses);
     table.caption = caption;
     ReportSection section;

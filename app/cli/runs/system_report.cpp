@@ -1,11 +1,11 @@
 #include "app/cli/runs/system_report.h"
 
-#include <algorithm>
 #include <utility>
 #include <vector>
 
 #include "app/cli/common/output.h"
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/io/report/write_data.h"
 #include "core/results/sections/run_sections.h"
 #include "core/results/trace/metrics/stage_waits.h"
@@ -71,8 +71,7 @@ Status printSystemTable(const Run& run, const std::string& name, bool json) {
     std::vector<SystemTable> tables = systemTablesOf(run);
     if (tables.empty()) return Error{"--table", {}, Message("needs --record full or tasks")};
     tables.push_back(curvesOfSystem(run));
-    const auto found =
-        std::ranges::find_if(tables, [&](const SystemTable& each) { return sameParameter(name, each.words.name); });
+    const auto found = ranges::find_if(tables, [&](const SystemTable& each) { return sameParameter(name, each.words.name); });
     const auto nameOf = [](const SystemTable& table) { return documentedName(table.words.name); };
     if (found == tables.end())
         return Error{"--table", {}, Message("this run has no table '%1'; it has %2", {name, joinTexts(tables, ", ", nameOf)})};

@@ -10,6 +10,7 @@
 #include "app/cli/common/output.h"
 #include "app/cli/scenario_options.h"
 #include "app/cli/studies/sweep_report.h"
+#include "core/base/ranges.h"
 #include "core/base/statistics.h"
 #include "core/results/bill/bill_report.h"
 #include "core/results/measures/measures.h"
@@ -67,9 +68,9 @@ ReportRow systemCells(const std::string& name, const Scenario& scenario, const S
 // The figures that the scenario's prices and power give, unless --metric has asked for them.
 std::vector<ComparedMeasure> comparedBillColumns(const SystemComparison& plan, const std::vector<SweepResult>& results) {
     std::vector<ComparedMeasure> columns{{"cost", "bill"}, {"energy", "energy"}, {"carbon", "carbon"}};
-    std::erase_if(columns, [&](const ComparedMeasure& column) {
+    ranges::erase_if(columns, [&](const ComparedMeasure& column) {
         const auto has = [&](const SweepResult& one) { return !one.rows.empty() && sweptMeasure(one.rows.front(), column.name) != nullptr; };
-        return std::ranges::count(plan.measures, column.name, &ComparedMeasure::name) > 0 || std::ranges::none_of(results, has);
+        return ranges::count(plan.measures, column.name, &ComparedMeasure::name) > 0 || ranges::none_of(results, has);
     });
     return columns;
 }
@@ -116,7 +117,7 @@ int compareSystems(const std::vector<ScenarioInput>& inputs, const ComparisonReq
 
 // What the seeds were worth: a reader who asked for ten of them should know why there are no ten cases.
 Message repeatedCasesNote(const Contest& contest, std::uint32_t seeds) {
-    const auto repeated = std::ranges::count_if(contest.cases(), [](const ContestCase& one) { return one.seeds > 1; });
+    const auto repeated = ranges::count_if(contest.cases(), [](const ContestCase& one) { return one.seeds > 1; });
     if (repeated == 0 || contest.contestants().size() < 2) return {};
     return Message("%1: the %2 seeds differ only for schedulers that draw, and count as one case of mean makespans",
                    {repeated == std::ssize(contest.cases()) ? Message("nothing in the scenarios is drawn")

@@ -1,5 +1,4 @@
 // `clusterloom durability`: how likely it is that stored data is lost.
-#include <algorithm>
 #include <map>
 #include <optional>
 #include <string>
@@ -12,6 +11,7 @@
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/domains/durability/durability_report.h"
 #include "core/results/prediction/scenario_durability.h"
@@ -33,7 +33,7 @@ struct DurabilityOptions {
 // Some keys of a scenario hold only together: the two of its event, and the number and size of its blocks.
 void makeWayForOptions(Spec& known, const Spec& given) {
     if (given.find("lose-nodes") != nullptr || given.find("lose-racks") != nullptr)
-        std::erase_if(known.arguments, [](const auto& argument) { return argument.first.starts_with("lose-"); });
+        ranges::erase_if(known.arguments, [](const auto& argument) { return argument.first.starts_with("lose-"); });
     const std::string *blocks = known.find("blocks"), *block = known.find("block");
     if (given.find("block") == nullptr || blocks == nullptr || block == nullptr) return;
     const Result<double> count = parseQuantity(*blocks, Dimension::number), size = parseQuantity(*block, Dimension::bytes);
@@ -70,7 +70,7 @@ Result<std::vector<DataLayout>> layoutsToCompare(const DurabilityOptions& option
             if (!placement) return placement.error();
             Result<DataLayout> layout = parseDataLayout(text, *placement);
             if (!layout) return layout.error();
-            if (std::ranges::find(layouts, *layout) == layouts.end()) layouts.push_back(std::move(*layout));
+            if (ranges::find(layouts, *layout) == layouts.end()) layouts.push_back(std::move(*layout));
             if (layouts.size() > kMaxComparedLayouts) return failure("at most %1 layouts are compared", {kMaxComparedLayouts});
         }
     return layouts;

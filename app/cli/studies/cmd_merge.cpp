@@ -9,6 +9,7 @@
 #include "app/cli/scenario_options.h"
 #include "app/cli/studies/cmd_sweep.h"
 #include "app/common/version.h"
+#include "core/base/ranges.h"
 #include "core/io/text/shell_text.h"
 
 namespace loom::cli {
@@ -34,9 +35,9 @@ Result<FarmStudy> lastStudyIn(const std::vector<std::string>& files) {
     }
     if (studies.empty()) return none;
     const auto isPlan = [](const FarmStudy& study) { return !study.command.empty() && study.command.front() == "plan"; };
-    if (!std::ranges::all_of(studies, isPlan)) std::erase_if(studies, isPlan);
+    if (!ranges::all_of(studies, isPlan)) ranges::erase_if(studies, isPlan);
     const FarmStudy& last = *std::ranges::max_element(studies, {}, &FarmStudy::begun);
-    if (!isPlan(last) && std::ranges::count(studies, last.key, &FarmStudy::key) < std::ssize(studies))
+    if (!isPlan(last) && ranges::count(studies, last.key, &FarmStudy::key) < std::ssize(studies))
         reportWarning(Message("there are runs of other scenarios, inputs or versions too; the last sweep was: clusterloom %1",
                               {shellLine(last.command)}));
     return last;
@@ -45,7 +46,7 @@ Result<FarmStudy> lastStudyIn(const std::vector<std::string>& files) {
 Result<SweepOptions> sweepOfStudy(const FarmStudy& study) {
     const std::string again = "; leave --shard out of its command, and give that again: clusterloom " + shellLine(study.command);
     if (study.version != programVersion()) return failure("is of version %1, whose results may differ%2", {study.version, again});
-    if (std::ranges::count(study.command, "-") > 0) return failure("is of a sweep that read standard input%1", {again});
+    if (ranges::count(study.command, "-") > 0) return failure("is of a sweep that read standard input%1", {again});
     CLI::App app;
     SweepOptions options;
     addSweepOptions(*app.add_subcommand("sweep"), options);
@@ -76,7 +77,7 @@ Status goToFolderOf(const FarmStudy& study, SweepOptions& options) {
 
 int mergeInto(const std::vector<std::string>& files, const MergeOptions& options) {
     std::vector<std::string> others = files;
-    std::erase_if(others, [&](const std::string& file) {
+    ranges::erase_if(others, [&](const std::string& file) {
         std::error_code absent;
         return std::filesystem::equivalent(file, options.into, absent);
     });

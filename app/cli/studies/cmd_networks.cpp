@@ -1,11 +1,11 @@
 // `run --network all`: one scenario under every network model, and what the simpler ones get wrong.
-#include <algorithm>
 #include <utility>
 
 #include "app/cli/commands.h"
 #include "app/cli/common/output.h"
 #include "app/cli/studies/sweep_report.h"
 #include "app/cli/common/watched.h"
+#include "core/base/ranges.h"
 #include "core/results/sections/run_sections.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/study/spec_lists.h"
@@ -19,7 +19,7 @@ const char* const kReference = "max-min";  // exact shares of the links, without
 
 ReportSection networksSection(const SweepPlan& plan, const SweepResult& result) {
     const auto reference =
-        std::ranges::find_if(result.rows, [](const SweepRow& row) { return row.network.text() == kReference; });
+        ranges::find_if(result.rows, [](const SweepRow& row) { return row.network.text() == kReference; });
     const double base = reference == result.rows.end() || reference->makespans.empty() ? 0 : reference->makespans[0];
     ReportTable table({{"", Text("network")},
                        {"", Text("makespan"), seconds},

@@ -1,6 +1,5 @@
 // `clusterloom plan`: the least cluster, or the cheapest, that meets some goals.
 #include <unistd.h>
-#include <algorithm>
 #include <filesystem>
 #include <string>
 
@@ -20,6 +19,8 @@
 #include "app/cli/studies/sweep_report.h"
 #include "app/cli/usage.h"
 #include "app/common/version.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/own_system.h"
@@ -54,7 +55,7 @@ public:
     explicit CommandPlanHost(const PlanCommandOptions& options) : options_(options), farm_(options.farm, options.input.name) {}
 
     [[nodiscard]] Progress& progress() override { return progress_; }
-    void doStep(const char* label, Progress& counted, const std::function<void()>& work) override;
+    void doStep(const char* label, Progress& counted, const Function<void()>& work) override;
     [[nodiscard]] Result<RunFarm*> openFarm(const Scenario& scenario, std::span<const Axis> axes) override;
     void warn(const Message& text) override;
     void reportKept() const { farm_.reportKept(); }
@@ -70,7 +71,7 @@ private:
     bool hasShown_ = false;
 };
 
-void CommandPlanHost::doStep(const char* label, Progress& counted, const std::function<void()>& work) {
+void CommandPlanHost::doStep(const char* label, Progress& counted, const Function<void()>& work) {
     std::fflush(stdout);
     watching(counted, label, work);
 }
@@ -84,8 +85,7 @@ Result<RunFarm*> CommandPlanHost::openFarm(const Scenario& scenario, std::span<c
 void CommandPlanHost::warn(const Message& text) { reportWarning(text); }
 
 void CommandPlanHost::show(const Report& part) {
-    if (!options_.printsText() || std::ranges::all_of(part, [](const ReportSection& each) { return each.blocks.empty(); }))
-        return;
+    if (!options_.printsText() || ranges::all_of(part, [](const ReportSection& each) { return each.blocks.empty(); })) return;
     if (std::exchange(hasShown_, true)) std::puts("");
     printText(part);
 }
@@ -133,7 +133,7 @@ public:
     static bool areShown() { return ::isatty(STDERR_FILENO) != 0 && isFirstRank(); }
     static void print(const Message& answer) { std::fprintf(stderr, "\r\033[K%s\n", oneLine(answer.english()).c_str()); }
 
-    void say(const PlanResult& better, const std::function<Message()>& sentence) {
+    void say(const PlanResult& better, const Function<Message()>& sentence) {
         if (better.settled || !areShown() || Clock::now() < next_) return;
         if (const std::string cell = settingsText(better.answer().point); std::exchange(said_, cell) != cell)
             print(joinSentences({sentence(), Message("This answer is preliminary.")}));
@@ -244,7 +244,7 @@ int runServingPlan(const PlanCommandOptions& options, ScenarioFile given) {
     host.showData(dataOf(study->report), "cells");
     if (host.progress().cancelled()) return reportError(failure("interrupted; this is the answer so far"), kRunFailed);
     const Sizing& sizing = study->sizing;
-    if (std::ranges::all_of(sizing.options, [](const SizingOption& option) { return option.leastReplicas <= 1; }))
+    if (ranges::all_of(sizing.options, [](const SizingOption& option) { return option.leastReplicas <= 1; }))
         warnOfUnused("--network", "only prefill replicas send data over the simulated network");
     if (!options.write.empty() && isFirstRank()) {
         const Result<ScenarioFile> chosen = sizing.meetsGoals() ? scenarioOfSizing(sizing.question, sizing.answer())

@@ -1,12 +1,12 @@
 #include "app/cli/studies/sweep_report.h"
 
-#include <algorithm>
 #include <cmath>
 #include <set>
 #include <utility>
 
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
+#include "core/base/ranges.h"
 #include "core/io/report/write_data.h"
 #include "core/results/bill/bill_report.h"
 #include "core/results/measures/measures.h"
@@ -36,7 +36,7 @@ void arrangeAsReleased(std::vector<std::string>& keys) {
 
 template <class Test>
 bool anySweptRow(const std::vector<SweptCase>& cases, Test test) {
-    return std::ranges::any_of(cases, [&](const SweptCase& one) { return std::ranges::any_of(one.result->rows, test); });
+    return ranges::any_of(cases, [&](const SweptCase& one) { return ranges::any_of(one.result->rows, test); });
 }
 
 // JSON and CSV have all figures of the bill; people get the few that decide.
@@ -44,7 +44,7 @@ std::vector<std::string> sweptColumns(const std::vector<SweptCase>& cases) {
     std::vector<std::string> names;
     const auto add = [&](const std::string& name) {
         const auto has = [&](const SweepRow& row) { return sweptMeasure(row, name) != nullptr; };
-        if (std::ranges::find(names, name) == names.end() && anySweptRow(cases, has)) names.push_back(name);
+        if (ranges::find(names, name) == names.end() && anySweptRow(cases, has)) names.push_back(name);
     };
     for (const std::string& name : keyMeasures(*cases.front().plan->base)) add(name);
     for (const char* name : {"cost", "energy", "carbon"}) add(name);
@@ -85,7 +85,7 @@ ReportRow sweptCells(const SweptCase& one, const SweepRow& row, const std::vecto
 Messages sweptOriginLines(const std::vector<SweptCase>& cases) {
     const auto variesSheet = [](const Axis& axis) { return axis.path == "prices" || axis.path == "power"; };
     Messages lines;
-    if (std::ranges::any_of(cases.front().plan->axes, variesSheet)) {
+    if (ranges::any_of(cases.front().plan->axes, variesSheet)) {
         if (anySweptRow(cases, [](const SweepRow& row) { return row.example; }))
             lines.emplace_back("some prices or power data are examples");
     } else {
@@ -112,7 +112,7 @@ ReportSection sweepHeading(const SweepPlan& plan) {
     const Scenario& scenario = *plan.base;
     const ScenarioFile& file = scenario.file;
     std::string subject = scenario.platform->description();
-    const bool variesSystem = std::ranges::any_of(plan.axes, [](const Axis& axis) { return axis.path == "system"; });
+    const bool variesSystem = ranges::any_of(plan.axes, [](const Axis& axis) { return axis.path == "system"; });
     if (hasNoTasks(file))
         subject = (file.programs.empty() ? "stored data on " : "programs on ") + subject;
     else if (plan.schedulers.size() < 2 && !variesSystem) subject = (plan.schedulers.empty() ? schedulersText(file) : plan.schedulers[0].text()) + " on " + subject;

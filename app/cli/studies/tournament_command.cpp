@@ -1,5 +1,4 @@
 // `clusterloom tournament`: begins, resumes, repeats and verifies a tournament.
-#include <algorithm>
 #include <filesystem>
 #include <optional>
 #include <utility>
@@ -15,6 +14,7 @@
 #include "app/common/version.h"
 #include "core/base/file.h"
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/files/tournament/tournament_file.h"
 #include "core/io/text/shell_text.h"
@@ -40,7 +40,7 @@ void addRankConditions(const TournamentQuestion& question, ReportSection& sectio
 void addSeedAdvice(const TournamentDescription& described, ReportSection& section) {
     const Message note = described.seedNote();
     if (note.empty()) return;
-    const bool inAllCases = std::ranges::count(described.ranking().overall.ranks, true, &SchedulerRank::steady) > 1;
+    const bool inAllCases = ranges::count(described.ranking().overall.ranks, true, &SchedulerRank::steady) > 1;
     section.line(inAllCases ? Message("%1: any difference between those counts, but for these cases only;", {note})
                             : Message("%1: the intervals show only how the rest varies;", {note}));
     section.line(Text("a platform such as star[heterogeneity=uniform] draws other speeds under each seed"));

@@ -7,6 +7,7 @@
 #include "app/course/format/block_lines.h"
 #include "app/course/format/lesson_units.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/io/text/lines.h"
@@ -62,7 +63,7 @@ std::vector<KeyedLine> BlockReader::lines(const std::vector<std::string>& keys, 
         if (text.empty()) continue;
         KeyedLine line = keyedLine(source);
         if (line.key == "-" && keys.front() != "number") line.key.clear();  // only questions have choices
-        const bool known = line.key == "-" || std::count(keys.begin(), keys.end(), line.key) > 0;
+        const bool known = line.key == "-" || ranges::count(keys, line.key) > 0;
         const bool capital = text[0] >= 'A' && text[0] <= 'Z';
         const std::string meant = known || line.key.empty() ? line.key : nearestWord(line.key, keys);
         if (words != nullptr && (found.empty() || words->empty())) {

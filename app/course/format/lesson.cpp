@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/file.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
@@ -67,7 +68,7 @@ std::vector<std::string> lessonFilesIn(const std::string& folder, const std::str
 
 void sortFaults(std::vector<Error>& faults) {
     std::set<std::string> seen;
-    std::erase_if(faults, [&](const Error& fault) { return !seen.insert(fault.text()).second; });
+    ranges::erase_if(faults, [&](const Error& fault) { return !seen.insert(fault.text()).second; });
     stableSort(faults, [](const Error& a, const Error& b) {
         return std::forward_as_tuple(a.file, a.place.size(), a.place) < std::forward_as_tuple(b.file, b.place.size(), b.place);
     });

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "core/base/file.h"
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/io/archive/input_file.h"
 #include "core/io/text/text_escape.h"
@@ -66,7 +67,7 @@ void embedIn(ProseBlock& prose, LessonDraft& draft, std::uint64_t& room) {
     const auto object = [&](std::size_t at, const Message& cause) {
         if (draft.objections.size() < kMaxLessonFaults)
             draft.objections.push_back(
-                draft.lesson.faultAt(prose.line + static_cast<int>(std::ranges::count(text.substr(0, at), '\n')), cause));
+                draft.lesson.faultAt(prose.line + static_cast<int>(ranges::count(text.substr(0, at), '\n')), cause));
     };
     std::string out;
     std::size_t done = 0;

@@ -9,6 +9,7 @@
 #include "app/course/format/lesson.h"
 #include "app/course/format/lesson_pictures.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/io/text/lines.h"
@@ -115,7 +116,7 @@ private:
         if (value.size() >= 2 && (value[0] == '"' || value[0] == '\'') && value.find(value[0], 1) == value.size() - 1)
             value = withoutQuotes(value);
         if (line.key.empty()) return fault(line.number, Message("a line of the header is written 'key: value'"));
-        if (std::count(keys.begin(), keys.end(), line.key) == 0) {
+        if (ranges::count(keys, line.key) == 0) {
             if (nearestWord(line.key, keys) == "title") lesson_.title = value;
             return fault(line.number, unknownWord(Message("key"), line.key, keys));
         }
@@ -229,8 +230,8 @@ private:
                 reveal.line, Message("nothing is guessed before this reveal; put an 'ask' before it, or make it a 'view'")));
         bool usable = reader.usable();
         for (const std::string& name : reveal.show) usable = knows(name, reveal.showLine, false) && usable;
-        std::erase_if(reveal.tries,
-                      [&](const LessonVariant& offer) { return !knows(offer.recipe.base, offer.recipe.line, true); });
+        ranges::erase_if(reveal.tries,
+                         [&](const LessonVariant& offer) { return !knows(offer.recipe.base, offer.recipe.line, true); });
         opened_ = usable ? reveal.show.front() : "";
         if (usable) lesson_.parts.emplace_back(std::move(reveal));
     }

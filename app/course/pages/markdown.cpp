@@ -6,6 +6,7 @@
 #include <cctype>
 #include <initializer_list>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/text_escape.h"
@@ -89,8 +90,7 @@ std::string withChineseEmphasis(std::string_view text) {
 // `tag` is md4c's own: every quote and angle bracket of the author is escaped in it.
 std::string_view harmlessTag(std::string_view tag) {
     const auto leadsTo = [&](std::initializer_list<std::string_view> beginnings) {
-        return std::ranges::any_of(beginnings,
-                                   [&](std::string_view each) { return tag.substr(tag.find('"') + 1).starts_with(each); });
+        return ranges::any_of(beginnings, [&](std::string_view each) { return tag.substr(tag.find('"') + 1).starts_with(each); });
     };
     if (tag.starts_with("<a ")) return leadsTo({"https://", "http://", "mailto:"}) ? tag : "<a>";
     if (!tag.starts_with("<img ") || leadsTo({"data:image/png;", "data:image/jpeg;"})) return tag;
@@ -134,7 +134,7 @@ std::string markdownHtml(std::string_view markdown, MarkdownLinks links) {
     const auto append = [](const MD_CHAR* piece, MD_SIZE size, void* to) { static_cast<std::string*>(to)->append(piece, size); };
     const unsigned flags = MD_FLAG_NOHTML | MD_FLAG_TABLES | MD_FLAG_STRIKETHROUGH;
     const bool parsed = md_html(text.data(), static_cast<MD_SIZE>(text.size()), append, &html, flags, 0) == 0;
-    const bool whole = parsed && std::ranges::count(html, '<') == std::ranges::count(html, '>');
+    const bool whole = parsed && ranges::count(html, '<') == ranges::count(html, '>');
     return cleanedHtml(whole ? html : "<p>" + xmlText(text) + "</p>", links);
 }
 

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "app/course/pages/markdown.h"
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/io/text/text_escape.h"
 #include "core/results/trace/metrics/metrics.h"
@@ -27,7 +28,7 @@ std::string_view withoutHeading(std::string_view markdown) {
     return beginsWithHeading(text) ? text.substr(std::min(text.find('\n'), text.size())) : markdown;
 }
 
-bool viewShows(const ViewBlock* view, std::string_view key) { return view != nullptr && std::ranges::count(view->show, key) > 0; }
+bool viewShows(const ViewBlock* view, std::string_view key) { return view != nullptr && ranges::count(view->show, key) > 0; }
 
 double latestEnd(std::span<const LessonRunPtr> runs) {
     double end = 0;
@@ -48,7 +49,7 @@ double longestQueue(std::span<const LessonRunPtr> runs) {
 std::string solutionHtml(const PlayedLesson& played, const DoBlock& request) {
     std::string html = xmlText(request.play.select);
     for (const Setting& setting : request.play.settings) {
-        const auto control = std::ranges::find(request.controls, setting.path, &LessonControl::path);
+        const auto control = ranges::find(request.controls, setting.path, &LessonControl::path);
         if (control == request.controls.end()) continue;
         const bool named = !control->words.empty();
         if (!html.empty()) html += " · ";

@@ -1,4 +1,3 @@
-#include <algorithm>
 #include <map>
 #include <set>
 #include <vector>
@@ -9,6 +8,7 @@
 #include "app/course/pages/page_parts.h"
 #include "app/course/pages/worksheet_secrets.h"
 #include "app/course/play/lesson_stops.h"
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/units.h"
 #include "core/files/export/player/player.h"
@@ -70,7 +70,7 @@ private:
                                             "图中",
                                             "图上",
                                             "这幅图"};
-        return std::ranges::any_of(kWords, [text](std::string_view words) { return text.find(words) != std::string_view::npos; });
+        return ranges::any_of(kWords, [text](std::string_view words) { return text.find(words) != std::string_view::npos; });
     }
 
     [[nodiscard]] std::string say(const Message& message) const { return message.render({language_}); }

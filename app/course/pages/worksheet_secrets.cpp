@@ -6,6 +6,7 @@
 #include "app/course/format/text_figures.h"
 #include "app/course/pages/page_parts.h"
 #include "app/course/play/lesson_stops.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -48,7 +49,7 @@ WorksheetSecrets::WorksheetSecrets(const Lesson& lesson) {
 std::vector<WorksheetSecrets::Term> WorksheetSecrets::termsOf(std::string_view code) const {
     const auto inName = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; };
     const auto nextName = [&] {
-        const auto begin = std::ranges::find_if(code, inName);
+        const auto begin = ranges::find_if(code, inName);
         const auto end = std::find_if_not(begin, code.end(), inName);
         code = {end, code.end()};
         return std::string(begin, end);

@@ -12,6 +12,7 @@
 #include "app/course/play/translations.h"
 #include "app/course/play/view_needs.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/io/text/lines.h"
 #include "core/systems/system.h"
 
@@ -106,12 +107,12 @@ private:
             if (const ViewNeed* need = unmetNeedOfView(key, scenario))
                 rehearsal_.fault(view.line, Message("the view %1 will be empty: it needs %2", {shown(key), need->what}));
         if (view.curves.empty()) return;
-        if (scenario.system == nullptr || std::ranges::count(view.show, "system") == 0)
+        if (scenario.system == nullptr || ranges::count(view.show, "system") == 0)
             return rehearsal_.fault(view.line, Message("'curves' is for the view 'system' of a run under a system"));
         std::vector<std::string> gauges;
         for (const GaugeText& gauge : scenario.system->system->words.gauges) gauges.emplace_back(gauge.words.name);
         for (const std::string& name : view.curves)
-            if (std::ranges::count(gauges, name) == 0) rehearsal_.fault(view.line, unknownWord(Message("curve"), name, gauges));
+            if (ranges::count(gauges, name) == 0) rehearsal_.fault(view.line, unknownWord(Message("curve"), name, gauges));
     }
 
     void checkBlock(const RevealBlock& reveal) {
@@ -124,8 +125,7 @@ private:
     }
 
     bool checkControl(const LessonControl& control, const RunRecipe& play, const ScenarioVariation& solved) {
-        const bool set = std::any_of(play.settings.begin(), play.settings.end(),
-                                     [&](const Setting& each) { return each.path == control.path; });
+        const bool set = ranges::any_of(play.settings, [&](const Setting& each) { return each.path == control.path; });
         std::vector<std::string> values = control.values;
         if (values.empty() && !set) {
             const Result<std::string> present = solved.valueAt(control.path);
@@ -135,7 +135,7 @@ private:
             }
             values.push_back(*present);
         }
-        return std::all_of(values.begin(), values.end(), [&](const std::string& value) {
+        return ranges::all_of(values, [&](const std::string& value) {
             const Setting setting{control.path, value};
             const Result<ScenarioFile> file = solved.with({&setting, 1});
             if (!file) rehearsal_.fault(control.line, file.error().message());

@@ -12,6 +12,7 @@
 #include "app/course/play/lesson_stops.h"
 #include "app/course/play/played_lesson.h"
 #include "core/base/file.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
@@ -187,8 +188,8 @@ void addLessonResults(const std::vector<std::string>& files, std::vector<Student
     }
     std::vector<std::vector<StudentResult>> byVersion(versions.size());
     for (StudentResult& student : students) {
-        const auto version = std::find_if(versions.begin(), versions.end(),
-                                          [&](const Lesson& each) { return each.revision == student.sheet.revision; });
+        const auto version =
+            ranges::find_if(versions, [&](const Lesson& each) { return each.revision == student.sheet.revision; });
         if (versions.empty())
             results.notes.push_back(
                 {student.file, "",

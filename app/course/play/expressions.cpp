@@ -7,7 +7,9 @@
 #include <utility>
 
 #include "app/course/play/lesson_laws.h"
+#include "core/base/function.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/io/text/lines.h"
 #include "core/results/measures/measures.h"
@@ -25,7 +27,7 @@ constexpr std::size_t kMaxSuggested = 1000;  // limit on the names searched for 
 
 ExpressionValue objectValue(ExpressionObject object) { return std::make_shared<const ExpressionObject>(std::move(object)); }
 
-ExpressionValue functionOfName(const std::string& example, const std::function<Evaluated(const std::string&)>& body) {
+ExpressionValue functionOfName(const std::string& example, const Function<Evaluated(const std::string&)>& body) {
     return objectValue({{}, [=](ExpressionArguments arguments) -> Evaluated {
                             const auto* name = arguments.size() == 1 ? std::get_if<std::string>(arguments.data()) : nullptr;
                             return name != nullptr ? body(*name)
@@ -245,7 +247,7 @@ std::vector<NameUse> namesIn(std::string_view code) {
 
 bool differsByComputer(std::string_view code, const LessonRuns& runs) {
     const std::vector<NameUse> uses = namesIn(code);
-    return std::any_of(uses.begin(), uses.end(), [&](const NameUse& use) {
+    return ranges::any_of(uses, [&](const NameUse& use) {
         const auto run = runs.find(use.name);
         return run != runs.end() && run->second->setup.real && use.member != "right" && use.member != "wrong" &&
                use.member != "setting";

@@ -1,12 +1,12 @@
 // The expressions of a lesson, computed over its runs. Errors have a cause only.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "app/course/play/lesson_run.h"
+#include "core/base/function.h"
 #include "core/base/result.h"
 
 namespace loom {
@@ -15,7 +15,7 @@ struct ExpressionScope {
     const LessonRuns* runs = nullptr;
     const ShownLessonRun* shown = nullptr;  // the student's run, which `until` may read
     // May be null. Sees each number that is read, and returns the one to compute with. `run` is empty for a formula.
-    std::function<double(const std::string& run, const std::string& name, const LessonMeasure& measure)> read{};
+    Function<double(const std::string& run, const std::string& name, const LessonMeasure& measure)> read{};
 };
 
 Result<bool> conditionHolds(const std::string& code, const ExpressionScope& scope);

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/io/text/json_value.h"
 #include "core/io/text/lines.h"
@@ -83,7 +84,7 @@ Error scenarioFault(const Lesson& lesson, const ScenarioBlock& block, const Erro
     if (!error.file.empty()) {  // a file that the scenario names
         const std::size_t at = block.json.find(std::filesystem::path(error.file).filename().string());
         const std::string_view before = std::string_view(block.json).substr(0, at == std::string::npos ? 0 : at);
-        return lesson.faultAt(block.line + 1 + static_cast<int>(std::count(before.begin(), before.end(), '\n')), error.message());
+        return lesson.faultAt(block.line + 1 + static_cast<int>(ranges::count(before, '\n')), error.message());
     }
     if (const std::size_t colon = error.place.find(':'); colon != std::string::npos)
         if (const auto line = wholeNumber(error.place.substr(0, colon)))

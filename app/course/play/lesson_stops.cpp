@@ -7,6 +7,8 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -69,7 +71,7 @@ public:
             if (stops[i].judged != nullptr) reveal = stops[i].reveal;
             if (stops[i].ask != nullptr) {
                 next = {wordsOfCode(codeOfAsk(*stops[i].ask)), reveal, codeOfAsk(*stops[i].ask)};
-                std::erase_if(next.asked, [&](const std::string& word) { return !families_.contains(word); });
+                ranges::erase_if(next.asked, [&](const std::string& word) { return !families_.contains(word); });
                 for (const std::string& name : next.asked) lastAsked_.emplace(name, i);
             }
             answers_[i] = next;
@@ -132,9 +134,8 @@ private:
 
     // A `do` block reveals its run, unless that run alone answers the next question and the block does not need the run's end.
     [[nodiscard]] bool staysHidden(const LessonStop& stop, const std::string& name, const Answer& next) const {
-        const bool answers = next.asked.contains(name) && std::ranges::all_of(next.asked, [&](const std::string& each) {
-                                 return each == name || known(each);
-                             });
+        const bool answers = next.asked.contains(name) &&
+                             ranges::all_of(next.asked, [&](const std::string& each) { return each == name || known(each); });
         const bool hasPast = stop.view != nullptr && stop.view->at.value_or(0) > 0;
         const RunRecipe& play = stop.request->play;
         return answers && play.base == name && play.settings.empty() && (hasPast || !play.select.empty());
@@ -155,7 +156,7 @@ private:
         const std::string secret = answerRun(answer);
         std::vector<StopRun> runs;
         const auto offer = [&](const std::string& name) {
-            if (runs.size() >= 2 || name == secret || !known(name) || std::ranges::count(runs, name, &StopRun::name) > 0) return;
+            if (runs.size() >= 2 || name == secret || !known(name) || ranges::count(runs, name, &StopRun::name) > 0) return;
             runs.push_back({name});
             seen_.insert(name);
         };

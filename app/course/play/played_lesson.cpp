@@ -1,6 +1,5 @@
 #include "app/course/play/played_lesson.h"
 
-#include <algorithm>
 #include <cmath>
 #include <set>
 #include <utility>
@@ -9,6 +8,7 @@
 #include "app/course/format/text_figures.h"
 #include "app/course/play/expressions.h"
 #include "app/course/play/lesson_scenarios.h"
+#include "core/base/ranges.h"
 #include "core/io/text/lines.h"
 #include "sim/loop/clocks.h"
 
@@ -177,8 +177,7 @@ Result<PlayedLesson> PlayedLesson::withRealRuns(std::span<const std::string> nam
     PlayedLesson more = *this;
     for (const RunBlock& block : lesson_->runs) {
         const LessonRunPtr named = run(block.name);
-        if (named == nullptr || named->run != nullptr || std::find(names.begin(), names.end(), block.name) == names.end())
-            continue;
+        if (named == nullptr || named->run != nullptr || ranges::find(names, block.name) == names.end()) continue;
         const std::string key = formatScenario(named->setup.file) + named->setup.file.baseFolder;
         Result<LessonRun> made =
             cache != nullptr && cache->contains(key) ? cache->at(key) : finishedRun(named->setup, progress, limit_);
@@ -238,7 +237,7 @@ Result<RunSetup> PlayedLesson::startOf(const DoBlock& request) const {
     std::set<std::string> controlled;
     for (const LessonControl& control : request.controls) controlled.insert(control.path);
     RunRecipe start = request.play;
-    std::erase_if(start.settings, [&](const Setting& setting) { return controlled.contains(setting.path); });
+    ranges::erase_if(start.settings, [&](const Setting& setting) { return controlled.contains(setting.path); });
     return setupOf(start);
 }
 
@@ -264,7 +263,7 @@ bool isWithin(double guess, double target, double tolerance) {
 
 bool PlayedLesson::isMeasured(const AskBlock& ask) const {
     const std::vector<LessonExpression> all = ask.expressions();
-    return std::any_of(all.begin(), all.end(), [&](const LessonExpression& each) { return differsByComputer(each.code, runs_); });
+    return ranges::any_of(all, [&](const LessonExpression& each) { return differsByComputer(each.code, runs_); });
 }
 
 Result<AskSolution> PlayedLesson::solve(const AskBlock& ask) const {

@@ -1,9 +1,9 @@
 #include "app/course/play/rehearsal.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "app/course/play/expressions.h"
+#include "core/base/ranges.h"
 #include "core/io/text/lines.h"
 
 namespace loom {
@@ -35,9 +35,8 @@ void LessonRehearsal::fault(int line, const Message& cause) { faults_.push_back(
 bool LessonRehearsal::skips(const std::string& code) const {
     const std::vector<NameUse> uses = namesIn(code);
     return faults_.size() >= kMaxLessonFaults || missing_.contains(code) ||
-           std::any_of(uses.begin(), uses.end(), [&](const NameUse& use) { return missing_.contains(use.name); }) ||
-           std::any_of(misnamed_.begin(), misnamed_.end(),
-                       [&](const std::string& name) { return code.find(name) != std::string::npos; });
+           ranges::any_of(uses, [&](const NameUse& use) { return missing_.contains(use.name); }) ||
+           ranges::any_of(misnamed_, [&](const std::string& name) { return code.find(name) != std::string::npos; });
 }
 
 std::vector<StaleFigure> LessonRehearsal::staleFigures() {

@@ -12,6 +12,7 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/canvas/time_range.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -21,7 +22,7 @@ constexpr int kAlertValueGutter = 56, kIncidentStrip = 5, kMaxLinesInTip = 8;
 using AlertBand = AlertPlot::Band::Kind;
 
 std::optional<double> plottedValueAt(const SampledSeries& course, Time step, Time time) {
-    const auto after = std::ranges::upper_bound(course.samples, time, {}, &promql::Sample::time);
+    const auto after = ranges::upper_bound(course.samples, time, {}, &promql::Sample::time);
     if (after == course.samples.begin() || time - std::prev(after)->time >= step) return std::nullopt;
     return std::prev(after)->value;
 }
@@ -160,7 +161,7 @@ void AlertChart::paintLegend(QPainter& painter, const QRectF& box) const {
                                   }});
     };
     const auto addBand = [&](const QString& word, AlertBand kind) {
-        if (std::ranges::count(plot_->bands, kind, &AlertPlot::Band::kind) == 0) return;
+        if (ranges::count(plot_->bands, kind, &AlertPlot::Band::kind) == 0) return;
         legend.entries.push_back({word, [kind](QPainter& onto, const QRectF& mark) {
                                       const double cut = kind == AlertBand::incident ? (mark.height() - kIncidentStrip) / 2 : 0;
                                       onto.fillRect(mark.adjusted(0, cut, 0, -cut), alertBandBrush(kind));
@@ -238,7 +239,7 @@ TwinCell AlertChart::twinCell(int row, int column) const {
 }
 
 int AlertChart::selectedTwinRow() const {
-    return static_cast<int>(std::ranges::upper_bound(times_, view_->cursor()) - times_.begin()) - 1;
+    return static_cast<int>(ranges::upper_bound(times_, view_->cursor()) - times_.begin()) - 1;
 }
 
 void AlertChart::selectTwinRow(int row) {

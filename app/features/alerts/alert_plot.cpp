@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -41,7 +42,7 @@ void addAlertBands(const AlertPlotRequest& request, std::size_t rule, AlertPlot&
 // If there are too many series, those with a fired alert are kept first.
 std::size_t keepPlottedSeries(const AlertPlotRequest& request, std::vector<SampledSeries>& courses) {
     if (request.labels)
-        std::erase_if(courses, [&](const SampledSeries& course) { return !labelsAgree(*request.labels, course.labels); });
+        ranges::erase_if(courses, [&](const SampledSeries& course) { return !labelsAgree(*request.labels, course.labels); });
     if (courses.size() <= kMaxPlottedSeries) return 0;
     std::set<promql::Label> alerted;
     for (const AlertEpisode& episode : request.analysis->episodes)
@@ -49,7 +50,7 @@ std::size_t keepPlottedSeries(const AlertPlotRequest& request, std::vector<Sampl
             if (episode.rule == request.rule && !episode.firing.isNever() && (label.first == "node" || label.first == "link"))
                 alerted.insert(label);
     std::stable_partition(courses.begin(), courses.end(), [&](const SampledSeries& course) {
-        return std::ranges::any_of(course.labels, [&](const promql::Label& label) { return alerted.contains(label); });
+        return ranges::any_of(course.labels, [&](const promql::Label& label) { return alerted.contains(label); });
     });
     const std::size_t leftOut = courses.size() - kMaxPlottedSeries;
     courses.resize(kMaxPlottedSeries);

@@ -13,6 +13,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "app/views/canvas/box_painting.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -42,7 +43,7 @@ double valueOfPoint(const FrontierPoint& point) {
 AccuracyChart::AccuracyChart(AccuracyFigure figure, const QFont& font, const QRectF& box)
     : figure_(std::move(figure)),
       isByCost_(!figure_.frontier->model.empty() &&
-                std::ranges::any_of(figure_.frontier->points, [](const FrontierPoint& point) { return point.cost.mean > 0; })),
+                ranges::any_of(figure_.frontier->points, [](const FrontierPoint& point) { return point.cost.mean > 0; })),
       font_(font),
       detail_(detailFontOf(font)),
       box_(box) {
@@ -51,7 +52,7 @@ AccuracyChart::AccuracyChart(AccuracyFigure figure, const QFont& font, const QRe
     key_.entries = {{CrowdMark::point, isByCost_ ? tr("threshold · finish time") : tr("cost · finish time")}};
     if (frontier.repeat > 1) heading_.note = tr("means of %1 seeds").arg(frontier.repeat);
     if (figure_.run) key_.entries.push_back({CrowdMark::thisRun, tr("this run")});
-    if (std::ranges::any_of(frontier.points, [this](const FrontierPoint& point) { return std::isfinite(formulaOf(point)); }))
+    if (ranges::any_of(frontier.points, [this](const FrontierPoint& point) { return std::isfinite(formulaOf(point)); }))
         key_.entries.push_back({CrowdMark::formula, frontier.parameter == "answers" ? tr("Condorcet's formula") : tr("formula")});
     const QFontMetricsF metrics(detail_);
     frame_.area = box.adjusted(0, heading_.height(font, box.width()) + key_.height(detail_, box.width()) + metrics.height(), -10,
@@ -128,7 +129,7 @@ void AccuracyChart::paintLabels(QPainter& painter, const QPainterPath& curves) c
     if (const auto run = placeOfRun()) taken.push_back(squareAround(*run, kRunRing));
     const auto isFree = [&](const QRectF& label) {
         return frame_.area.adjusted(0, -label.height(), 10, 0).contains(label) && !stroke.intersects(label) &&
-               std::ranges::none_of(taken, [&](const QRectF& other) { return other.intersects(label); });
+               ranges::none_of(taken, [&](const QRectF& other) { return other.intersects(label); });
     };
     for (std::size_t turn = 0; turn < points.size(); ++turn) {
         const FrontierPoint& point = points[(turn + points.size() - 1) % points.size()];
@@ -136,7 +137,7 @@ void AccuracyChart::paintLabels(QPainter& painter, const QPainterPath& curves) c
         if (!place) continue;
         const QString text = labelOf(point);
         const std::vector<QRectF> places = labelPlacesAround(*place, QSizeF(painter.fontMetrics().size(0, text)) + QSizeF(2, 0));
-        const auto label = std::ranges::find_if(places, isFree);
+        const auto label = ranges::find_if(places, isFree);
         if (label == places.end()) continue;
         taken.push_back(label->adjusted(-6, -2, 6, 2));
         painter.setPen(colors.edge);

@@ -1,6 +1,5 @@
 #include "app/features/crowd/accuracy_view.h"
 
-#include <algorithm>
 #include <cmath>
 
 #include <QPainter>
@@ -15,6 +14,7 @@
 #include "app/text/text.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/study/cell_table.h"
+#include "core/base/ranges.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -50,7 +50,7 @@ QString AccuracyView::whyEmpty() const {
     if (!source_->problem().isEmpty()) return source_->problem();
     if (source_->frontier() == nullptr) return tr("Computing the frontier…");
     const std::vector<FrontierPoint>& points = source_->frontier()->points;
-    if (std::ranges::any_of(points, [](const FrontierPoint& point) { return std::isfinite(point.accuracy.mean); })) return {};
+    if (ranges::any_of(points, [](const FrontierPoint& point) { return std::isfinite(point.accuracy.mean); })) return {};
     if (!points.empty() && !points.front().failure.empty()) return messageText(points.front().failure);
     return tr("These items have no ground truth, so there is no accuracy to draw.");
 }

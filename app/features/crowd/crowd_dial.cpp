@@ -15,6 +15,7 @@
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/views/form/quantity_edit.h"
+#include "core/base/ranges.h"
 #include "core/systems/crowd/crowd_plan.h"
 
 namespace loom {
@@ -33,7 +34,7 @@ std::vector<double> dialStops(const NumberRange& range, double value, std::size_
         for (int i = 1; i * step <= most; ++i) stops.push_back(i * step);
         if (value > most) stops.push_back(value);
     }
-    std::erase_if(stops, [&](double stop) { return stop < range.low || stop > range.high; });
+    ranges::erase_if(stops, [&](double stop) { return stop < range.low || stop > range.high; });
     return stops;
 }
 

@@ -6,6 +6,7 @@
 
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/systems/crowd/crowd_plan.h"
 
 namespace loom {
@@ -75,7 +76,7 @@ void CrowdFrontier::request() {
     }
     const ScenarioPtr scenario = studio_->view().run()->scenario;
     ScenarioFile rest = scenario->file;
-    std::erase_if(rest.system->arguments, [&](const auto& argument) { return argument.first == name; });
+    ranges::erase_if(rest.system->arguments, [&](const auto& argument) { return argument.first == name; });
     rest.yourAnswers.clear();
     if (rest == asked_ && (busy() || frontier_ || !problem_.isEmpty())) return;
     asked_ = std::move(rest);

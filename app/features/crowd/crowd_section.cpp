@@ -15,6 +15,7 @@
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "app/views/inspector/facts.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -58,7 +59,7 @@ QString CrowdSection::answersHtml(const CrowdStory& story, std::span<const std::
     const std::size_t most = byPerson ? 100 : 12;
     const Time now = view_->cursor();
     const auto shownAt = [&](std::uint32_t number) { return story.answers[number].shown; };
-    const auto count = static_cast<std::size_t>(std::ranges::upper_bound(answers, now, {}, shownAt) - answers.begin());
+    const auto count = static_cast<std::size_t>(ranges::upper_bound(answers, now, {}, shownAt) - answers.begin());
     if (count == 0) return {};
     const CrowdText text(story);
     const ThemeColors& colors = Theme::instance().colors();

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/domains/crowd/person_answer.h"
 #include "core/systems/crowd/crowd_plan.h"
@@ -120,7 +121,7 @@ CrowdStoryPtr readCrowdStory(const RunPtr& run) {
 }
 
 PersonStatus StoryPerson::at(Time time) const {
-    const auto absence = std::ranges::upper_bound(absences, time, {}, &Absence::end);
+    const auto absence = ranges::upper_bound(absences, time, {}, &Absence::end);
     return absence != absences.end() && absence->begin <= time ? absence->why : PersonStatus::there;
 }
 
@@ -129,7 +130,7 @@ const StoryItem* CrowdStory::itemOf(const Selection& thing) const {
 }
 
 const StoryPerson* CrowdStory::personOf(const Selection& thing) const {
-    const auto person = std::ranges::lower_bound(people, thing.node(), {}, &StoryPerson::node);
+    const auto person = ranges::lower_bound(people, thing.node(), {}, &StoryPerson::node);
     return person != people.end() && person->node == thing.node() ? &*person : nullptr;
 }
 
@@ -155,7 +156,7 @@ CrowdProgress CrowdStory::progressAt(Time time) const {
 }
 
 std::span<const std::uint32_t> CrowdStory::answersWithin(const StoryPerson& person, Time begin, Time until) const {
-    const auto first = std::ranges::upper_bound(person.answers, begin, {}, [this](std::uint32_t n) { return answers[n].ended; });
+    const auto first = ranges::upper_bound(person.answers, begin, {}, [this](std::uint32_t n) { return answers[n].ended; });
     return {first, std::ranges::upper_bound(first, person.answers.end(), until, {},
                                             [this](std::uint32_t n) { return answers[n].shown; })};
 }

@@ -1,11 +1,10 @@
 #include "app/features/crowd/crowd_traits.h"
 
-#include <algorithm>
-
 #include "app/pages/editor/cluster_draft.h"
 #include "app/session/edits/cluster_edits.h"
 #include "app/text/job_traits.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/domains/crowd/person.h"
 #include "core/scenario/own_system.h"
 #include "core/systems/system.h"
@@ -34,7 +33,7 @@ std::vector<std::string> CrowdTraits::sliderKeys(const ScenarioFile& file) const
     if (!file.system) return {};
     std::vector<std::string> keys{"platform.people", "workload.items", "system.gold", "system.batch"};
     for (const auto& [name, value] : file.system->arguments)
-        if (std::ranges::count(keys, "system." + name) == 0) keys.push_back("system." + name);
+        if (ranges::count(keys, "system." + name) == 0) keys.push_back("system." + name);
     if (file.system->find("redundancy") == nullptr && file.system->find("answers") == nullptr)
         keys.emplace_back("system.answers");
     if (const auto* people = std::get_if<Spec>(&file.platform); people != nullptr && people->find("accuracy") != nullptr)
@@ -69,7 +68,7 @@ const JobTraits* crowdJobTraits(const System& system) {
 
 void addPersonProperty(const ClusterDraft& draft, std::vector<DraftProperty>& properties) {
     if (!isForPeople(draft.file.workload) &&
-        std::ranges::none_of(draft.cluster().nodes, [](const InlineNode& node) { return node.person.has_value(); }))
+        ranges::none_of(draft.cluster().nodes, [](const InlineNode& node) { return node.person.has_value(); }))
         return;
     DraftProperty person{.key = "person",
                          .title = ClusterDraft::tr("Person"),

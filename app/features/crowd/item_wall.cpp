@@ -13,6 +13,7 @@
 #include "app/views/canvas/box_painting.h"
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/study/figure_text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -44,7 +45,7 @@ std::optional<std::uint32_t> ItemWall::indexOf(const Selection& thing) const {
 }
 
 bool ItemWall::hasTruth() const {
-    return std::ranges::any_of(story().items, [](const StoryItem& item) { return item.truth != kNoLabel; });
+    return ranges::any_of(story().items, [](const StoryItem& item) { return item.truth != kNoLabel; });
 }
 
 QString ItemWall::title() const {
@@ -67,7 +68,7 @@ CrowdKey ItemWall::key() const {
     const auto isBanned = [](const StoryPerson& person) {
         return !person.absences.empty() && person.absences.back().why == PersonStatus::banned;
     };
-    if (story().discards && std::ranges::any_of(story().people, isBanned))
+    if (story().discards && ranges::any_of(story().people, isBanned))
         key.entries.push_back({CrowdMark::struck, CrowdText::tr("discarded")});
     if (hasModel()) key.entries.push_back({CrowdMark::model, tr("model-labelled guess")});
     return key;

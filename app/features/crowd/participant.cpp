@@ -8,6 +8,7 @@
 #include "app/features/crowd/run_ledger.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/systems/crowd/crowd_plan.h"
 
@@ -178,7 +179,7 @@ void Participant::takeKey() {
     }
 }
 
-void Participant::edit(const QString& what, const std::function<void(ScenarioFile&)>& change) {
+void Participant::edit(const QString& what, const Function<void(ScenarioFile&)>& change) {
     const Model& now = studio_->document().model();
     auto file = std::make_shared<ScenarioFile>(*now.file);
     change(*file);
@@ -186,7 +187,7 @@ void Participant::edit(const QString& what, const std::function<void(ScenarioFil
     studio_->edit({std::move(file), now.whatIf}, what, series_);
 }
 
-void Participant::fork(const QString& what, const std::function<void(ScenarioFile&)>& change) {
+void Participant::fork(const QString& what, const Function<void(ScenarioFile&)>& change) {
     dropKeys();
     studio_->runs().setPinned(studio_->simulated()->serial, true);
     series_ = studio_->newDrag();

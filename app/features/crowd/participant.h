@@ -4,7 +4,6 @@
 #include <chrono>
 #include <cstddef>
 #include <deque>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -14,6 +13,7 @@
 #include <QTimer>
 
 #include "app/session/engine/background_job.h"
+#include "core/base/function.h"
 #include "sim/systems/crowd/participant.h"
 
 namespace loom {
@@ -86,8 +86,8 @@ private:
     void followRun();
     void show(ParticipantReportPtr report);
     void runClock();
-    void edit(const QString& what, const std::function<void(ScenarioFile&)>& change);
-    void fork(const QString& what, const std::function<void(ScenarioFile&)>& change);
+    void edit(const QString& what, const Function<void(ScenarioFile&)>& change);
+    void fork(const QString& what, const Function<void(ScenarioFile&)>& change);
 
     Studio* studio_;
     bool isTakingPart_ = false, watched_ = false, painted_ = false, editing_ = false;

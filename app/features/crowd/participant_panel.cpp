@@ -23,6 +23,7 @@
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
 #include "app/views/study/cell_table.h"
+#include "core/base/function.h"
 #include "core/base/money_text.h"
 
 namespace loom {
@@ -310,7 +311,7 @@ bool ParticipantPanel::event(QEvent* event) {
 }
 
 // By the text of the key: some layouts need Shift for digits.
-std::function<void()> ParticipantPanel::actionOf(const QKeyEvent& key) const {
+Function<void()> ParticipantPanel::actionOf(const QKeyEvent& key) const {
     Participant* participant = participant_;
     if (key.modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier)) return {};
     if (key.key() == Qt::Key_Escape) return [participant] { participant->leave(); };
@@ -340,7 +341,7 @@ bool ParticipantPanel::eventFilter(QObject* watched, QEvent* event) {
                                                   focused->inherits("QPlainTextEdit"));
     if (target == nullptr || target->window() != window() || typesText) return false;
     const auto& key = *static_cast<QKeyEvent*>(event);
-    const std::function<void()> action = actionOf(key);
+    const Function<void()> action = actionOf(key);
     if (!action) return false;
     event->accept();
     if (type == QEvent::KeyRelease) held_.released = key.timestamp();

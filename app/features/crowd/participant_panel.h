@@ -1,9 +1,9 @@
 // The participant's panel: the current item, the keys that answer it, the score and the earlier answers.
 #pragma once
 
-#include <functional>
-
 #include <QWidget>
+
+#include "core/base/function.h"
 
 class QHBoxLayout;
 class QLabel;
@@ -39,7 +39,7 @@ private:
     QWidget* makeForkRow();
     void makeClassButtons(const QStringList& classes);
     // Empty for a key that the panel does not handle.
-    [[nodiscard]] std::function<void()> actionOf(const QKeyEvent& key) const;
+    [[nodiscard]] Function<void()> actionOf(const QKeyEvent& key) const;
     bool isRepeat(const QKeyEvent& press);
     void followSight();
     void refresh();

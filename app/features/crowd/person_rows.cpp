@@ -12,13 +12,14 @@
 #include "app/views/study/figure_text.h"
 #include "app/views/timeline/cell_writer.h"
 #include "app/views/timeline/fault_marks.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
 namespace {
 
 std::span<const StoryPerson::Absence> absencesWithin(const StoryPerson& person, Time begin, Time end) {
-    const auto first = std::ranges::upper_bound(person.absences, begin, {}, &StoryPerson::Absence::end);
+    const auto first = ranges::upper_bound(person.absences, begin, {}, &StoryPerson::Absence::end);
     return {first, std::ranges::upper_bound(first, person.absences.end(), end, {}, &StoryPerson::Absence::begin)};
 }
 

@@ -1,12 +1,12 @@
 #include "app/features/durability/durability_study.h"
 
-#include <functional>
 #include <utility>
 
 #include <QStringList>
 
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -29,7 +29,7 @@ Result<std::vector<DataLayout>> typedLayouts(const QString& text, const Durabili
 
 // Calls `publish` after each addition to `result`.
 Status fillDurabilityResult(const QMap<QString, QString>& typed, const Progress& progress, DurabilityResult& result,
-                            const std::function<void()>& publish) {
+                            const Function<void()>& publish) {
     result.keys = result.scenario.keys;
     result.comparison.assumptions = result.scenario.notes;
     for (const auto& [key, text] : typed.asKeyValueRange())

@@ -15,6 +15,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "app/views/answers/plain_table.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/model/graph/job_cores.h"
 
@@ -98,7 +99,7 @@ void QueuePanel::showRows() {
 }
 
 void QueuePanel::followSelection() {
-    const auto found = std::ranges::find(rows_, studio_->view().selection().task(), &Waiting::job);
+    const auto found = ranges::find(rows_, studio_->view().selection().task(), &Waiting::job);
     if (found == rows_.end()) return table_->clearSelection();
     table_->selectRow(static_cast<int>(found - rows_.begin()));
 }

@@ -11,6 +11,7 @@
 #include "app/text/text.h"
 #include "app/views/study/figure_text.h"
 #include "app/views/study/plot_frame.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -18,7 +19,7 @@ namespace {
 
 double throughputAt(const Series& curve, double seconds) {
     if (curve.time.empty() || seconds <= 0 || seconds > curve.time.back()) return 0;
-    const auto next = static_cast<std::size_t>(std::ranges::lower_bound(curve.time, seconds) - curve.time.begin());
+    const auto next = static_cast<std::size_t>(ranges::lower_bound(curve.time, seconds) - curve.time.begin());
     const double share = (seconds - curve.time[next - 1]) / (curve.time[next] - curve.time[next - 1]);
     return std::lerp(curve.value[next - 1], curve.value[next], share);
 }

@@ -13,6 +13,7 @@
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
 #include "core/domains/programs/message_paths.h"
 #include "core/scenario/scenario.h"
 
@@ -156,7 +157,7 @@ void FatePanel::proposeRequest(const QString& text) {
     request_->setFocus();
 }
 
-void FatePanel::offer(QPushButton* button, const QString& text, std::function<void()> action) {
+void FatePanel::offer(QPushButton* button, const QString& text, Function<void()> action) {
     button->setText(text);
     (button == fate_ ? onFate_ : onCrash_) = std::move(action);
 }

@@ -1,12 +1,11 @@
 // The selected message, or process: what it carried and what became of it, and what else could have happened.
 #pragma once
 
-#include <functional>
-
 #include <QWidget>
 
 #include "app/features/programs/program_records.h"
 #include "app/session/studio/studio.h"
+#include "core/base/function.h"
 
 class QLabel;
 class QLineEdit;
@@ -36,7 +35,7 @@ private:
     void showMessage(const MessagePath& path);
     void showProcess();
     // Gives the button its text and action. An empty text hides it.
-    void offer(QPushButton* button, const QString& text, std::function<void()> action = {});
+    void offer(QPushButton* button, const QString& text, Function<void()> action = {});
     void offerCrash(ProcessId process);
 
     Studio* studio_;
@@ -46,7 +45,7 @@ private:
     QLabel *title_, *text_, *question_;
     QLineEdit* request_;
     QPushButton *send_, *fate_, *crash_;
-    std::function<void()> onFate_, onCrash_;
+    Function<void()> onFate_, onCrash_;
 };
 
 }  // namespace loom

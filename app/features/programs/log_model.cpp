@@ -7,13 +7,14 @@
 #include "app/style/theme.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
 namespace {
 
 std::optional<std::uint16_t> numberOf(const std::vector<std::string>& words, const char* word) {
-    const auto found = std::find(words.begin(), words.end(), word);
+    const auto found = ranges::find(words, word);
     if (found == words.end()) return std::nullopt;
     return static_cast<std::uint16_t>(found - words.begin());
 }

@@ -1,12 +1,11 @@
 #include "app/features/programs/moment_sentence.h"
 
-#include <algorithm>
-
 #include <QCoreApplication>
 #include <QLocale>
 
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -31,8 +30,7 @@ public:
 
     [[nodiscard]] QStringList sentences() const {
         const std::vector<ProgramLabel>& states = program_.program->words.states;
-        const auto leader =
-            std::find_if(states.begin(), states.end(), [](const ProgramLabel& word) { return word.name == "leader"; });
+        const auto leader = ranges::find_if(states, [](const ProgramLabel& word) { return word.name == "leader"; });
         QStringList all = leader == states.end() ? counts() : leadership(static_cast<std::uint32_t>(leader - states.begin()));
         const QStringList down =
             namesOf([](const Member& member) { return !member.state.up && member.state.turn != Record::kNone; });
@@ -82,9 +80,8 @@ private:
         QStringList parts, none;  // "0 of 8 informed" is said only if there is nothing else to say
         const std::vector<ProgramLabel>& states = records_.labels(*program_.program).states;
         for (std::uint32_t state = 0; state < states.size(); ++state) {
-            const auto count = std::count_if(members_.begin(), members_.end(), [&](const Member& member) {
-                return member.state.up && member.state.state == state;
-            });
+            const auto count =
+                ranges::count_if(members_, [&](const Member& member) { return member.state.up && member.state.state == state; });
             if (states[state].tone == Tone::quiet || (count == 0 && states[state].tone != Tone::strong)) continue;
             (count > 0 ? parts : none) << MomentPhrases::tr("%1 of %2 %3")
                                               .arg(countText(static_cast<qulonglong>(count)), countText(members_.size()),

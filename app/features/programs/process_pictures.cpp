@@ -16,6 +16,7 @@
 #include "app/session/studio/network_cuts.h"
 #include "app/style/theme.h"
 #include "app/views/timecanvas/time_canvas.h"
+#include "core/base/ranges.h"
 #include "core/domains/programs/json_body.h"
 
 namespace loom {
@@ -44,7 +45,7 @@ public:
         MessagePaths paths(population, *run.trace);
         paths.update();
         paths.find(MessagePaths::Group::shown, 0, run.trace->size(), kMaxMessages, messages_);
-        std::erase_if(messages_, [](const MessagePath& path) { return !path.from.valid() || path.ended.isNever(); });
+        ranges::erase_if(messages_, [](const MessagePath& path) { return !path.from.valid() || path.ended.isNever(); });
     }
 
     void paint(QPainter& painter, const MiniatureFrame& frame) const override {

@@ -13,6 +13,7 @@
 #include "app/views/canvas/task_groups.h"
 #include "app/views/canvas/time_axis.h"
 #include "app/views/timeline/fault_marks.h"
+#include "core/base/ranges.h"
 #include "core/scenario/failures/fault_targets.h"
 
 namespace loom {
@@ -83,7 +84,7 @@ std::vector<TimeLegendEntry> ProcessRows::legend(LegendScope) const {
         const auto same = [&](const TimeLegendEntry& other) {
             return other.text == entry.text && (other.height > kThickestArrow) == (entry.height > kThickestArrow);
         };
-        if (std::ranges::none_of(entries, same)) entries.push_back(entry);
+        if (ranges::none_of(entries, same)) entries.push_back(entry);
     };
     for (const ProgramInstance& program : records_->population()->programs) {
         if (program.program == nullptr) continue;
@@ -169,7 +170,7 @@ TimeRegion ProcessRows::regionOf(const ProgramRecords::Cut& cut) const {
         sides << listed(names);
         for (std::size_t row = 0; row < processCount(); ++row) {
             const NodeId node = records_->population()->processes[row].node;
-            if (std::ranges::find(groups[side], node) != groups[side].end())
+            if (ranges::find(groups[side], node) != groups[side].end())
                 region.sides[row] = static_cast<std::uint8_t>(std::min<std::size_t>(side, TimeRegion::kApart - 1));
         }
     }
@@ -182,8 +183,8 @@ std::size_t ProcessRows::turnsUntil(std::uint32_t row, Time time) const {
     if (row >= processCount()) return 0;
     const Trace& trace = *records_->run().trace;
     const std::span<const std::uint32_t> turns = records_->history().turns(ProcessId(row));
-    return static_cast<std::size_t>(
-        std::ranges::upper_bound(turns, time, {}, [&](std::uint32_t turn) { return trace[turn].time; }) - turns.begin());
+    return static_cast<std::size_t>(ranges::upper_bound(turns, time, {}, [&](std::uint32_t turn) { return trace[turn].time; }) -
+                                    turns.begin());
 }
 
 TimeBar ProcessRows::barOf(std::uint32_t row, std::size_t turn) const {
@@ -258,7 +259,7 @@ std::vector<TimeTraffic> ProcessRows::traffic(std::uint32_t first, std::uint32_t
     const std::size_t columns = edges.size() - 1;
     std::vector<TimeTraffic> out(rows * columns);
     const auto count = [&](std::span<const std::uint32_t> records, std::size_t row, std::uint32_t TimeTraffic::*what) {
-        auto at = std::lower_bound(records.begin(), records.end(), moments.front());
+        auto at = ranges::lower_bound(records, moments.front());
         for (std::size_t column = 0; column < columns && at != records.end(); ++column) {
             const auto next = std::lower_bound(at, records.end(), moments[column + 1]);
             out[row * columns + column].*what += static_cast<std::uint32_t>(next - at);
@@ -332,8 +333,7 @@ QStringList ProcessRows::totals(TimeInterval interval) const {
     const std::size_t first = interval.begin > Time::zero() ? records_->momentBefore(interval.begin + instant) : 0;
     const std::size_t last = records_->momentBefore(interval.end + instant);
     const auto within = [&](std::span<const std::uint32_t> records) {
-        return static_cast<int>(std::lower_bound(records.begin(), records.end(), last) -
-                                std::lower_bound(records.begin(), records.end(), first));
+        return static_cast<int>(ranges::lower_bound(records, last) - ranges::lower_bound(records, first));
     };
     int sent = 0, lost = 0, turns = 0;
     for (const TimeRow& row : std::span(outline_.rows).first(processCount())) {
@@ -349,7 +349,7 @@ QStringList ProcessRows::totals(TimeInterval interval) const {
 
 TimeItem ProcessRows::item(std::size_t index) const {
     if (index < firstItems_.back()) {
-        const auto row = static_cast<std::uint32_t>(std::ranges::upper_bound(firstItems_, index) - firstItems_.begin() - 1);
+        const auto row = static_cast<std::uint32_t>(ranges::upper_bound(firstItems_, index) - firstItems_.begin() - 1);
         const TimeBar bar = barOf(row, index - firstItems_[row]);
         return {records_->nameOf(ProcessId(row)), namesOf(bar).constFirst(), ProcessId(row), bar};
     }

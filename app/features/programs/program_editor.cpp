@@ -1,7 +1,5 @@
 #include "app/features/programs/program_editor.h"
 
-#include <algorithm>
-
 #include <QApplication>
 #include <QFileDialog>
 #include <QMenu>
@@ -10,6 +8,7 @@
 #include "app/features/programs/program_code.h"
 #include "app/text/text.h"
 #include "app/views/script/code_edit.h"
+#include "core/base/ranges.h"
 #include "core/domains/programs/script/lua_program.h"
 
 namespace loom {
@@ -56,7 +55,7 @@ void ProgramEditor::fillProtocols(QMenu& menu, Studio& studio) {
     for (const RegistryEntry& entry : programEntries()) {
         if (!findProgram(entry.name)->script) continue;
         const QString name = toQString(entry.name), description = registryText(entry.description);
-        const auto bugs = std::ranges::find(entry.params, "bug", &ParamDef::name);
+        const auto bugs = ranges::find(entry.params, "bug", &ParamDef::name);
         QMenu& versions = bugs == entry.params.end() ? menu : *menu.addMenu(name);
         QAction* correct = add(versions, &versions == &menu ? name : tr("Correct version"), {entry.name, {}});
         correct->setObjectName(description);  // Ctrl+K searches it

@@ -4,6 +4,7 @@
 
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/domains/programs/json_body.h"
 
 namespace loom {
@@ -100,7 +101,7 @@ void ProgramRecords::noteLeader(ProcessId process, const ProcessHistory::State& 
 
 Time ProgramRecords::supersededAt(ProcessId process, const ProcessHistory::State& state) const {
     const auto& leaders = leaders_[population_->processes[process.index()].program];
-    const auto next = std::ranges::upper_bound(leaders, state.detail, {}, &ProcessHistory::State::detail);
+    const auto next = ranges::upper_bound(leaders, state.detail, {}, &ProcessHistory::State::detail);
     return leads(process, state) && next != leaders.end() ? next->since : Time::never();
 }
 

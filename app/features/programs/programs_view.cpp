@@ -18,6 +18,7 @@
 #include "app/session/studio/network_cuts.h"
 #include "app/text/text.h"
 #include "app/views/timecanvas/time_canvas.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -112,8 +113,7 @@ ProgramsView::ProgramsView(Studio* studio, QWidget* parent)
 
 ProgramsView::~ProgramsView() = default;
 
-QToolButton* ProgramsView::addStep(const QString& name, const QString& text, const QString& tip,
-                                   const std::function<void()>& step) {
+QToolButton* ProgramsView::addStep(const QString& name, const QString& text, const QString& tip, const Function<void()>& step) {
     auto* button = new QToolButton;
     button->setObjectName(name);
     button->setText(text);

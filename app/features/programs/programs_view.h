@@ -11,6 +11,7 @@
 #include "app/session/studio/studio.h"
 #include "app/text/headline.h"
 #include "app/views/canvas/latest_job.h"
+#include "core/base/function.h"
 
 class QCheckBox;
 class QLabel;
@@ -58,7 +59,7 @@ private:
     QWidget* makeStepRow();
     QWidget* makeLog();
     QWidget* makeVariables();
-    QToolButton* addStep(const QString& name, const QString& text, const QString& tip, const std::function<void()>& step);
+    QToolButton* addStep(const QString& name, const QString& text, const QString& tip, const Function<void()>& step);
     void showRun();
     void showGrowth();
     void showMoment();

@@ -14,6 +14,7 @@
 #include "app/text/text.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/canvas/state_glyph.h"
+#include "core/base/ranges.h"
 #include "core/scenario/failures/fault_targets.h"
 
 namespace loom {
@@ -111,7 +112,7 @@ bool RoleRing::parted(ProcessId a, ProcessId b) const {
     const auto sideOf = [&](const std::vector<std::vector<NodeId>>& groups, ProcessId process) {
         const NodeId node = records_->population()->processes[process.index()].node;
         for (std::size_t side = 0; side < groups.size(); ++side)
-            if (std::ranges::find(groups[side], node) != groups[side].end()) return static_cast<int>(side);
+            if (ranges::find(groups[side], node) != groups[side].end()) return static_cast<int>(side);
         return -1;
     };
     for (const ProgramRecords::Cut& cut : records_->cuts()) {
@@ -226,9 +227,9 @@ void RoleRing::paintStroke(QPainter& painter) const {
     painter.setPen(QPen(Theme::instance().colors().down.fill, 2));
     painter.drawLine(stroke_);
     for (int a = 0; a < twinRowCount(); ++a) {
-        if (std::ranges::count(cut.one, nodeOf(a)) == 0) continue;
+        if (ranges::count(cut.one, nodeOf(a)) == 0) continue;
         for (int b = 0; b < twinRowCount(); ++b)
-            if (std::ranges::count(cut.other, nodeOf(b)) > 0)
+            if (ranges::count(cut.other, nodeOf(b)) > 0)
                 for (const QLineF& arm : {QLineF(-5, -5, 5, 5), QLineF(-5, 5, 5, -5)})
                     painter.drawLine(arm.translated(lineBetween(a, b).center()));
     }

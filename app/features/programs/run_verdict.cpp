@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 RunVerdict::RunVerdict(Studio* studio) : studio_(*studio) {
@@ -45,7 +47,7 @@ void RunVerdict::followRun() {
     found_ = {};
     job_.cancel();
     const auto canBreak = [](const ProgramInstance& each) { return each.program->json || each.program->rules != nullptr; };
-    if (run && std::ranges::any_of(run->scenario->population->programs, canBreak))
+    if (run && ranges::any_of(run->scenario->population->programs, canBreak))
         job_.compute([this, run](RunControl&, const BackgroundJob::Post&) {
             return [this, found = check(*run)] {
                 found_ = found;

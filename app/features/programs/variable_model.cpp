@@ -1,11 +1,10 @@
 #include "app/features/programs/variable_model.h"
 
-#include <algorithm>
-
 #include <QFont>
 
 #include "app/style/theme.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -45,7 +44,7 @@ QVariant VariableModel::data(const QModelIndex& index, int role) const {
         return Theme::instance().colors().down.outline;
     if (role != Qt::FontRole) return {};
     const std::span<const std::uint32_t> changes = records_->history().changes(process, value);
-    const auto change = std::lower_bound(changes.begin(), changes.end(), records_->momentBefore(records_->state().cursor()));
+    const auto change = ranges::lower_bound(changes, records_->momentBefore(records_->state().cursor()));
     QFont font;
     font.setBold(change != changes.end() && *change < records_->moment());
     return font;

@@ -12,6 +12,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -27,7 +28,7 @@ public:
 
     // Null if the table is missing or empty.
     [[nodiscard]] const SystemTable* table(std::string_view name) const {
-        const auto found = std::ranges::find_if(tables_, [&](const SystemTable& each) { return name == each.words.name; });
+        const auto found = ranges::find_if(tables_, [&](const SystemTable& each) { return name == each.words.name; });
         return found == tables_.end() || found->cells.empty() ? nullptr : &*found;
     }
     [[nodiscard]] double figure(std::string_view name) const { return figureValue(figures_, name).value_or(0); }
@@ -146,7 +147,7 @@ RankCharts::RankCharts(Scope scope, QWidget* parent)
 }
 
 void RankCharts::setRuns(std::vector<ChartedRun> runs) {
-    std::erase_if(runs, [](const ChartedRun& each) { return !each.run || rankLedgerIn(each.digest) == nullptr; });
+    ranges::erase_if(runs, [](const ChartedRun& each) { return !each.run || rankLedgerIn(each.digest) == nullptr; });
     if (std::exchange(runs_, runs) == runs) return;
     if (runs.empty()) return setCharts({});
     job_.request([runs, scope = scope_](const Progress*) { return chartsOfRanks(runs, scope); }, true);

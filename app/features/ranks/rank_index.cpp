@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -82,7 +83,7 @@ bool interruptsSteps(const RankSpan& span) {
 
 // A step begins with the first forward pass after an update. If the weights are updated elsewhere, every forward pass begins one.
 std::vector<TimeInterval> stepsOfRank(const std::vector<RankSpan>& spans, Time end) {
-    const bool updates = std::ranges::find(spans, AttemptPhase::updating, &RankSpan::phase) != spans.end();
+    const bool updates = ranges::find(spans, AttemptPhase::updating, &RankSpan::phase) != spans.end();
     std::vector<TimeInterval> steps;
     bool isInStep = false, mayEnd = false;
     for (const RankSpan& span : spans) {
@@ -107,7 +108,7 @@ std::vector<TimeInterval> stepsOfRun(const RankIndex& index) {
     for (std::uint32_t row = 0; row < index.rankOfRow.size(); ++row) {
         const std::vector<RankSpan>& spans = index.historyOf(row).spans;
         if (std::vector<TimeInterval> steps = stepsOfRank(spans, index.records.end); !steps.empty()) return steps;
-        if (const auto first = std::ranges::find(spans, AttemptPhase::repeating, &RankSpan::phase); first != spans.end())
+        if (const auto first = ranges::find(spans, AttemptPhase::repeating, &RankSpan::phase); first != spans.end())
             repeats = std::max(repeats, first->begin);
     }
     if (repeats == Time::zero()) return {};
@@ -119,7 +120,7 @@ std::vector<TimeInterval> stepsOfRun(const RankIndex& index) {
 NodeId RankIndex::nodeOf(std::uint32_t row, Time time) const {
     const std::vector<RankSpan>& spans = historyOf(row).spans;
     if (spans.empty()) return NodeId::none();
-    const auto after = std::ranges::upper_bound(spans, time, {}, &RankSpan::begin);
+    const auto after = ranges::upper_bound(spans, time, {}, &RankSpan::begin);
     return (after == spans.begin() ? after : after - 1)->node;
 }
 

@@ -15,6 +15,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/systems/system_figures.h"
 
@@ -132,7 +133,7 @@ private:
         const double share = shareOfPhases([](AttemptPhase phase) { return waitsForAnother(phase); });
         if (caused.empty()) return {};
         const auto worst = std::ranges::max_element(caused, {}, [](const auto& each) { return each.second; });
-        const RankLedger::Wait& longest = *std::ranges::find(ledger_.waits, worst->first, &RankLedger::Wait::culprit);
+        const RankLedger::Wait& longest = *ranges::find(ledger_.waits, worst->first, &RankLedger::Wait::culprit);
         const QString sentence =
             longest.phase == AttemptPhase::lateSender     ? tr("They wait %1 of the time, most for the late sender %2.")
             : longest.phase == AttemptPhase::lateReceiver ? tr("They wait %1 of the time, most for the late receiver %2.")

@@ -13,6 +13,7 @@
 #include "app/views/timeline/cell_writer.h"
 #include "app/views/timeline/fault_marks.h"
 #include "app/views/timeline/phase_looks.h"
+#include "core/base/ranges.h"
 #include "core/systems/rank_rules.h"
 
 namespace loom {
@@ -22,7 +23,7 @@ namespace {
 // The consecutive spans that overlap the range.
 template <class Span>
 std::span<const Span> spansWithin(const std::vector<Span>& spans, Time begin, Time end) {
-    const auto first = std::ranges::upper_bound(spans, begin, {}, &Span::end);
+    const auto first = ranges::upper_bound(spans, begin, {}, &Span::end);
     return {first, std::ranges::upper_bound(first, spans.end(), end, {}, &Span::begin)};
 }
 
@@ -102,7 +103,7 @@ void RankRows::relateTo(std::optional<MessageKey> message) {
     if (!index_ || !message || message->index() >= index_->records.messages.size()) return;
     std::vector<MessageEvent> events = index_->records.exchanges;
     for (MessageEvent& event : events) event.process = index_->rowOfRank[event.process];
-    const auto sending = std::ranges::find(events, message->value, &MessageEvent::message);
+    const auto sending = ranges::find(events, message->value, &MessageEvent::message);
     causality_ = causalityOf(events, index_->rankOfRow.size(), static_cast<std::size_t>(sending - events.begin()) + 1,
                              ProcessId(sending->process));
 }
@@ -126,7 +127,7 @@ TimeBar RankRows::barOf(std::uint32_t row, const RankSpan& span) const {
 std::span<const std::uint32_t> RankRows::eventsIn(const TimeScale& range) const {
     const std::vector<std::uint32_t>& events = index_->records.events;
     const auto timeOf = [this](std::uint32_t event) { return trace()[event].time; };
-    return {std::ranges::lower_bound(events, range.begin, {}, timeOf), std::ranges::upper_bound(events, range.end, {}, timeOf)};
+    return {ranges::lower_bound(events, range.begin, {}, timeOf), ranges::upper_bound(events, range.end, {}, timeOf)};
 }
 
 // Events are not counted, because bars() thins them out.
@@ -219,8 +220,8 @@ std::vector<TimeLayer> RankRows::layers(std::uint32_t group, const TimeScale& ra
 std::span<const std::uint32_t> RankRows::messagesNear(std::uint32_t row, Time begin, Time end) const {
     const RankHistory& rank = index_->historyOf(row);
     const auto beginOf = [this](std::uint32_t message) { return index_->records.messages[message].begin; };
-    return {std::ranges::lower_bound(rank.messages, begin - std::min(begin, rank.longestMessage), {}, beginOf),
-            std::ranges::upper_bound(rank.messages, end, {}, beginOf)};
+    return {ranges::lower_bound(rank.messages, begin - std::min(begin, rank.longestMessage), {}, beginOf),
+            ranges::upper_bound(rank.messages, end, {}, beginOf)};
 }
 
 bool RankRows::arrows(const TimeScale& range, std::span<const std::uint32_t> rows, std::size_t most,
@@ -320,7 +321,7 @@ QString RankRows::describe(const TimeArrow& arrow) const {
 
 TimeItem RankRows::item(std::size_t place) const {
     const std::vector<std::size_t>& before = index_->spansBefore;
-    const auto row = static_cast<std::uint32_t>(std::ranges::upper_bound(before, place) - before.begin() - 1);
+    const auto row = static_cast<std::uint32_t>(ranges::upper_bound(before, place) - before.begin() - 1);
     const RankSpan& span = index_->historyOf(row).spans[place - before[row]];
     const QString name = span.label == Record::kNone ? outline_.rows[row].name : ruleLabelText(*index_->run, span.label);
     return {name, labels().whatOf(span), index_->rankOfRow[row], barOf(row, span)};

@@ -7,6 +7,7 @@
 
 #include "app/views/timecanvas/time_layout.h"
 #include "app/views/timeline/schedule_canvas.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -62,7 +63,7 @@ void RankTimeline::take(RankIndexPtr read) {
 std::optional<TimeInterval> RankTimeline::stepRange() const {
     const RankIndex* ranks = index();
     if (ranks == nullptr || ranks->steps.empty()) return std::nullopt;
-    const auto after = std::ranges::upper_bound(ranks->steps, state_.cursor(), {}, &TimeInterval::begin);
+    const auto after = ranges::upper_bound(ranks->steps, state_.cursor(), {}, &TimeInterval::begin);
     const TimeInterval step = after == ranks->steps.begin() ? *after : *(after - 1);
     const Time margin = Time::fromNanoseconds((step.end - step.begin).nanoseconds() / 50);
     const TimeInterval range{step.begin - std::min(margin, step.begin), step.end + margin};

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -14,7 +15,7 @@ RegionLayout::RegionLayout(const SiteMap& map, std::size_t nodes, Time time, con
     std::vector<std::vector<std::uint32_t>> tiers(kTierWords.size());
     for (std::uint32_t s = 0; s < map.sites().size(); ++s)
         tiers[tiers.size() - 1 - static_cast<std::size_t>(map.sites()[s].location.tier)].push_back(s);
-    std::erase_if(tiers, [](const std::vector<std::uint32_t>& sites) { return sites.empty(); });
+    ranges::erase_if(tiers, [](const std::vector<std::uint32_t>& sites) { return sites.empty(); });
     const auto count = static_cast<double>(tiers.size());
     const double height = std::clamp(0.45 * area.height() / count, 2.1 * line, 4.5 * line), labelWidth = 4 * line;
     // Arrows within the first or the last row need room beyond it. Devices rarely send to each other.
@@ -37,7 +38,7 @@ void RegionLayout::placeRow(const SiteMap& map, std::vector<std::uint32_t> sites
         return std::pair(map.sites()[site].location.provider, map.sites()[site].location.region);
     };
     const std::vector<std::uint32_t> written = sites;
-    stableSort(sites, {}, [&](std::uint32_t site) { return *std::ranges::find(written, regionOf(site), regionOf); });
+    stableSort(sites, {}, [&](std::uint32_t site) { return *ranges::find(written, regionOf(site), regionOf); });
     const double pitch = band.width() / static_cast<double>(sites.size()), width = std::min(0.75 * pitch, 15 * line_);
     std::size_t first = 0;  // of the region
     for (std::size_t i = 0; i < sites.size(); ++i) {

@@ -9,6 +9,7 @@
 #include "app/style/theme.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "core/base/money_text.h"
+#include "core/base/ranges.h"
 #include "core/results/edge/device_meter.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/privacy/residency.h"
@@ -88,7 +89,7 @@ void RegionPainter::paintArrowLabel(const QPainterPath& path, const CrossedData&
     QRectF box(0, 0, painter_.fontMetrics().horizontalAdvance(text) + lock + 6, line_);
     for (const double along : {0.5, 0.75, 0.25, 0.35, 0.65}) {
         box.moveCenter(path.pointAtPercent(along));
-        if (box.top() < 0 || std::ranges::any_of(taken_, [&](const QRectF& other) { return other.intersects(box); })) continue;
+        if (box.top() < 0 || ranges::any_of(taken_, [&](const QRectF& other) { return other.intersects(box); })) continue;
         taken_.push_back(box);
         painter_.fillRect(box, colors_.panel);
         if (lock > 0) paintLock({box.topLeft(), QSizeF(lock, lock)}, inkOf(crossed));
@@ -119,10 +120,9 @@ void RegionPainter::paintSite(std::size_t site) {
     const MappedSite& mapped = data_.map.sites()[site];
     const std::vector<NodeId>& nodes = layout_.nodesAt(site);
     const std::vector<NodeStatus>& status = state_.replay()->nodes();
-    const bool isDown =
-        !nodes.empty() && std::ranges::all_of(nodes, [&](NodeId node) { return status[node.index()].hasFailed(); });
+    const bool isDown = !nodes.empty() && ranges::all_of(nodes, [&](NodeId node) { return status[node.index()].hasFailed(); });
     const bool isExcluded = scenario_.residency != nullptr && !nodes.empty() &&
-                            std::ranges::all_of(nodes, [&](NodeId node) { return scenario_.residency->excludes(node); });
+                            ranges::all_of(nodes, [&](NodeId node) { return scenario_.residency->excludes(node); });
     painter_.setPen(QPen(isDown ? alarm_ : colors_.edge, isDown ? 2 : 1));
     painter_.setBrush(colors_.window);
     painter_.drawRoundedRect(box, 5, 5);
@@ -137,7 +137,7 @@ void RegionPainter::paintSite(std::size_t site) {
     painter_.drawText(title, Qt::AlignVCenter,
                       painter_.fontMetrics().elidedText(text, Qt::ElideMiddle, static_cast<int>(title.width())));
     if (!nodes.empty() && layout_.chips()[nodes.front().index()].isNull()) {
-        const auto busy = std::ranges::count_if(nodes, [&](NodeId node) { return status[node.index()].busyCores > 0; });
+        const auto busy = ranges::count_if(nodes, [&](NodeId node) { return status[node.index()].busyCores > 0; });
         painter_.drawText(title.translated(0, line_), Qt::AlignVCenter, tr("%L1 of %L2 busy").arg(busy).arg(nodes.size()));
     } else {
         for (const NodeId node : nodes) paintNode(node, site);
@@ -198,7 +198,7 @@ void RegionPainter::paintFooter(const QRectF& footer) {
         sentences << tr("A device with a bold outline has been handed over from another site.");
     if (scenario_.residency != nullptr)
         sentences << tr("A lock marks restricted data. Where it is struck out, some data may not go.");
-    const bool hasBatteries = std::ranges::any_of(data_.batteries, [](const Series& levels) { return !levels.time.empty(); });
+    const bool hasBatteries = ranges::any_of(data_.batteries, [](const Series& levels) { return !levels.time.empty(); });
     sentences << (hasBatteries ? tr("Batteries show their charge, and other nodes their busy cores.")
                                : tr("Nodes show their busy cores; dotted ones are off."));
     while (sentences.size() > 1 && painter_.fontMetrics().horizontalAdvance(sentences.join(u' ')) > footer.width())

@@ -1,6 +1,5 @@
 #include "app/features/regions/region_view.h"
 
-#include <algorithm>
 #include <utility>
 
 #include <QPainter>
@@ -8,6 +7,7 @@
 #include "app/style/theme.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "core/base/money_text.h"
+#include "core/base/ranges.h"
 #include "core/results/edge/device_meter.h"
 #include "core/scenario/operations/billing_tariff.h"
 
@@ -69,8 +69,7 @@ void RegionView::paintInto(QPainter& painter, const QRect& target) {
     RegionPainter(painter, *state(), shown, places)
         .paint(QRectF(target).adjusted(8, target.height() - fontMetrics().height() - 2, -8, -2));
     painter.restore();
-    const bool isPartial =
-        shown.routes.size() > RegionPainter::kMaxArrows || std::ranges::any_of(places.boxes(), &QRectF::isNull);
+    const bool isPartial = shown.routes.size() > RegionPainter::kMaxArrows || ranges::any_of(places.boxes(), &QRectF::isNull);
     setNotice(isPartial ? tr("Not all sites and routes are drawn. Press T for a table of all routes.") : QString());
 }
 

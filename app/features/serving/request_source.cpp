@@ -9,6 +9,7 @@
 #include "app/views/study/figure_text.h"
 #include "app/views/timeline/fault_marks.h"
 #include "app/views/timeline/phase_looks.h"
+#include "core/base/ranges.h"
 #include "core/systems/serving/serving_plan.h"
 
 namespace loom {
@@ -24,7 +25,7 @@ Time middleOfColumn(const TimeScale& range, std::size_t column, std::size_t colu
 }
 
 std::size_t timesUpTo(const std::vector<Time>& times, Time last) {
-    return static_cast<std::size_t>(std::upper_bound(times.begin(), times.end(), last) - times.begin());
+    return static_cast<std::size_t>(ranges::upper_bound(times, last) - times.begin());
 }
 
 }  // namespace
@@ -78,7 +79,7 @@ std::vector<TimeLegendEntry> RequestSource::legend(LegendScope /*scope*/) const 
     const std::vector<BarLook> looks = barLooks();
     std::vector<TimeLegendEntry> entries;
     for (std::uint8_t look = 0; look < kStalled; ++look)
-        if (std::ranges::any_of(lanes_->servers, [look](const auto& server) { return !server.begins[look].empty(); }))
+        if (ranges::any_of(lanes_->servers, [look](const auto& server) { return !server.begins[look].empty(); }))
             entries.push_back({lookName(look), looks[look]});
     if (lanes_->plan.hasTokens()) entries.push_back({lookName(kStalled), looks[kStalled]});
     return entries;

@@ -1,12 +1,12 @@
 #include "app/features/serving/serving_plan_study.h"
 
 #include <QDir>
-#include <algorithm>
 #include <utility>
 
 #include "app/session/studio/studio.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/io/text/shell_text.h"
 #include "core/model/platform/gpu_cluster.h"
 #include "core/scenario/scheduler_choice.h"
@@ -76,7 +76,7 @@ void ServingPlanStudy::setValue(ScenarioFile& scenario, const QString& key, cons
         name == "gpu" && (!platform || platform->name != kGpuClusterName))
         scenario.platform = Spec{kGpuClusterName, {}};
     if (Spec* spec = specOfSizingKey(scenario, key)) {
-        std::erase_if(spec->arguments, [&](const auto& argument) { return argument.first == name; });
+        ranges::erase_if(spec->arguments, [&](const auto& argument) { return argument.first == name; });
         if (!typed.empty()) spec->set(name, typed);
     } else if (key.startsWith(u"plan.")) {
         scenario.plan.erase(name);

@@ -11,6 +11,7 @@
 #include "app/text/marks.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/study/figure_text.h"
+#include "core/base/ranges.h"
 #include "core/domains/dataflow/system_job.h"
 
 namespace loom {
@@ -81,7 +82,7 @@ void StreamView::readRecords() {
 
 // A sample describes the time before it.
 const StreamSample& StreamView::shown() const {
-    const auto next = std::ranges::upper_bound(history_.samples, state_->cursor().seconds(), {}, &StreamSample::time);
+    const auto next = ranges::upper_bound(history_.samples, state_->cursor().seconds(), {}, &StreamSample::time);
     return next != history_.samples.end() ? *next : means_;
 }
 

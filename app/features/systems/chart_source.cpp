@@ -10,6 +10,7 @@
 #include "app/views/canvas/task_groups.h"
 #include "app/views/timeline/fault_marks.h"
 #include "app/views/timeline/phase_looks.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -33,7 +34,7 @@ void SystemChartSource::setCharts(SystemChartsPtr charts, const QStringList& cho
     shown_.clear();
     if (!charts_) return;
     const auto isChosen = [&](const SystemChart& chart) { return chosen.contains(chart.key) || chosen.contains("all"); };
-    const bool anyChosen = std::ranges::any_of(charts_->charts, isChosen);
+    const bool anyChosen = ranges::any_of(charts_->charts, isChosen);
     for (const SystemChart& chart : charts_->charts) {
         if (anyChosen ? !isChosen(chart) : !chart.isUsual) continue;
         shown_.push_back(&chart);

@@ -11,6 +11,7 @@
 #include "app/text/text.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/timeline/phase_looks.h"
+#include "core/base/ranges.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_series.h"
 
@@ -57,7 +58,7 @@ double sumOfSteps(const std::vector<double>& values) { return std::accumulate(va
 void addPublishedPoints(const SystemTable& table, FlowPurpose purpose, SystemChart& chart) {
     const auto columnCalled = [&](std::string_view name) {
         const auto isIt = [&](const SystemTable::Column& column) { return name == column.words.name; };
-        return static_cast<std::size_t>(std::ranges::find_if(table.columns, isIt) - table.columns.begin());
+        return static_cast<std::size_t>(ranges::find_if(table.columns, isIt) - table.columns.begin());
     };
     const std::size_t width = table.columns.size(), time = columnCalled("time"),
                       rate = columnCalled(flowPurposeText(purpose).name);
@@ -72,7 +73,7 @@ void addRateCharts(const Run& run, SystemSeries& series, std::vector<SystemChart
     const SystemPlan& plan = *run.scenario->system;
     const std::vector<SystemTable> tables = plan.tables(systemTotals(plan, *run.trace));
     const auto published =
-        std::ranges::find_if(tables, [](const SystemTable& table) { return std::string_view(table.words.name) == "published"; });
+        ranges::find_if(tables, [](const SystemTable& table) { return std::string_view(table.words.name) == "published"; });
     std::array<SystemChart, kRateChartTitles.size()> rates;
     std::array<double, kRateChartTitles.size()> sums{};
     for (const auto& [purpose, chart, ink] : kChartedPurposes) {
@@ -106,7 +107,7 @@ void raiseToGauge(const std::vector<GaugePoint>& points, double step, std::vecto
 // A line for each node if they are few; otherwise their mean and maximum.
 std::vector<SystemCurve> curvesByNode(const Run& run, std::uint16_t gauge, SystemSeries& series) {
     const std::vector<std::vector<GaugePoint>> byNode = gaugeSeries(*run.scenario->system, *run.trace, gauge);
-    const auto nodes = std::ranges::count_if(byNode, [](const std::vector<GaugePoint>& points) { return !points.empty(); });
+    const auto nodes = ranges::count_if(byNode, [](const std::vector<GaugePoint>& points) { return !points.empty(); });
     const bool areFew = nodes <= kGroupColors;
     std::vector<SystemCurve> curves;
     if (!areFew) {

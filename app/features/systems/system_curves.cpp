@@ -17,6 +17,7 @@
 #include "app/text/text.h"
 #include "app/views/study/figure_text.h"
 #include "app/views/timecanvas/time_scene.h"
+#include "core/base/ranges.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_text.h"
 
@@ -236,7 +237,7 @@ FigureOptions SystemCurves::figureOptions() const {
     FigureOptions options;
     if (!showsTables_) options["tables"] = "off";
     const auto isChosen = [this](const SystemChart* chart) { return chosen_.contains(chart->key) || chosen_.contains("all"); };
-    if (std::ranges::any_of(charts_->shown(), isChosen)) options["curves"] = chosen_.join(u',');
+    if (ranges::any_of(charts_->shown(), isChosen)) options["curves"] = chosen_.join(u',');
     return options;
 }
 

@@ -5,6 +5,7 @@
 
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/io/text/shell_text.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/plan/plan_request.h"
@@ -56,7 +57,7 @@ void TrainingPlanStudy::setValue(ScenarioFile& scenario, const QString& key, con
         key == kGpu && (!platform || platform->name != kGpuClusterName))
         scenario.platform = Spec{kGpuClusterName, {}};
     if (Spec* spec = specOfTrainingKey(scenario, key)) {
-        std::erase_if(spec->arguments, [&](const auto& argument) {
+        ranges::erase_if(spec->arguments, [&](const auto& argument) {
             return argument.first == name || (!value.empty() && givesWayTo(argument.first, key));
         });
         if (!value.empty()) spec->set(name, value);

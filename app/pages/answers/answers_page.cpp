@@ -1,6 +1,5 @@
 #include "app/pages/answers/answers_page.h"
 
-#include <algorithm>
 #include <cassert>
 
 #include <QAction>
@@ -24,6 +23,7 @@
 #include "app/views/answers/image_wall.h"
 #include "app/views/answers/laws_panel.h"
 #include "app/views/form/scrolled.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -156,7 +156,7 @@ void AnswersPage::reveal(const QString& key) {
 }
 
 bool AnswersPage::idle() const {
-    return !overviewJob_.busy() && std::ranges::none_of(ofFeatures_, &FeatureAnswers::busy) && !studio().real().running();
+    return !overviewJob_.busy() && ranges::none_of(ofFeatures_, &FeatureAnswers::busy) && !studio().real().running();
 }
 
 void AnswersPage::finishRendering() {

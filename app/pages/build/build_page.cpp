@@ -14,6 +14,7 @@
 #include "app/views/export/export_items.h"
 #include "app/views/form/field_edit.h"
 #include "app/views/save/save_dialog.h"
+#include "core/base/function.h"
 #include "core/scenario/failures/failure_lists.h"
 #include "core/scenario/workload/workload_sources.h"
 
@@ -86,7 +87,7 @@ const ScenarioFile& BuildPage::file() const {
     return studio().document().empty() ? *Document::blank() : *studio().document().effective();
 }
 
-void BuildPage::edit(const QString& what, const std::function<void(ScenarioFile&)>& change, int mergeKey) {
+void BuildPage::edit(const QString& what, const Function<void(ScenarioFile&)>& change, int mergeKey) {
     auto changed = std::make_shared<ScenarioFile>(file());
     change(*changed);
     if (*changed == file()) return;

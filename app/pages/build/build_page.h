@@ -1,9 +1,8 @@
 // What the Build pages share: the sentence about the job, Undo, Redo, "Save a copy" and "Watch it run".
 #pragma once
 
-#include <functional>
-
 #include "app/frame/page.h"
+#include "core/base/function.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
@@ -23,7 +22,7 @@ protected:
     [[nodiscard]] const ScenarioFile& file() const;
     // One undoable change of file(); nothing when it changes nothing. `what` completes "Undo: ". The scenario need not be able to
     // run. Changes in a row with the same `mergeKey` (Studio::newDrag) are one step.
-    void edit(const QString& what, const std::function<void(ScenarioFile&)>& change, int mergeKey = -1);
+    void edit(const QString& what, const Function<void(ScenarioFile&)>& change, int mergeKey = -1);
     // Called when the page is shown, and whenever file() changes while it is visible.
     virtual void showDocument() {}
     // Likewise, whenever a run has ended or failed to start.

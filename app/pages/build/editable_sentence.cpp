@@ -1,18 +1,18 @@
 #include "app/pages/build/editable_sentence.h"
 
-#include <algorithm>
 #include <set>
 
 #include <QCoreApplication>
 #include <QRegularExpression>
 
 #include "app/session/document/scenario_numbers.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
 bool EditableSentence::stated() const {
-    return remove || std::ranges::any_of(blanks, &SentenceBlank::stated) ||
-           std::ranges::any_of(details, &EditableSentence::stated);
+    return remove || ranges::any_of(blanks, &SentenceBlank::stated) || ranges::any_of(details, &EditableSentence::stated);
 }
 
 SentencePieces piecesOf(const EditableSentence& sentence) {
@@ -37,7 +37,7 @@ QString sentenceText(const EditableSentence& sentence, const ScenarioFile& file)
     return text;
 }
 
-void forEachName(const Scenario& scenario, NameKind kind, const std::function<bool(const std::string&)>& visit) {
+void forEachName(const Scenario& scenario, NameKind kind, const Function<bool(const std::string&)>& visit) {
     const Platform& platform = *scenario.platform;
     std::set<std::string> shared;
     for (std::size_t i = 0; kind == NameKind::place && i < platform.nodeCount(); ++i) {

@@ -2,17 +2,17 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <string>
 #include <vector>
 
 #include <QStringList>
 
+#include "core/base/function.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
 
-using ScenarioChange = std::function<void(ScenarioFile&)>;
+using ScenarioChange = Function<void(ScenarioFile&)>;
 
 enum class NameKind : std::uint8_t {
     none,
@@ -29,11 +29,11 @@ struct SentenceBlank {
     QString unsetWord{};  // shown while the number is unset; empty if it is required
     QString title{};      // names a choice or a text field
     QString text{};
-    std::function<void(ScenarioFile&, const QString&)> set{};
+    Function<void(ScenarioFile&, const QString&)> set{};
     NameKind names = NameKind::none;  // the names that are offered for completion
     QStringList choices{};
-    std::function<QString(const QString&)> check{};  // validates the text, as in FieldEdit::setCheck
-    bool stated = false;                             // the value differs from its default
+    Function<QString(const QString&)> check{};  // validates the text, as in FieldEdit::setCheck
+    bool stated = false;                        // the value differs from its default
 };
 
 // A button that appends an entry to a list.
@@ -68,6 +68,6 @@ SentencePieces piecesOf(const EditableSentence& sentence);
 QString sentenceText(const EditableSentence& sentence, const ScenarioFile& file);
 
 // Calls `visit` with every name of the kind until it returns false. Programs count as processes.
-void forEachName(const Scenario& scenario, NameKind kind, const std::function<bool(const std::string&)>& visit);
+void forEachName(const Scenario& scenario, NameKind kind, const Function<bool(const std::string&)>& visit);
 
 }  // namespace loom

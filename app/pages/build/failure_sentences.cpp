@@ -9,6 +9,7 @@
 #include "app/pages/build/safeguard_sentences.h"
 #include "app/session/edits/failure_references.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/scenario/failures/failure_lists.h"
 #include "core/scenario/failures/fault_distribution.h"
 
@@ -160,7 +161,7 @@ public:
             {}, tr("The network splits into %1 at %2 for %3, %4"),
             {groups, Details::start(one), one.number("duration", tr("ever")),
              one.at({}, &Partition::oneWay).choice(tr("Direction"), {tr("both ways"), tr("one way, from the first group")})});
-        if (std::ranges::count(one->groups, std::vector<std::string>{"*"}) > 0) said.note = tr("* stands for all other nodes.");
+        if (ranges::count(one->groups, std::vector<std::string>{"*"}) > 0) said.note = tr("* stands for all other nodes.");
         said.details = Details::recurrence(one);
         return said;
     }

@@ -25,6 +25,7 @@
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
+#include "core/base/function.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/failures/failure_keys_readable.h"
 #include "core/scenario/failures/failure_lists.h"
@@ -139,7 +140,7 @@ SentenceList* FailuresPage::addSection(QBoxLayout* column, const QString& headin
 }
 
 void FailuresPage::addTypingLine(QBoxLayout* column, const QString& heading, QLineEdit* line, QLabel* answer,
-                                 const std::function<void()>& add) {
+                                 const Function<void()>& add) {
     line->setAccessibleName(heading);
     line->setMaxLength(kLongestTypedLine);
     line->setTextMargins(4, 3, 4, 3);

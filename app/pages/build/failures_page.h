@@ -1,11 +1,11 @@
 // The editor of failures and fault tolerance, beside their effect on the run.
 #pragma once
 
-#include <functional>
 #include <vector>
 
 #include "app/pages/build/build_page.h"
 #include "app/pages/build/editable_sentence.h"
+#include "core/base/function.h"
 #include "core/scenario/failures/sentences/typed_failure.h"
 
 class QBoxLayout;
@@ -34,11 +34,10 @@ public:
     void finishRendering() override;
 
     // For Feature::addFailureForm. A form's key is that of its row in the view table.
-    using Sentences = std::function<std::vector<EditableSentence>(const ScenarioFile&)>;
+    using Sentences = Function<std::vector<EditableSentence>(const ScenarioFile&)>;
     QBoxLayout* addForm(const char* key, const QString& title);
     SentenceList* addSection(QBoxLayout* column, const QString& heading, Sentences sentences);
-    void addTypingLine(QBoxLayout* column, const QString& heading, QLineEdit* line, QLabel* answer,
-                       const std::function<void()>& add);
+    void addTypingLine(QBoxLayout* column, const QString& heading, QLineEdit* line, QLabel* answer, const Function<void()>& add);
     // Refuses a change after which the file could not be opened again.
     bool change(const QString& what, const ScenarioChange& how);
 

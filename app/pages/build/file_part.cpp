@@ -1,12 +1,11 @@
 #include "app/pages/build/file_part.h"
 
-#include <algorithm>
-
 #include <QCoreApplication>
 #include <QRegularExpression>
 
 #include "app/session/document/number_range.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -82,7 +81,7 @@ SentenceBlank timesBlank(const FilePart<std::vector<double>>& part, const QStrin
         const std::vector<double> before = std::exchange(times, {});
         for (const QString& time : partsOfTypedList(typed, none)) {
             // A time that was not retyped keeps the digits that the field does not show.
-            const auto kept = std::ranges::find_if(before, [&](double old) { return fieldText(old, kAnyTime) == time; });
+            const auto kept = ranges::find_if(before, [&](double old) { return fieldText(old, kAnyTime) == time; });
             if (const Result<double> read = readField(time, kAnyTime)) times.push_back(kept != before.end() ? *kept : *read);
         }
     });

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <cstddef>
-#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "app/pages/build/editable_sentence.h"
+#include "core/base/function.h"
 #include "core/base/spec.h"
 
 namespace loom {
@@ -73,13 +73,13 @@ struct FilePart {
         return FilePart<typename Value::value_type>{key, &**now, {reach.then(step, 0)}, true};
     }
 
-    [[nodiscard]] ScenarioChange change(std::function<void(Value&)> how) const {
+    [[nodiscard]] ScenarioChange change(Function<void(Value&)> how) const {
         return [find = reach, how = std::move(how)](ScenarioFile& file) {
             if (Value* found = find(file)) how(*found);
         };
     }
     [[nodiscard]] SentenceBlank blank(const QString& title, const QString& text,
-                                      std::function<void(Value&, const QString&)> set) const {
+                                      Function<void(Value&, const QString&)> set) const {
         SentenceBlank made{.title = title, .text = text, .stated = stated};
         made.set = [find = reach, set = std::move(set)](ScenarioFile& file, const QString& typed) {
             if (Value* found = find(file)) set(*found, typed.trimmed());

@@ -7,6 +7,7 @@
 #include "app/pages/build/failure_sentences.h"
 #include "app/pages/build/file_part.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/domains/scaling/autoscaler.h"
 #include "core/scenario/operations/billing_examples.h"
 
@@ -18,7 +19,7 @@ constexpr std::size_t kMaxRuleSentences = 40;  // of queues, users, pools and sp
 
 template <class Rule>
 bool hasRuleCalled(const std::vector<Rule>& rules, std::string_view name) {
-    return std::ranges::any_of(rules, [&](const Rule& rule) { return rule.name == name; });
+    return ranges::any_of(rules, [&](const Rule& rule) { return rule.name == name; });
 }
 
 template <class Rule>
@@ -103,7 +104,7 @@ public:
     }
 
     static std::vector<EditableSentence> limits(const FilePart<Spec>& rule, const RegistryEntry& entry) {
-        SentenceBlank nodes = parameterBlank(rule, *std::ranges::find(entry.params, "nodes", &ParamDef::name));
+        SentenceBlank nodes = parameterBlank(rule, *ranges::find(entry.params, "nodes", &ParamDef::name));
         nodes.names = NameKind::node;
         return {{"autoscaler.min",
                  tr("Of the nodes %1 it keeps from %2 to %3 up."),

@@ -1,11 +1,11 @@
 #include "app/pages/build/safeguard_sentences.h"
 
-#include <algorithm>
 #include <utility>
 
 #include <QCoreApplication>
 
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/failures/recovery_file.h"
 #include "core/scenario/scheduler_choice.h"
@@ -144,8 +144,8 @@ public:
             return said;
         }
         said.details = parameterSentences(use.value(), detectorEntries());
-        std::erase_if(said.details,
-                      [](const EditableSentence& detail) { return detail.key == "detection.to" && !detail.stated(); });
+        ranges::erase_if(said.details,
+                         [](const EditableSentence& detail) { return detail.key == "detection.to" && !detail.stated(); });
         said.details.push_back(part.sentence(
             "on", tr("Schedulers rely on the detector on %1"),
             {textBlank(part.at({}, &FailureDetection::on), tr("Node of the detector"), NameKind::node, tr("the default node"))}));
@@ -213,7 +213,7 @@ private:
             policy.blank(tr("Preset"), policy->preset.empty() ? none : toQString(policy->preset),
                          [none](RetryPolicy& changed, const QString& chosen) {
                              if (chosen == none) changed.preset.clear();
-                             const auto model = std::ranges::find(retryPresets(), chosen.toStdString(), &RetryPolicy::preset);
+                             const auto model = ranges::find(retryPresets(), chosen.toStdString(), &RetryPolicy::preset);
                              if (model == retryPresets().end() || model->preset == changed.preset) return;
                              const auto take = [&](auto... member) { ((changed.*member = (*model).*member), ...); };
                              using Retry = RetryPolicy;

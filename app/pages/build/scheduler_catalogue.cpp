@@ -14,6 +14,7 @@
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "app/views/form/scheduler_names.h"
+#include "core/base/ranges.h"
 #include "core/schedule/families.h"
 #include "core/schedule/scheduler.h"
 #include "core/systems/system.h"
@@ -107,9 +108,9 @@ void SchedulerCatalogue::filter() {
     bool inFamily = false, any = false;
     for (int row = table_->rowCount() - 1; row >= 0; --row) {
         const QString text = table_->item(row, 0)->data(kSearchedTextRole).toString();
-        const bool found = text.isEmpty() ? inFamily : std::ranges::all_of(words, [&](const QString& word) {
-            return text.contains(word, Qt::CaseInsensitive);
-        });
+        const bool found =
+            text.isEmpty() ? inFamily
+                           : ranges::all_of(words, [&](const QString& word) { return text.contains(word, Qt::CaseInsensitive); });
         table_->setRowHidden(row, !found);
         inFamily = !text.isEmpty() && (inFamily || found);
         any = any || found;

@@ -18,6 +18,7 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/form/quantity_edit.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -53,7 +54,7 @@ void SentenceList::setSentences(std::vector<EditableSentence> sentences, const S
     const QWidget* typing = QApplication::focusWidget();
     const QString focused = isAncestorOf(typing) ? typing->objectName() : QString();
     for (EditableSentence& sentence : sentences) {
-        const auto same = std::ranges::find_if(old, [&](const Row& row) { return haveSameControls(row.sentence, sentence); });
+        const auto same = ranges::find_if(old, [&](const Row& row) { return haveSameControls(row.sentence, sentence); });
         Row row = same != old.end() ? std::exchange(*same, {}) : makeRow(sentence);
         row.sentence = std::move(sentence);
         fill(row, file);
@@ -189,7 +190,7 @@ void SentenceList::showDetails(const Row& row, const ScenarioFile& file) {
             shown.push_back(detail);
     }
     row.more->setText(open ? tr("Less") : tr("More"));
-    row.more->setVisible(!std::ranges::all_of(row.sentence.details, &EditableSentence::stated));
+    row.more->setVisible(!ranges::all_of(row.sentence.details, &EditableSentence::stated));
     row.details->setVisible(!shown.empty());
     row.details->setSentences(std::move(shown), file);
 }
@@ -275,7 +276,7 @@ void SentenceList::showWrong(const Row& row, const std::optional<Error>& refusal
     const QString place = problem ? dottedPath(toQString(problem->place)) + '.' : QString();
     const auto liesIn = [&](const Row& each) { return place.startsWith(toQString(each.sentence.key) + '.'); };
     QString cause;
-    if (problem && liesIn(row) && (row.details == nullptr || std::ranges::none_of(row.details->rows_, liesIn)))
+    if (problem && liesIn(row) && (row.details == nullptr || ranges::none_of(row.details->rows_, liesIn)))
         cause = messageText(problem->cause);
     for (const QWidget* field : row.fields)
         if (const auto* text = qobject_cast<const FieldEdit*>(field); text != nullptr && !text->wrong().isEmpty())
@@ -292,7 +293,7 @@ void SentenceList::showProblem(const std::optional<Error>& refusal) {
 }
 
 const SentenceList::Row* SentenceList::rowOf(const std::string& key) const {
-    const auto found = std::ranges::find_if(rows_, [&](const Row& row) { return row.sentence.key == key; });
+    const auto found = ranges::find_if(rows_, [&](const Row& row) { return row.sentence.key == key; });
     return found == rows_.end() ? nullptr : &*found;
 }
 

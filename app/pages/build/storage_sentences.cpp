@@ -1,6 +1,5 @@
 #include "app/pages/build/storage_sentences.h"
 
-#include <algorithm>
 #include <utility>
 
 #include <QCoreApplication>
@@ -8,6 +7,7 @@
 #include "app/pages/build/file_part.h"
 #include "app/session/edits/names.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/domains/storage/storage_registry.h"
 
 namespace loom {
@@ -34,7 +34,7 @@ public:
         all.front().details = parameterSentences(use.value(), storageRegistry());
         const bool fileSystem = storage->use->name == kFileSystemName;
         if (fileSystem) {
-            std::erase_if(all.front().details, [](const EditableSentence& detail) {
+            ranges::erase_if(all.front().details, [](const EditableSentence& detail) {
                 return QStringList{"storage.replicas", "storage.code", "storage.data", "storage.parity"}.contains(
                     toQString(detail.key));
             });
@@ -89,7 +89,7 @@ private:
         SentenceBlank way =
             use.blank(tr("Redundancy"), ways[coded ? 1 : 0], [ways, now = coded](Spec& spec, const QString& chosen) {
                 if ((chosen == ways[1]) == now) return;
-                std::erase_if(spec.arguments, [](const auto& argument) {
+                ranges::erase_if(spec.arguments, [](const auto& argument) {
                     return argument.first == "replicas" || argument.first == "code" || argument.first == "data" ||
                            argument.first == "parity";
                 });

@@ -10,6 +10,7 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/diagram/tier_layout.h"
+#include "core/base/ranges.h"
 #include "core/model/platform/link_names.h"
 #include "core/scenario/cluster/link_graph.h"
 #include "core/scenario/resolve/resolve_inline.h"
@@ -85,8 +86,7 @@ bool ClusterDraft::restoreSource(ScenarioFile& edited) const {
     }
     const LinkNames names(*scenario->platform);
     const auto known = [&](const std::string& link) { return link == "*" || names.find(link).valid(); };
-    if (!std::ranges::all_of(plan.cuts, known, &LinkCut::link) ||
-        !std::ranges::all_of(plan.randomCuts, known, &RandomCuts::links))
+    if (!ranges::all_of(plan.cuts, known, &LinkCut::link) || !ranges::all_of(plan.randomCuts, known, &RandomCuts::links))
         return false;
     edited.platform = source->platform;
     return true;
@@ -145,7 +145,7 @@ void ClusterDraft::addRack(std::uint32_t item, bool folded, const InlineCable& f
     }
     if (!cables.empty()) {
         const QString first = cableFigures(*cables.front());
-        const bool alike = std::ranges::all_of(cables, [&](const InlineCable* cable) { return cableFigures(*cable) == first; });
+        const bool alike = ranges::all_of(cables, [&](const InlineCable* cable) { return cableFigures(*cable) == first; });
         box.details << (alike ? tr("All links in the rack: %1").arg(first) : tr("The links in the rack differ"));
     }
     addBox(std::move(box));
@@ -295,7 +295,7 @@ void ClusterDraft::addTotals() {
         memory += node.memory;
         limited = limited && node.memory > 0;
     }
-    const auto racks = static_cast<int>(std::ranges::count(items, DraftKind::rack, &DraftItem::kind));
+    const auto racks = static_cast<int>(ranges::count(items, DraftKind::rack, &DraftItem::kind));
     diagram.title = tr("%Ln node(s)", nullptr, nodes);
     if (racks > 0) diagram.title = tr("%1 in %n rack(s)", nullptr, racks).arg(diagram.title);
     totals = {{tr("Computes"), quantityText(speed, Dimension::speed)},

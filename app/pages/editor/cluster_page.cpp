@@ -16,6 +16,7 @@
 #include "app/text/file_filters.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/scenario/cluster/compute_models.h"
 #include "core/scenario/cluster/network_models.h"
@@ -188,7 +189,7 @@ void ClusterPage::showSelection() {
         const std::size_t box = draft()->items[item].box;
         return box != kNoBox && draft()->diagram.boxes[box].frame == kNoBox;
     };
-    align_->setEnabled(std::ranges::count_if(canvas()->selection(), isLoose) > 1);
+    align_->setEnabled(ranges::count_if(canvas()->selection(), isLoose) > 1);
     cut_->setEnabled(!canvas()->selection().empty() && selected(false).empty());
 }
 
@@ -245,7 +246,7 @@ void ClusterPage::drop(QPointF offset, std::size_t frame) {
     ItemList items = selected(false);
     const QString title = draft()->titleOf(items);
     const auto isRack = [this](std::uint32_t item) { return draft()->items[item].kind == DraftKind::rack; };
-    if (frame == kNoBox || std::ranges::any_of(items, isRack))
+    if (frame == kNoBox || ranges::any_of(items, isRack))
         return submit(
             {tr("move %1").arg(title), items, [offset](ScenarioFile& edited, const Draft& now, const NamedParts& parts) {
                  return shiftVertices(edited, now, parts, offset, true);

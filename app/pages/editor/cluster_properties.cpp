@@ -1,6 +1,5 @@
 #include "app/pages/editor/cluster_properties.h"
 
-#include <algorithm>
 #include <limits>
 #include <unordered_map>
 
@@ -8,6 +7,8 @@
 #include "app/session/edits/cluster_edits.h"
 #include "app/session/edits/failure_references.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/import/clusters/recorded_platform.h"
 #include "core/scenario/cluster/link_graph.h"
 
@@ -40,20 +41,20 @@ DraftProperty nodeNumber(DraftProperty property, const InlinePlatform& cluster, 
 DraftProperty nodeGpus(DraftProperty property, const InlinePlatform& cluster) {
     const auto isGpu = [](const AcceleratorInfo& devices) { return devices.kind == "gpu"; };
     property.inTable =
-        std::ranges::any_of(cluster.nodes, [&](const InlineNode& node) { return std::ranges::any_of(node.accelerators, isGpu); });
+        ranges::any_of(cluster.nodes, [&](const InlineNode& node) { return ranges::any_of(node.accelerators, isGpu); });
     property.get = [&cluster, isGpu](const DraftItem& item) -> QVariant {
         if (item.kind != DraftKind::node || cluster.nodes[item.index].cores == 0 || cluster.nodes[item.index].person) return {};
         const std::vector<AcceleratorInfo>& all = cluster.nodes[item.index].accelerators;
-        const auto gpus = std::ranges::find_if(all, isGpu);
+        const auto gpus = ranges::find_if(all, isGpu);
         return gpus == all.end() ? 0.0 : gpus->count;
     };
     property.set = [isGpu](ScenarioFile& edited, const NamedParts& parts, const QVariant& value) {
         const NameSet wanted = nameSet(parts.vertices);
         for (InlineNode& node : clusterOf(edited).nodes) {
             if (!wanted.contains(node.id) || node.person || node.cores == 0) continue;
-            if (std::ranges::none_of(node.accelerators, isGpu)) node.accelerators.push_back({"gpu", 1, kUsualGpuSpeed});
-            std::ranges::find_if(node.accelerators, isGpu)->count = static_cast<std::uint32_t>(value.toDouble());
-            std::erase_if(node.accelerators, [](const AcceleratorInfo& devices) { return devices.count == 0; });
+            if (ranges::none_of(node.accelerators, isGpu)) node.accelerators.push_back({"gpu", 1, kUsualGpuSpeed});
+            ranges::find_if(node.accelerators, isGpu)->count = static_cast<std::uint32_t>(value.toDouble());
+            ranges::erase_if(node.accelerators, [](const AcceleratorInfo& devices) { return devices.count == 0; });
         }
         return NamedParts{};
     };
@@ -146,12 +147,12 @@ void addNodeProperties(const ClusterDraft& draft, std::vector<DraftProperty>& pr
 
 void addCableProperties(const ClusterDraft& draft, std::vector<DraftProperty>& properties) {
     // A rack whose cables differ gets NaN, which the form shows as "different".
-    const auto add = [&](DraftProperty property, const std::function<QVariant(const InlineCable&)>& get,
-                         const std::function<void(InlineCable&, const QVariant&)>& set) {
+    const auto add = [&](DraftProperty property, const Function<QVariant(const InlineCable&)>& get,
+                         const Function<void(InlineCable&, const QVariant&)>& set) {
         property.get = [&draft, get](const DraftItem& item) {
             const std::vector<const InlineCable*> cables = draft.cablesOf(item);
             const QVariant first = cables.empty() ? QVariant() : get(*cables.front());
-            const bool alike = std::ranges::all_of(cables, [&](const InlineCable* cable) { return get(*cable) == first; });
+            const bool alike = ranges::all_of(cables, [&](const InlineCable* cable) { return get(*cable) == first; });
             return alike ? first : QVariant(std::numeric_limits<double>::quiet_NaN());
         };
         if (set)

@@ -1,10 +1,9 @@
 #include "app/pages/editor/draft.h"
 
-#include <algorithm>
-
 #include <QCoreApplication>
 
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/scenario/resolve/resolve_graph.h"
 
 namespace loom {
@@ -84,7 +83,7 @@ QString Draft::titleOf(const ItemList& chosen) const {
                                  QT_TRANSLATE_NOOP("Draft", "%1 racks"), QT_TRANSLATE_NOOP("Draft", "%1 links"),
                                  QT_TRANSLATE_NOOP("Draft", "%1 tasks"), QT_TRANSLATE_NOOP("Draft", "%1 edges"),
                                  QT_TRANSLATE_NOOP("Draft", "%1 items")};
-    const bool alike = std::ranges::all_of(chosen, [&](std::uint32_t item) { return items[item].kind == first.kind; });
+    const bool alike = ranges::all_of(chosen, [&](std::uint32_t item) { return items[item].kind == first.kind; });
     return QCoreApplication::translate("Draft", alike ? kCounts[static_cast<std::size_t>(first.kind)] : kCounts.back())
         .arg(countText(chosen.size()));
 }

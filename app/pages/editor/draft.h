@@ -2,7 +2,6 @@
 #pragma once
 
 #include <array>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -18,6 +17,7 @@
 #include "app/session/edits/names.h"
 #include "app/text/headline.h"
 #include "app/views/diagram/diagram.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -37,8 +37,8 @@ struct DraftProperty {
     std::optional<NumberRange> range{};
     QString none{};  // shown for 0 or an empty text; empty if those are not allowed
     // Invalid for an item that does not have the property.
-    std::function<QVariant(const DraftItem&)> get{};
-    std::function<EditResult(ScenarioFile&, const NamedParts&, const QVariant&)> set{};
+    Function<QVariant(const DraftItem&)> get{};
+    Function<EditResult(ScenarioFile&, const NamedParts&, const QVariant&)> set{};
     bool inTable = false;  // such properties come first in a draft
     bool unique = false;   // can be set for only one item at a time, as a name
     QStringList choices{};

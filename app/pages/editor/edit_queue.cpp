@@ -8,6 +8,7 @@
 #include "app/session/edits/read_back.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -46,7 +47,7 @@ void EditQueue::refresh() {
     if (running_) return;
     const FilePtr file = currentFile();
     if (workload_ >= file->workloads.size()) workload_ = 0;
-    std::erase_if(waiting_, [&](const Waiting& each) { return each.workload > 0 && each.workload >= file->workloads.size(); });
+    ranges::erase_if(waiting_, [&](const Waiting& each) { return each.workload > 0 && each.workload >= file->workloads.size(); });
     applying_ = !waiting_.empty();
     const std::size_t workload = applying_ ? waiting_.front().workload : workload_;
     const DraftPtr known = draft_ && draft_->source == file && draft_->workload == workload ? draft_ : nullptr;

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <deque>
-#include <functional>
 
 #include <QFutureWatcher>
 #include <QObject>
 #include <QTimer>
 
 #include "app/pages/editor/draft.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -16,7 +16,7 @@ class Studio;
 
 struct DraftEdit {
     // Runs on the worker thread, with the draft of the file as it is by then and the subjects' names in it.
-    using Change = std::function<EditResult(ScenarioFile&, const Draft&, const NamedParts&)>;
+    using Change = Function<EditResult(ScenarioFile&, const Draft&, const NamedParts&)>;
     QString what{};  // completes "Undo: "
     ItemList subjects{};
     Change change{};

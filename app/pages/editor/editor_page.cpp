@@ -1,6 +1,5 @@
 #include "app/pages/editor/editor_page.h"
 
-#include <algorithm>
 #include <numeric>
 #include <utility>
 
@@ -23,6 +22,8 @@
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -164,7 +165,7 @@ void EditorPage::makeEmptyState(const EditorSetup& setup) {
 }
 
 QAction* EditorPage::addCommand(const QString& name, const QString& text, const QKeySequence& key,
-                                const std::function<void()>& action) {
+                                const Function<void()>& action) {
     auto* command = new QAction(text, this);
     command->setObjectName(name);
     command->setShortcut(key);
@@ -235,13 +236,13 @@ void EditorPage::placeWithTool(QPointF at, std::size_t frame) {
 
 ItemList EditorPage::selected(bool connections) const {
     ItemList items = canvas_->selection();
-    std::erase_if(items, [&](std::uint32_t item) { return draft_->items[item].isConnection() != connections; });
+    ranges::erase_if(items, [&](std::uint32_t item) { return draft_->items[item].isConnection() != connections; });
     return items;
 }
 
 void EditorPage::setValue(const DraftPtr& seen, const DraftProperty& property, const ItemList& items, const QVariant& value) {
     ItemList subjects = items;
-    std::erase_if(subjects, [&](std::uint32_t item) { return !property.get(seen->items[item]).isValid(); });
+    ranges::erase_if(subjects, [&](std::uint32_t item) { return !property.get(seen->items[item]).isValid(); });
     const QString text = shortName(property.textOf(value).toStdString());
     const QString label = property.title.left(1).toLower() + property.title.mid(1);
     const QString what = property.unique ? tr("rename %1 to %2").arg(seen->titleOf(subjects), text)
@@ -252,7 +253,7 @@ void EditorPage::setValue(const DraftPtr& seen, const DraftProperty& property, c
     queue_.submit({what, std::move(subjects), change}, seen);
 }
 
-void EditorPage::chooseFile(const QString& filters, const std::function<void(const QString&)>& use) {
+void EditorPage::chooseFile(const QString& filters, const Function<void(const QString&)>& use) {
     auto* dialog = new QFileDialog(this, tr("Use a file"), {}, filters);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
@@ -353,7 +354,7 @@ bool EditorPage::event(QEvent* event) {
 }
 
 bool EditorPage::idle() const {
-    return !queue_.busy() && !effect_->busy() && std::ranges::none_of(findChildren<LiveSpecEditor*>(), &LiveSpecEditor::pending);
+    return !queue_.busy() && !effect_->busy() && ranges::none_of(findChildren<LiveSpecEditor*>(), &LiveSpecEditor::pending);
 }
 
 void EditorPage::finishRendering() {

@@ -6,6 +6,7 @@
 #include "app/pages/build/build_page.h"
 #include "app/pages/editor/edit_queue.h"
 #include "app/pages/editor/tool_palette.h"
+#include "core/base/function.h"
 
 class QGridLayout;
 class QHBoxLayout;
@@ -47,12 +48,12 @@ protected:
     [[nodiscard]] ItemList selected(bool connections) const;
     void submit(DraftEdit change) { queue_.submit(std::move(change), draft_); }
     // An entry of the canvas's menu, whose key works while the canvas has the focus.
-    QAction* addCommand(const QString& name, const QString& text, const QKeySequence& key, const std::function<void()>& action);
+    QAction* addCommand(const QString& name, const QString& text, const QKeySequence& key, const Function<void()>& action);
     // A button below the form, shown while the action is enabled.
     void addButton(QAction* action);
     // Submits the parameters that are typed but still wait for a pause.
     void flushParameters();
-    void chooseFile(const QString& filters, const std::function<void(const QString&)>& use);
+    void chooseFile(const QString& filters, const Function<void(const QString&)>& use);
     // Says where a platform or workload comes from; `generator` and `reference` are null for an inline one.
     [[nodiscard]] static QString sourceSentence(const Spec* generator, const FileReference* reference);
 

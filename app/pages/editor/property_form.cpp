@@ -9,6 +9,7 @@
 
 #include "app/frame/controls.h"
 #include "app/views/form/quantity_edit.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -27,7 +28,7 @@ std::vector<PropertyForm::Row> PropertyForm::rowsOf(const Draft& draft, const It
     for (const DraftProperty& property : draft.properties) {
         if (property.unique && items.size() != 1) continue;
         QVariant first;
-        const bool differ = std::ranges::any_of(items, [&](std::uint32_t item) {
+        const bool differ = ranges::any_of(items, [&](std::uint32_t item) {
             const QVariant value = property.get(draft.items[item]);
             if (!first.isValid()) first = value;
             return value.isValid() &&
@@ -59,7 +60,7 @@ void PropertyForm::showItems(DraftPtr draft, ItemList items) {
     const QString title = draft_->titleOf(items_);
     // A long name without blanks wraps between any two letters.
     const bool fits = title_->fontMetrics().horizontalAdvance(title) <= width() ||
-                      std::ranges::any_of(title, [](QChar c) { return c.isSurrogate(); });
+                      ranges::any_of(title, [](QChar c) { return c.isSurrogate(); });
     title_->setText(fits ? title : title.split(QString(), Qt::SkipEmptyParts).join(QChar(0x200B)));
     title_->setVisible(!items_.empty());
 }

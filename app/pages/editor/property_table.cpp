@@ -13,6 +13,7 @@
 #include "app/models/table_text.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -32,7 +33,7 @@ public:
         const bool reset = !hasShapeOf(*draft);
         if (reset) beginResetModel();
         draft_ = std::move(draft);
-        columns_ = static_cast<int>(std::ranges::count(draft_->properties, true, &DraftProperty::inTable));
+        columns_ = static_cast<int>(ranges::count(draft_->properties, true, &DraftProperty::inTable));
         if (reset)
             endResetModel();
         else if (draft_->tableRows > 0)
@@ -188,7 +189,7 @@ bool PropertyTable::event(QEvent* event) {
         return QTableView::event(event);
     const auto* key = static_cast<QKeyEvent*>(event);
     const QList<QAction*> own = actions();
-    const auto action = std::ranges::find(own, QKeySequence(key->keyCombination()), &QAction::shortcut);
+    const auto action = ranges::find(own, QKeySequence(key->keyCombination()), &QAction::shortcut);
     if (event->type() == QEvent::ShortcutOverride) {
         const bool plain = !key->modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier) && key->key() < Qt::Key_F1;
         event->setAccepted(action != own.end() || plain);
@@ -223,7 +224,7 @@ void PropertyTable::send(const QModelIndex& cell, const ItemList& marked, const 
         value = *number;
     }
     const auto row = static_cast<std::uint32_t>(cell.row());
-    emit edited(model_->draft(), column, column.unique || std::ranges::count(marked, row) == 0 ? ItemList{row} : marked, value);
+    emit edited(model_->draft(), column, column.unique || ranges::count(marked, row) == 0 ? ItemList{row} : marked, value);
 }
 
 }  // namespace loom

@@ -1,7 +1,5 @@
 #include "app/pages/editor/source_panel.h"
 
-#include <algorithm>
-
 #include <QBoxLayout>
 #include <QLabel>
 #include <QMenu>
@@ -11,13 +9,14 @@
 #include "app/pages/editor/live_spec_editor.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
 SourcePanel::SourcePanel(const std::vector<RegistryEntry>& registry, const QString& noun, std::vector<NamedSpec> presets)
     : sentence_(mutedLabel()), parameters_(new LiveSpecEditor(registry, noun)) {
     for (const RegistryEntry& entry : registry)
-        if (std::ranges::none_of(presets, [&](const NamedSpec& preset) { return preset.spec.name == entry.name; }))
+        if (ranges::none_of(presets, [&](const NamedSpec& preset) { return preset.spec.name == entry.name; }))
             presets.push_back({toQString(entry.name), {entry.name, {}}});
     auto* start = new QPushButton(tr("Start from"));
     auto* menu = new QMenu(start);

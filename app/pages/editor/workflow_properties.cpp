@@ -4,6 +4,8 @@
 
 #include "app/session/edits/workflow_edits.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -19,8 +21,8 @@ double meanTaskRuntime(const InlineTask& task) {
     return sum / static_cast<double>(task.runtimes.size());
 }
 
-void WorkflowProperties::addTaskProperty(DraftProperty property, const std::function<QVariant(const InlineTask&)>& get,
-                                         const std::function<void(InlineTask&, const QVariant&)>& set) {
+void WorkflowProperties::addTaskProperty(DraftProperty property, const Function<QVariant(const InlineTask&)>& get,
+                                         const Function<void(InlineTask&, const QVariant&)>& set) {
     property.inTable = true;
     property.get = [tasks = tasks_, get](const DraftItem& item) {
         return item.kind == DraftKind::task ? get(*tasks[item.index]) : QVariant();
@@ -34,7 +36,7 @@ void WorkflowProperties::addTaskProperty(DraftProperty property, const std::func
 
 void WorkflowProperties::addCostProperties(const Platform* platform) {
     const auto byWork = [](const InlineTask* task) { return task->runtimes.empty(); };
-    if (std::ranges::any_of(tasks_, byWork))
+    if (ranges::any_of(tasks_, byWork))
         addTaskProperty(
             {"work", tr("Work"), NumberRange{Dimension::work}},
             [](const InlineTask& task) { return task.runtimes.empty() ? task.work : QVariant(); },
@@ -42,7 +44,7 @@ void WorkflowProperties::addCostProperties(const Platform* platform) {
     double speed = 0;  // durations are on the fastest core
     for (std::size_t node = 0; platform != nullptr && node < platform->nodeCount(); ++node)
         if (platform->computes(NodeId(node))) speed = std::max(speed, platform->node(NodeId(node)).speed);
-    if (speed > 0 && std::ranges::any_of(tasks_, byWork))
+    if (speed > 0 && ranges::any_of(tasks_, byWork))
         addTaskProperty(
             {"duration", tr("Duration"), kAnyTime},
             [speed](const InlineTask& task) { return task.runtimes.empty() ? task.work / speed : QVariant(); },

@@ -4,6 +4,7 @@
 #include <QCoreApplication>
 #include <span>
 #include "app/pages/editor/draft.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -19,8 +20,8 @@ public:
     [[nodiscard]] std::vector<DraftProperty> take() { return std::move(properties_); }
 
 private:
-    void addTaskProperty(DraftProperty property, const std::function<QVariant(const InlineTask&)>& get,
-                         const std::function<void(InlineTask&, const QVariant&)>& set);
+    void addTaskProperty(DraftProperty property, const Function<QVariant(const InlineTask&)>& get,
+                         const Function<void(InlineTask&, const QVariant&)>& set);
     void addCostProperties(const Platform* platform);
 
     std::size_t workload_;

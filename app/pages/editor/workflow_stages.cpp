@@ -8,6 +8,7 @@
 #include "app/text/job_traits.h"
 #include "app/text/text.h"
 #include "app/views/diagram/column_layout.h"
+#include "core/base/function.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/scenario/own_system.h"
 
@@ -64,7 +65,7 @@ void drawStageBoxes(Draft& draft) {
     diagram.bendLines();
     diagram.title = traits.counted(static_cast<int>(graph.taskCount()));
 
-    const auto addColumn = [&draft](DraftProperty property, std::function<QVariant(const DraftItem&)> get) {
+    const auto addColumn = [&draft](DraftProperty property, Function<QVariant(const DraftItem&)> get) {
         property.inTable = true;
         property.get = std::move(get);
         draft.properties.push_back(std::move(property));

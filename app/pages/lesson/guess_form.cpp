@@ -1,6 +1,5 @@
 #include "app/pages/lesson/guess_form.h"
 
-#include <algorithm>
 #include <utility>
 
 #include <QBoxLayout>
@@ -18,6 +17,7 @@
 #include "app/session/lesson/lesson_player.h"
 #include "app/style/widget_style.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -122,8 +122,8 @@ void GuessForm::refresh() {
     const std::vector<double> favourites = player_->favourites();
     for (std::size_t i = 0; i < choices_.size(); ++i) {
         const auto value = static_cast<double>(i + 1);
-        choices_[i]->setChecked(std::ranges::count(favourites, value) > 0);
-        choices_[i]->setHands(static_cast<int>(std::ranges::count(guess.hands, value)));
+        choices_[i]->setChecked(ranges::count(favourites, value) > 0);
+        choices_[i]->setHands(static_cast<int>(ranges::count(guess.hands, value)));
     }
     for (int i = 0; i < kSureAnswer; ++i) sure_->button(i)->setChecked(guess.sure == i + 1);
     sure_->setEnabled(!guess.first);

@@ -17,6 +17,7 @@
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -47,7 +48,7 @@ LessonPage::LessonPage(Studio* studio, QWidget* parent)
     showStop();
 }
 
-void LessonPage::addKey(const QString& text, const QList<QKeySequence>& keys, const std::function<void()>& action) {
+void LessonPage::addKey(const QString& text, const QList<QKeySequence>& keys, const Function<void()>& action) {
     auto* key = new QAction(text, this);
     key->setShortcuts(keys);
     connect(key, &QAction::triggered, this, [this, action] {

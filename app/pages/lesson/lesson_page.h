@@ -1,11 +1,10 @@
 // The page of a lesson: its text on the left, its runs on the right.
 #pragma once
 
-#include <functional>
-
 #include <QKeySequence>
 
 #include "app/frame/page.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -30,7 +29,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void addKey(const QString& text, const QList<QKeySequence>& keys, const std::function<void()>& action);
+    void addKey(const QString& text, const QList<QKeySequence>& keys, const Function<void()>& action);
     void addKeys();
     void pressSpace();
     void showStop();

@@ -18,6 +18,7 @@
 #include "app/session/lesson/prepared_stop.h"
 #include "app/style/theme.h"
 #include "app/views/canvas/paint_helpers.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -75,7 +76,7 @@ QString guessText(const AskBlock& ask, double value) {
                       : plainLessonText(ask.choices[static_cast<std::size_t>(value) - 1].words);
 }
 
-QPushButton* lessonButton(const QString& name, const QString& text, const std::function<void()>& action) {
+QPushButton* lessonButton(const QString& name, const QString& text, const Function<void()>& action) {
     auto* button = new QPushButton(text);
     button->setObjectName(name);
     button->setFocusPolicy(Qt::TabFocus);

@@ -1,11 +1,12 @@
 // The small parts of a lesson's text column.
 #pragma once
 
-#include <functional>
 #include <string_view>
 
 #include <QAbstractButton>
 #include <QFont>
+
+#include "core/base/function.h"
 
 class QLabel;
 class QPushButton;
@@ -22,7 +23,7 @@ QLabel* phraseLabel(std::string_view markdown);
 // The words of a choice, or a number with its unit, as plain text.
 QString guessText(const AskBlock& ask, double value);
 // A click leaves the keyboard where it is, so that Space keeps leading through the lesson.
-QPushButton* lessonButton(const QString& name, const QString& text, const std::function<void()>& action);
+QPushButton* lessonButton(const QString& name, const QString& text, const Function<void()>& action);
 
 // A button whose words wrap. With a `key` from 1 it is a choice of a question, else it plays a run.
 class CardButton : public QAbstractButton {

@@ -16,6 +16,7 @@
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timecanvas/time_scene.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -83,7 +84,7 @@ std::vector<PaneOverlay::Pile> PaneOverlay::piles(const QRectF& area, double gap
         const std::optional<Time> moment = player_->momentOf(value);
         const double share = (static_cast<double>(single.size()) + 0.5) / static_cast<double>(counts.size());
         const double x = moment ? scale.x(std::clamp(*moment, scale.begin, scale.end)) : area.left() + share * area.width();
-        single.push_back({x, value, value, hands, std::ranges::count(favourites, value) > 0});
+        single.push_back({x, value, value, hands, ranges::count(favourites, value) > 0});
     }
     stableSort(single, {}, &Pile::x);
     for (const Pile& pile : single) {
@@ -107,7 +108,7 @@ void PaneOverlay::paintHands(QPainter& painter, const QRectF& area) const {
     const double base = area.bottom() - (onAxis ? 0 : line + 6), room = std::max(4.0, base - area.top() - line - 12);
     const int most = std::max(5, std::ranges::max(all, {}, &Pile::hands).hands);
     const AskBlock& ask = *player_->stop()->ask;
-    const bool worded = std::ranges::all_of(all, [&](const Pile& pile) {
+    const bool worded = ranges::all_of(all, [&](const Pile& pile) {
         return QFontMetricsF(boldLessonFont(font(), 1)).horizontalAdvance(guessText(ask, pile.low)) <
                area.width() / static_cast<double>(all.size()) - 8;
     });

@@ -1,7 +1,5 @@
 #include "app/pages/lesson/request_form.h"
 
-#include <algorithm>
-
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QLabel>
@@ -19,6 +17,8 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/form/quantity_edit.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -47,7 +47,7 @@ std::optional<NumberRange> rangeOfValues(const std::vector<std::string>& values)
 }
 
 // Calls `show` now and whenever the document changes.
-void followLessonDocument(Studio* studio, QWidget* control, const std::function<void(const ScenarioFile&)>& show) {
+void followLessonDocument(Studio* studio, QWidget* control, const Function<void(const ScenarioFile&)>& show) {
     const auto follow = [studio, show] { show(*studio->document().effective()); };
     QObject::connect(&studio->document(), &Document::modelChanged, control, follow);
     follow();
@@ -113,7 +113,7 @@ QWidget* RequestForm::makeList(const LessonControl& control) {
     followLessonDocument(studio_, list, [list, control](const ScenarioFile& file) {
         const std::optional<ScenarioNumber> number = findNumber(file, control.path);
         const std::string text = number ? std::string() : settingOfFile(file, control.path);
-        const auto found = std::ranges::find_if(control.values, [&](const std::string& value) {
+        const auto found = ranges::find_if(control.values, [&](const std::string& value) {
             if (!number) {  // the scenario may spell it differently: "120 s" for "2 min"
                 const Setting setting{control.path, value};
                 const Result<ScenarioFile> chosen = ScenarioVariation(file).with({&setting, 1});

@@ -1,13 +1,13 @@
 // One run of a lesson: its title, its notes, and its schedule or a feature's picture.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <vector>
 
 #include <QWidget>
 
 #include "app/course/format/lesson.h"
+#include "core/base/function.h"
 
 class QBoxLayout;
 class QLabel;
@@ -33,7 +33,7 @@ public:
         QWidget* widget = nullptr;
         TimeCanvas* canvas = nullptr;                         // the widget, or a part of it
         bool marksEnd = true;                                 // a line shows when the job ends
-        std::function<QString()> remark{};                    // if set, replaces the usual text beside the title
+        Function<QString()> remark{};                         // if set, replaces the usual text beside the title
         void (*addControls)(QBoxLayout&, Studio&) = nullptr;  // further buttons that inject faults
     };
 

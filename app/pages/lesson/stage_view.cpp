@@ -21,6 +21,7 @@
 #include "app/views/compare/pane_legend.h"
 #include "app/views/inspector/inspector_panel.h"
 #include "app/views/timeline/schedule_canvas.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -119,7 +120,7 @@ std::vector<const LessonViewInfo*> StageView::companions(bool compact) const {
     std::vector<const LessonViewInfo*> views;
     for (const QString& key : player_->stop()->views)
         if (const LessonViewInfo* view = findLessonView(key);
-            view != nullptr && mayShow(*view, compact) && std::ranges::count(views, view) == 0)
+            view != nullptr && mayShow(*view, compact) && ranges::count(views, view) == 0)
             views.push_back(view);
     return views;
 }

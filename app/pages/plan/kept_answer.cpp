@@ -4,6 +4,7 @@
 #include <cmath>
 #include "app/pages/plan/plan_labels.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -28,8 +29,8 @@ QStringList valuesOfShortAnswer(const PlanAnswer& answer, std::size_t column) {
     const PlanOutcome& outcome = answer.outcomes[column];
     const bool isChosen = column == answer.chosen, ofSizes = answer.inputs.axis.path == kClusterNodes;
     QStringList values{messageText(PlanLabels::settingNames(answer)({answer.inputs.axis.path, answer.values[column]}))};
-    if (answer.outcomes.size() > 1 &&
-        std::ranges::all_of(answer.outcomes, [](const PlanOutcome& each) { return each.nodes == 0; }) && isChosen) {
+    if (answer.outcomes.size() > 1 && ranges::all_of(answer.outcomes, [](const PlanOutcome& each) { return each.nodes == 0; }) &&
+        isChosen) {
         const bool lacksMemory = ofSizes && answer.inputs.memory > 0 && answer.inputs.memory < answer.basis->taskMemory;
         return {lacksMemory ? quantityText(answer.basis->taskMemory, Dimension::memory) : QString()};
     }

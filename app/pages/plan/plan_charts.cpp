@@ -8,6 +8,7 @@
 #include "app/pages/plan/plan_labels.h"
 #include "app/pages/study/study_page.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -40,7 +41,7 @@ QString outcomeTip(const PlanAnswer& answer, const Message& name, const PlanOutc
 Message formLabel(const QString& text) { return Message::verbatim(text.toStdString()); }
 
 ReportColumn shareColumnOfPage(const PlanAnswer& answer) {
-    if (!std::ranges::all_of(answer.question.goals, &PlanGoal::isDeadline)) return planShareColumn();
+    if (!ranges::all_of(answer.question.goals, &PlanGoal::isDeadline)) return planShareColumn();
     return {.title = formLabel(PlanCharts::tr("In time"))};
 }
 
@@ -102,7 +103,7 @@ BandFigure PlanCharts::chart(const PlanAnswerPtr& answer, std::size_t selected) 
                                   outcomeTip(*answer, name, outcome), outcome.time, outcome.cost,
                                   std::isfinite(outcome.cost) ? toQString(moneyDigits(outcome.cost)) : QStringLiteral("–")});
     }
-    if (std::ranges::any_of(answer->outcomes, [](const PlanOutcome& each) { return !std::isfinite(each.median()); }))
+    if (ranges::any_of(answer->outcomes, [](const PlanOutcome& each) { return !std::isfinite(each.median()); }))
         figure.heading.note = tr("%1; ×: does not finish").arg(figure.heading.note);
     figure.answer = answer->answer().enough ? static_cast<int>(answer->chosen) : -1;
     figure.table = columns(*answer, selected);

@@ -18,6 +18,7 @@
 #include "app/text/text.h"
 #include "app/views/form/quantity_edit.h"
 #include "app/views/form/scheduler_names.h"
+#include "core/base/function.h"
 #include "core/base/typed_text.h"
 #include "core/scenario/sites/deployment.h"
 
@@ -123,7 +124,7 @@ QuantityEdit* PlanForm::addNumber(const char* name, const QString& label, const 
     return field;
 }
 
-void PlanForm::showRowWhile(QWidget* field, const std::function<bool(const PlanInputs&)>& shown) {
+void PlanForm::showRowWhile(QWidget* field, const Function<bool(const PlanInputs&)>& shown) {
     refreshers_.emplace_back([this, field, shown](const PlanInputs& inputs) { form_->setRowVisible(field, shown(inputs)); });
 }
 

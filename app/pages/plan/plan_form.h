@@ -1,12 +1,12 @@
 // The planner's inputs.
 #pragma once
 
-#include <functional>
 #include <vector>
 
 #include <QWidget>
 
 #include "app/session/study/plan_question.h"
+#include "core/base/function.h"
 
 class QComboBox;
 class QFormLayout;
@@ -27,10 +27,10 @@ public:
     void refresh();
 
 private:
-    using Refresher = std::function<void(const PlanInputs&)>;
+    using Refresher = Function<void(const PlanInputs&)>;
 
     QuantityEdit* addNumber(const char* name, const QString& label, const NumberRange& range, double PlanInputs::*number);
-    void showRowWhile(QWidget* field, const std::function<bool(const PlanInputs&)>& shown);
+    void showRowWhile(QWidget* field, const Function<bool(const PlanInputs&)>& shown);
     FieldEdit* addTextField(const char* name, const QString& label);
     // Gives the field one label for answers that count nights and another for those that count runs.
     void nameByRuns(QWidget* field, const QString& ofNights, const QString& ofRuns);

@@ -9,6 +9,7 @@
 #include "app/session/document/scenario_numbers.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/io/text/shell_text.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/operations/billing_tariff.h"
@@ -26,7 +27,7 @@ bool hasAssumedCluster(const ScenarioFile& file) {
     const auto* builder = std::get_if<Spec>(&file.platform);
     if (builder == nullptr) return false;
     Spec anyCores = *builder;
-    std::erase_if(anyCores.arguments, [](const auto& argument) { return argument.first == "cores"; });
+    ranges::erase_if(anyCores.arguments, [](const auto& argument) { return argument.first == "cores"; });
     return anyCores == std::get<Spec>(ScenarioFile{}.platform);
 }
 
@@ -124,7 +125,7 @@ QString PlanLabels::nodeSize(const PlanAnswer& answer) {
 
 QStringList PlanLabels::addedNodes(const ScenarioFile& file) {
     QStringList lines;
-    if (std::ranges::any_of(file.failures.random, [](const RandomFailures& rule) { return rule.nodes != "*"; }))
+    if (ranges::any_of(file.failures.random, [](const RandomFailures& rule) { return rule.nodes != "*"; }))
         lines << tr("Added nodes are copies of the existing ones, with their failure rates.");
     else if (!hasAssumedCluster(file))
         lines << tr("Added nodes are copies of the existing ones.");

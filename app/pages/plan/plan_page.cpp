@@ -25,6 +25,7 @@
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
 #include "app/views/study/study_figure.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -256,8 +257,7 @@ void PlanPage::showAnswer() {
     chart_->setVisible(!reporting);
     heatArea_->setVisible(heatWanted_ || (known && !reporting && !planner_->inputs().second.path.empty()));
     axes_->setEnabled(known);
-    axes_->setCurrent(known ? static_cast<int>(std::ranges::find(kShownAxes, planner_->inputs().axis.path) - kShownAxes.begin())
-                            : 0);
+    axes_->setCurrent(known ? static_cast<int>(ranges::find(kShownAxes, planner_->inputs().axis.path) - kShownAxes.begin()) : 0);
     showFigures();
     showPast();
     for (QAction* action : {badRun_, typicalRun_, summary_}) action->setEnabled(answer != nullptr);

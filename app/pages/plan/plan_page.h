@@ -1,10 +1,10 @@
 // Capacity planning: the size and cost of a cluster that meets the goals, and the evidence.
 #pragma once
 
-#include <functional>
 #include <optional>
 
 #include "app/pages/study/study_page.h"
+#include "core/base/function.h"
 
 class QPushButton;
 class QScrollArea;
@@ -33,7 +33,7 @@ private:
     // The change of the inputs that the answer suggests.
     struct Advice {
         QString text{};
-        std::function<void(PlanInputs&)> change{};
+        Function<void(PlanInputs&)> change{};
     };
 
     void showAnswer() override;

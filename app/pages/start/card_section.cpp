@@ -11,10 +11,11 @@
 
 #include "app/frame/controls.h"
 #include "app/pages/start/card.h"
+#include "core/base/function.h"
 
 namespace loom {
 
-CardSection::CardSection(const Labels& labels, const std::function<void()>& showAll)
+CardSection::CardSection(const Labels& labels, const Function<void()>& showAll)
     : unfolds_(!showAll), grid_(new QGridLayout), showAll_(linkButton(labels.showAll)) {
     QLabel* title = headingLabel(labels.title, 1.3);
     title->setWordWrap(false);

@@ -1,10 +1,10 @@
 // A heading over a grid of cards: as many columns as fit, and the first row until all are asked for.
 #pragma once
 
-#include <functional>
-
 #include <QList>
 #include <QWidget>
+
+#include "core/base/function.h"
 
 class QGridLayout;
 class QPushButton;
@@ -21,7 +21,7 @@ public:
         QString title{}, subtitle{}, showAll{};
     };
     // The link calls `showAll`; without one it unfolds the other rows.
-    explicit CardSection(const Labels& labels, const std::function<void()>& showAll = {});
+    explicit CardSection(const Labels& labels, const Function<void()>& showAll = {});
 
     // Takes ownership of the cards and deletes the previous ones.
     void setCards(const QList<Card*>& cards);

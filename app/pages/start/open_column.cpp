@@ -21,6 +21,7 @@
 #include "app/text/file_filters.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -94,7 +95,7 @@ void OpenColumn::setCompact(bool compact) {
 }
 
 QWidget* OpenColumn::openTile(const QString& name, const QString& icon, const QString& title, const QString& formats,
-                              const std::function<void(QWidget* tile)>& open) {
+                              const Function<void(QWidget* tile)>& open) {
     auto* picture =
         new Illustration([icon](QPainter& painter, const QRectF& area) { themedIcon(icon).paint(&painter, area.toRect()); });
     picture->setFixedSize(24, 24);

@@ -1,11 +1,10 @@
 // The user's own files: the ways to choose one, the drop area, the recent ones, and why one could not be opened.
 #pragma once
 
-#include <functional>
-
 #include <QStringList>
 #include <QWidget>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 
 class QLabel;
@@ -33,7 +32,7 @@ protected:
 
 private:
     QWidget* openTile(const QString& name, const QString& icon, const QString& title, const QString& formats,
-                      const std::function<void(QWidget* tile)>& open);
+                      const Function<void(QWidget* tile)>& open);
     // The chosen file replaces the recent file `missing`, if that is given.
     void chooseFiles(const QString& filters, const QString& missing = {});
     void showFailure(const QString& path, const Error& error);

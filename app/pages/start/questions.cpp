@@ -1,6 +1,5 @@
 #include "app/pages/start/questions.h"
 
-#include <algorithm>
 #include <array>
 #include <vector>
 
@@ -12,6 +11,7 @@
 #include "app/frame/controls.h"
 #include "app/pages/start/tile.h"
 #include "app/style/theme.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -64,7 +64,7 @@ std::vector<QuestionInfo> allQuestions() {
     for (const Feature& feature : features()) {
         for (const QuestionInfo& question : feature.questions) {
             const auto before =
-                std::ranges::find_if(all, [&](const QuestionInfo& each) { return qstrcmp(each.key, question.after) == 0; });
+                ranges::find_if(all, [&](const QuestionInfo& each) { return qstrcmp(each.key, question.after) == 0; });
             all.insert(before == all.end() ? before : before + 1, question);
         }
     }

@@ -21,6 +21,7 @@
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -140,7 +141,7 @@ void StartPage::showEvent(QShowEvent*) {
 
 void StartPage::runNextCard() {
     if (job_.busy()) return;
-    std::erase_if(waiting_, [](const WaitingCard& each) { return each.card.isNull(); });
+    ranges::erase_if(waiting_, [](const WaitingCard& each) { return each.card.isNull(); });
     std::stable_partition(waiting_.begin(), waiting_.end(), [](const WaitingCard& each) { return each.card->isVisible(); });
     if (!idle()) job_.request(waiting_.front().work, false);
 }

@@ -1,9 +1,9 @@
 // The two building blocks of the start page.
 #pragma once
 
-#include <functional>
-
 #include <QAbstractButton>
+
+#include "core/base/function.h"
 
 class QLabel;
 
@@ -27,7 +27,7 @@ private:
 // Painted by a function, antialiased.
 class Illustration : public QWidget {
 public:
-    using Paint = std::function<void(QPainter&, const QRectF&)>;
+    using Paint = Function<void(QPainter&, const QRectF&)>;
     explicit Illustration(Paint paint);
 
 protected:

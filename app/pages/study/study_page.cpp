@@ -14,6 +14,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -80,7 +81,7 @@ Headline StudyPage::obstacle() const {
 void StudyPage::refresh() {
     if (!isVisible()) return;
     showAnswer();
-    for (const std::function<void()>& each : refreshers_) each();
+    for (const Function<void()>& each : refreshers_) each();
     showSentence();
 }
 
@@ -94,7 +95,7 @@ void StudyPage::showSentence() {
                  study_->hasAnswer() ? tr("The chart shows the previous answer.") : QString()});
 }
 
-void StudyPage::keepUpToDate(std::function<void()> refresher) { refreshers_.emplace_back(std::move(refresher))(); }
+void StudyPage::keepUpToDate(Function<void()> refresher) { refreshers_.emplace_back(std::move(refresher))(); }
 
 QWidget* StudyPage::setColumns(QWidget* form, const std::vector<std::pair<QWidget*, int>>& figures, QWidget* tables) {
     QScrollArea* inputs = squeezable(form);
@@ -114,13 +115,13 @@ QWidget* StudyPage::setColumns(QWidget* form, const std::vector<std::pair<QWidge
     return inputs;
 }
 
-CellTableView* StudyPage::makeTable(const QString& name, const QString& title, std::function<CellTable()> table) {
+CellTableView* StudyPage::makeTable(const QString& name, const QString& title, Function<CellTable()> table) {
     auto* made = new CellTableView(name, title);
     keepUpToDate([this, made, table = std::move(table)] { made->setTable(study_->hasAnswer() ? table() : CellTable()); });
     return made;
 }
 
-void StudyPage::addCommandFold(const std::function<QString()>& command) {
+void StudyPage::addCommandFold(const Function<QString()>& command) {
     addPanel(key_ + "-command", [this, command] {
         auto* text = new QPlainTextEdit;
         text->setObjectName(key_ + "Command");

@@ -1,12 +1,12 @@
 // The base of a page whose answer is found in the background.
 #pragma once
 
-#include <functional>
 #include <utility>
 #include <vector>
 
 #include "app/frame/page.h"
 #include "app/views/study/cell_table.h"
+#include "core/base/function.h"
 #include "core/io/report/report.h"
 
 class QLabel;
@@ -46,9 +46,9 @@ protected:
     // From left to right; `tables` may be null. Each figure has its stretch factor. Returns the scroll area of the form.
     QWidget* setColumns(QWidget* form, const std::vector<std::pair<QWidget*, int>>& figures, QWidget* tables = nullptr);
     // The view follows `table`, which is called only while there is an answer.
-    CellTableView* makeTable(const QString& name, const QString& title, std::function<CellTable()> table);
+    CellTableView* makeTable(const QString& name, const QString& title, Function<CellTable()> table);
     // The fold KEY-command, with the command line that asks the same question.
-    void addCommandFold(const std::function<QString()>& command);
+    void addCommandFold(const Function<QString()>& command);
     // Adds the button that stops and resumes a long study.
     void addStopTool(const QString& name);
 
@@ -56,12 +56,12 @@ protected:
     void hideEvent(QHideEvent* event) override;
 
 private:
-    void keepUpToDate(std::function<void()> refresher);
+    void keepUpToDate(Function<void()> refresher);
 
     BackgroundStudy* study_;
     QString key_, working_;
     QLabel* evidence_;
-    std::vector<std::function<void()>> refreshers_;
+    std::vector<Function<void()>> refreshers_;
 };
 
 }  // namespace loom

@@ -1,7 +1,5 @@
 #include "app/pages/tournament/tournament_form.h"
 
-#include <algorithm>
-
 #include <QCheckBox>
 #include <QFileDialog>
 #include <QGridLayout>
@@ -16,6 +14,7 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/form/quantity_edit.h"
+#include "core/base/ranges.h"
 #include "core/scenario/cluster/stock_platforms.h"
 #include "core/schedule/families.h"
 #include "core/workloads/registry.h"
@@ -94,7 +93,7 @@ std::vector<TournamentEntry>& TournamentForm::entries(Part part) const {
 }
 
 std::size_t TournamentForm::chosen(Part part) const {
-    return static_cast<std::size_t>(std::ranges::count(entries(part), true, &TournamentEntry::chosen));
+    return static_cast<std::size_t>(ranges::count(entries(part), true, &TournamentEntry::chosen));
 }
 
 QString TournamentForm::objection() const {
@@ -172,7 +171,7 @@ void TournamentForm::askForText(Part part, const QString& text, const QString& r
 void TournamentForm::add(Part part, const QStringList& words) {
     std::vector<TournamentEntry>& list = entries(part);
     for (const QString& word : words) {
-        const auto found = std::ranges::find(list, word, &TournamentEntry::word);
+        const auto found = ranges::find(list, word, &TournamentEntry::word);
         (found == list.end() ? list.emplace_back(TournamentEntry{word}) : *found).chosen = true;
     }
     rebuild();

@@ -22,6 +22,7 @@
 #include "app/views/form/scrolled.h"
 #include "app/views/save/save_dialog.h"
 #include "app/views/study/study_figure.h"
+#include "core/base/ranges.h"
 #include "core/scenario/own_system.h"
 
 namespace loom {
@@ -69,7 +70,7 @@ TournamentPage::~TournamentPage() { form_->disconnect(this); }
 
 void TournamentPage::makeTools() {
     start_ = addTool("startTournament", tr("Find the best scheduler"), [this] {
-        if (!std::ranges::all_of(form_->findChildren<FieldEdit*>(), &FieldEdit::commit)) return;
+        if (!ranges::all_of(form_->findChildren<FieldEdit*>(), &FieldEdit::commit)) return;
         cases_->selectTwinRow(-1);
         study_->start();
     });
@@ -157,7 +158,7 @@ void TournamentPage::selectReversal() {
     const std::vector<std::size_t>& order = shown_->ranking.overall.order;
     cases_->setFocus();
     cases_->selectTwinRow(static_cast<int>(reversal->caseIndex * order.size()) +
-                          static_cast<int>(std::ranges::find(order, reversal->scheduler) - order.begin()));
+                          static_cast<int>(ranges::find(order, reversal->scheduler) - order.begin()));
 }
 
 void TournamentPage::showReport() {

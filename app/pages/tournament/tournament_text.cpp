@@ -1,11 +1,11 @@
 #include "app/pages/tournament/tournament_text.h"
 
-#include <algorithm>
 #include <cmath>
 
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/io/text/shell_text.h"
 
 namespace loom {
@@ -103,11 +103,11 @@ Headline TournamentText::headline(const TournamentReportPtr& report) {
         details << messageText(described.reversal());
     else if (overall.ranks[overall.order[0]].ranked() && overall.seeds >= kLeastRankedSeeds)
         details << tr("No case shows another scheduler to be faster than %1.").arg(first);
-    if (const auto failed = std::ranges::count_if(overall.ranks, [](const SchedulerRank& rank) { return rank.failures > 0; });
+    if (const auto failed = ranges::count_if(overall.ranks, [](const SchedulerRank& rank) { return rank.failures > 0; });
         failed > 0)
         details << tr("Schedulers without a rank after failed runs: %1.").arg(failed);
     const std::vector<TournamentResult>& results = report->tournament.results;
-    if (const auto failed = std::ranges::find(results, false, &TournamentResult::finished); failed != results.end())
+    if (const auto failed = ranges::find(results, false, &TournamentResult::finished); failed != results.end())
         details << tr("First failure: %1.").arg(messageText(failed->failure).left(kLongestName));
     if (overall.lostTrials > 0) details << messageText(described.lostTrials());
     return {text, joinedSentences(details)};

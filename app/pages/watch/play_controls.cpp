@@ -14,6 +14,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "app/views/canvas/time_axis.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -64,7 +65,7 @@ PlayControls::PlayControls(Studio* studio, QWidget* parent)
     showPlaying();
 }
 
-QToolButton* PlayControls::addButton(const QString& icon, const QString& name, const std::function<void()>& action) {
+QToolButton* PlayControls::addButton(const QString& icon, const QString& name, const Function<void()>& action) {
     auto* button = new QToolButton;
     button->setObjectName(icon + "Button");
     button->setIcon(themedIcon(icon));

@@ -1,9 +1,9 @@
 // Playback in the tools of the Watch page: five buttons, the time as a field, the speed.
 #pragma once
 
-#include <functional>
-
 #include <QWidget>
+
+#include "core/base/function.h"
 
 class QLabel;
 class QLineEdit;
@@ -33,7 +33,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    QToolButton* addButton(const QString& icon, const QString& name, const std::function<void()>& action);
+    QToolButton* addButton(const QString& icon, const QString& name, const Function<void()>& action);
     void takeTime();
     void showTime();
     void showSpeed();

@@ -15,6 +15,7 @@
 #include "app/text/text.h"
 #include "app/views/canvas/fault_menu.h"
 #include "app/views/form/scheduler_names.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -24,7 +25,7 @@ struct RunMenus {
     Q_DECLARE_TR_FUNCTIONS(RunMenus)
 };
 
-QMenu* menuFilledBy(QWidget* parent, const std::function<void(QMenu&)>& fill) {
+QMenu* menuFilledBy(QWidget* parent, const Function<void(QMenu&)>& fill) {
     auto* menu = new QMenu(parent);
     QObject::connect(menu, &QMenu::aboutToShow, menu, [menu, fill] {
         qDeleteAll(menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));

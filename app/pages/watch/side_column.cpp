@@ -2,10 +2,12 @@
 
 #include <vector>
 
+#include "core/base/function.h"
+
 namespace loom {
 
 SideColumn arrangeSideColumn(const SceneInfo& scene, const SideRequest& request,
-                             const std::function<bool(const char* key)>& isOffered) {
+                             const Function<bool(const char* key)>& isOffered) {
     if (!request.solo.isEmpty()) return {.views = {request.solo}};
     bool hasCluster = scene.hasOwnSide;
     std::vector<const ViewPlace*> others;

@@ -1,11 +1,10 @@
 // Which views stand in the side column of Watch. No widgets, so that the rules can be read and tested by themselves.
 #pragma once
 
-#include <functional>
-
 #include <QStringList>
 
 #include "app/frame/feature.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -23,6 +22,6 @@ struct SideColumn {
 };
 
 SideColumn arrangeSideColumn(const SceneInfo& scene, const SideRequest& request,
-                             const std::function<bool(const char* key)>& isOffered);
+                             const Function<bool(const char* key)>& isOffered);
 
 }  // namespace loom

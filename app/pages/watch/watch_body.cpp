@@ -7,6 +7,8 @@
 
 #include "app/frame/controls.h"
 #include "app/pages/watch/scenes.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -15,7 +17,7 @@ namespace {
 using ViewPlaces = std::vector<const ViewPlace*>;
 
 ViewPlaces::const_iterator findViewPlace(const ViewPlaces& places, const char* key) {
-    return std::ranges::find_if(places, [key](const ViewPlace* place) { return qstrcmp(place->key, key) == 0; });
+    return ranges::find_if(places, [key](const ViewPlace* place) { return qstrcmp(place->key, key) == 0; });
 }
 
 // Merges the places of all scenes into one order. A new place goes before its next known neighbour, or else to the end.
@@ -47,7 +49,7 @@ QSplitter* namedColumn(const char* name) {
 
 }  // namespace
 
-WatchBody::WatchBody(const std::function<QWidget*(const ViewPlace&)>& make)
+WatchBody::WatchBody(const Function<QWidget*(const ViewPlace&)>& make)
     : main_{namedColumn("views"), placesOfAllScenes(&SceneInfo::main)},
       side_{namedColumn("cards"), placesOfAllScenes(&SceneInfo::side)} {
     for (const Column* column : {&main_, &side_})
@@ -81,7 +83,7 @@ void WatchBody::fill(Column& column, const Column& other, bool asCards) {
 }
 
 void WatchBody::showOnly(const QStringList& main, const QStringList& side) {
-    assert(std::ranges::none_of(main, [&](const QString& key) { return side.contains(key); }));
+    assert(ranges::none_of(main, [&](const QString& key) { return side.contains(key); }));
     showOnly(main_, main);
     showOnly(side_, side);
     side_.splitter->setVisible(!side.isEmpty());

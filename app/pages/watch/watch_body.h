@@ -1,13 +1,13 @@
 // The splitters of Watch: a place for every view that a scene names, in the main column or as a card beside it.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <vector>
 
 #include <QSplitter>
 
 #include "app/frame/feature.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -17,7 +17,7 @@ class WatchBody : public QSplitter {
 
 public:
     // `make` is called once for each key, and returns a widget without a parent.
-    explicit WatchBody(const std::function<QWidget*(const ViewPlace&)>& make);
+    explicit WatchBody(const Function<QWidget*(const ViewPlace&)>& make);
 
     // Hides all other places. No key is in both lists.
     void showOnly(const QStringList& main, const QStringList& side);

@@ -1,6 +1,5 @@
 #include "app/pages/watch/watch_page.h"
 
-#include <algorithm>
 #include <cassert>
 #include <utility>
 
@@ -24,6 +23,8 @@
 #include "app/views/dag/dag_view.h"
 #include "app/views/timeline/timeline_view.h"
 #include "app/views/topology/topology_view.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -188,7 +189,7 @@ bool WatchPage::isFolded(const ViewInfo& view) const {
 }
 
 bool WatchPage::isSideView(const QString& key) {
-    return std::ranges::any_of(watchScenes(), [&](const SceneInfo* scene) { return placeOfView(scene->side, key) != nullptr; });
+    return ranges::any_of(watchScenes(), [&](const SceneInfo* scene) { return placeOfView(scene->side, key) != nullptr; });
 }
 
 void WatchPage::setInspectorWanted(bool wanted) {
@@ -209,7 +210,7 @@ void WatchPage::setHeldBack(const QString& key, bool heldBack) {
     arrange();
 }
 
-void WatchPage::setSceneTexts(const QString& key, std::function<Headline()> sentence, std::function<QString()> notice) {
+void WatchPage::setSceneTexts(const QString& key, Function<Headline()> sentence, Function<QString()> notice) {
     assert(sceneOfView(key, nullptr) != nullptr && sentence);
     sceneTexts_[key] = {std::move(sentence), std::move(notice)};
 }

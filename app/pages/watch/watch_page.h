@@ -1,7 +1,6 @@
 // The Watch page: what happens in the displayed run. Its views and scenes are rows of the features (app/frame/feature.h).
 #pragma once
 
-#include <functional>
 #include <map>
 #include <memory>
 
@@ -10,6 +9,7 @@
 #include "app/frame/page.h"
 #include "app/pages/watch/side_column.h"
 #include "app/state/selection.h"
+#include "core/base/function.h"
 
 class QComboBox;
 
@@ -62,7 +62,7 @@ public:
     // A view of the main column that is held back appears only on request.
     void setHeldBack(const QString& key, bool heldBack);
     // Gives a scene its own headline and an extra notice. Call showSentence() or showNotice() when they change.
-    void setSceneTexts(const QString& key, std::function<Headline()> sentence, std::function<QString()> notice = {});
+    void setSceneTexts(const QString& key, Function<Headline()> sentence, Function<QString()> notice = {});
     void showSentence();
     void showNotice();
     [[nodiscard]] bool sceneHasOwnSentence() const { return sceneTexts_.contains(scene_->key); }
@@ -77,8 +77,8 @@ signals:
 
 private:
     struct SceneTexts {
-        std::function<Headline()> sentence;
-        std::function<QString()> notice;
+        Function<Headline()> sentence;
+        Function<QString()> notice;
     };
 
     QWidget* makePlace(const ViewPlace& place);

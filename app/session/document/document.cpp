@@ -13,6 +13,7 @@
 #include "app/session/document/moved_path.h"
 #include "app/session/document/scenario_numbers.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/workload/job_sources.h"
 
@@ -61,7 +62,7 @@ private:
         const std::vector<ChosenSlider> returning = std::exchange(removedSliders_, {});
         std::vector<ChosenSlider> sliders;
         const auto keep = [&](const ChosenSlider& slider) {
-            if (std::ranges::count(sliders, slider.key, &ChosenSlider::key) == 0) sliders.push_back(slider);
+            if (ranges::count(sliders, slider.key, &ChosenSlider::key) == 0) sliders.push_back(slider);
         };
         for (const ChosenSlider& slider : document_->sliders()) {
             if (const std::string key = movedPath(slider.key, *left, now); !key.empty())
@@ -173,15 +174,15 @@ void Document::setTyped(std::optional<TypedScenario> typed) {
 }
 
 void Document::addSlider(const std::string& key) {
-    if (empty() || std::ranges::count(sliders_, key, &ChosenSlider::key) > 0) return;
+    if (empty() || ranges::count(sliders_, key, &ChosenSlider::key) > 0) return;
     const std::optional<ScenarioNumber> number = findNumber(*effective_, key);
-    if (!number && std::ranges::count(kOverlaySliders, key) == 0) return;
+    if (!number && ranges::count(kOverlaySliders, key) == 0) return;
     sliders_.push_back({key, number ? number->value : std::nullopt});
     emit slidersChanged();
 }
 
 void Document::removeSlider(const std::string& key) {
-    if (std::erase_if(sliders_, [&](const ChosenSlider& slider) { return slider.key == key; }) > 0) emit slidersChanged();
+    if (ranges::erase_if(sliders_, [&](const ChosenSlider& slider) { return slider.key == key; }) > 0) emit slidersChanged();
 }
 
 const FilePtr& Document::blank() {

@@ -1,13 +1,12 @@
 #include "app/session/document/examples.h"
 
-#include <algorithm>
-
 #include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
 
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "sim/session/session.h"
 
 namespace loom {
@@ -44,7 +43,7 @@ bool isExample(const QString& path) {
     const QStringList all = exampleFiles() + galleryFiles();
     const QString real = QFileInfo(path).canonicalFilePath();
     return !real.isEmpty() &&
-           std::any_of(all.begin(), all.end(), [&](const QString& each) { return QFileInfo(each).canonicalFilePath() == real; });
+           ranges::any_of(all, [&](const QString& each) { return QFileInfo(each).canonicalFilePath() == real; });
 }
 
 bool cameWithTheProgram(const QString& path) {
@@ -54,7 +53,7 @@ bool cameWithTheProgram(const QString& path) {
     if (!examples.isEmpty()) rooms << QDir(QFileInfo(examples.first()).path() + QStringLiteral("/..")).canonicalPath();
     for (const char* platforms : {"/../share/clusterloom/platforms", "/../../../resources/platforms"})
         rooms << QDir(QCoreApplication::applicationDirPath() + QLatin1String(platforms)).canonicalPath();
-    return !folder.isEmpty() && std::any_of(rooms.begin(), rooms.end(), [&](const QString& room) {
+    return !folder.isEmpty() && ranges::any_of(rooms, [&](const QString& room) {
         return !room.isEmpty() && (folder == room || folder.startsWith(room + QLatin1Char('/')));
     });
 }

@@ -1,7 +1,5 @@
 #include "app/session/document/file_place.h"
 
-#include <algorithm>
-
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
@@ -9,6 +7,7 @@
 #include <QStandardPaths>
 
 #include "app/session/document/examples.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -18,7 +17,7 @@ constexpr qint64 kMaxMarked = 64 << 20;  // B; no scenario is larger
 
 QString withEnding(const QString& path, const QStringList& endings) {
     if (QFileInfo(path).fileName().isEmpty()) return {};
-    const bool whole = std::any_of(endings.begin(), endings.end(), [&](const QString& ending) {
+    const bool whole = ranges::any_of(endings, [&](const QString& ending) {
         return path.endsWith(QLatin1Char('.') + ending, Qt::CaseInsensitive) &&
                QFileInfo(path).fileName().size() > ending.size() + 1;
     });

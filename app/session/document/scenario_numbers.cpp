@@ -5,6 +5,7 @@
 
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/io/fields/number_walk.h"
 #include "core/scenario/json_paths.h"
@@ -44,7 +45,7 @@ std::size_t placeAmongNumbers(const FoundNumber& number) {
         "autoscaler",     "failures.random.", "failures",    "retry",     "copies",     "checksums", "shedding",
         "giveUp",         "detection",        "savePoints",  "storage",   "monitoring", "system",    "scheduler",
         "secondAttempts", "viewDelay",        "information", "network",   "compute",    "until"};
-    const auto* first = std::ranges::find_if(kFirst, [&](std::string_view key) { return number.path.starts_with(key); });
+    const auto* first = ranges::find_if(kFirst, [&](std::string_view key) { return number.path.starts_with(key); });
     return static_cast<std::size_t>(first - std::begin(kFirst));
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/scenario/cluster/adjustable_platform.h"
 #include "core/scenario/cluster/cluster_settings.h"
@@ -43,7 +44,7 @@ void scaleParam(Spec& spec, const ParamDef& param, double factor) {
 
 std::size_t computingNodes(const InlinePlatform& platform) {
     return static_cast<std::size_t>(
-        std::count_if(platform.nodes.begin(), platform.nodes.end(), [](const InlineNode& node) { return node.cores > 0; }));
+        ranges::count_if(platform.nodes, [](const InlineNode& node) { return node.cores > 0; }));
 }
 
 bool allTasksInline(const ScenarioFile& file) {
@@ -114,7 +115,7 @@ WhatIfLimits whatIfLimits(const ScenarioFile& file) {
         limits.maxNodes = mostOfferedNodes(limits.nodes);
         limits.perRack = findParam(entry, "racks") != nullptr;
         if (nodes == nullptr) limits.nodesWhy = Why::noNodesParameter;
-        const bool bandwidth = entry != nullptr && std::any_of(entry->params.begin(), entry->params.end(), [](const ParamDef& p) {
+        const bool bandwidth = entry != nullptr && ranges::any_of(entry->params, [](const ParamDef& p) {
                                    return p.dimension == Dimension::bandwidth && p.type == ParamType::quantity;
                                });
         if (!bandwidth) limits.bandwidthWhy = Why::noBandwidth;

@@ -9,6 +9,8 @@
 #include "app/session/edits/drawn_cluster.h"
 #include "app/session/edits/failure_references.h"
 #include "app/session/edits/references.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/scenario/cluster/link_graph.h"
 
 namespace loom {
@@ -84,7 +86,7 @@ EditResult placeAndAttach(ScenarioFile& file, const std::string& name, QPointF a
     return NamedParts{{name}};
 }
 
-NameList linksOfCables(const InlinePlatform& cluster, const std::function<bool(const std::string&)>& wanted) {
+NameList linksOfCables(const InlinePlatform& cluster, const Function<bool(const std::string&)>& wanted) {
     NameList links;
     for (const InlineCable& cable : cluster.graph->cables)
         if (wanted(cableName(cable)))
@@ -121,7 +123,7 @@ void setRandomRules(std::vector<Rule>& rules, std::string Rule::*subject, const 
     }
     const auto likeFirst = [&](const Rule& rule) { return called(rule, "*") == called(result.front(), "*"); };
     if (seconds > 0 && all.size() > 1 && wanted == nameSet(all) && result.size() == all.size() &&
-        std::ranges::all_of(result, likeFirst))
+        ranges::all_of(result, likeFirst))
         result = {called(result.front(), "*")};
     result.insert(result.end(), others.begin(), others.end());
     rules = std::move(result);
@@ -171,7 +173,7 @@ EditResult addClusterRack(ScenarioFile& file, QPointF at) {
 
 EditResult addClusterStorage(ScenarioFile& file, QPointF at) {
     InlinePlatform& cluster = clusterOf(file);
-    if (const auto other = std::ranges::find(cluster.nodes, true, &InlineNode::storage); other != cluster.nodes.end())
+    if (const auto other = ranges::find(cluster.nodes, true, &InlineNode::storage); other != cluster.nodes.end())
         return refusedEdit(
             QCoreApplication::translate("Edits", "A cluster can have only one storage node, and it already has %1.")
                 .arg(QString::fromStdString(other->id)));
@@ -186,7 +188,7 @@ EditResult addClusterStorage(ScenarioFile& file, QPointF at) {
 EditResult addClusterCable(ScenarioFile& file, const std::string& from, const std::string& to) {
     InlinePlatform& cluster = clusterOf(file);
     const auto joins = [&](const InlineCable& cable) { return std::minmax(cable.from, cable.to) == std::minmax(from, to); };
-    if (from == to || std::ranges::any_of(cluster.graph->cables, joins))
+    if (from == to || ranges::any_of(cluster.graph->cables, joins))
         return refusedEdit(QCoreApplication::translate("Edits", "%1 and %2 are connected already.")
                                .arg(QString::fromStdString(from), QString::fromStdString(to)));
     InlineCable cable = rackCable(cluster, switchNames(cluster).contains(to) ? to : from);
@@ -212,7 +214,7 @@ void placeInCluster(ScenarioFile& file, const std::vector<InlinePosition>& posit
 EditResult moveToRack(ScenarioFile& file, const NameList& nodes, const std::string& rack) {
     InlinePlatform& cluster = clusterOf(file);
     const std::vector<InlineSwitch>& switches = cluster.graph->switches;
-    const auto target = std::ranges::find(switches, rack, &InlineSwitch::id);
+    const auto target = ranges::find(switches, rack, &InlineSwitch::id);
     if (!rack.empty() && (target == switches.end() || target->group.empty()))
         return refusedEdit(QCoreApplication::translate("Edits", "No rack is called %1.").arg(QString::fromStdString(rack)));
     const RackPositions positions = rackPositions(cluster);
@@ -246,7 +248,7 @@ EditResult moveToRack(ScenarioFile& file, const NameList& nodes, const std::stri
     });
     appendCables(cluster, std::move(added));
     if (!rack.empty())
-        std::erase_if(cluster.positions, [&](const InlinePosition& position) { return moved.contains(position.id); });
+        ranges::erase_if(cluster.positions, [&](const InlinePosition& position) { return moved.contains(position.id); });
     dropLostPlaces(file, before, cluster.nodes);
     return NamedParts{};
 }
@@ -265,7 +267,7 @@ EditResult renameInCluster(ScenarioFile& file, const std::string& name, const st
     for (InlinePosition& position : cluster.positions) followRenaming(position.id, renaming);
     NameList cables;
     for (const InlineCable& cable : cluster.graph->cables) cables.push_back(cableName(cable));
-    const bool idIsFree = std::ranges::find(cables, newName) == cables.end();
+    const bool idIsFree = ranges::find(cables, newName) == cables.end();
     changeCables(file, cables, [&](InlineCable& cable) {
         if (idIsFree) followRenaming(cable.id, renaming);
         followRenaming(cable.from, renaming);
@@ -331,10 +333,10 @@ EditResult deleteFromCluster(ScenarioFile& file, const NamedParts& parts) {
             node.group.clear();
     }
     const auto doomed = [&](const auto& each) { return vertices.contains(each.id); };
-    std::erase_if(cluster.nodes, doomed);
-    std::erase_if(cluster.graph->switches, doomed);
-    std::erase_if(cluster.positions, doomed);
-    if (std::ranges::none_of(cluster.nodes, [](const InlineNode& node) { return node.cores > 0; }))
+    ranges::erase_if(cluster.nodes, doomed);
+    ranges::erase_if(cluster.graph->switches, doomed);
+    ranges::erase_if(cluster.positions, doomed);
+    if (ranges::none_of(cluster.nodes, [](const InlineNode& node) { return node.cores > 0; }))
         return refusedEdit(QCoreApplication::translate("Edits", "A cluster needs at least one compute node."));
     eraseCables(file, [&](const InlineCable& cable) {
         return cables.contains(cableName(cable)) || vertices.contains(cable.from) || vertices.contains(cable.to);
@@ -345,7 +347,7 @@ EditResult deleteFromCluster(ScenarioFile& file, const NamedParts& parts) {
     return NamedParts{};
 }
 
-void changeCables(ScenarioFile& file, const NameList& cables, const std::function<void(InlineCable&)>& change) {
+void changeCables(ScenarioFile& file, const NameList& cables, const Function<void(InlineCable&)>& change) {
     const NameSet wanted = nameSet(cables);
     Renaming links;
     for (InlineCable& cable : clusterOf(file).graph->cables) {

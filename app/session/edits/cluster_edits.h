@@ -1,13 +1,13 @@
 // Edits of a platform that drawCluster() has made inline. After a refusal the file is unspecified.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <vector>
 
 #include <QPointF>
 
 #include "app/session/edits/names.h"
+#include "core/base/function.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
@@ -30,7 +30,7 @@ EditResult copyInCluster(ScenarioFile& file, const NameList& vertices, QPointF o
 EditResult deleteFromCluster(ScenarioFile& file, const NamedParts& parts);
 
 // Cuts and profiles follow where the change renames a cable's links.
-void changeCables(ScenarioFile& file, const NameList& cables, const std::function<void(InlineCable&)>& change);
+void changeCables(ScenarioFile& file, const NameList& cables, const Function<void(InlineCable&)>& change);
 // Mean time to failure in s; 0: never. A rule for all nodes or links is first spelt out for each.
 void setNodeFailures(ScenarioFile& file, const NameList& nodes, double seconds);
 void setCableCuts(ScenarioFile& file, const NameList& cables, double seconds);

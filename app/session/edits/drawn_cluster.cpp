@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/session/edits/references.h"
+#include "core/base/ranges.h"
 #include "core/scenario/cluster/link_graph.h"
 #include "core/scenario/drawn_form.h"
 
@@ -84,8 +85,7 @@ InlineCable rackCable(const InlinePlatform& cluster, const std::string& rack) {
     for (const auto& [node, position] : rackPositions(cluster))
         if (cluster.graph->switches[position.rack].id == rack)
             model = std::min(model, cables.begin() + static_cast<std::ptrdiff_t>(position.cable));
-    if (model == cables.end())
-        model = std::ranges::find_if(cables, [](const InlineCable& cable) { return cable.from != cable.to; });
+    if (model == cables.end()) model = ranges::find_if(cables, [](const InlineCable& cable) { return cable.from != cable.to; });
     InlineCable cable = model != cables.end() ? *model : InlineCable{.bandwidth = 125e6, .latency = 50e-6};
     cable.id = cable.from = cable.to = std::string();
     return cable;

@@ -1,10 +1,11 @@
 #include "app/session/edits/failure_references.h"
 
-#include <algorithm>
 #include <sstream>
 #include <variant>
 
 #include <QRegularExpression>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -121,7 +122,7 @@ void followMonitoring(Monitoring& monitoring, const Renaming& places) {
 
 bool mayHaveTask(const WorkloadSpec& workload, const std::string& task) {
     const auto* listed = std::get_if<InlineWorkload>(&workload.workload);
-    return listed == nullptr || std::ranges::count(listed->tasks, task, &InlineTask::id) > 0;
+    return listed == nullptr || ranges::count(listed->tasks, task, &InlineTask::id) > 0;
 }
 
 }  // namespace
@@ -154,7 +155,7 @@ void renameTasksInFailures(ScenarioFile& file, std::size_t workload, const Renam
             const auto inAnother = [&](const WorkloadSpec& other) {
                 return &other != &file.workloads[workload] && mayHaveTask(other, word);
             };
-            if (found == tasks.end() || (!word.starts_with(own) && std::ranges::any_of(file.workloads, inAnother))) keep(word);
+            if (found == tasks.end() || (!word.starts_with(own) && ranges::any_of(file.workloads, inAnother))) keep(word);
             if (found != tasks.end() && !found->second.empty()) keep(own + found->second);
         }
         entry.of.tasks = kept;

@@ -8,6 +8,8 @@
 
 #include <QCoreApplication>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -70,7 +72,7 @@ bool followSelection(std::string& words, const Renaming& renaming) {
 }
 
 Status checkNewName(const std::string& name, const NameSet& taken) {
-    if (name.empty() || name == "*" || std::ranges::any_of(name, [](unsigned char c) { return c < ' '; }))
+    if (name.empty() || name == "*" || ranges::any_of(name, [](unsigned char c) { return c < ' '; }))
         return refusedEdit(QCoreApplication::translate("Edits", "A name must be one line of text, and cannot be empty or *."));
     if (taken.contains(name))
         return refusedEdit(QCoreApplication::translate("Edits", "The name %1 is taken.").arg(QString::fromStdString(name)));

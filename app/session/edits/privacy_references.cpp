@@ -1,7 +1,6 @@
 #include "app/session/edits/privacy_references.h"
 
-#include <algorithm>
-
+#include "core/base/ranges.h"
 #include "core/scenario/privacy/residency.h"
 
 namespace loom {
@@ -27,7 +26,7 @@ void renameTasksInPrivacy(ScenarioFile& file, std::size_t workload, const Renami
     for (const auto& [before, after] : tasks) full[prefix + before] = after.empty() ? after : prefix + after;
     const auto follow = [&](NameList& patterns) {
         const auto selects = [&](const std::string& name) {
-            return std::ranges::any_of(patterns, [&](const std::string& each) { return matchesNamePattern(name, each); });
+            return ranges::any_of(patterns, [&](const std::string& each) { return matchesNamePattern(name, each); });
         };
         followUnlessEmptied(patterns, full);
         for (const auto& [before, after] : full)

@@ -7,6 +7,7 @@
 
 #include "app/session/edits/failure_references.h"
 #include "app/session/edits/privacy_references.h"
+#include "core/base/ranges.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "core/scenario/failures/recovery_file.h"
@@ -103,10 +104,10 @@ void dropLostPlaces(ScenarioFile& file, const std::vector<InlineNode>& before, c
     for (const std::string& name : placeNamesOf(before))
         if (!known.contains(name) && !name.empty()) lost[name] = {};
     renameInOperation(file, lost);
-    const auto computing = std::ranges::count_if(after, [](const InlineNode& node) { return node.cores > 0; });
+    const auto computing = ranges::count_if(after, [](const InlineNode& node) { return node.cores > 0; });
     file.failures.need = std::min(file.failures.need, static_cast<std::uint32_t>(computing));
     forEachInlineTask(file, [&](InlineTask& task) {
-        std::erase_if(task.terms.on, [&](const std::string& pin) { return !known.contains(pin); });
+        ranges::erase_if(task.terms.on, [&](const std::string& pin) { return !known.contains(pin); });
     });
 }
 

@@ -9,6 +9,8 @@
 
 #include "app/session/edits/failure_references.h"
 #include "app/session/edits/privacy_references.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/scenario/inline_form.h"
 
 namespace loom {
@@ -39,7 +41,7 @@ std::vector<InlineWorkload*> workflowPieces(ScenarioFile& file, std::size_t work
 void drawWorkflow(ScenarioFile& file, const Scenario& scenario, std::size_t workload) {
     const auto isInline = [](const WorkloadSource& source) { return std::holds_alternative<InlineWorkload>(source); };
     if (isInline(workloadSourceOf(file, workload)) &&
-        std::ranges::all_of(additionsOf(file, workload), isInline, &AdditionSpec::workload))
+        ranges::all_of(additionsOf(file, workload), isInline, &AdditionSpec::workload))
         return;
     ScenarioFile all = file;
     inlineWorkloads(scenario, all);
@@ -73,7 +75,7 @@ NameSet WorkflowEdits::taskNames() const {
 
 InlineWorkload& WorkflowEdits::pieceOf(const std::string& task) const {
     for (InlineWorkload* piece : pieces_)
-        if (std::ranges::find(piece->tasks, task, &InlineTask::id) != piece->tasks.end()) return *piece;
+        if (ranges::find(piece->tasks, task, &InlineTask::id) != piece->tasks.end()) return *piece;
     return *pieces_.front();
 }
 
@@ -95,7 +97,7 @@ EditResult WorkflowEdits::addTask(const std::string& predecessor) {
 EditResult WorkflowEdits::addEdge(const std::string& from, const std::string& to) {
     std::unordered_map<std::string, NameList> predecessors;
     forEachEdge([&](const std::string& before, const std::string& after, double&) { predecessors[after].push_back(before); });
-    if (std::ranges::count(predecessors[to], from) > 0)
+    if (ranges::count(predecessors[to], from) > 0)
         return refusedEdit(QCoreApplication::translate("Edits", "%1 and %2 are connected already.")
                                .arg(QString::fromStdString(from), QString::fromStdString(to)));
     Renaming next{{from, to}};  // maps each ancestor of `from` to the next task on a shortest path to `from`
@@ -111,7 +113,7 @@ EditResult WorkflowEdits::addEdge(const std::string& from, const std::string& to
         return refusedEdit(
             QCoreApplication::translate("Edits", "That would make a cycle: %1.").arg(cycle.join(QStringLiteral(" → "))));
     }
-    if (std::ranges::find(pieces_, &pieceOf(from)) > std::ranges::find(pieces_, &pieceOf(to)))
+    if (ranges::find(pieces_, &pieceOf(from)) > ranges::find(pieces_, &pieceOf(to)))
         return refusedEdit(QCoreApplication::translate("Edits", "%1 joins the run later than %2, so %2 cannot wait for it.")
                                .arg(QString::fromStdString(from), QString::fromStdString(to)));
     pieceOf(to).edges.push_back({from, to, 0});
@@ -188,18 +190,18 @@ EditResult WorkflowEdits::remove(const NamedParts& parts) {
     const NameSet edges = nameSet(parts.connections);
     Renaming producers;
     for (InlineWorkload* piece : pieces_) {
-        std::erase_if(piece->edges, [&](const InlineEdge& edge) { return edges.contains(edgeName(edge.from, edge.to)); });
+        ranges::erase_if(piece->edges, [&](const InlineEdge& edge) { return edges.contains(edgeName(edge.from, edge.to)); });
         for (InlineFile& data : piece->files) {
             const std::string& producer = producers.emplace(data.id, data.producer).first->second;
-            std::erase_if(data.consumers,
-                          [&](const std::string& consumer) { return edges.contains(edgeName(producer, consumer)); });
+            ranges::erase_if(data.consumers,
+                             [&](const std::string& consumer) { return edges.contains(edgeName(producer, consumer)); });
         }
         for (InlineTask& task : piece->tasks)
             if (producers.contains(task.terms.near) && edges.contains(edgeName(producers[task.terms.near], task.id)))
                 task.terms.near.clear();
     }
     renameTasks(deletionOf(parts.vertices));
-    std::erase_if(additions_, [](const AdditionSpec& addition) { return hasNoTasks(addition.workload); });
+    ranges::erase_if(additions_, [](const AdditionSpec& addition) { return hasNoTasks(addition.workload); });
     pieces_ = workflowPieces(file_, workload_);
     if (!pieces_.front()->tasks.empty()) return NamedParts{};
     if (!file_.workloads.empty() || !additions_.empty())
@@ -208,7 +210,7 @@ EditResult WorkflowEdits::remove(const NamedParts& parts) {
     return NamedParts{};
 }
 
-void WorkflowEdits::changeTasks(const NameList& tasks, const std::function<void(InlineTask&)>& change) {
+void WorkflowEdits::changeTasks(const NameList& tasks, const Function<void(InlineTask&)>& change) {
     const NameSet wanted = nameSet(tasks);
     for (InlineWorkload* piece : pieces_)
         for (InlineTask& task : piece->tasks)

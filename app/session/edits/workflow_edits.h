@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstddef>
-#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "app/session/edits/names.h"
+#include "core/base/function.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
@@ -41,13 +41,13 @@ public:
     // Copies have the edges of their originals.
     EditResult copy(const NameList& tasks);
     EditResult remove(const NamedParts& parts);
-    void changeTasks(const NameList& tasks, const std::function<void(InlineTask&)>& change);
+    void changeTasks(const NameList& tasks, const Function<void(InlineTask&)>& change);
     // Scales the files that an edge carries, for their other readers too.
     void setBytes(const NameList& edges, double bytes);
 
 private:
     // `bytes` is the size of what carries the dependency.
-    using EdgeVisit = std::function<void(const std::string& from, const std::string& to, double& bytes)>;
+    using EdgeVisit = Function<void(const std::string& from, const std::string& to, double& bytes)>;
     void forEachEdge(const EdgeVisit& visit);
     [[nodiscard]] NameSet taskNames() const;
     // The workload or addition that holds the task; the workload itself for an unknown task.

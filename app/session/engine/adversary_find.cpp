@@ -1,6 +1,7 @@
 #include "app/session/engine/adversary_find.h"
 
 #include "app/text/text.h"
+#include "core/base/function.h"
 #include "sim/analysis/adversary/adversary.h"
 #include "sim/session/session.h"
 
@@ -21,7 +22,7 @@ RunPtr runOf(const ScenarioFile& instance, const Spec& scheduler) {
 }  // namespace
 
 Result<AdversaryFindPtr> findWorst(const AdversaryOrder& order, Progress& progress,
-                                   const std::function<void(const AdversaryFindPtr&)>& rise) {
+                                   const Function<void(const AdversaryFindPtr&)>& rise) {
     AdversaryPlan plan;
     plan.loser = order.loser;
     plan.winner = order.winner;

@@ -1,11 +1,11 @@
 // The search for the instance on which one scheduler does worst against another, and what it has found.
 #pragma once
 
-#include <functional>
 #include <memory>
 
 #include <QString>
 
+#include "core/base/function.h"
 #include "core/base/progress.h"
 #include "core/results/trace/run.h"
 
@@ -30,6 +30,6 @@ using AdversaryFindPtr = std::shared_ptr<const AdversaryFind>;
 // Blocks; `progress` counts instances. Tells `rise` whenever the ratio rose. A cancel ends with the best so far, null when
 // nothing was evaluated. Same order, same answer.
 Result<AdversaryFindPtr> findWorst(const AdversaryOrder& order, Progress& progress,
-                                   const std::function<void(const AdversaryFindPtr&)>& rise);
+                                   const Function<void(const AdversaryFindPtr&)>& rise);
 
 }  // namespace loom

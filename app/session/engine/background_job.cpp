@@ -1,13 +1,14 @@
 #include "app/session/engine/background_job.h"
 
 #include "app/session/engine/lane.h"
+#include "core/base/function.h"
 
 namespace loom {
 
 BackgroundJob::BackgroundJob() = default;
 BackgroundJob::~BackgroundJob() = default;
 
-void BackgroundJob::compute(std::function<Action(RunControl&, const Post&)> work) {
+void BackgroundJob::compute(Function<Action(RunControl&, const Post&)> work) {
     const Post post = [this, request = ++request_](Action action) {
         const auto unlessStale = [this, request, action = std::move(action)] {
             if (request == request_) action();
@@ -26,7 +27,7 @@ void BackgroundJob::compute(std::function<Action(RunControl&, const Post&)> work
     emit busyChanged();
 }
 
-void BackgroundJob::start(std::function<void(Progress&, const Post&)> work) {
+void BackgroundJob::start(Function<void(Progress&, const Post&)> work) {
     compute([work = std::move(work)](RunControl& control, const Post& post) {
         work(control.progress, post);
         return Action();

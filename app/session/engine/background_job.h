@@ -1,12 +1,12 @@
 // Work on a background thread that reports to the GUI thread. New work cancels and replaces the previous work.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <utility>
 
 #include <QObject>
 
+#include "core/base/function.h"
 #include "sim/loop/control.h"
 
 namespace loom {
@@ -18,17 +18,17 @@ class BackgroundJob : public QObject {
     Q_OBJECT
 
 public:
-    using Action = std::function<void()>;
+    using Action = Function<void()>;
     // Runs an action on the GUI thread, unless the work was replaced or cancelled meanwhile. Callable from any thread.
-    using Post = std::function<void(Action)>;
+    using Post = Function<void(Action)>;
 
     BackgroundJob();
     ~BackgroundJob() override;
 
     // The action that the work returns, if any, runs on the GUI thread as soon as busy() is false.
-    void compute(std::function<Action(RunControl&, const Post&)> work);
+    void compute(Function<Action(RunControl&, const Post&)> work);
     // For work that only posts its results.
-    void start(std::function<void(Progress&, const Post&)> work);
+    void start(Function<void(Progress&, const Post&)> work);
     // Asks the work to end early. Its results so far still arrive.
     void stop();
     // Ends the work and drops its results. Emits no signal.

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "app/state/selection.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -92,7 +93,7 @@ DifferenceSeries::DifferenceSeries(const Series& a, const Series& b) {
 }
 
 double DifferenceSeries::integral(double until) const {
-    const auto after = std::upper_bound(time_.begin(), time_.end(), until);
+    const auto after = ranges::upper_bound(time_, until);
     if (after == time_.begin()) return 0;
     const auto i = static_cast<std::size_t>(after - time_.begin()) - 1;
     return area_[i] + value_[i] * (until - time_[i]);

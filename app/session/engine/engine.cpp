@@ -1,9 +1,9 @@
 #include "app/session/engine/engine.h"
 
-#include <algorithm>
-
 #include "app/session/engine/real_answer.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/scenario/editing/unfinished.h"
 #include "sim/session/session.h"
 
@@ -26,7 +26,7 @@ Engine::Action Engine::failing(quint64 request, const Error& error) {
 
 ScenarioPtr Engine::resolved(const FilePtr& file) const { return resolved_.first == file ? resolved_.second : nullptr; }
 
-std::function<Result<ScenarioPtr>()> Engine::resolving(const FilePtr& file) const {
+Function<Result<ScenarioPtr>()> Engine::resolving(const FilePtr& file) const {
     return [file, known = resolved_]() -> Result<ScenarioPtr> {
         if (known.first == file && known.second) return known.second;
         if (const Status finished = checkFinished(*file); !finished) return finished.error();
@@ -159,7 +159,7 @@ void Engine::cancel() {
     emit busyChanged();
 }
 
-bool Engine::busy() const { return std::ranges::any_of(awaited_, &BackgroundJob::busy); }
+bool Engine::busy() const { return ranges::any_of(awaited_, &BackgroundJob::busy); }
 
 std::pair<quint64, quint64> Engine::progress() const {
     for (const BackgroundJob* job : awaited_)

@@ -12,6 +12,7 @@
 #include "app/session/engine/digest.h"
 #include "app/session/engine/open_files.h"
 #include "app/session/engine/real_order.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -88,7 +89,7 @@ private:
     [[nodiscard]] Action failing(quint64 request, const Error& error);
     quint64 simulateInTurn(BackgroundJob& job, std::vector<FilePtr> files, WithFormulas formulas, Told told);
     // Resolves `file`, on any thread, with what is known of it or of the one before.
-    [[nodiscard]] std::function<Result<ScenarioPtr>()> resolving(const FilePtr& file) const;
+    [[nodiscard]] Function<Result<ScenarioPtr>()> resolving(const FilePtr& file) const;
     // What was loaded, checked or simulated last, so that opening a file and simulating it builds its graph once, and an
     // edit builds only what it changes.
     std::pair<FilePtr, ScenarioPtr> resolved_;

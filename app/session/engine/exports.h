@@ -1,7 +1,6 @@
 // Writes files for other programs off the GUI thread, one at a time, each whole or not at all.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <utility>
 
@@ -10,6 +9,7 @@
 #include <QStringList>
 
 #include "app/session/engine/background_job.h"
+#include "core/base/function.h"
 #include "core/files/export/exporter.h"
 
 namespace loom {
@@ -20,7 +20,7 @@ class Exports : public QObject {
 
 public:
     // What was left out, a sentence each. Runs on a thread of its own; once cancelled it fails and leaves the old file.
-    using Write = std::function<Result<Messages>(const std::string& path, Progress& progress)>;
+    using Write = Function<Result<Messages>(const std::string& path, Progress& progress)>;
 
     // `exporter` is a row of exporters().
     static Write jobOf(const Exporter& exporter, ExportSource source);

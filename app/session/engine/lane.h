@@ -3,12 +3,12 @@
 #pragma once
 
 #include <condition_variable>
-#include <functional>
 #include <memory>
 #include <mutex>
 #include <thread>
 #include <utility>
 
+#include "core/base/function.h"
 #include "sim/loop/control.h"
 
 namespace loom {
@@ -17,7 +17,7 @@ namespace loom {
 // cancels and joins; jobs must poll their control's progress.
 class Lane {
 public:
-    using Job = std::function<void(RunControl&)>;
+    using Job = Function<void(RunControl&)>;
 
     Lane();
     ~Lane();

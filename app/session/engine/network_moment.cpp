@@ -1,6 +1,6 @@
 #include "app/session/engine/network_moment.h"
 
-#include <algorithm>
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -34,7 +34,7 @@ double NetworkMoment::utilisation(LinkId link) const {
 }
 
 const FlowShare* NetworkMoment::find(const TransferKey& transfer) const {
-    const auto found = std::find_if(network.flows.begin(), network.flows.end(),
+    const auto found = ranges::find_if(network.flows,
                                     [&](const FlowShare& flow) { return transfer.names(flow.transfer); });
     return found == network.flows.end() ? nullptr : &*found;
 }

@@ -8,6 +8,7 @@
 #include <QFileInfo>
 
 #include "app/session/document/file_place.h"
+#include "core/base/ranges.h"
 #include "core/import/jobs/log_importer.h"
 #include "core/io/archive/run_file_open.h"
 #include "core/import/graph_edges.h"
@@ -111,7 +112,7 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
         scenario = underPolicyOfLog(*scenario);
         read->scheduler = (*scenario)->file.scheduler;
     } else if (scenario && opened.workload && platform.isEmpty() &&
-               std::ranges::any_of((*scenario)->warnings, tellsOfNarrowNodes)) {
+               ranges::any_of((*scenario)->warnings, tellsOfNarrowNodes)) {
         // The assumed nodes fit the widest task; else the first edit would write tasks of one core into the scenario.
         const Result<ImportedWorkload> tasks = imports.read(path, {});
         if (!tasks) return tasks.error();

@@ -4,6 +4,7 @@
 
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/base/statistics.h"
 #include "sim/sweep/contest.h"
 #include "sim/sweep/sweep.h"
@@ -28,7 +29,7 @@ std::vector<ContestCase> casesOf(const SweepResult& result, std::uint32_t seeds)
 // A row for each choice. A system makes a scenario of its own, so beside one every choice is a sweep.
 Result<SweepResult> sweepChoices(const ScenarioFile& file, const std::vector<Spec>& choices, std::uint32_t seeds,
                                  Progress& progress) {
-    if (!file.system && std::ranges::none_of(choices, isSystemChoice)) {
+    if (!file.system && ranges::none_of(choices, isSystemChoice)) {
         const Result<ScenarioPtr> scenario = resolveScenario(file);
         return scenario ? sweep({*scenario, {}, choices, {}, seeds}, 1, progress) : Result<SweepResult>(scenario.error());
     }

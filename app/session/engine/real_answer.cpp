@@ -1,8 +1,8 @@
 #include "app/session/engine/real_answer.h"
 
-#include <algorithm>
-
 #include "app/text/job_traits.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "sim/real/real_scenario.h"
 
 namespace loom {
@@ -14,8 +14,7 @@ constexpr double kLongestUnasked = 60;  // s
 Scenario withoutDefaultLimit(Scenario scenario) {
     Spec& kernel = scenario.file.real.kernel;
     const Result<const RegistryEntry*> entry = findEntry(kernelRegistry(), kernel.name, Message("kernel"));
-    const bool hasLimit =
-        entry && std::ranges::any_of((*entry)->params, [](const ParamDef& each) { return each.name == "limit"; });
+    const bool hasLimit = entry && ranges::any_of((*entry)->params, [](const ParamDef& each) { return each.name == "limit"; });
     if (hasLimit && kernel.find("limit") == nullptr) kernel.set("limit", "0");
     return scenario;
 }
@@ -35,7 +34,7 @@ RealAnswerPtr finishedAnswer(RealAnswer answer, Result<SameJob> job) {
 }  // namespace
 
 RealAnswerPtr measureAnswer(const Scenario& scenario, const RealOrder& order, RunControl& control,
-                            const std::function<void(const RealAnswerPtr&)>& started) {
+                            const Function<void(const RealAnswerPtr&)>& started) {
     RealAnswer answer;
     answer.feed = std::make_shared<ImageFeed>();
     answer.oneIn = order.oneIn;

@@ -1,7 +1,6 @@
 // The three answers as the desktop needs them: a measurement, and what can be said before there is one.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <optional>
 
@@ -9,6 +8,7 @@
 
 #include "app/session/engine/digest.h"
 #include "app/session/engine/real_order.h"
+#include "core/base/function.h"
 #include "sim/real/kernels/image_feed.h"
 #include "sim/real/same_job.h"
 #include "sim/analysis/calibrate/past_replay.h"
@@ -29,7 +29,7 @@ struct RealAnswer {
 // Blocks. A kernel shortens the job only where the scenario states its `limit`; a job over a minute is `tooLong` unless the order
 // allows it.
 RealAnswerPtr measureAnswer(const Scenario& scenario, const RealOrder& order, RunControl& control,
-                            const std::function<void(const RealAnswerPtr&)>& started);
+                            const Function<void(const RealAnswerPtr&)>& started);
 
 struct AnswersOverview {
     std::optional<ThreeAnswers> modelled{};  // on the scenario's own cluster

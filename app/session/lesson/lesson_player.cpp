@@ -9,6 +9,8 @@
 #include "app/course/catalogue/catalogue.h"
 #include "app/session/lesson/lesson_stage.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -62,7 +64,7 @@ LessonStage& LessonPlayer::stage() {
     return *stage_;
 }
 
-void LessonPlayer::work(std::function<Finish(const Progress&)> job) {
+void LessonPlayer::work(Function<Finish(const Progress&)> job) {
     job_.compute([job = std::move(job)](RunControl& control, const BackgroundJob::Post&) { return job(control.progress); });
 }
 
@@ -235,7 +237,7 @@ void LessonPlayer::goToStep(std::size_t step) {
 }
 
 std::size_t LessonPlayer::firstStopOf(std::size_t step) const {
-    return static_cast<std::size_t>(std::ranges::lower_bound(stops_, step, {}, &LessonStop::step) - stops_.begin());
+    return static_cast<std::size_t>(ranges::lower_bound(stops_, step, {}, &LessonStop::step) - stops_.begin());
 }
 
 const StudentGuess& LessonPlayer::guess() const {
@@ -243,7 +245,7 @@ const StudentGuess& LessonPlayer::guess() const {
     return record_.guessOf(planned.ask != nullptr ? planned.ask : planned.judged);
 }
 
-void LessonPlayer::changeGuess(const std::function<void(StudentGuess&)>& change) {
+void LessonPlayer::changeGuess(const Function<void(StudentGuess&)>& change) {
     if (moving_ || !stop_->ask) return;
     StudentGuess& changed = record_.guesses[stop_->ask->name];
     changed.form = formOfAsk(*stop_->ask);
@@ -374,7 +376,7 @@ void LessonPlayer::tryRun(std::size_t index) {
         if (!made) return [this, made] { emit message(errorText(made.error())); };
         return [this, tried, staged = stageRun(**made, RunSight::fresh)] {
             // The tried run is shown beside the run that the reveal uncovered.
-            const auto fresh = std::ranges::find(stop_->runs, RunSight::fresh, &StagedRun::sight);
+            const auto fresh = ranges::find(stop_->runs, RunSight::fresh, &StagedRun::sight);
             std::vector<StagedRun> runs{fresh != stop_->runs.end() ? *fresh : stop_->runs.back(), staged};
             runs.front().sight = RunSight::seen;
             runs.back().label = toQString(tried.words);

@@ -1,7 +1,6 @@
 // The lesson that is being played: where the student is, what was guessed, and what is displayed.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -13,6 +12,7 @@
 #include "app/session/engine/background_job.h"
 #include "app/session/lesson/lesson_progress.h"
 #include "app/session/lesson/prepared_stop.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -94,8 +94,8 @@ signals:
 
 private:
     // A job returns what is to be done with its result on the GUI thread. A newer job replaces it.
-    using Finish = std::function<void()>;
-    void work(std::function<Finish(const Progress&)> job);
+    using Finish = Function<void()>;
+    void work(Function<Finish(const Progress&)> job);
     void load(std::optional<LessonPlace> place);
     void take(const PlayedLesson& played, std::optional<LessonPlace> place);
     void drop(const QString& problem);
@@ -106,7 +106,7 @@ private:
     void enter(const PreparedStopPtr& stop);
     void store();
 
-    void changeGuess(const std::function<void(StudentGuess&)>& change);
+    void changeGuess(const Function<void(StudentGuess&)>& change);
     void commitGuess();
 
     [[nodiscard]] QString requestKey() const;

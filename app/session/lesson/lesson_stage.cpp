@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/style/theme.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -28,7 +29,7 @@ LessonStage::~LessonStage() { link_.setViews({}); }
 void LessonStage::show(std::vector<StagedRun> runs, bool editable, std::optional<Time> at) {
     emit aboutToChange();
     runs_ = std::move(runs);
-    const auto any = [&](RunSight sight) { return std::ranges::count(runs_, sight, &StagedRun::sight) > 0; };
+    const auto any = [&](RunSight sight) { return ranges::count(runs_, sight, &StagedRun::sight) > 0; };
     const auto rank = [](const StagedRun& run) {
         if (!run.run) return 0;
         return run.sight == RunSight::fresh ? 4 : run.opened ? 3 : run.sight == RunSight::seen ? 2 : 1;
@@ -84,7 +85,7 @@ void LessonStage::reach(Time guess) {
 }
 
 void LessonStage::fitAxis() {
-    const bool hides = std::ranges::count(runs_, RunSight::hidden, &StagedRun::sight) > 0;
+    const bool hides = ranges::count(runs_, RunSight::hidden, &StagedRun::sight) > 0;
     const RunPtr& baseline = studio_.view().ghost();
     const double known = std::max(latest_, baseline ? baseline->trace->end() : Time::zero()).seconds();
     const double guess = hides || reach_.seconds() <= known * kFarthestGuess ? reach_.seconds() : 0;

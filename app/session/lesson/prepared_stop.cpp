@@ -9,6 +9,7 @@
 #include "app/course/format/lesson_units.h"
 #include "app/course/pages/markdown.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -20,9 +21,9 @@ RunPtr pastOfRun(const Run& run, Time cut) {
     auto past = std::make_shared<Run>();
     auto scenario = std::make_shared<Scenario>(*run.scenario);
     const auto isAhead = [cut](const auto& fault) { return fault.at > cut || cut == Time::zero(); };
-    std::erase_if(scenario->file.failures.crashes, isAhead);  // their flags are drawn from the plan
-    std::erase_if(scenario->file.failures.slowdowns, isAhead);
-    std::erase_if(scenario->file.failures.cuts, isAhead);
+    ranges::erase_if(scenario->file.failures.crashes, isAhead);  // their flags are drawn from the plan
+    ranges::erase_if(scenario->file.failures.slowdowns, isAhead);
+    ranges::erase_if(scenario->file.failures.cuts, isAhead);
     past->scenario = scenario;
     past->messages = run.messages;  // reached only through records
     past->trace = std::make_shared<Trace>();
@@ -83,7 +84,7 @@ void prepareQuestion(const PlayedLesson& played, const LessonStop& stop, const S
 // picture.
 std::vector<LessonControl> controlsOfRequest(const Lesson& lesson, const DoBlock& request) {
     if (request.restricted) return request.controls;
-    const auto named = std::ranges::find(lesson.runs, request.play.base, &RunBlock::name);
+    const auto named = ranges::find(lesson.runs, request.play.base, &RunBlock::name);
     const bool borrows = request.play.settings.empty() && named != lesson.runs.end() && named->name != request.opened;
     std::vector<LessonControl> controls;
     for (const Setting& setting : borrows ? named->recipe.settings : request.play.settings)
@@ -140,7 +141,7 @@ std::vector<std::string> realRunsOfStop(const PlayedLesson& played, const Lesson
     std::vector<std::string> names;
     const auto add = [&](const LessonPart& part) {
         for (const std::string& name : played.missingRealRuns(part))
-            if (std::ranges::count(names, name) == 0) names.push_back(name);
+            if (ranges::count(names, name) == 0) names.push_back(name);
     };
     for (std::size_t i = stop.first; i < stop.end - (stop.ask != nullptr ? 1 : 0); ++i) add(played.lesson().parts[i]);
     if (stop.ask != nullptr) add(ProseBlock{.markdown = stop.ask->question});

@@ -6,6 +6,7 @@
 
 #include "app/course/format/lesson_units.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -17,8 +18,8 @@ std::optional<double> guessOfClass(std::vector<double> hands, bool numbers) {
     if (hands.empty()) return std::nullopt;
     std::ranges::sort(hands);
     if (numbers) return hands[(hands.size() - 1) / 2];
-    return std::ranges::max(
-        hands, {}, [&](double hand) { return std::ranges::upper_bound(hands, hand) - std::ranges::lower_bound(hands, hand); });
+    return std::ranges::max(hands, {},
+                            [&](double hand) { return ranges::upper_bound(hands, hand) - ranges::lower_bound(hands, hand); });
 }
 
 }  // namespace
@@ -32,8 +33,7 @@ bool StudentGuess::fits(const AskBlock& ask) const {
     const auto isValid = [&](double each) {
         return ask.number || (each >= 1 && each <= static_cast<double>(ask.choices.size()));
     };
-    return form == formOfAsk(ask) && isValid(value.value_or(1)) && isValid(first.value_or(1)) &&
-           std::ranges::all_of(hands, isValid);
+    return form == formOfAsk(ask) && isValid(value.value_or(1)) && isValid(first.value_or(1)) && ranges::all_of(hands, isValid);
 }
 
 void StudentGuess::resizeHands(const AskBlock& ask, std::size_t count, double added) {

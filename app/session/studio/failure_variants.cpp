@@ -1,10 +1,10 @@
 #include "app/session/studio/failure_variants.h"
 
-#include <algorithm>
 #include <cassert>
 #include <memory>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/scheduler.h"
 
@@ -14,7 +14,7 @@ Model modelWithFailures(const Model& model, const FailurePlan& plan, const RunLi
     auto file = std::make_shared<ScenarioFile>(*model.file);
     file->failures = plan;
     // A script may have changed between two runs of equal files.
-    if (std::ranges::any_of(schedulersInUse(*file), namesScript)) return {std::move(file), model.whatIf};
+    if (ranges::any_of(schedulersInUse(*file), namesScript)) return {std::move(file), model.whatIf};
     for (const RunEntry& entry : runs.entries()) {
         const Model& known = entry.model;
         if (known.whatIf == model.whatIf && known.file->failures == file->failures && *known.file == *file) return known;

@@ -14,6 +14,7 @@
 #include "app/text/marks.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -55,7 +56,7 @@ public:
         const std::string switchName = request_.switchName.toStdString();
         const std::vector<Topology::Vertex>& vertices = platform_.topology().vertices;
         // The plan knows a switch by name only where the platform does.
-        if (!switchName.empty() && std::ranges::count(vertices, switchName, &Topology::Vertex::name) == 1) {
+        if (!switchName.empty() && ranges::count(vertices, switchName, &Topology::Vertex::name) == 1) {
             plan_.cuts.push_back({switchName, at_, repair()});
         } else {
             for (const LinkId link : request_.links) plan_.cuts.push_back({platform_.link(link).name, at_, repair()});
@@ -72,7 +73,7 @@ public:
                                  : request_.reach == Reach::rack ? FaultScope::rack
                                                                  : FaultScope::region;
         if (target.empty()) return {};
-        if (std::ranges::any_of(plan_.crashes, [this](const NodeCrash& crash) { return holdsDown(crash); }))
+        if (ranges::any_of(plan_.crashes, [this](const NodeCrash& crash) { return holdsDown(crash); }))
             return {std::nullopt, tr("%1 is already down at %2.").arg(name, momentText(at_))};
         switch (request_.kind) {
             case Kind::slowDown:
@@ -141,7 +142,7 @@ std::optional<std::size_t> crashInFile(const Document& document, std::size_t ind
     const auto& written = document.model().file->failures.crashes;
     if (index >= shown.size()) return std::nullopt;
     if (shown.size() == written.size()) return index;
-    const auto found = std::ranges::find(written, shown[index]);
+    const auto found = ranges::find(written, shown[index]);
     return found == written.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - written.begin()));
 }
 

@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 
 #include <QObject>
 
 #include "app/session/document/document.h"
 #include "app/session/engine/engine.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -43,7 +43,7 @@ signals:
 private:
     struct PendingEdit {
         QString what;
-        std::function<void(ScenarioFile&)> change;
+        Function<void(ScenarioFile&)> change;
         bool isPlatform = false;
         Model before = {}, after = {};
     };

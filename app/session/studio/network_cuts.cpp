@@ -1,9 +1,8 @@
 #include "app/session/studio/network_cuts.h"
 
-#include <algorithm>
-
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -17,8 +16,8 @@ void cutNetwork(Studio& studio, const std::vector<NodeId>& nodes, const std::vec
     const Platform& platform = *studio.view().run()->scenario->platform;
     Partition cut{.groups = {{}, {}}, .at = studio.view().cursor()};
     for (std::uint32_t i = 0; i < platform.nodeCount(); ++i) {
-        const bool inside = std::ranges::count(nodes, NodeId(i)) > 0;
-        if (inside || others.empty() || std::ranges::count(others, NodeId(i)) > 0)
+        const bool inside = ranges::count(nodes, NodeId(i)) > 0;
+        if (inside || others.empty() || ranges::count(others, NodeId(i)) > 0)
             cut.groups[inside ? 0 : 1].push_back(platform.node(NodeId(i)).name);
     }
     if (cut.groups[0].empty() || cut.groups[1].empty()) return;
@@ -29,13 +28,13 @@ void cutNetwork(Studio& studio, const std::vector<NodeId>& nodes, const std::vec
 
 bool networkIsCut(Studio& studio) {
     const auto holds = [at = studio.view().cursor()](const Partition& partition) { return partitionHolds(partition, at); };
-    return !studio.document().empty() && std::ranges::any_of(studio.document().model().file->failures.partitions, holds);
+    return !studio.document().empty() && ranges::any_of(studio.document().model().file->failures.partitions, holds);
 }
 
 void healNetwork(Studio& studio) {
     const Time at = studio.view().cursor();
     FailurePlan plan = studio.document().model().file->failures;
-    std::erase_if(plan.partitions, [at](const Partition& partition) { return partition.at == at; });
+    ranges::erase_if(plan.partitions, [at](const Partition& partition) { return partition.at == at; });
     for (Partition& partition : plan.partitions)
         if (partitionHolds(partition, at)) partition.duration = at - partition.at;
     studio.faults().fork(at, Studio::tr("%1: the network heals").arg(momentText(at)), plan);

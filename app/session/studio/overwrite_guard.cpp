@@ -1,12 +1,12 @@
 #include "app/session/studio/overwrite_guard.h"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 
 #include <QFileInfo>
 
 #include "app/session/document/examples.h"
+#include "core/base/ranges.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/workload/workload_sources.h"
 
@@ -58,9 +58,7 @@ std::vector<NamedFile> OverwriteGuard::inputs() const {
     if (!document_.source().isEmpty()) files.push_back({FileRole::input, document_.source().toStdString()});
     std::vector<FilePtr> seen;
     const auto add = [&](const FilePtr& scenario) {
-        if (!scenario ||
-            std::any_of(seen.begin(), seen.end(), [&](const FilePtr& each) { return nameTheSame(*each, *scenario); }))
-            return;
+        if (!scenario || ranges::any_of(seen, [&](const FilePtr& each) { return nameTheSame(*each, *scenario); })) return;
         seen.push_back(scenario);
         for (NamedFile& named : namedFiles(*scenario)) files.push_back(std::move(named));
     };

@@ -1,11 +1,10 @@
 #include "app/session/studio/recent_files.h"
 
-#include <algorithm>
-
 #include <QFileInfo>
 #include <QSettings>
 
 #include "app/session/studio/studio.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -47,7 +46,7 @@ void RecentFiles::put(RecentFile file) {
     if (file.path.isEmpty()) return;
     load();
     file.path = QFileInfo(file.path).absoluteFilePath();
-    if (const auto known = std::ranges::find(files_, file.path, &RecentFile::path); known != files_.end()) {
+    if (const auto known = ranges::find(files_, file.path, &RecentFile::path); known != files_.end()) {
         if (file.kind == RecentFile::Kind::unknown) file.kind = known->kind;
         files_.erase(known);
     }
@@ -60,7 +59,7 @@ void RecentFiles::put(RecentFile file) {
 void RecentFiles::remove(const QString& path) {
     const QString absolute = QFileInfo(path).absoluteFilePath();
     load();
-    std::erase_if(files_, [&](const RecentFile& file) { return file.path == absolute; });
+    ranges::erase_if(files_, [&](const RecentFile& file) { return file.path == absolute; });
     store();
 }
 

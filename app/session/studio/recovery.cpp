@@ -10,6 +10,7 @@
 
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -187,11 +188,11 @@ void Recovery::lookInto(const QString& folder) {
         return;
     }
     const auto later = [&](const Found& each) { return each.note.when <= note->when; };
-    found_.insert(std::find_if(found_.begin(), found_.end(), later), {folder, *note, std::move(*lock)});
+    found_.insert(ranges::find_if(found_, later), {folder, *note, std::move(*lock)});
 }
 
 void Recovery::take(const QString& folder) {
-    const auto known = std::find_if(found_.begin(), found_.end(), [&](const Found& each) { return each.folder == folder; });
+    const auto known = ranges::find_if(found_, [&](const Found& each) { return each.folder == folder; });
     const int runs = known != found_.end() ? known->note.runs : 0;
     std::shared_ptr<Kept> next =
         own(folder, known != found_.end() ? Result<FolderLock>(std::move(known->lock)) : FolderLock::take(folder));
@@ -216,7 +217,7 @@ void Recovery::take(const QString& folder) {
 }
 
 void Recovery::discard(const QString& folder) {
-    const auto known = std::find_if(found_.begin(), found_.end(), [&](const Found& each) { return each.folder == folder; });
+    const auto known = ranges::find_if(found_, [&](const Found& each) { return each.folder == folder; });
     if (known == found_.end()) return;
     removeWorkspace(folder);
     found_.erase(known);

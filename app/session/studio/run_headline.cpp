@@ -16,6 +16,7 @@
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "core/base/money_text.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/scenario.h"
@@ -174,7 +175,7 @@ public:
         const FailureLedger& ledger = *digest_.failures;
         QStringList harm;
         if (!ledger.lostFiles.empty()) {
-            const bool madeAgain = std::ranges::all_of(ledger.lostFiles, &LostFile::madeAgain);
+            const bool madeAgain = ranges::all_of(ledger.lostFiles, &LostFile::madeAgain);
             const QString blocks = tr("%Ln block(s)", nullptr, static_cast<int>(ledger.lostBlocks));
             harm << (madeAgain ? tr("Data was lost at %1 and recomputed: %2 (%3).") : tr("Data was lost at %1: %2 (%3)."))
                         .arg(briefSeconds(ledger.lostFiles.front().at.seconds()), blocks,
@@ -290,10 +291,10 @@ private:
 QString bestByAccuracyAndCost(const Comparison& comparison, const std::vector<const CompareSide*>& sides) {
     const auto accuracyOf = [](const CompareSide* side) { return systemFigureOf(*side->run, "accuracy"); };
     const auto costOf = [](const CompareSide* side) { return systemFigureOf(*side->run, "cost"); };
-    if (!std::ranges::all_of(sides, [&](const CompareSide* side) { return accuracyOf(side) && costOf(side); })) return {};
+    if (!ranges::all_of(sides, [&](const CompareSide* side) { return accuracyOf(side) && costOf(side); })) return {};
     const auto say = [&](const QString& form, const CompareSide* side) {
         const auto place =
-            std::ranges::find(comparison.sides(), side, [](const auto& each) { return each.get(); }) - comparison.sides().begin();
+            ranges::find(comparison.sides(), side, [](const auto& each) { return each.get(); }) - comparison.sides().begin();
         return form.arg(Comparison::letterOf(static_cast<std::size_t>(place)), percentText(100 * *accuracyOf(side)),
                         toQString(formatMoney(*costOf(side), side->run->scenario->system->currency)));
     };
@@ -332,7 +333,7 @@ Headline runHeadline(Studio& studio) {
 Headline comparisonHeadline(const Comparison& comparison) {
     const auto& sides = comparison.sides();
     if (sides.empty()) return {RunHeadline::tr("Open a scenario to compare runs of it.")};
-    const auto there = std::ranges::count_if(sides, [](const auto& side) { return side->run || !side->wrong.isEmpty(); });
+    const auto there = ranges::count_if(sides, [](const auto& side) { return side->run || !side->wrong.isEmpty(); });
     if (there < std::ssize(sides)) return {RunHeadline::tr("Simulating: %1 of %2 runs are done…").arg(there).arg(sides.size())};
     std::vector<const CompareSide*> ended;
     for (const auto& side : sides)
@@ -351,7 +352,7 @@ Headline comparisonHeadline(const Comparison& comparison) {
     const auto unfinished = static_cast<int>(std::ssize(sides) - std::ssize(ended) - refusing.size());
     const QString detail =
         joinedSentences({unfinished == 0 ? QString() : RunHeadline::tr("%n run(s) did not end.", nullptr, unfinished), refused});
-    const auto ties = std::ranges::count(ended, best.seconds(), &CompareSide::seconds);
+    const auto ties = ranges::count(ended, best.seconds(), &CompareSide::seconds);
     if (ties == std::ssize(ended)) return {RunHeadline::tr("%1 runs end at the same time, %2.").arg(ties).arg(shortest), detail};
     const QString first = ties == 1 ? RunHeadline::tr("%1 ends first, at %2.").arg(winner, shortest)
                                     : RunHeadline::tr("%1 runs tie for first, at %2.").arg(ties).arg(shortest);

@@ -1,7 +1,5 @@
 #include "app/session/studio/studio.h"
 
-#include <algorithm>
-
 #include <QDir>
 #include <QFileInfo>
 
@@ -13,6 +11,7 @@
 #include "app/text/marks.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/task_workload.h"
 #include "core/schedule/scheduler.h"
@@ -304,7 +303,7 @@ bool Studio::runScript(const QString& path, QString* error) {
     const QString below = QDir(folder).relativeFilePath(path);
     const QString text = folder.isEmpty() || below.startsWith(QLatin1String("..")) ? path : below;
     const auto isIt = [&](const Spec& each) { return toQString(each.text()) == text; };
-    if (std::ranges::none_of(choicesInUse(*document_.model().file), isIt)) return setScheduler(text, error);
+    if (ranges::none_of(choicesInUse(*document_.model().file), isIt)) return setScheduler(text, error);
     document_.editFile(tr("changes in %1").arg(QFileInfo(path).fileName()), [](ScenarioFile&) {});
     return true;
 }
@@ -314,7 +313,7 @@ void Studio::followScript() {
     if (document_.empty() || script_.modified() || script_.mistake()) return;
     const ScenarioFile& file = *document_.model().file;
     const std::vector<Spec> schedulers = choicesInUse(file);
-    const auto script = std::ranges::find_if(schedulers, [](const Spec& each) { return namesScript(each); });
+    const auto script = ranges::find_if(schedulers, [](const Spec& each) { return namesScript(each); });
     if (script == schedulers.end()) return;
     const QString path = QFileInfo(QDir(toQString(file.baseFolder)), toQString(script->name)).absoluteFilePath();
     QString error;

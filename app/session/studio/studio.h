@@ -2,7 +2,6 @@
 // paint from. The window only shows it and passes on what people do.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -26,6 +25,7 @@
 #include "app/session/studio/study_variants.h"
 #include "app/state/playback.h"
 #include "app/state/view_state.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -81,7 +81,7 @@ public:
     // Opens a scenario that has no file. False if the user keeps the present document.
     bool openScenario(FilePtr file);
     // Asked when something read is about to replace the document.
-    void setMayReplace(std::function<bool()> ask) { mayReplace_ = std::move(ask); }
+    void setMayReplace(Function<bool()> ask) { mayReplace_ = std::move(ask); }
     // Puts a platform's file into the document: one undoable edit once it is known that the document's tasks can run on it.
     void usePlatform(const QString& path);
     // Reads the document's workload again, with this in place of what its file leaves out: the same.
@@ -172,7 +172,7 @@ private:
     StudyVariants variants_;
 
     bool cameOfARun_ = false;
-    std::function<bool()> mayReplace_;
+    Function<bool()> mayReplace_;
     OpenedFilesPtr openedTournament_;
     // These use the studio as the window does, so they go first.
     std::unique_ptr<RecentFiles> recent_;

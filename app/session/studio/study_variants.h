@@ -1,12 +1,12 @@
 // Remembers the original of each scenario that a study derived, so that the study keeps its question while one is displayed.
 #pragma once
 
-#include <algorithm>
 #include <cassert>
 #include <memory>
 #include <vector>
 
 #include "app/session/document/document.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -21,7 +21,7 @@ public:
     }
     // The scenario that the file was derived from, or the file itself if it is not a variant.
     [[nodiscard]] FilePtr originalOf(const FilePtr& file) const {
-        const bool isVariant = std::ranges::any_of(variants_, [&](const auto& variant) { return variant.lock() == file; });
+        const bool isVariant = ranges::any_of(variants_, [&](const auto& variant) { return variant.lock() == file; });
         return file && isVariant ? original_ : file;
     }
 

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/session/studio/studio.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -48,7 +49,7 @@ void BackgroundStudy::update() {
 
 void BackgroundStudy::start(Work next) {
     job_.start([this, question = question_, next = std::move(next)](Progress& progress, const BackgroundJob::Post& postOfJob) {
-        const BackgroundJob::Post post = [&](std::function<void()> action) {
+        const BackgroundJob::Post post = [&](Function<void()> action) {
             postOfJob([this, question, action = std::move(action)] {
                 if (question == question_) action();
             });

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 
 #include <QObject>
 #include <QString>
 
 #include "app/session/engine/background_job.h"
+#include "core/base/function.h"
 #include "core/base/result.h"
 
 namespace loom {
@@ -39,7 +39,7 @@ signals:
 
 protected:
     // Runs on another thread, so it owns what it reads. It hands results over through `post`.
-    using Work = std::function<Status(Progress& progress, const BackgroundJob::Post& post)>;
+    using Work = Function<Status(Progress& progress, const BackgroundJob::Post& post)>;
 
     explicit BackgroundStudy(Studio* studio);
     [[nodiscard]] Studio& studio() const { return *studio_; }

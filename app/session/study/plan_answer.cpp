@@ -5,6 +5,8 @@
 
 #include "app/session/study/plan_options.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "sim/plan/plan_evidence.h"
 
 namespace loom {
@@ -17,7 +19,7 @@ constexpr std::size_t kNightsOfFigure = 100;  // seeds for each band, heat map c
 class PlanSolver {
 public:
     PlanSolver(const PlanBasisPtr& basis, const PlanInputs& inputs, RunCache& cache, Progress& progress,
-               std::function<void(PlanAnswerPtr)> publish)
+               Function<void(PlanAnswerPtr)> publish)
         : answer_{{}, basis, inputs}, cache_(&cache), progress_(&progress), publish_(std::move(publish)) {}
 
     Status solve(PlanExtras extras) {
@@ -54,7 +56,7 @@ private:
     std::optional<PlanQuestion> askAgain(const PlanInputs& inputs, const std::vector<Axis>& axes) {
         std::optional<PlanQuestion> question = ask(inputs, axes);
         const PlanPoint& chosen = answer_.question.settings;
-        if (const auto added = std::ranges::find(chosen, kClusterAdd, &Setting::path); question && added != chosen.end())
+        if (const auto added = ranges::find(chosen, kClusterAdd, &Setting::path); question && added != chosen.end())
             question->settings.push_back(*added);
         return question;
     }
@@ -68,7 +70,7 @@ private:
         question->fillsSizes = inputs.axis.path == kClusterNodes && inputs.axis.listed.empty();
         question->leastRuns = kNightsOfFigure;
         status_ = searchPlan(*question, *cache_, *progress_, [this](const PlanResult& result) {
-            if (std::ranges::count(result.outcomes, std::size_t{0}, &PlanOutcome::runs) > 0) return;
+            if (ranges::count(result.outcomes, std::size_t{0}, &PlanOutcome::runs) > 0) return;
             static_cast<PlanResult&>(answer_) = result;
             answer_.values = result.question.axes.front().values;
             if (!result.settled) publishNews();
@@ -124,7 +126,7 @@ private:
         const bool ofSizes = answer_.inputs.axis.path == kClusterNodes;
         const std::vector<std::string> sizes =
             ofSizes ? answer_.values : axisValues(answer_.basis->defaults.axis, kMaxPlanColumns, answer_.inputs, *answer_.basis);
-        const auto firstEnough = std::ranges::find_if(answer_.outcomes, &PlanOutcome::enough);
+        const auto firstEnough = ranges::find_if(answer_.outcomes, &PlanOutcome::enough);
         const double own = answer_.inputs.mttf, middle = own > 0 ? own : answer_.basis->noticeableMttf;
         for (const double mttf : {0.0, roundedUpTime(3 * middle), middle, roundedUpTime(middle / 3)}) {
             PlanInputs inputs = answer_.inputs;
@@ -145,7 +147,7 @@ private:
     PlanAnswer answer_;
     RunCache* cache_;
     Progress* progress_;
-    std::function<void(PlanAnswerPtr)> publish_;
+    Function<void(PlanAnswerPtr)> publish_;
     Status status_ = Done{};
     std::size_t published_ = 0;  // the number of simulated runs at the last publication
 };
@@ -153,7 +155,7 @@ private:
 }  // namespace
 
 Status answerPlan(const PlanBasisPtr& basis, const PlanInputs& inputs, PlanExtras extras, RunCache& cache, Progress& progress,
-                  const std::function<void(PlanAnswerPtr)>& publish) {
+                  const Function<void(PlanAnswerPtr)>& publish) {
     return PlanSolver(basis, inputs, cache, progress, publish).solve(extras);
 }
 

@@ -1,10 +1,10 @@
 // What the Plan page shows: the result of sim/plan, with the heat map and the tables beside it.
 #pragma once
 
-#include <functional>
 #include <optional>
 
 #include "app/session/study/plan_question.h"
+#include "core/base/function.h"
 #include "sim/plan/cluster/plan_tables.h"
 #include "sim/plan/cluster/remarks.h"
 #include "sim/plan/plan_evidence.h"
@@ -41,7 +41,7 @@ struct PlanExtras {
 
 // Blocks, using all cores. `publish` gets every better answer; the last one depends on basis and inputs alone.
 Status answerPlan(const PlanBasisPtr& basis, const PlanInputs& inputs, PlanExtras extras, RunCache& cache, Progress& progress,
-                  const std::function<void(PlanAnswerPtr)>& publish);
+                  const Function<void(PlanAnswerPtr)>& publish);
 
 // The options of `clusterloom plan` that ask the question of the chart, or of the heat map where there is one.
 std::vector<std::string> planCommandOptions(const PlanAnswer& answer);

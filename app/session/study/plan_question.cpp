@@ -6,6 +6,8 @@
 #include "app/session/document/scenario_numbers.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/files/tournament/tournament.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/deployment.h"
@@ -48,7 +50,7 @@ PlanInputs defaultInputs(const PlanBasis& basis) {
 }  // namespace
 
 Result<PlanBasisPtr> planBasisOf(const std::shared_ptr<const ScenarioFile>& file, const Progress& progress,
-                                 const std::function<void(const Message&)>& preview) {
+                                 const Function<void(const Message&)>& preview) {
     const Result<PlanSubject> plain = planSubjectOf(file, progress);
     if (!plain) return plain.error();
     if (const Message first = preview ? preliminaryAnswerOf(*plain, file->plan, 0, progress) : Message(); !first.empty())
@@ -134,7 +136,7 @@ Result<std::vector<std::string>> readSchedulerList(const QString& list) {
     for (const std::string& part : splitList(list.toStdString())) {
         const Result<Spec> spec = readScheduler(toQString(part).trimmed());
         if (!spec) return spec.error();
-        if (std::ranges::count(schedulers, spec->text()) == 0) schedulers.push_back(spec->text());
+        if (ranges::count(schedulers, spec->text()) == 0) schedulers.push_back(spec->text());
     }
     if (schedulers.empty() || schedulers.size() > kMaxPlanRows)
         return failure("expected 1 to %1 schedulers, found %2", {kMaxPlanRows, schedulers.size()});

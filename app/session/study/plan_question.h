@@ -1,12 +1,12 @@
 // The inputs of the Plan page. All functions are pure. A night is one run under one seed.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "app/session/document/number_range.h"
+#include "core/base/function.h"
 #include "sim/plan/question.h"
 #include "sim/plan/round_values.h"
 
@@ -73,7 +73,7 @@ using PlanBasisPtr = std::shared_ptr<const PlanBasis>;
 // Simulates the scenario once, and a recorded log as often as it takes to learn from it. Before a long log is learnt,
 // `preview` gets a preliminary answer.
 Result<PlanBasisPtr> planBasisOf(const std::shared_ptr<const ScenarioFile>& file, const Progress& progress,
-                                 const std::function<void(const Message&)>& preview = {});
+                                 const Function<void(const Message&)>& preview = {});
 // After an edit of the scenario, inputs that were at their old default take the new default.
 PlanInputs withNewDefaults(PlanInputs inputs, const PlanInputs& before, const PlanBasis& basis);
 // A range around the present value; no axis for a path that the scenario lacks.

@@ -11,6 +11,8 @@
 #include "app/session/study/variant.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/scenario/operations/capacity_question.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "sim/analysis/calibrate/past_sentences.h"
@@ -45,7 +47,7 @@ void Planner::vary(PlanAxis PlanInputs::*axis, const std::string& path) {
     });
 }
 
-void Planner::edit(const std::function<void(PlanInputs&)>& change) {
+void Planner::edit(const Function<void(PlanInputs&)>& change) {
     if (!basis_) return;
     PlanInputs inputs = inputs_;
     change(inputs);
@@ -127,7 +129,7 @@ void Planner::setOptions(const QMap<QString, QString>& options) {
 }
 
 std::size_t Planner::selected() const {
-    const auto found = std::ranges::find(answer_->values, selected_);
+    const auto found = ranges::find(answer_->values, selected_);
     return found == answer_->values.end() ? answer_->chosen : static_cast<std::size_t>(found - answer_->values.begin());
 }
 

@@ -1,7 +1,6 @@
 // The cluster planner's inputs, and an answer that follows them and the document.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <optional>
 
@@ -9,6 +8,7 @@
 
 #include "app/session/study/background_study.h"
 #include "app/session/study/plan_answer.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -24,7 +24,7 @@ public:
     [[nodiscard]] const PlanBasisPtr& basis() const { return basis_; }
     [[nodiscard]] const PlanInputs& inputs() const { return inputs_; }
     // Both do nothing without a basis, and are undoable edits of the document's key "plan".
-    void edit(const std::function<void(PlanInputs&)>& change);
+    void edit(const Function<void(PlanInputs&)>& change);
     // Puts a path on an axis. Nodes that leave the first axis stay at the selected size.
     void vary(PlanAxis PlanInputs::*axis, const std::string& path);
     // Gives the second axis a path if it has none, without editing the document.

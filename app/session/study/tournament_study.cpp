@@ -1,7 +1,5 @@
 #include "app/session/study/tournament_study.h"
 
-#include <algorithm>
-
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QDir>
@@ -12,7 +10,9 @@
 #include "app/session/studio/recovery.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
 #include "core/base/hash.h"
+#include "core/base/ranges.h"
 #include "core/files/tournament/tournament_file.h"
 #include "core/scenario/scenario_paths.h"
 #include "core/scenario/scheduler_choice.h"
@@ -59,7 +59,7 @@ Result<Spec> chosenScheduler(const std::string& word, const FilePtr& open) {
 }
 
 // `describe` puts each entry into a scenario, which is then checked as it would be at the start of the tournament.
-Result<QStringList> checkedWords(const QString& list, const std::function<Status(const std::string&, ScenarioFile&)>& describe) {
+Result<QStringList> checkedWords(const QString& list, const Function<Status(const std::string&, ScenarioFile&)>& describe) {
     QStringList words;
     for (const std::string& word : splitList(list.toStdString())) {
         if (word.empty()) continue;
@@ -232,15 +232,15 @@ void TournamentStudy::followDocument() {
         Spec own = schedulersInUse(*open).front();
         if (namesScript(own)) own.name = absolutePath(own.name, open->baseFolder);
         if (const QString word = toQString(own.text()); word != ownScheduler_) {
-            std::erase_if(choice_.schedulers, [&](const TournamentEntry& entry) { return entry.word == ownScheduler_; });
-            ownScheduler_ = std::ranges::count(choice_.schedulers, word, &TournamentEntry::word) == 0 ? word : QString();
+            ranges::erase_if(choice_.schedulers, [&](const TournamentEntry& entry) { return entry.word == ownScheduler_; });
+            ownScheduler_ = ranges::count(choice_.schedulers, word, &TournamentEntry::word) == 0 ? word : QString();
             if (!ownScheduler_.isEmpty()) choice_.schedulers.insert(choice_.schedulers.begin(), {word});
         }
     }
     emit choiceReplaced();
 }
 
-void TournamentStudy::work(std::function<Status(Progress&, const BackgroundJob::Post&)> step) {
+void TournamentStudy::work(Function<Status(Progress&, const BackgroundJob::Post&)> step) {
     error_.reset();
     job_.start([this, step = std::move(step)](Progress& progress, const BackgroundJob::Post& post) {
         if (const Status done = step(progress, post); !done) post([this, done] { error_ = done.error(); });

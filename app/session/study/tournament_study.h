@@ -10,6 +10,7 @@
 #include <QObject>
 
 #include "app/session/engine/background_job.h"
+#include "core/base/function.h"
 #include "sim/sweep/tournament_description.h"
 
 namespace loom {
@@ -88,7 +89,7 @@ signals:
     void choiceReplaced();
 
 private:
-    void work(std::function<Status(Progress&, const BackgroundJob::Post&)> step);
+    void work(Function<Status(Progress&, const BackgroundJob::Post&)> step);
     void publish(const Tournament& tournament, const QString& path, const Status& saved, const BackgroundJob::Post& post);
     Status run(Tournament& tournament, const QString& path, Progress& progress, const BackgroundJob::Post& post);
     Status saveAndPublish(const Tournament& tournament, const QString& path, const BackgroundJob::Post& post);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/text/scheduler_text.h"
+#include "core/base/ranges.h"
 #include "core/scenario/own_system.h"
 #include "core/systems/system.h"
 
@@ -16,7 +17,7 @@ void addSystemVariants(const Spec& system, const char* key, const std::vector<st
     for (const std::string& value : values) {
         Spec variant = system;
         if (value != (own != nullptr ? *own : values.front())) variant.set(key, value);
-        if (const Spec choice = choiceOfSystem(variant); std::ranges::find(choices, choice) == choices.end())
+        if (const Spec choice = choiceOfSystem(variant); ranges::find(choices, choice) == choices.end())
             choices.push_back(choice);
     }
 }

@@ -11,6 +11,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 
@@ -147,7 +148,7 @@ void Comparison::take(CompareSide& side, RunPtr run, DigestPtr digest, const QSt
     side.wrong = wrong;
     side.view.setHorizon(Time::zero());
     side.view.setRun(side.run);
-    const auto at = std::find_if(sides_.begin(), sides_.end(), [&](const auto& each) { return each.get() == &side; });
+    const auto at = ranges::find_if(sides_, [&](const auto& each) { return each.get() == &side; });
     emit sideChanged(static_cast<int>(at - sides_.begin()));
 }
 
@@ -196,7 +197,7 @@ QString Comparison::nameOf(const CompareSide& side) const {
     if (entry == nullptr) return toQString(side.scheduler.text());
     // Panes have letters too, so a run with a name or a file of its own goes without its letter.
     const bool named = !entry->name.isEmpty() || (entry->run && !entry->run->savedBy.empty());
-    const bool unique = std::ranges::count(runs_->entries(), entry->caption(), &RunEntry::caption) == 1;
+    const bool unique = ranges::count(runs_->entries(), entry->caption(), &RunEntry::caption) == 1;
     return named && unique ? entry->caption() : entry->labelledCaption();
 }
 

@@ -1,8 +1,7 @@
 #include "app/session/workspace/run_diff.h"
 
-#include <algorithm>
-
 #include "app/state/selection.h"
+#include "core/base/ranges.h"
 #include "sim/analysis/explain/reasons.h"
 
 namespace loom {
@@ -54,8 +53,7 @@ const Parting* RunDiff::step(int direction, Time cursor) {
     const auto count = static_cast<int>(all.size());
     int next = parting_ + direction;
     if (parting_ < 0 || cursor != all[static_cast<std::size_t>(parting_)].at) {
-        const auto after =
-            std::ranges::find_if(all, [&](const Parting& p) { return direction > 0 ? p.at > cursor : p.at >= cursor; });
+        const auto after = ranges::find_if(all, [&](const Parting& p) { return direction > 0 ? p.at > cursor : p.at >= cursor; });
         next = static_cast<int>(after - all.begin()) - (direction > 0 ? 0 : 1);
         if (direction > 0 && cursor == Time::zero()) next = 0;
         // After playback the cursor is at the end, so the first step wraps around.

@@ -1,5 +1,6 @@
 #include "app/session/workspace/run_list.h"
 
+#include "core/base/ranges.h"
 #include "core/scenario/operations/capacity_question.h"
 
 #include <algorithm>
@@ -14,7 +15,7 @@ void RunList::clear() {
 }
 
 int RunList::add(RunEntry entry) {
-    const auto awaited = std::find_if(entries_.begin(), entries_.end(), [&](const RunEntry& e) { return !e.run && e.model == entry.model; });
+    const auto awaited = ranges::find_if(entries_, [&](const RunEntry& e) { return !e.run && e.model == entry.model; });
     const bool sameDrag = !entries_.empty() && entry.mergeKey >= 0 && entries_.back().mergeKey == entry.mergeKey && !entries_.back().kept();
     if (awaited != entries_.end() && entry.run && entry.run->world == WorldKind::simulated) {
         awaited->run = entry.run;
@@ -64,7 +65,7 @@ void RunList::restore(std::vector<RunEntry> entries) {
 }
 
 RunEntry* RunList::find(int serial) {
-    const auto found = std::find_if(entries_.begin(), entries_.end(), [&](const RunEntry& e) { return e.serial == serial; });
+    const auto found = ranges::find_if(entries_, [&](const RunEntry& e) { return e.serial == serial; });
     return found == entries_.end() ? nullptr : &*found;
 }
 
@@ -93,7 +94,7 @@ void RunList::setPinned(int serial, bool pinned) {
 }
 
 const RunEntry* RunList::bySerial(int serial) const {
-    const auto found = std::find_if(entries_.begin(), entries_.end(), [&](const RunEntry& e) { return e.serial == serial; });
+    const auto found = ranges::find_if(entries_, [&](const RunEntry& e) { return e.serial == serial; });
     return found == entries_.end() ? nullptr : &*found;
 }
 
@@ -103,13 +104,13 @@ void RunList::followQuestion(const Model& model) {
 }
 
 const RunEntry* RunList::byModel(const Model& model) const {
-    const auto found = std::find_if(entries_.begin(), entries_.end(),
+    const auto found = ranges::find_if(entries_,
                                     [&](const RunEntry& e) { return e.run && e.model == model && e.run->world == WorldKind::simulated; });
     return found == entries_.end() ? nullptr : &*found;
 }
 
 const RunEntry* RunList::byRun(const RunPtr& run) const {
-    const auto found = std::find_if(entries_.begin(), entries_.end(), [&](const RunEntry& e) { return run && e.run == run; });
+    const auto found = ranges::find_if(entries_, [&](const RunEntry& e) { return run && e.run == run; });
     return found == entries_.end() ? nullptr : &*found;
 }
 
@@ -126,7 +127,7 @@ void RunList::forgetOld() {
     const auto worth = [&](const RunEntry& entry) {
         return entry.beforeSlider ? 2 : entry.mergeKey >= 0 ? 0 : 1;
     };
-    for (auto loose = std::count_if(entries_.begin(), entries_.end(), [](const RunEntry& e) { return !e.kept(); });
+    for (auto loose = ranges::count_if(entries_, [](const RunEntry& e) { return !e.kept(); });
          loose > static_cast<std::ptrdiff_t>(kMost); --loose) {
         auto goes = entries_.end();
         for (auto each = entries_.begin(); each != entries_.end(); ++each) {

@@ -14,6 +14,7 @@
 #include "app/session/engine/digest.h"
 #include "app/text/text.h"
 #include "core/base/file.h"
+#include "core/base/ranges.h"
 #include "core/files/runfile/run_file.h"
 #include "core/scenario/editing/unfinished.h"
 
@@ -165,13 +166,13 @@ WorkspaceWriter::WorkspaceWriter(QString folder) : folder_(std::move(folder)) {
 
 Result<int> WorkspaceWriter::numberOf(const FilePtr& file) {
     if (!file) return 0;
-    const auto known = std::find_if(parts_.begin(), parts_.end(), [&](const Part& part) { return part.file == file; });
+    const auto known = ranges::find_if(parts_, [&](const Part& part) { return part.file == file; });
     if (known != parts_.end()) return known->number;
     Part part{file, last_ + 1, last_ + 1};
     ScenarioFile text = *file;
     const bool inside = std::holds_alternative<InlineWorkload>(file->workload) && !hasNoTasks(file->workload);
-    const auto same = std::find_if(parts_.begin(), parts_.end(),
-                                   [&](const Part& other) { return inside && other.file->workload == file->workload; });
+    const auto same =
+        ranges::find_if(parts_, [&](const Part& other) { return inside && other.file->workload == file->workload; });
     if (same != parts_.end()) {
         part.workloadIn = same->workloadIn;
         text.workload = ScenarioFile().workload;
@@ -231,7 +232,7 @@ Status WorkspaceWriter::write(const Workspace& workspace) {
     Status leftOut = Done{};  // a run that does not fit on the disk must not block the rest
     for (const RunEntry& entry : workspace.runs) {
         const bool real = entry.run && entry.run->world == WorldKind::real;
-        if (real && std::find(realRuns_.begin(), realRuns_.end(), entry.serial) == realRuns_.end()) {
+        if (real && ranges::find(realRuns_, entry.serial) == realRuns_.end()) {
             if (Status saved = saveRun(*entry.run, QDir(folder_).filePath(realRunName(entry.serial)).toStdString(),
                                        QCoreApplication::applicationVersion().toStdString());
                 !saved) {
@@ -266,13 +267,12 @@ Status WorkspaceWriter::write(const Workspace& workspace) {
 
 // Also deletes unused files that an earlier writer left in the folder.
 void WorkspaceWriter::dropUnused(const std::vector<int>& used, const QStringList& realRuns) {
-    const auto isUsed = [&](int number) { return std::find(used.begin(), used.end(), number) != used.end(); };
+    const auto isUsed = [&](int number) { return ranges::find(used, number) != used.end(); };
     std::vector<int> holders;
     for (const Part& part : parts_)
         if (isUsed(part.number)) holders.push_back(part.workloadIn);
-    std::erase_if(parts_, [&](const Part& part) {
-        return !isUsed(part.number) && std::find(holders.begin(), holders.end(), part.number) == holders.end();
-    });
+    ranges::erase_if(
+        parts_, [&](const Part& part) { return !isUsed(part.number) && ranges::find(holders, part.number) == holders.end(); });
     QStringList needed = realRuns;
     for (const Part& part : parts_) needed << scenarioName(part.number);
     QDir folder(folder_);

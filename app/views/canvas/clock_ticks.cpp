@@ -9,6 +9,7 @@
 
 #include "app/text/job_messages.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -41,7 +42,7 @@ std::vector<TimeTick> clockTicks(Time begin, Time end, int most, WallTime zero) 
     // Weekdays cannot tell weeks apart, and a clock shows no fractions of a second.
     if (span < 3 || (!zero.dated && least > kSecondsInDay)) return timeTicks(begin, end, most);
     if (least > 2 * kWeek) return monthTicks(begin, end, least, zero);
-    const auto fitting = std::ranges::lower_bound(kClockSteps, least);
+    const auto fitting = ranges::lower_bound(kClockSteps, least);
     const double step = fitting != kClockSteps.end() ? *fitting : std::ceil(least / kWeek) * kWeek;
     const double sinceMonday = zero.seconds - WallTime::kFirstMonday;
     const double first = std::ceil((sinceMonday + begin.seconds()) / step) * step - sinceMonday;

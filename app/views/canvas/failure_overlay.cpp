@@ -11,6 +11,8 @@
 #include "app/text/marks.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/stripes.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/domains/storage/storage_history.h"
 
 namespace loom {
@@ -67,14 +69,14 @@ RecoveryArrows RecoveryArrows::at(const ViewState& state) {
         return &found.targets[to];
     };
     const auto beginOf = [&](std::uint32_t redo) { return history.redos()[redo].begin; };
-    auto begun = std::ranges::upper_bound(history.redosBegun(), now, {}, beginOf);
+    auto begun = ranges::upper_bound(history.redosBegun(), now, {}, beginOf);
     for (std::size_t read = 0; read < kMaxRecoveriesRead && begun != history.redosBegun().begin(); ++read) {
         const Redo& redo = history.redos()[*--begun];
         if (Target* target = add(redo.from, redo.to, redo.end)) ++target->tasks;
     }
     const StorageHistory* storage = history.storage();
     if (storage == nullptr) return found;
-    auto recovery = std::ranges::upper_bound(storage->recoveries, now, {}, &StorageRecovery::first);
+    auto recovery = ranges::upper_bound(storage->recoveries, now, {}, &StorageRecovery::first);
     for (std::size_t read = 0; read < kMaxRecoveriesRead && recovery != storage->recoveries.begin(); ++read) {
         --recovery;
         if (Target* target = add(recovery->lostOn, recovery->madeOn, recovery->last))
@@ -84,7 +86,7 @@ RecoveryArrows RecoveryArrows::at(const ViewState& state) {
     return found;
 }
 
-FailureOverlay::FailureOverlay(QPainter& painter, const ViewState& state, std::function<QRectF(NodeId)> boxOf)
+FailureOverlay::FailureOverlay(QPainter& painter, const ViewState& state, Function<QRectF(NodeId)> boxOf)
     : painter_(painter), state_(state), boxOf_(std::move(boxOf)), arrows_(RecoveryArrows::at(state)) {}
 
 // In a large box the stripes keep to the right edge, so that its text stays legible.
@@ -191,7 +193,7 @@ void FailureOverlay::paintArrows(bool byRack) const {
 
 QString FailureOverlay::legend() const {
     const auto any = [this](std::size_t RecoveryArrows::Target::*count) {
-        return std::ranges::any_of(arrows_.targets, [count](const auto& target) { return target.second.*count > 0; });
+        return ranges::any_of(arrows_.targets, [count](const auto& target) { return target.second.*count > 0; });
     };
     QStringList parts;
     if (any(&RecoveryArrows::Target::tasks)) parts << tr("↻ tasks");

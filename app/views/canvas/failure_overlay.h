@@ -2,7 +2,6 @@
 // again.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -11,6 +10,7 @@
 #include <QRectF>
 
 #include "app/state/view_state.h"
+#include "core/base/function.h"
 
 class QPainter;
 class QPainterPath;
@@ -46,7 +46,7 @@ class FailureOverlay {
     Q_DECLARE_TR_FUNCTIONS(FailureOverlay)
 
 public:
-    FailureOverlay(QPainter& painter, const ViewState& state, std::function<QRectF(NodeId)> boxOf);
+    FailureOverlay(QPainter& painter, const ViewState& state, Function<QRectF(NodeId)> boxOf);
 
     [[nodiscard]] const RecoveryArrows& arrows() const { return arrows_; }
     // Stripes and frames on nodes that are paused, suspected, cut off or without their disk.
@@ -66,7 +66,7 @@ private:
 
     QPainter& painter_;
     const ViewState& state_;
-    std::function<QRectF(NodeId)> boxOf_;
+    Function<QRectF(NodeId)> boxOf_;
     RecoveryArrows arrows_;
 };
 

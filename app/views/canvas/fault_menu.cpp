@@ -9,6 +9,7 @@
 #include "app/state/fault_request.h"
 #include "app/text/text.h"
 #include "app/views/canvas/time_axis.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -128,7 +129,7 @@ FaultRequest faultTargetNamed(const ViewState& state, const QStringList& names) 
     const Platform& platform = *state.run()->scenario->platform;
     const Topology& topology = platform.topology();
     const auto vertexOf = [&](const QString& name) {
-        return static_cast<std::uint32_t>(std::ranges::find(topology.vertices, name.toStdString(), &Topology::Vertex::name) -
+        return static_cast<std::uint32_t>(ranges::find(topology.vertices, name.toStdString(), &Topology::Vertex::name) -
                                           topology.vertices.begin());
     };
     const std::uint32_t first = vertexOf(names.front()), last = vertexOf(names.back());

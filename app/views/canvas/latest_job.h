@@ -1,11 +1,11 @@
 // Work of which only the newest request matters: layouts and layers while a person zooms.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <optional>
 
 #include "app/views/canvas/latest_work.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -14,9 +14,9 @@ namespace loom {
 template <class Result>
 class LatestJob {
 public:
-    using Work = std::function<Result(const Progress*)>;
+    using Work = Function<Result(const Progress*)>;
 
-    explicit LatestJob(std::function<void(Result)> deliver) : deliver_(std::move(deliver)) {}
+    explicit LatestJob(Function<void(Result)> deliver) : deliver_(std::move(deliver)) {}
 
     // `abandon`: what runs now is of no use any more.
     void request(Work work, bool abandon) {
@@ -41,7 +41,7 @@ private:
         std::optional<Result> result;
     };
 
-    std::function<void(Result)> deliver_;
+    Function<void(Result)> deliver_;
     LatestWork latest_;
 };
 

@@ -9,6 +9,7 @@
 #include "app/text/system_text.h"
 #include "app/views/canvas/pixels.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -40,7 +41,7 @@ QColor groupColor(std::uint8_t group) {
 }
 
 std::uint8_t waitGroup(double seconds) {
-    return static_cast<std::uint8_t>(std::ranges::lower_bound(kWaitLimits, seconds) - std::begin(kWaitLimits));
+    return static_cast<std::uint8_t>(ranges::lower_bound(kWaitLimits, seconds) - std::begin(kWaitLimits));
 }
 
 QColor waitColor(std::uint8_t group) { return QColor(kWaitColors[std::min<std::size_t>(group, std::size(kWaitLimits))]); }
@@ -87,7 +88,7 @@ void TaskGroups::groupWorkloads(const Scenario& scenario) {
 
 std::uint8_t TaskGroups::workloadGroup(TaskId task) const {
     if (firstTasks_.empty()) return kNoGroup;
-    return static_cast<std::uint8_t>(std::ranges::upper_bound(firstTasks_, task.value) - firstTasks_.begin() - 1);
+    return static_cast<std::uint8_t>(ranges::upper_bound(firstTasks_, task.value) - firstTasks_.begin() - 1);
 }
 
 void TaskGroups::groupKinds() {

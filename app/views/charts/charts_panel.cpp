@@ -11,6 +11,7 @@
 #include "app/views/study/figure_text.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/results/bill/bill_text.h"
 
 namespace loom {
@@ -21,7 +22,7 @@ constexpr int kValueGutter = 70;
 
 double stepValue(const Series& series, Time time) {
     if (series.time.empty() || time > Time::fromSeconds(series.time.back())) return 0;
-    const auto after = std::ranges::upper_bound(series.time, time, {}, Time::fromSeconds);
+    const auto after = ranges::upper_bound(series.time, time, {}, Time::fromSeconds);
     return after == series.time.begin() ? 0 : series.value[after - series.time.begin() - 1];
 }
 
@@ -221,7 +222,7 @@ TwinCell ChartsPanel::twinCell(int row, int column) const {
     return {plottedText(value, column - 1), value};
 }
 
-int ChartsPanel::selectedTwinRow() const { return static_cast<int>(std::ranges::upper_bound(steps_, studio_->view().cursor()) - steps_.begin()) - 1; }
+int ChartsPanel::selectedTwinRow() const { return static_cast<int>(ranges::upper_bound(steps_, studio_->view().cursor()) - steps_.begin()) - 1; }
 
 void ChartsPanel::selectTwinRow(int row) {
     if (row >= 0 && row < twinRowCount()) studio_->view().setCursor(steps_[row]);

@@ -1,6 +1,5 @@
 #include "app/views/compare/compared_runs.h"
 
-#include <algorithm>
 #include <iterator>
 #include <optional>
 
@@ -8,6 +7,7 @@
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/results/bill/bill_text.h"
 #include "core/systems/system.h"
 
@@ -15,8 +15,8 @@ namespace loom {
 
 QList<int> ComparedRuns::columnsOf(const Comparison& comparison) {
     const auto anyHas = [&](int column) {
-        return std::ranges::any_of(comparison.sides(),
-                                   [&](const auto& side) { return cell(comparison, *side, column).bare.isValid(); });
+        return ranges::any_of(comparison.sides(),
+                              [&](const auto& side) { return cell(comparison, *side, column).bare.isValid(); });
     };
     QList<int> columns{nameColumn, makespanColumn, ratioColumn, utilisationColumn, movedColumn};
     if (anyHas(meanWaitColumn)) columns = QList<int>{nameColumn, meanWaitColumn, p95WaitColumn} + columns.mid(1);

@@ -1,12 +1,11 @@
 #include "app/views/compare/pane_legend.h"
 
-#include <algorithm>
-
 #include <QPainter>
 
 #include "app/text/marks.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timecanvas/time_painter.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -23,7 +22,7 @@ bool PaneLegend::gather(const std::vector<const TimeCanvas*>& canvases, QSize pa
             const auto same = [&](const TimeLegendEntry& other) {
                 return other.text == entry.text && other.look.fill == entry.look.fill;
             };
-            if (std::ranges::any_of(entries_, same)) continue;
+            if (ranges::any_of(entries_, same)) continue;
             entries_.push_back(entry);
             texts << entry.text;
             source_ = &canvas->source();

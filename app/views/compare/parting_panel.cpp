@@ -13,6 +13,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/own_schedulers.h"
 #include "core/systems/system_reasons.h"
@@ -137,7 +138,7 @@ void PartingPanel::showHalf(const Half& half, std::size_t place, NodeId node, co
     half.rule->setText(there                 ? half.model->reason()
                        : decision == nullptr ? tr("Asking the scheduler …")
                                              : tr("The scheduler was not asked about this task in this run."));
-    if (std::ranges::any_of(schedulersInUse(side.run->scenario->file), namesOwnScheduler))
+    if (ranges::any_of(schedulersInUse(side.run->scenario->file), namesOwnScheduler))
         half.rule->setText(tr("Its scheduler is a part of another program, and cannot be asked here."));
     if (side.run->scenario->system) {
         const RunDifference& runs = *comparison_->diff().difference();

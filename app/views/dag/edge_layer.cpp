@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/views/canvas/pixels.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -132,8 +133,8 @@ std::vector<std::uint32_t> visibleEdges(const DagScene& scene, const QRectF& wor
         if (touches(edgeEnds(scene.layout, scene.edgeSource[e], scene.edgeTarget[e]), world)) visible.push_back(e);
     }
     if (notAdded.empty()) return visible;
-    std::erase_if(visible, [&](std::uint32_t e) {
-        const auto block = std::ranges::upper_bound(notAdded, scene.edgeTarget[e], {}, &TaskBlock::end);
+    ranges::erase_if(visible, [&](std::uint32_t e) {
+        const auto block = ranges::upper_bound(notAdded, scene.edgeTarget[e], {}, &TaskBlock::end);
         return block != notAdded.end() && block->first <= scene.edgeTarget[e];
     });
     return visible;

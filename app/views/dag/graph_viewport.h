@@ -8,6 +8,7 @@
 #include "app/views/canvas/vector_paintable.h"
 #include "app/views/dag/group_layout.h"
 #include "app/views/dag/task_map.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -21,7 +22,7 @@ public:
     static constexpr int kLowestStrip = 110, kHighestStrip = 260, kStripMargin = 8;
 
     // `widget` gives size and font.
-    GraphViewport(const QWidget& widget, std::function<void()> edgesArrived) : widget_(widget), map_(std::move(edgesArrived)) {}
+    GraphViewport(const QWidget& widget, Function<void()> edgesArrived) : widget_(widget), map_(std::move(edgesArrived)) {}
 
     // Opened groups stay open in a scene of the same shape.
     void setScene(ScenarioPtr scenario, DagScenePtr scene);

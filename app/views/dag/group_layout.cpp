@@ -8,6 +8,7 @@
 
 #include "app/views/canvas/box_painting.h"
 #include "app/views/dag/group_text.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -120,7 +121,7 @@ private:
             for (const QString& label : box->labels) widest = std::max(widest, detail_.horizontalAdvance(label));
             box->chip = {std::ceil(widest) + kChipPadding + 1, line_ + 10};
         }
-        std::erase_if(boxes, std::mem_fn(&GroupBox::isCard));
+        ranges::erase_if(boxes, std::mem_fn(&GroupBox::isCard));
         return boxes;
     }
 
@@ -128,7 +129,7 @@ private:
     [[nodiscard]] double headingHeight() const { return (out_.oneLineHeadings ? 1 : 2) * line_ + 6; }
     // Lines between boxes that are not neighbours run below the row.
     [[nodiscard]] double roomForLines() const {
-        return std::ranges::any_of(out_.links, [](const GroupLink& link) { return link.between.to != link.between.from + 1; })
+        return ranges::any_of(out_.links, [](const GroupLink& link) { return link.between.to != link.between.from + 1; })
                    ? kGroupRowGap - 4
                    : 0;
     }
@@ -148,7 +149,7 @@ private:
     }
 
     [[nodiscard]] double gapAfter(std::size_t box) const {
-        const auto link = std::ranges::find_if(
+        const auto link = ranges::find_if(
             out_.links, [box](const GroupLink& each) { return each.between.from == box && each.between.to == box + 1; });
         return link == out_.links.end() || link->label.isEmpty()
                    ? kGroupGap
@@ -262,7 +263,7 @@ private:
             else if (lines < kMaxGroupLines)
                 link.shape = lineBetween(from, to, lines++);
         }
-        out_.linksLeftOut = std::erase_if(out_.links, [](const GroupLink& link) { return link.shape.isEmpty(); });
+        out_.linksLeftOut = ranges::erase_if(out_.links, [](const GroupLink& link) { return link.shape.isEmpty(); });
     }
 
     const Grouping& grouping_;
@@ -285,12 +286,12 @@ QRectF GroupBox::boxOf(std::uint32_t place) const {
 }
 
 int GroupLayout::boxAt(QPointF position) const {
-    const auto found = std::ranges::find_if(boxes, [position](const GroupBox& box) { return box.frame.contains(position); });
+    const auto found = ranges::find_if(boxes, [position](const GroupBox& box) { return box.frame.contains(position); });
     return found == boxes.end() ? -1 : static_cast<int>(found - boxes.begin());
 }
 
 int GroupLayout::boxWith(std::uint32_t place) const {
-    const auto found = std::ranges::upper_bound(boxes, place, {}, [](const GroupBox& box) { return box.range.end; });
+    const auto found = ranges::upper_bound(boxes, place, {}, [](const GroupBox& box) { return box.range.end; });
     return found == boxes.end() || !found->range.has(place) ? -1 : static_cast<int>(found - boxes.begin());
 }
 

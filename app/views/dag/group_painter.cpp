@@ -12,6 +12,7 @@
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/dag/group_text.h"
 #include "app/views/dag/recovery_marks.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -61,7 +62,7 @@ void paintLinkFlows(QPainter& painter, const GroupLink& link, const std::vector<
 void paintProgressBar(QPainter& painter, const QRectF& bar, const StateCounts& counts) {
     constexpr double kNarrowest = 2;
     const Theme& theme = Theme::instance();
-    const auto present = std::ranges::count_if(counts.byState, [](std::uint32_t count) { return count > 0; });
+    const auto present = ranges::count_if(counts.byState, [](std::uint32_t count) { return count > 0; });
     const double perTask = (bar.width() - kNarrowest * static_cast<double>(present)) / counts.total;
     painter.fillRect(bar, theme.colors().panel);
     QRectF part(bar.topLeft(), QSizeF(0, bar.height()));
@@ -80,8 +81,7 @@ void paintProgressBar(QPainter& painter, const QRectF& bar, const StateCounts& c
 // A card whose tasks share a group colour is outlined in it.
 QPen cardOutline(const GraphFrame& frame, std::span<const TaskId> tasks) {
     const std::uint8_t color = frame.colorOf(tasks.front());
-    const bool shared =
-        color != kNoGroup && std::ranges::all_of(tasks, [&](TaskId task) { return frame.colorOf(task) == color; });
+    const bool shared = color != kNoGroup && ranges::all_of(tasks, [&](TaskId task) { return frame.colorOf(task) == color; });
     return shared ? QPen(groupColor(color), 2) : QPen(Theme::instance().colors().border, 1);
 }
 
@@ -162,7 +162,7 @@ void paintGroups(QPainter& painter, const GraphFrame& frame, const DagScene& sce
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(fonts.detail);
     // Lines end at a block, not at one of its chips, so blocks get a background if there are lines.
-    if (!std::ranges::all_of(layout.links, &GroupLink::band))
+    if (!ranges::all_of(layout.links, &GroupLink::band))
         for (const GroupBox& box : layout.boxes)
             if (!box.isCard()) painter.fillRect(box.frame + (QMarginsF() + 3), colors.window);
     for (const GroupLink& link : layout.links) {

@@ -9,6 +9,7 @@
 #include "app/text/text.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/state_glyph.h"
+#include "core/base/ranges.h"
 #include "core/scenario/task_workload.h"
 
 namespace loom {
@@ -20,7 +21,7 @@ constexpr qsizetype kLongestGroupName = 32, kLongestChipLabel = 24;
 // The length of the names' common prefix, which ends neither inside a word nor inside a number.
 qsizetype sharedPrefix(const QStringList& names) {
     const QString& first = names.front();
-    if (names.size() == 1) return std::ranges::find_if(first, [](QChar c) { return c.isDigit(); }) - first.begin();
+    if (names.size() == 1) return ranges::find_if(first, [](QChar c) { return c.isDigit(); }) - first.begin();
     qsizetype length = first.size();
     for (const QString& name : names)
         length = std::min<qsizetype>(length, std::ranges::mismatch(first, name).in1 - first.begin());
@@ -29,7 +30,7 @@ qsizetype sharedPrefix(const QStringList& names) {
         const QChar before = name[length - 1], after = name[length];
         return before.isDigit() || before.isHighSurrogate() || (before.isLetter() && after.isLetter());
     };
-    while (length > 0 && std::ranges::any_of(names, splits)) --length;
+    while (length > 0 && ranges::any_of(names, splits)) --length;
     return length;
 }
 

@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -44,7 +46,7 @@ void linkGroups(const TaskGraph& graph, const std::vector<std::uint32_t>& groupO
 }  // namespace
 
 std::uint32_t Grouping::groupAt(std::uint32_t at) const {
-    return static_cast<std::uint32_t>(std::ranges::upper_bound(groups, at, {}, &PlaceRange::end) - groups.begin());
+    return static_cast<std::uint32_t>(ranges::upper_bound(groups, at, {}, &PlaceRange::end) - groups.begin());
 }
 
 Grouping groupTasks(const TaskGraph& graph, std::span<const TaskBlock> blocks, GroupBy by) {

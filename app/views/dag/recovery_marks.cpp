@@ -9,15 +9,17 @@
 
 #include "app/state/failure_history.h"
 #include "app/views/canvas/failure_overlay.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
-void paintRecoveryMarks(QPainter& painter, const GraphFrame& frame, const std::function<QRectF(TaskId)>& boxOf,
-                        const std::function<QRectF(TaskId)>& groupOf) {
+void paintRecoveryMarks(QPainter& painter, const GraphFrame& frame, const Function<QRectF(TaskId)>& boxOf,
+                        const Function<QRectF(TaskId)>& groupOf) {
     constexpr std::ptrdiff_t kMaxMarked = 32;
     if (frame.failures == nullptr) return;
     const std::vector<Redo>& redos = frame.failures->redos();
-    const auto end = std::ranges::upper_bound(redos, frame.replay.time(), {}, &Redo::lostAt);
+    const auto end = ranges::upper_bound(redos, frame.replay.time(), {}, &Redo::lostAt);
     std::set<std::tuple<double, double, double, double>> drawn;  // tasks of a group share a box
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);

@@ -1,11 +1,10 @@
 // Recovery in the task graph.
 #pragma once
 
-#include <functional>
-
 #include <QRectF>
 
 #include "app/views/dag/graph_frame.h"
+#include "core/base/function.h"
 
 class QPainter;
 
@@ -14,7 +13,7 @@ namespace loom {
 // Paints a loop on each task that has had to run again by the frame's time, and a dashed arrow from the task that needed a lost
 // result to the one that recomputes it. Only the latest recoveries are shown. `boxOf` is empty for a hidden task. Arrows end at
 // `groupOf`, so that they cross no other task of the group.
-void paintRecoveryMarks(QPainter& painter, const GraphFrame& frame, const std::function<QRectF(TaskId)>& boxOf,
-                        const std::function<QRectF(TaskId)>& groupOf);
+void paintRecoveryMarks(QPainter& painter, const GraphFrame& frame, const Function<QRectF(TaskId)>& boxOf,
+                        const Function<QRectF(TaskId)>& groupOf);
 
 }  // namespace loom

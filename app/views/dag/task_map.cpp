@@ -16,6 +16,7 @@
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/dag/group_text.h"
 #include "app/views/dag/recovery_marks.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -158,7 +159,7 @@ struct SceneShapes {
 
 }  // namespace
 
-TaskMap::TaskMap(std::function<void()> edgesArrived)
+TaskMap::TaskMap(Function<void()> edgesArrived)
     : layerJob_([this, arrived = std::move(edgesArrived)](EdgeLayer layer) {
           if (!layer.image.isNull()) layer_ = std::move(layer);
           arrived();

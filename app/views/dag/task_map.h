@@ -2,7 +2,6 @@
 #pragma once
 
 #include <array>
-#include <functional>
 #include <unordered_map>
 
 #include <QStaticText>
@@ -11,6 +10,7 @@
 #include "app/views/dag/edge_layer.h"
 #include "app/views/dag/graph_frame.h"
 #include "app/views/dag/node_painter.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -18,7 +18,7 @@ namespace loom {
 class TaskMap {
 public:
     // `edgesArrived` asks for a repaint.
-    explicit TaskMap(std::function<void()> edgesArrived);
+    explicit TaskMap(Function<void()> edgesArrived);
 
     void setScene(DagScenePtr scene);
     // The whole graph is fitted into `area`, a part of the widget of `size`.

@@ -7,6 +7,7 @@
 #include <QLineF>
 
 #include "app/views/canvas/paint_helpers.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -75,7 +76,7 @@ void Diagram::bendLines() {
             const auto crossed = [&](const DiagramBox& box) {
                 return std::any_of(curve.begin() + 1, curve.end() - 1, [&](QPointF point) { return box.rect.contains(point); });
             };
-            if (std::ranges::any_of(boxes, crossed)) continue;
+            if (ranges::any_of(boxes, crossed)) continue;
             line.bow = bow;
             break;
         }

@@ -10,6 +10,7 @@
 #include <QPainter>
 
 #include "app/style/theme.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -153,7 +154,7 @@ QPointF DiagramCanvas::dragOffset() const { return snappedToGrid((dragged_->posi
 void DiagramCanvas::choose(int shape, bool toggle) {
     ItemList items = toggle ? selection() : ItemList();
     if (shape >= 0 && toggle && view_.isMarked(shape))
-        std::erase_if(items, [&](std::uint32_t item) { return std::ranges::binary_search(view_.itemsOf(shape), item); });
+        ranges::erase_if(items, [&](std::uint32_t item) { return std::ranges::binary_search(view_.itemsOf(shape), item); });
     else if (shape >= 0)
         items.insert(items.end(), view_.itemsOf(shape).begin(), view_.itemsOf(shape).end());
     select(std::move(items));
@@ -342,7 +343,7 @@ void DiagramCanvas::fillMenu(QMenu& menu, QPointF position, bool byMouse) {
 
 bool DiagramCanvas::keepsKey(const QKeyEvent& event) const {
     const auto isOwn = [&](const QAction* action) { return action->shortcuts().contains(QKeySequence(event.keyCombination())); };
-    return !arrowDirection(event.key()).isNull() || std::ranges::any_of(actions(), isOwn) || Canvas::keepsKey(event) ||
+    return !arrowDirection(event.key()).isNull() || ranges::any_of(actions(), isOwn) || Canvas::keepsKey(event) ||
            (event.key() == Qt::Key_Escape && (mode_ != Mode::select || !selection().empty()));
 }
 

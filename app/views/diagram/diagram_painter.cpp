@@ -10,6 +10,7 @@
 
 #include "app/style/theme.h"
 #include "app/views/canvas/paint_helpers.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -146,7 +147,7 @@ void DiagramPainter::paintTitleOutside(const DiagramBox& box) {
     for (const double side : {-1, 1}) {
         place.moveCenter(rect.center() + QPointF(0, side * (rect.height() + place.height() + 2) / 2));
         const auto covers = [&](const QRectF& other) { return other.intersects(place); };
-        if (box.title.isEmpty() || !visible_.contains(place) || std::ranges::any_of(covered_, covers)) continue;
+        if (box.title.isEmpty() || !visible_.contains(place) || ranges::any_of(covered_, covers)) continue;
         painter_.fillRect(place, colors_.panel);
         write(place, box.title, small_, colors_.text, true);
         covered_.push_back(place);
@@ -227,8 +228,8 @@ void DiagramPainter::paintLabel(std::size_t index, const QPolygonF& path, const 
         const auto crosses = [&](const auto& other) {
             return other.first != index && distanceToPath(rect.center(), other.second) < 6;
         };
-        placed = (selected || std::ranges::none_of(lines, crosses)) &&
-                 std::ranges::none_of(covered_, [&](const QRectF& other) { return other.intersects(rect); });
+        placed = (selected || ranges::none_of(lines, crosses)) &&
+                 ranges::none_of(covered_, [&](const QRectF& other) { return other.intersects(rect); });
         if (placed) break;
     }
     if (!placed && !selected) return;

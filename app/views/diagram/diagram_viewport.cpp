@@ -9,6 +9,7 @@
 #include <QPainter>
 
 #include "app/style/theme.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -27,9 +28,9 @@ void DiagramViewport::select(ItemList items) {
     current_ = -1;
     for (int shape = 0; shape < twinRowCount(); ++shape) {
         const ItemList& own = itemsOf(shape);
-        const bool marked = std::ranges::any_of(own, [&](std::uint32_t item) { return static_cast<bool>(selected[item]); });
+        const bool marked = ranges::any_of(own, [&](std::uint32_t item) { return static_cast<bool>(selected[item]); });
         (boxOf(shape) != kNoBox ? marks_.boxes : marks_.lines).push_back(marked);
-        if (marked && std::ranges::find(own, selection_.back()) != own.end()) current_ = shape;
+        if (marked && ranges::find(own, selection_.back()) != own.end()) current_ = shape;
     }
     assert(marks_.boxes.size() == diagram_->boxes.size() && marks_.lines.size() == diagram_->lines.size());
 }

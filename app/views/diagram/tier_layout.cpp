@@ -5,6 +5,7 @@
 #include <numbers>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -25,7 +26,7 @@ void fillFrames(std::vector<DiagramBox>& boxes) {
     std::vector<BoxRow> members(boxes.size());
     for (std::size_t b = 0; b < boxes.size(); ++b)
         if (boxes[b].frame != kNoBox) members[boxes[b].frame].push_back(b);
-    const bool many = std::ranges::count(boxes, DiagramBox::Look::frame, &DiagramBox::look) > 4;
+    const bool many = ranges::count(boxes, DiagramBox::Look::frame, &DiagramBox::look) > 4;
     for (std::size_t f = 0; f < boxes.size(); ++f) {
         if (boxes[f].look != DiagramBox::Look::frame) continue;
         const std::size_t count = members[f].size(), columns = count <= 2 && many ? 2 : count <= 12 ? 4 : count <= 32 ? 8 : 12;

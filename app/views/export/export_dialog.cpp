@@ -1,6 +1,5 @@
 #include "app/views/export/export_dialog.h"
 
-#include <algorithm>
 #include <memory>
 #include <tuple>
 #include <utility>
@@ -21,6 +20,7 @@
 #include "app/style/theme.h"
 #include "app/text/text.h"
 #include "app/views/save/save_dialog.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -139,7 +139,7 @@ void ExportDialog::fillTree(const QString& chosen) {
     items_ = exportItems(*studio_, *rooms_, firstPage_);
     QString wanted = items_.first().key;
     for (const QString& key : {choices_->item, chosen})
-        if (std::ranges::count(items_, key, &ExportItem::key) > 0) wanted = key;
+        if (ranges::count(items_, key, &ExportItem::key) > 0) wanted = key;
     const QSignalBlocker quiet(tree_);
     tree_->clear();
     QTreeWidgetItem* heading = nullptr;

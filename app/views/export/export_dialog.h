@@ -4,6 +4,7 @@
 #include <QDialog>
 
 #include "app/views/export/export_form.h"
+#include "core/base/function.h"
 
 class QProgressBar;
 class QTreeWidget;
@@ -56,7 +57,7 @@ private:
     QString said_;
     QString target_;  // of the export under way; empty: the clipboard
     std::unique_ptr<ModelReader> reader_;
-    std::function<void()> restoreSight_;  // null while the window shows what it did at first
+    Function<void()> restoreSight_;  // null while the window shows what it did at first
 };
 
 }  // namespace loom

@@ -28,6 +28,7 @@
 #include "app/views/export/figure_form.h"
 #include "app/views/export/record_figure.h"
 #include "app/views/save/file_jobs.h"
+#include "core/base/ranges.h"
 #include "core/files/export/without_names.h"
 #include "core/files/runfile/run_tables.h"
 #include "core/scenario/editing/pseudonyms.h"
@@ -42,10 +43,7 @@ constexpr int kPreviewPause = 120;  // ms
 bool sharesExtension(const Exporter& exporter) {
     int users = 0;
     for (const Exporter& other : exporters())
-        users +=
-            std::find(other.extensions.begin(), other.extensions.end(), exporter.extensions.front()) != other.extensions.end()
-                ? 1
-                : 0;
+        users += ranges::find(other.extensions, exporter.extensions.front()) != other.extensions.end() ? 1 : 0;
     return users > 1;
 }
 
@@ -200,8 +198,8 @@ QString ExportForm::path() const {
         path = QDir(choices_->folder.isEmpty() ? QDir::homePath() : choices_->folder).filePath(path);
     // A typed extension is kept; the 2 of "v1.2" is not one. A figure's command takes its format from the extension.
     const QString suffix = QFileInfo(path).suffix();
-    const bool chosen = std::any_of(suffix.begin(), suffix.end(), [](QChar letter) { return letter.isLetter(); }) &&
-                        !suffix.contains(QLatin1Char(' '));
+    const bool chosen =
+        ranges::any_of(suffix, [](QChar letter) { return letter.isLetter(); }) && !suffix.contains(QLatin1Char(' '));
     return chosen && !chosenIs(ExportGroup::figures) ? path : withEnding(path, endings());
 }
 

@@ -5,12 +5,13 @@
 #include <QMimeData>
 
 #include "app/views/save/file_jobs.h"
+#include "core/base/function.h"
 
 namespace loom {
 
 namespace {
 
-JobResult fillClipboard(const std::function<void(QMimeData&)>& fill) {
+JobResult fillClipboard(const Function<void(QMimeData&)>& fill) {
     QMetaObject::invokeMethod(qApp, [fill] {
         auto* data = new QMimeData;
         fill(*data);

@@ -11,6 +11,7 @@
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/canvas/task_groups.h"
+#include "core/base/function.h"
 #include "core/files/export/without_names.h"
 #include "core/files/runfile/run_file.h"
 #include "core/files/tournament/tournament_file.h"
@@ -26,7 +27,7 @@ struct FilesBeside {
     QFileInfo figure;
     std::vector<FigureInput> files{};
 
-    QString add(const QString& ending, std::function<Status(const std::string&)> write) {
+    QString add(const QString& ending, Function<Status(const std::string&)> write) {
         files.push_back({figure.absoluteDir().filePath(figure.completeBaseName() + '.' + ending), std::move(write)});
         return files.back().path;
     }

@@ -1,11 +1,11 @@
 // From what the studio shows to an order that repeats it, and back. GUI thread.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <vector>
 
 #include "app/views/export/figure_order.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -14,7 +14,7 @@ class Studio;
 // A file that the figure's command needs and that must still be written.
 struct FigureInput {
     QString path;
-    std::function<Status(const std::string& path)> write;  // may run on any thread
+    Function<Status(const std::string& path)> write;  // may run on any thread
 };
 
 // Completes an order that has its key, output and options. Returns what must be written beside the output.

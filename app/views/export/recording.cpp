@@ -9,6 +9,7 @@
 #include <QPainter>
 #include <QScreen>
 
+#include "core/base/function.h"
 #include "core/base/progress.h"
 
 namespace loom {
@@ -161,7 +162,7 @@ struct ShapePainter {
 
 }  // namespace
 
-Recording recordPainting(QSize size, const std::function<void(QPainter&)>& paint) {
+Recording recordPainting(QSize size, const Function<void(QPainter&)>& paint) {
     RecordingEngine engine;
     RecordingDevice device(size, &engine);
     QPainter painter(&device);

@@ -2,7 +2,6 @@
 // recording, and it keeps the widths of lines and texts at every resolution.
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <variant>
 #include <vector>
@@ -12,6 +11,8 @@
 #include <QPainterPath>
 #include <QPen>
 #include <QTransform>
+
+#include "core/base/function.h"
 
 class QPainter;
 
@@ -49,7 +50,7 @@ struct RecordedGroup {
 using Recording = std::vector<RecordedGroup>;
 
 // GUI thread. `paint` gets a painter with the screen's logical resolution.
-Recording recordPainting(QSize size, const std::function<void(QPainter&)>& paint);
+Recording recordPainting(QSize size, const Function<void(QPainter&)>& paint);
 // One thread at a time, copies included. Stops early once `progress`, which may be null, is cancelled.
 void replayPainting(const Recording& recording, QPainter& painter, const Progress* progress);
 

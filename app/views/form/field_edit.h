@@ -1,9 +1,9 @@
 // A line of text that stands for a value of the document.
 #pragma once
 
-#include <functional>
-
 #include <QLineEdit>
+
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -19,7 +19,7 @@ public:
     void setShown(const QString& text);
     [[nodiscard]] const QString& shown() const { return shown_; }
     // `check` returns an error message, or an empty string for valid text.
-    void setCheck(std::function<QString(const QString&)> check) { check_ = std::move(check); }
+    void setCheck(Function<QString(const QString&)> check) { check_ = std::move(check); }
     // The error of the last commit; cleared when the text changes.
     [[nodiscard]] const QString& wrong() const { return wrong_; }
     // False when the text is wrong.
@@ -41,7 +41,7 @@ private:
     void setWrong(const QString& sentence);
 
     QString shown_, wrong_;
-    std::function<QString(const QString&)> check_;
+    Function<QString(const QString&)> check_;
     bool fits_ = false;
 };
 

@@ -1,7 +1,5 @@
 #include "app/views/form/scheduler_names.h"
 
-#include <algorithm>
-
 #include <QAbstractItemView>
 #include <QComboBox>
 #include <QCoreApplication>
@@ -11,6 +9,8 @@
 
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/schedule/families.h"
 #include "core/schedule/scheduler.h"
 #include "core/systems/system.h"
@@ -32,7 +32,7 @@ void addSystemNames(QComboBox* combo) {
     }
 }
 
-void addChoiceMenus(QMenu& menu, const std::function<void(const QString& choice)>& choose) {
+void addChoiceMenus(QMenu& menu, const Function<void(const QString& choice)>& choose) {
     const auto add = [&](QMenu* members, const std::string& choice) {
         members->addAction(toQString(choice), members, [choose, text = toQString(choice)] { choose(text); });
     };
@@ -50,7 +50,7 @@ void addSchedulerNames(QComboBox* combo) {
     for (const SchedulerFamily& family : schedulerFamilies()) {
         addHeading(combo, registryText(family.title));
         for (const std::string& member : family.members) {
-            const auto entry = std::find_if(table.begin(), table.end(), [&](const RegistryEntry& e) { return e.name == member; });
+            const auto entry = ranges::find_if(table, [&](const RegistryEntry& e) { return e.name == member; });
             combo->addItem(toQString(member));
             combo->setItemData(combo->count() - 1, registryText(entry->description), Qt::ToolTipRole);
         }

@@ -16,6 +16,7 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/answers/plain_table.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -26,7 +27,7 @@ QString percent(double part) { return percentText(part * 100); }
 bool crosses(const Platform& platform, const ActiveTransfer& transfer, LinkId link) {
     std::vector<LinkId> route;
     platform.routeAt(transfer.from, transfer.to, transfer.since, route);
-    return std::find(route.begin(), route.end(), link) != route.end();
+    return ranges::find(route, link) != route.end();
 }
 
 // Mean over the whole series; 0 for one without a length.
@@ -102,11 +103,11 @@ NetworkSection::Words NetworkSection::linkWords() const {
         if (bandwidth != info.bandwidth)
             facts.add(tr("Bandwidth now"), bandwidth > 0 ? quantityText(bandwidth, Dimension::bandwidth) : tr("down"));
         facts.add(tr("Load now"), quantityText(load, Dimension::bandwidth) + QStringLiteral(" · ") + percent(now->utilisation(link)));
-        const auto held = static_cast<int>(std::count_if(now->network.flows.begin(), now->network.flows.end(),
+        const auto held = static_cast<int>(ranges::count_if(now->network.flows,
                                                          [&](const FlowShare& flow) { return flow.bottleneck == link; }));
         const Platform& platform = *view.run()->scenario->platform;
         const auto crossing = static_cast<std::uint32_t>(
-            std::count_if(now->network.flows.begin(), now->network.flows.end(),
+            ranges::count_if(now->network.flows,
                           [&](const FlowShare& flow) { return !flow.startingUp && crosses(platform, flow.transfer, link); }));
         const std::uint32_t users = now->network.users[link.index()];
         QString flows = countText(crossing);
@@ -147,7 +148,7 @@ NetworkSection::Words NetworkSection::transferWords() const {
         const TransferSpan& span = *course->transfer;
         facts.add(tr("Under way"), intervalText(span.begin, span.end));
         const Series& rate = course->rates.series;
-        const auto first = std::find_if(rate.value.begin(), rate.value.end(), [](double value) { return value > 0; });
+        const auto first = ranges::find_if(rate.value, [](double value) { return value > 0; });
         if (first != rate.value.end()) {
             const double started = rate.time[static_cast<std::size_t>(first - rate.value.begin())];
             facts.add(tr("Start-up"), secondsText(started - span.begin.seconds()));
@@ -201,7 +202,7 @@ void NetworkSection::showFlows() {
         const NodeId here = view.replay()->tasks()[task.index()].node;
         model_->show(now, [&](const FlowShare& flow) {
             if (flow.transfer.isFlow()) return flow.transfer.flow.task == task;
-            return flow.transfer.to == here && std::find(inputs.begin(), inputs.end(), flow.transfer.data) != inputs.end();
+            return flow.transfer.to == here && ranges::find(inputs, flow.transfer.data) != inputs.end();
         });
     } else if (now && node.valid()) {
         model_->show(now, [&](const FlowShare& flow) { return flow.transfer.to == node || flow.transfer.from == node; });

@@ -9,6 +9,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/systems/system_reasons.h"
 
 namespace loom {
@@ -62,8 +63,7 @@ void RuleSection::showDecisions() {
     const Run& run = *asked_.run;
     const std::vector<std::size_t>& all = found_.indices;
     const auto timeOf = [&](std::size_t index) { return (*run.trace)[index].time; };
-    const auto passed =
-        static_cast<std::size_t>(std::ranges::upper_bound(all, studio_->view().cursor(), {}, timeOf) - all.begin());
+    const auto passed = static_cast<std::size_t>(ranges::upper_bound(all, studio_->view().cursor(), {}, timeOf) - all.begin());
     const std::size_t count = std::min(all.size(), kMaxDecisions);
     const std::size_t first = std::min(passed - std::min(passed, kMaxDecisions / 2), all.size() - count);
     QString title =

@@ -11,6 +11,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/results/trace/place_messages.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/decision_messages.h"
@@ -32,8 +33,8 @@ TaskStory::TaskStory(const ViewState& view, const TaskReasons& reasons)
       scenario_(*view.run()->scenario),
       task_(view.selection().task()),
       status_(view.replay()->tasks()[task_.index()]),
-      passed_(static_cast<std::size_t>(std::ranges::upper_bound(reasons.way, view.cursor(), {}, &TaskMoment::at) -
-                                       reasons.way.begin())) {
+      passed_(
+          static_cast<std::size_t>(ranges::upper_bound(reasons.way, view.cursor(), {}, &TaskMoment::at) - reasons.way.begin())) {
     if (status_.state == TaskState::notAdded) return;
     const std::vector<TaskMoment>& way = reasons.way;
     const NodeId node = passed_ > 0 && takesNode(way[passed_ - 1]) ? way[passed_ - 1].node : status_.node;
@@ -72,7 +73,7 @@ QString TaskStory::lostResult(const TaskMoment& moment) const {
         QStringList names;
         for (const TaskId reader : readers) names << toQString(graph.name(reader));
         who = listed(names);
-    } else if (std::ranges::all_of(readers, [&](TaskId reader) { return graph.kind(reader) == kind; })) {
+    } else if (ranges::all_of(readers, [&](TaskId reader) { return graph.kind(reader) == kind; })) {
         who = tr("%1 %2 tasks").arg(countText(readers.size()), taskKindText(graph.kindName(kind)));
     }
     return (moment.nodeDown ? tr("Its result was stored only on %1, which went down at %2, and %3 still needed it.")
@@ -130,9 +131,9 @@ QString TaskStory::comparedWith(const std::string& node) const {
     if (decision_ == nullptr) return {};
     const Decision& decision = decision_->decision;
     const Time at = decision_->at;
-    const auto other = std::ranges::find(decision.candidates, id, &Candidate::node);
+    const auto other = ranges::find(decision.candidates, id, &Candidate::node);
     if (other == decision.candidates.end() || !std::isfinite(other->score)) {
-        const bool down = std::ranges::any_of(scenario_.file.failures.crashes, [&](const NodeCrash& crash) {
+        const bool down = ranges::any_of(scenario_.file.failures.crashes, [&](const NodeCrash& crash) {
             return isOfNode(crash, id, *scenario_.platform) && crash.at <= at && at - crash.at < crash.repair;
         });
         return (down ? tr("Here %1 was down at %2.") : tr("Here %1 was not among the possible nodes at %2."))
@@ -147,7 +148,7 @@ QString TaskStory::comparedWith(const std::string& node) const {
 
 TaskStory::Paragraph TaskStory::whyNotAsBefore() const {
     if (move_ == nullptr || move_->attempt > 0 || !view_.ghost()) return {};
-    const auto there = std::ranges::find(reasons_.otherHistory, MomentKind::began, &TaskMoment::kind);
+    const auto there = ranges::find(reasons_.otherHistory, MomentKind::began, &TaskMoment::kind);
     if (there == reasons_.otherHistory.end()) return {};
     const std::string& node = view_.ghost()->scenario->platform->node(there->node).name;
     if (node == scenario_.platform->node(move_->node).name) return {};
@@ -173,7 +174,7 @@ QString TaskStory::momentPhrase(std::size_t index) const {
             return (moment.nodeDown ? tr("%1 goes down, the attempt is lost") : tr("the attempt on %1 ends without a result"))
                 .arg(node);
         case MomentKind::stopped:
-            if (std::ranges::any_of(reasons_.steps, [&](const TaskStep& step) {
+            if (ranges::any_of(reasons_.steps, [&](const TaskStep& step) {
                     return step.event == TaskEvent::voted && step.at == moment.at && step.node == moment.node;
                 }))
                 return tr("the replica on %1 has voted").arg(node);

@@ -19,6 +19,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "app/views/inspector/facts.h"
+#include "core/base/ranges.h"
 #include "core/model/graph/job_cores.h"
 #include "core/results/trace/explain/task_reasons.h"
 #include "core/results/trace/place_messages.h"
@@ -101,7 +102,7 @@ std::vector<WaitStory::Reason> WaitStory::reasons() const {
     if (const std::optional<std::size_t> now = waitsNow_ ? holdAt(reasons_, cursor_) : std::nullopt) return {reasonOf(*now)};
     std::vector<Reason> said;
     // A job that is preempted repeatedly has many momentary holds, which must not hide why it waited.
-    const auto brief = static_cast<std::size_t>(std::ranges::count(reasons_.holds, false, &Hold::lasts));
+    const auto brief = static_cast<std::size_t>(ranges::count(reasons_.holds, false, &Hold::lasts));
     std::size_t passed = 0;
     for (const std::size_t hold : reasons_.mainHolds(brief + kMaxReasons))
         if (reasons_.holds[hold].lasts() || ++passed + 2 > brief) said.push_back(reasonOf(hold));
@@ -189,7 +190,7 @@ void WaitSection::refresh() {
     for (const WaitStory::Reason& reason : story.reasons()) {
         html += QStringLiteral("<p style='margin:6px 0 0 0'><i>%1</i><br>%2</p>")
                     .arg(reason.when.toHtmlEscaped(), reason.text.toHtmlEscaped());
-        if (reason.other.valid() && std::ranges::count(others, reason.other) == 0) others.push_back(reason.other);
+        if (reason.other.valid() && ranges::count(others, reason.other) == 0) others.push_back(reason.other);
     }
     if (studio_->display().explaining())
         html += QStringLiteral("<p style='margin:6px 0 0 0'>%1</p>").arg(tr("Asking the scheduler …"));

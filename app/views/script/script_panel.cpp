@@ -1,7 +1,5 @@
 #include "app/views/script/script_panel.h"
 
-#include <algorithm>
-
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QHBoxLayout>
@@ -21,6 +19,7 @@
 #include "app/views/script/lua_highlighter.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/scenario/scheduler_choice.h"
 
 namespace loom {
@@ -194,7 +193,7 @@ void ScriptPanel::refresh() {
     if (nowhere && script_ != &studio_->script() && !script_->empty()) name = tr("%1 · kept in the scenario").arg(script_->suggestedName());
     if (script_->modified()) name += QStringLiteral(" •");
     const auto isIt = [this](const Spec& each) { return namesScript(each) && script_->path().endsWith(toQString(each.name)); };
-    const bool runs = !nowhere && !studio_->document().empty() && std::ranges::any_of(choicesInUse(*studio_->document().model().file), isIt);
+    const bool runs = !nowhere && !studio_->document().empty() && ranges::any_of(choicesInUse(*studio_->document().model().file), isIt);
     name_->setText(runs ? tr("%1 · the scenario's scheduler").arg(name) : name);
     name_->setToolTip(script_->path());
     save_->setEnabled(!script_->empty());

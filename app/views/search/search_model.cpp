@@ -5,6 +5,7 @@
 #include "app/models/record_text.h"
 #include "app/text/text.h"
 #include "app/views/manual/manual.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -105,7 +106,7 @@ void SearchModel::searchCommands(const QString& typed) {
         int rank = !words_.empty() && foldedWords(commands_[i].alsoKnown) == words_ ? 0 : matchRank(names_[i], words_);
         const QString name = toQString(names_[i]).toLower(), title = commands_[i].text.section(" › ", -1).toLower();
         for (const QStringList& phrases : synonyms)
-            if (std::ranges::all_of(phrases, [&](const QString& phrase) { return countMentions(name, phrase) > 0; }))
+            if (ranges::all_of(phrases, [&](const QString& phrase) { return countMentions(name, phrase) > 0; }))
                 rank = std::min(rank, kNoMatch - (title == phrases.join(u' ') ? 2 : 1));
         take(FoundKind::command, i, rank);
     }
@@ -116,7 +117,7 @@ void SearchModel::searchMoment(const QString& typed, bool asked) {
     const Result<double> seconds = parseQuantity(typed.trimmed().toStdString(), Dimension::time);
     if (!seconds || *seconds < 0) return;
     moment_ = Time::fromSeconds(*seconds);
-    const bool bare = std::all_of(typed.begin(), typed.end(), [](QChar c) { return !c.isLetter(); });
+    const bool bare = ranges::all_of(typed, [](QChar c) { return !c.isLetter(); });
     if (!moment_.isNever()) take(FoundKind::moment, 0, bare && !asked ? kNoMatch - 1 : 0);
 }
 

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <string>
 #include <vector>
 
 #include <QAbstractTableModel>
 #include <QVariant>
 
+#include "core/base/function.h"
 #include "core/results/trace/run.h"
 
 namespace loom {
@@ -27,7 +27,7 @@ struct SearchCommand {
     QString text;
     QString hint;       // its keys, or what it belongs to
     QString alsoKnown;  // other words that find it; not shown
-    std::function<void()> run;
+    Function<void()> run;
 };
 
 enum class FoundKind : std::uint8_t { moment, command, node, task, manual };

@@ -14,6 +14,7 @@
 #include "app/text/text.h"
 #include "app/views/manual/manual.h"
 #include "app/views/manual/manual_viewer.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -113,7 +114,7 @@ void SearchPopup::choose(const QModelIndex& index) {
     if (!index.isValid()) return;
     const Found found = model_.found(index.row());
     // What is chosen acts on the window as it was before, and may outlive this.
-    const std::function<void()> run = found.kind == FoundKind::command ? model_.command(found).run : nullptr;
+    const Function<void()> run = found.kind == FoundKind::command ? model_.command(found).run : nullptr;
     close();
     if (before_) before_->setFocus(Qt::OtherFocusReason);
     switch (found.kind) {

@@ -1,12 +1,12 @@
 // A table whose cells are made when they are asked for.
 #pragma once
 
-#include <functional>
 #include <string_view>
 
 #include <QTableView>
 
 #include "app/views/canvas/canvas.h"
+#include "core/base/function.h"
 #include "core/io/report/report.h"
 
 namespace loom {
@@ -14,10 +14,10 @@ namespace loom {
 struct CellTable {
     QList<TwinColumn> columns{};
     int rows = 0;
-    std::function<QList<TwinCell>(int row)> row{};  // must own the data that it reads
+    Function<QList<TwinCell>(int row)> row{};  // must own the data that it reads
     int marked = -1;
-    std::function<ReportValue(int row, int column)> sortKey{};  // cellTableOf() sets it; cheaper than the text
-    std::function<bool(int row)> isBold{};                      // may be empty
+    Function<ReportValue(int row, int column)> sortKey{};  // cellTableOf() sets it; cheaper than the text
+    Function<bool(int row)> isBold{};                      // may be empty
     [[nodiscard]] TwinCell cell(int at, int column) const { return at >= 0 && at < rows ? row(at).value(column) : TwinCell{}; }
 };
 

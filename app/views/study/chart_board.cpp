@@ -11,6 +11,7 @@
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "app/views/study/cell_table.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -23,7 +24,7 @@ void ChartBoard::setCharts(std::vector<BoardChart> charts) {
 
 std::vector<const BoardChart*> ChartBoard::shown() const {
     const auto isChosen = [this](const BoardChart& chart) { return chosen_.contains(chart.key); };
-    const bool anyChosen = std::ranges::any_of(charts_, isChosen);
+    const bool anyChosen = ranges::any_of(charts_, isChosen);
     std::vector<const BoardChart*> found;
     for (const BoardChart& chart : charts_)
         if (!anyChosen || isChosen(chart)) found.push_back(&chart);
@@ -109,7 +110,7 @@ TwinCell ChartBoard::twinCell(int row, int column) const {
 }
 
 FigureOptions ChartBoard::figureOptions() const {
-    if (std::ranges::none_of(charts_, [this](const BoardChart& chart) { return chosen_.contains(chart.key); })) return {};
+    if (ranges::none_of(charts_, [this](const BoardChart& chart) { return chosen_.contains(chart.key); })) return {};
     return {{"charts", chosen_.join(u',')}};
 }
 

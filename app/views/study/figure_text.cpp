@@ -10,6 +10,7 @@
 #include "app/style/theme.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/canvas/paint_helpers.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -103,8 +104,7 @@ std::vector<TimeTick> ticksOfClockOrDuration(double low, double high, int most, 
     return timeTicks(Time::fromSeconds(low), Time::fromSeconds(high), most);
 }
 
-void paintFitted(QPainter& painter, const QRect& target, const QFont& font, QSizeF least,
-                 const std::function<void(QSizeF)>& paint) {
+void paintFitted(QPainter& painter, const QRect& target, const QFont& font, QSizeF least, const Function<void(QSizeF)>& paint) {
     if (target.isEmpty()) return;
     const double scale =
         std::min({1.0, target.width() / std::max(1.0, least.width()), target.height() / std::max(1.0, least.height())});

@@ -1,7 +1,6 @@
 // Titles and labels of the study figures.
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <vector>
 
@@ -11,6 +10,7 @@
 #include <QString>
 
 #include "app/views/canvas/time_axis.h"
+#include "core/base/function.h"
 #include "core/base/wall_time.h"
 
 class QPainter;
@@ -42,7 +42,6 @@ struct FigureHeading {
 std::vector<TimeTick> ticksOfClockOrDuration(double low, double high, int most, std::optional<WallTime> clock);
 
 // Fills `target` and calls `paint` with the origin at its corner, scaled down where it is smaller than `least`.
-void paintFitted(QPainter& painter, const QRect& target, const QFont& font, QSizeF least,
-                 const std::function<void(QSizeF)>& paint);
+void paintFitted(QPainter& painter, const QRect& target, const QFont& font, QSizeF least, const Function<void(QSizeF)>& paint);
 
 }  // namespace loom

@@ -9,6 +9,7 @@
 
 #include "app/style/theme.h"
 #include "app/views/study/plot_frame.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -51,7 +52,7 @@ PlotFrame frameOfFrontier(const QFont& font, const QRectF& box, const FrontierFi
         x.setTicks(ticksOfClockOrDuration(x.low, x.high, most, figure.bands.clock));
     } else {
         x.setTicks(roundTickStep((x.high - x.low) / most), [](double share) { return QStringLiteral("%1 %").arg(100 * share); });
-        std::erase_if(x.ticks, [](const PlotAxis::Tick& tick) { return tick.value > 1 + 1e-9; });
+        ranges::erase_if(x.ticks, [](const PlotAxis::Tick& tick) { return tick.value > 1 + 1e-9; });
     }
     return frame;
 }
@@ -108,8 +109,7 @@ void paintFrontierFigure(QPainter& painter, const QRectF& box, const FrontierFig
         const double right = centre.x() + radius + 2;
         const QRectF label(right + width <= box.right() ? right : std::max(box.left(), centre.x() - radius - 2 - width),
                            centre.y() - textHeight, width, textHeight);
-        if (index != marked && std::ranges::any_of(labels, [&](const QRectF& other) { return other.intersects(label); }))
-            continue;
+        if (index != marked && ranges::any_of(labels, [&](const QRectF& other) { return other.intersects(label); })) continue;
         labels << label;
         paintIfFits(painter, label, columns[index].tick, index == marked ? colors.accent : colors.text);
     }

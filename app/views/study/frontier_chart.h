@@ -1,10 +1,10 @@
 // The columns of a band chart as points by cost and time (or accuracy), and the line of those that no other beats in both.
 #pragma once
 
-#include <functional>
 #include <vector>
 
 #include "app/views/study/band_chart.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -12,8 +12,8 @@ struct FrontierFigure {
     FigureHeading heading{};
     BandFigure bands{};                   // a column's bar is its cost, and its median its time
     std::vector<std::size_t> frontier{};  // the Pareto-optimal columns, cheapest first
-    std::function<bool(std::size_t column)> filled{};
-    std::function<QString(double cost)> costText{};
+    Function<bool(std::size_t column)> filled{};
+    Function<QString(double cost)> costText{};
     std::vector<double> shares{};  // if set, these replace the columns' times; the limit is then a share, and more is better
 };
 

@@ -1,12 +1,12 @@
 // A grid of numbers, shaded by how bad they are.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <vector>
 
 #include "app/views/canvas/canvas.h"
 #include "app/views/study/figure_text.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -24,8 +24,8 @@ struct HeatFigure {
     QString rowTitle{}, columnTitle{};
     TwinColumn valueColumn{};
     QStringList rows{}, columns{};
-    std::function<HeatCell(int row, int column)> cell{};  // must own the data that it reads
-    QString briefNote{};                                  // replaces the heading's note in narrow figures, if set
+    Function<HeatCell(int row, int column)> cell{};  // must own the data that it reads
+    QString briefNote{};                             // replaces the heading's note in narrow figures, if set
     [[nodiscard]] HeatFigure transposed() const;
 };
 

@@ -9,6 +9,7 @@
 
 #include "app/style/theme.h"
 #include "app/views/study/figure_text.h"
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -40,7 +41,7 @@ void PlotAxis::roundEnds(double step) {
     high = last * step;
 }
 
-void PlotAxis::setTicks(double step, const std::function<QString(double)>& label) {
+void PlotAxis::setTicks(double step, const Function<QString(double)>& label) {
     ticks.clear();
     const double first = std::ceil(low / step - kStepTolerance), last = high / step + kStepTolerance;
     for (int i = 0; i < kMaxAxisTicks && first + i <= last; ++i) ticks.push_back({(first + i) * step, label((first + i) * step)});

@@ -1,7 +1,6 @@
 // What the painted charts share: linear axes with their ticks and grid, a legend, and finding the point under the mouse.
 #pragma once
 
-#include <functional>
 #include <vector>
 
 #include <QPolygonF>
@@ -9,6 +8,7 @@
 #include <QString>
 
 #include "app/views/canvas/time_axis.h"
+#include "core/base/function.h"
 
 class QFont;
 class QPainter;
@@ -30,7 +30,7 @@ struct PlotAxis {
     // Moves the ends outwards to multiples of `step` that are at least one step apart. The upper one becomes positive.
     void roundEnds(double step);
     // Puts ticks at the multiples of `step` between the ends.
-    void setTicks(double step, const std::function<QString(double)>& label);
+    void setTicks(double step, const Function<QString(double)>& label);
     // For an axis in seconds.
     void setTicks(const std::vector<TimeTick>& times);
 };
@@ -59,7 +59,7 @@ int nearestPoint(const QPolygonF& points, QPointF position, QSizeF reach);
 struct PlotLegend {
     struct Entry {
         QString text;
-        std::function<void(QPainter& painter, const QRectF& box)> paintMark;
+        Function<void(QPainter& painter, const QRectF& box)> paintMark;
     };
     std::vector<Entry> entries{};
     double markWidth = 11;  // pixels

@@ -16,6 +16,7 @@
 #include "app/views/timecanvas/time_painter.h"
 #include "app/views/timecanvas/time_plot.h"
 #include "app/views/timecanvas/time_scene.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -135,7 +136,7 @@ void TimeCanvas::paintVector(QPainter& painter, const QRect& target) {
 }
 
 std::optional<Bookmark> TimeCanvas::bookmarkAtCursor() const {
-    const auto found = std::ranges::find(state()->bookmarks(), state()->cursor(), &Bookmark::at);
+    const auto found = ranges::find(state()->bookmarks(), state()->cursor(), &Bookmark::at);
     return found == state()->bookmarks().end() ? std::nullopt : std::optional(*found);
 }
 

@@ -6,6 +6,7 @@
 #include <QFontMetricsF>
 
 #include "app/views/canvas/paint_helpers.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -52,7 +53,7 @@ TimeLayout::TimeLayout(const TimeSource& source, const TimeOptions& options, Tim
     isRoomy = withAxis >= (options.isFigure ? 200 : 280) && size.width() >= (options.isFigure ? 300 : 520);
     boldFont = isRoomy ? font : smallFont;
     boldFont.setBold(true);
-    hasThin = std::ranges::any_of(outline_->rows, [](const TimeRow& row) { return row.thinLanes > 0; });
+    hasThin = ranges::any_of(outline_->rows, [](const TimeRow& row) { return row.thinLanes > 0; });
     double top = isRoomy ? 10 : 3;
     if ((outline_->hasMarks || hasThin || !outline_->regions.empty()) && withAxis >= 150)
         top = !isRoomy ? lineHeight + 10 : hasThin ? 2 * lineHeight + 24 : lineHeight + 24;
@@ -74,7 +75,7 @@ TimeLayout::TimeLayout(const TimeSource& source, const TimeOptions& options, Tim
     }
     if (options.heldAxis > 0 && !options.isFigure) {
         bottom = options.heldAxis + axisHeight;
-        std::erase_if(legend, [&](const LegendItem& item) { return item.box.top() < bottom; });
+        ranges::erase_if(legend, [&](const LegendItem& item) { return item.box.top() < bottom; });
     }
     const double bookmarks = hasLegend && options.hasBookmarks ? lineHeight + 1 : 0;
     plot = QRectF(scale.left, top, scale.right - scale.left, std::max(1.0, bottom - axisHeight - bookmarks - top));
@@ -88,7 +89,7 @@ bool TimeLayout::needsGroups(double room) const {
     double weight = 0;
     for (const TimeRow& row : outline_->rows) weight += weightOf(row);
     const auto rows = static_cast<double>(outline_->rows.size());
-    if (std::ranges::any_of(outline_->rows, &TimeRow::isCurve))
+    if (ranges::any_of(outline_->rows, &TimeRow::isCurve))
         room -= 2 * lineHeight + 12;  // keeps the curve and the note row beneath it visible
     return (rows > kFewRows && room < rows * outline_->legibleRow) || room < weight * kLeastPitch;
 }
@@ -98,8 +99,7 @@ double TimeLayout::widestGutter(const TimeOutline& outline, const QFont& base, d
 }
 
 std::vector<TimeLegendEntry> TimeLayout::legendEntries(const TimeSource& source, bool isFigure) const {
-    std::vector<TimeLegendEntry> entries =
-        source.legend({!isFigure, isGrouped && std::ranges::none_of(bands_, &TimeBand::isOpen)});
+    std::vector<TimeLegendEntry> entries = source.legend({!isFigure, isGrouped && ranges::none_of(bands_, &TimeBand::isOpen)});
     if (isGrouped) entries.insert(entries.begin(), TimeLegendEntry{outline_->groupedText});
     return entries;
 }
@@ -143,7 +143,7 @@ void TimeLayout::listBands(const TimeOptions& options) {
 }
 
 void TimeLayout::placeBands(const TimeOptions& options) {
-    const bool anyOpen = std::ranges::any_of(bands_, &TimeBand::isOpen);
+    const bool anyOpen = ranges::any_of(bands_, &TimeBand::isOpen);
     // A band of one text line has the weight zero.
     const auto weightOfBand = [&](const TimeBand& band) {
         if (band.isGroup) return anyOpen ? 0.0 : 1.0;
@@ -162,7 +162,7 @@ void TimeLayout::placeBands(const TimeOptions& options) {
         heaviest = std::max(heaviest, each);
         if (each == 0) fixed += fixedHeight(band);
     }
-    const bool hasCharts = std::ranges::any_of(outline_->rows, [](const TimeRow& row) { return row.isChart && !row.isNote; });
+    const bool hasCharts = ranges::any_of(outline_->rows, [](const TimeRow& row) { return row.isChart && !row.isNote; });
     const double leastRow = hasCharts                       ? (options.isFigure ? 1.5 : 2.5) * lineHeight
                             : anyOpen || !options.mayGroup  ? line
                             : isGrouped || options.isFigure ? kLeastPitch
@@ -181,12 +181,12 @@ void TimeLayout::placeBands(const TimeOptions& options) {
 }
 
 std::span<const TimeBand> TimeLayout::visibleBands() const {
-    const auto first = std::ranges::upper_bound(bands_, plot.top(), {}, &TimeBand::bottom);
+    const auto first = ranges::upper_bound(bands_, plot.top(), {}, &TimeBand::bottom);
     return {first, std::ranges::lower_bound(first, bands_.end(), plot.bottom(), {}, &TimeBand::top)};
 }
 
 const TimeBand* TimeLayout::bandAt(double y) const {
-    const auto band = std::ranges::upper_bound(bands_, y, {}, &TimeBand::bottom);
+    const auto band = ranges::upper_bound(bands_, y, {}, &TimeBand::bottom);
     return y < plot.top() || y >= plot.bottom() || band == bands_.end() || band->top > y ? nullptr : &*band;
 }
 

@@ -6,6 +6,7 @@
 
 #include "app/text/job_messages.h"
 #include "app/views/canvas/paint_helpers.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -19,8 +20,8 @@ void TimeOverlay::paint(const QStringList& totals, const QString& notice) {
                 color);
     };
     // A mark under the cursor stays visible, because it can be dragged.
-    if (std::ranges::none_of(scene_.marks,
-                             [&](const auto& placed) { return placed.mark.handle && placed.mark.at == state_.cursor(); }))
+    if (ranges::none_of(scene_.marks,
+                        [&](const auto& placed) { return placed.mark.handle && placed.mark.at == state_.cursor(); }))
         paintLine(state_.cursor(), colors_.accent);
     if (draggedTo_) paintLine(*draggedTo_, colors_.down.fill);
     if (scene_.hidesRepeats) paintRepeats(view_.source().repeatsOf(state_.selection()));

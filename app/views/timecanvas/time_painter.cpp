@@ -9,6 +9,7 @@
 
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/state_glyph.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -85,7 +86,7 @@ void TimePainter::paintAxis(const std::vector<QRectF>& taken) {
         const double width = QFontMetricsF(font).horizontalAdvance(tick.label) + 6;
         const QRectF box(std::min(layout_.scale.x(tick.at) - width / 2, layout_.size.width() - width), layout_.axis.top() + 6,
                          width, layout_.axis.height() - 7);
-        if (box.left() < free || std::ranges::any_of(taken, [&](const QRectF& other) { return other.intersects(box); })) continue;
+        if (box.left() < free || ranges::any_of(taken, [&](const QRectF& other) { return other.intersects(box); })) continue;
         paintText(box, tick.label, colors_.mutedText, font);
         free = box.right();
     }
@@ -306,8 +307,7 @@ void TimePainter::paintInputs() {
         const double width = std::ceil(QFontMetricsF(layout_.boldFont).horizontalAdvance(name)) + 14;
         const QRectF box(std::round(std::min(line.x1() - width / 2, layout_.size.width() - width)),
                          std::max(0.0, std::round(line.y1() - height)), width, height);
-        if (name.isEmpty() || box.left() < 0 ||
-            std::ranges::any_of(taken, [&](const QRectF& other) { return other.intersects(box); }))
+        if (name.isEmpty() || box.left() < 0 || ranges::any_of(taken, [&](const QRectF& other) { return other.intersects(box); }))
             continue;
         taken.push_back(box);
         paintPlate(box, {}, colors_.edge);

@@ -11,6 +11,7 @@
 #include "app/views/canvas/fault_menu.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timecanvas/time_scene.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -69,8 +70,7 @@ FaultRequest TimePointer::faultTargetAt(QPointF position) const {
     const TimeOutline& outline = view_.source().outline();
     if (band == nullptr) return {};
     if (!band->isGroup && outline.rows[band->index].isNote) return faultTargetOf(state_, at(position));
-    const TimeRow& row =
-        band->isGroup ? *std::ranges::find(outline.rows, band->index, &TimeRow::group) : outline.rows[band->index];
+    const TimeRow& row = band->isGroup ? *ranges::find(outline.rows, band->index, &TimeRow::group) : outline.rows[band->index];
     FaultRequest target = faultTargetOf(state_, row.thing);
     target.task = at(position).task();
     if (!band->isGroup || !target.node.valid()) return target;

@@ -7,6 +7,7 @@
 
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/pixels.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -82,7 +83,7 @@ void TimeScene::addChart(const TimeBand& band) {
 }
 
 std::vector<TimeScene::PlacedBar> TimeScene::place(const std::vector<TimeBar>& found) const {
-    const bool anyJoins = std::ranges::any_of(found, &TimeBar::joinsAbove);
+    const bool anyJoins = ranges::any_of(found, &TimeBar::joinsAbove);
     std::map<std::pair<std::uint64_t, std::uint8_t>, std::size_t> latest;  // by id and look
     std::vector<PlacedBar> placed;
     std::map<std::uint32_t, QRectF> thinOfRow;  // the bounds of each row's thin bars, which come first
@@ -184,7 +185,7 @@ void TimeScene::findRepeats() {
     hidesRepeats = !source.repeats(layout.scale, most, repeats);
     for (const PlacedCallout& placed : callouts)
         for (const TimeBar& target : placed.callout.targets)
-            std::erase_if(repeats, [&](const TimeRepeat& repeat) { return repeat.again.id == target.id; });
+            ranges::erase_if(repeats, [&](const TimeRepeat& repeat) { return repeat.again.id == target.id; });
 }
 
 std::optional<TimeBar> TimeScene::barAt(QPointF position) const {

@@ -5,6 +5,7 @@
 #include <QFontMetricsF>
 
 #include "app/views/timecanvas/time_scene.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -91,7 +92,7 @@ QRectF LabelPlacer::claim(std::initializer_list<QRectF> boxes) {
         const double lastLeft = layout_.size.width() - 3 - box.width();
         if (lastLeft < 3 || box.top() < 0) continue;
         box.moveTopLeft({std::round(std::clamp(box.left(), 3.0, lastLeft)), std::round(box.top())});
-        if (std::ranges::any_of(claimed_, [&](const QRectF& other) { return other.intersects(box); })) continue;
+        if (ranges::any_of(claimed_, [&](const QRectF& other) { return other.intersects(box); })) continue;
         claimed_.push_back(box.adjusted(-3, 0, 3, 0));
         return box;
     }
@@ -221,8 +222,8 @@ bool LabelPlacer::placeNameInside(std::size_t bar, const QStringList& candidates
                 continue;
             box.moveCenter(room.center());
             if (isSequence) box.moveLeft(room.left() + 8);
-            if (std::ranges::none_of(scene_.callouts,
-                                     [&](const TimeScene::PlacedCallout& callout) { return callout.box.intersects(box); }))
+            if (ranges::none_of(scene_.callouts,
+                                [&](const TimeScene::PlacedCallout& callout) { return callout.box.intersects(box); }))
                 scene_.names.push_back({bar, name, box, font, true});
             placeRemark(bar, box.right());
             return true;

@@ -10,12 +10,13 @@
 #include "app/views/canvas/pixels.h"
 #include "app/views/canvas/time_range.h"
 #include "app/views/timecanvas/time_plot.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
 void TimeViewport::refresh() {
     // A different number of rows resets the open groups and the row height.
-    if (const auto rows = std::ranges::count(source_->outline().rows, false, &TimeRow::isNote);
+    if (const auto rows = ranges::count(source_->outline().rows, false, &TimeRow::isNote);
         std::exchange(knownRows_, rows) != rows)
         options_ = {.showsAxis = options_.showsAxis, .showsLegend = options_.showsLegend, .leastGutter = options_.leastGutter};
     dropScene();
@@ -176,7 +177,7 @@ const TimeScene& TimeViewport::scene() const {
 
 std::optional<std::uint32_t> TimeViewport::rowOf(const Selection& thing) const {
     const std::vector<TimeRow>& rows = source_->outline().rows;
-    const auto found = thing.empty() ? rows.end() : std::ranges::find(rows, thing, &TimeRow::thing);
+    const auto found = thing.empty() ? rows.end() : ranges::find(rows, thing, &TimeRow::thing);
     if (found == rows.end()) return std::nullopt;
     return static_cast<std::uint32_t>(found - rows.begin());
 }

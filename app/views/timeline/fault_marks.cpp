@@ -10,6 +10,7 @@
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/scenario/failures/failures_file.h"
 
 namespace loom {
@@ -121,7 +122,7 @@ std::vector<TimeMark> faultMarks(const Run& run, const TimeScale& range, std::sp
     std::vector<TimeMark> marks;
     std::set<Time> flagged;
     if (plansFaults(run)) addPlan(run, range, marks, flagged);
-    auto outage = std::ranges::lower_bound(outages, range.begin, {}, &NodeOutage::at);
+    auto outage = ranges::lower_bound(outages, range.begin, {}, &NodeOutage::at);
     const auto end = std::ranges::upper_bound(outage, outages.end(), range.end, {}, &NodeOutage::at);
     const bool areFew = !incidentsOf({outage, end}, kMaxFlags).empty();
     while (outage != end) {

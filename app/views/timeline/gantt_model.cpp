@@ -4,6 +4,7 @@
 #include <cassert>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/model/record/record_scan.h"
 
 namespace loom {
@@ -55,7 +56,7 @@ void TransferTimes::ends(Time at) {
 }
 
 std::span<const TransferTimes::Span> TransferTimes::within(Time begin, Time end) const {
-    const auto first = std::ranges::lower_bound(spans_, begin, {}, &Span::end);
+    const auto first = ranges::lower_bound(spans_, begin, {}, &Span::end);
     return {first, std::ranges::upper_bound(first, spans_.end(), end, {}, &Span::begin)};
 }
 
@@ -70,7 +71,7 @@ SlotShares TimeShares::until(double buckets) const {
 }
 
 std::span<const RowSpan> GanttRow::within(Time begin, Time end) const {
-    const auto first = std::ranges::lower_bound(spans, begin.nanoseconds(), {}, &RowSpan::end);
+    const auto first = ranges::lower_bound(spans, begin.nanoseconds(), {}, &RowSpan::end);
     return {first, std::ranges::upper_bound(first, spans.end(), end.nanoseconds(), {}, &RowSpan::begin)};
 }
 
@@ -133,7 +134,7 @@ void GanttModel::enter(const Bar& bar) {
 }
 
 NodeId GanttModel::nodeOfRow(std::size_t row) const {
-    return NodeId(static_cast<std::size_t>(std::ranges::upper_bound(firstRow_, row) - firstRow_.begin()) - 1);
+    return NodeId(static_cast<std::size_t>(ranges::upper_bound(firstRow_, row) - firstRow_.begin()) - 1);
 }
 
 const GanttRow& GanttModel::row(NodeId node, std::uint32_t lane) const {
@@ -206,7 +207,7 @@ void GanttModel::summarise(GanttRow& row) const {
 const Bar* GanttModel::barAt(NodeId node, std::uint32_t lane, Time time) const {
     if (lane >= rowCount(node)) return nullptr;
     const GanttRow& slot = row(node, lane);
-    const auto span = std::ranges::upper_bound(slot.spans, time.nanoseconds(), {}, &RowSpan::end);
+    const auto span = ranges::upper_bound(slot.spans, time.nanoseconds(), {}, &RowSpan::end);
     return span != slot.spans.end() && span->begin <= time.nanoseconds() ? &bars()[slot.barOf(*span)] : nullptr;
 }
 

@@ -1,7 +1,8 @@
 #include "app/views/timeline/lane_curve.h"
 
-#include <algorithm>
 #include <iterator>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -17,14 +18,14 @@ void LaneCurve::change(Time at, std::int64_t lanes) {
 }
 
 double LaneCurve::until(Time time) const {
-    const auto after = std::ranges::upper_bound(steps_, time, {}, &Step::at);
+    const auto after = ranges::upper_bound(steps_, time, {}, &Step::at);
     if (after == steps_.begin()) return 0;
     const Step& step = *std::prev(after);
     return step.before + static_cast<double>(step.lanes) * (time - step.at).seconds();
 }
 
 std::int64_t LaneCurve::at(Time time) const {
-    const auto after = std::ranges::upper_bound(steps_, time, {}, &Step::at);
+    const auto after = ranges::upper_bound(steps_, time, {}, &Step::at);
     return after == steps_.begin() ? 0 : std::prev(after)->lanes;
 }
 

@@ -5,6 +5,7 @@
 #include "app/models/record_text.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/scenario/task_workload.h"
 
 namespace loom {
@@ -20,7 +21,7 @@ NoteRows::NoteRows(const ScheduleIndex& index, TimeOutline& outline) : index_(in
 
 void NoteRows::bars(std::uint32_t row, const TimeScale& range, std::vector<TimeBar>& out) const {
     const std::vector<SchedulerSpan>& spans = historyOf(row).spans;
-    for (auto span = std::ranges::upper_bound(spans, range.begin, {}, &SchedulerSpan::end);
+    for (auto span = ranges::upper_bound(spans, range.begin, {}, &SchedulerSpan::end);
          span != spans.end() && span->begin <= range.end;) {
         out.push_back({{row},
                        span->begin,
@@ -32,7 +33,7 @@ void NoteRows::bars(std::uint32_t row, const TimeScale& range, std::vector<TimeB
     constexpr double kSignWidth = 10;  // pixels
     const bool isScheduler = workloadOfNote(row).has_value();
     const std::vector<Record>& records = isScheduler ? historyOf(row).lostMessages : index_.model().timeline().additions();
-    for (auto record = std::ranges::lower_bound(records, range.begin, {}, &Record::time);
+    for (auto record = ranges::lower_bound(records, range.begin, {}, &Record::time);
          record != records.end() && record->time <= range.end;) {
         std::uint8_t look = isScheduler ? kLostMessageLook : kAdditionLook;
         if (!isScheduler && colorBy() == ColorBy::workload)

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/views/timeline/cell_writer.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -30,7 +31,7 @@ void forSummedCells(const TimeShares& sums, const TimeScale& grid, Visit visit) 
 std::span<const RowSpan> skipSpans(std::span<const RowSpan> spans, Time time) {
     std::size_t reach = 1;
     while (reach < spans.size() && spans[reach].end <= time.nanoseconds()) reach *= 2;
-    return {std::ranges::upper_bound(spans.first(std::min(reach, spans.size() - 1)), time.nanoseconds(), {}, &RowSpan::end),
+    return {ranges::upper_bound(spans.first(std::min(reach, spans.size() - 1)), time.nanoseconds(), {}, &RowSpan::end),
             spans.end()};
 }
 
@@ -136,8 +137,7 @@ bool ScheduleBars::isDown(std::uint32_t row, Time time) const {
     const NodeId node = runs_.nodeOf(row, TimeTrack::main);
     if (!node.valid()) return false;
     const std::vector<std::uint32_t>& downs = runs_.model()->downs(node);
-    const auto after =
-        std::ranges::upper_bound(downs, time, {}, [&](std::uint32_t bar) { return runs_.model()->bars()[bar].begin; });
+    const auto after = ranges::upper_bound(downs, time, {}, [&](std::uint32_t bar) { return runs_.model()->bars()[bar].begin; });
     if (after == downs.begin() || isByAutoscaler(runs_.model()->bars()[*std::prev(after)].down)) return false;
     const Time end = runs_.model()->bars()[*std::prev(after)].end;
     return time < end || end == runs_.model()->readEnd();
@@ -156,8 +156,7 @@ void ScheduleBars::addAttempt(const Bar& bar, const HeldLanes& part, const TimeS
     constexpr double kSaveWidth = 12;  // pixels
     const std::span<const SavePoint> saves = runs_.model()->savesOf(bar);
     if (saves.empty() || runs_.model()->partBelow(bar, part) || bar.end < pixelsLater(range, bar.begin, kSaveWidth)) return;
-    for (auto save = std::ranges::lower_bound(saves, range.begin, {}, &SavePoint::at);
-         save != saves.end() && save->at <= range.end;) {
+    for (auto save = ranges::lower_bound(saves, range.begin, {}, &SavePoint::at); save != saves.end() && save->at <= range.end;) {
         out.push_back({shown.place, save->at, save->at, kSaveLook, shown.id, shown.lanes});
         save = std::ranges::lower_bound(save + 1, saves.end(), pixelsLater(range, save->at, kSaveWidth), {}, &SavePoint::at);
     }
@@ -207,7 +206,7 @@ void ScheduleBars::addDowns(std::uint32_t row, TimeTrack track, const TimeScale&
     const GanttModel& all = runs_.indexOf(track).model();
     const std::vector<std::uint32_t>& downs = all.downs(runs_.nodeOf(row, track));
     const auto endOf = [&](std::uint32_t bar) { return all.bars()[bar].end; };
-    for (auto down = std::ranges::lower_bound(downs, range.begin, {}, endOf); down != downs.end();) {
+    for (auto down = ranges::lower_bound(downs, range.begin, {}, endOf); down != downs.end();) {
         const Bar& bar = all.bars()[*down];
         if (bar.begin > range.end) return;
         if (track == TimeTrack::main || !isDown(row, bar.begin)) out.push_back(runs_.toTimeBar(bar, track));

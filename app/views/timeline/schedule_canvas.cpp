@@ -8,6 +8,8 @@
 #include "app/frame/feature.h"
 #include "app/views/timeline/schedule_source.h"
 #include "app/views/timeline/timeline_rows.h"
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -59,7 +61,7 @@ void ScheduleCanvas::followRuns() {
 }
 
 bool ScheduleCanvas::readingRows() const {
-    return std::ranges::any_of(featureRows_, [](const auto& rows) { return rows->reading(); });
+    return ranges::any_of(featureRows_, [](const auto& rows) { return rows->reading(); });
 }
 
 bool ScheduleCanvas::reading() const { return reading_.behind() || readingRows(); }
@@ -107,7 +109,7 @@ void ScheduleCanvas::doubleClicked(const CanvasPointer& pointer) {
 }
 
 void ScheduleCanvas::addChoice(QMenu& menu, const char* name, const QString& text, bool chosen,
-                               const std::function<void(bool)>& choose) {
+                               const Function<void(bool)>& choose) {
     QAction* action = menu.addAction(text, this, [this, chosen, choose] {
         choose(!chosen);
         followRuns();

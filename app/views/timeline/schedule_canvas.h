@@ -1,12 +1,12 @@
 // A time canvas that shows the schedule of a view state's run, with its baseline; or the rows that a feature has for that run.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <vector>
 
 #include "app/state/catch_up.h"
 #include "app/views/timecanvas/time_canvas.h"
+#include "core/base/function.h"
 #include "core/results/trace/explain/task_reasons.h"
 
 namespace loom {
@@ -40,7 +40,7 @@ public:
     // Whether a feature is reading its rows in the background.
     [[nodiscard]] bool readingRows() const;
     // Adds a checkable menu entry. Toggling it reads the runs again.
-    void addChoice(QMenu& menu, const char* name, const QString& text, bool chosen, const std::function<void(bool)>& choose);
+    void addChoice(QMenu& menu, const char* name, const QString& text, bool chosen, const Function<void(bool)>& choose);
 
     [[nodiscard]] FigureOptions figureOptions() const override;
     void setFigureOptions(const FigureOptions& options) override;

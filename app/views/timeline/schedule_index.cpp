@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/session/engine/job_ledger.h"
+#include "core/base/ranges.h"
 #include "core/model/record/record_scan.h"
 #include "core/scenario/cluster/check_devices.h"
 
@@ -46,7 +47,7 @@ bool ScheduleIndex::update(std::size_t records) {
     extendCurves(from);
     for (std::size_t node = 0; node < groups_.size() && !hasTransferBars_; ++node)
         hasTransferBars_ =
-            std::ranges::any_of(model_.transfers(NodeId(node)).within(from, Time::never()), [&](const TransferTimes::Span& span) {
+            ranges::any_of(model_.transfers(NodeId(node)).within(from, Time::never()), [&](const TransferTimes::Span& span) {
                 return needsTransferBar(NodeId(node), span.begin, std::min(span.end, model_.readEnd()));
             });
     return isBehind;
@@ -99,7 +100,7 @@ void ScheduleIndex::extendCurves(Time from) {
         std::ranges::push_heap(ends, std::greater(), &End::at);
     }
     endUntil(Time::never());
-    std::erase_if(open_, [&](std::uint32_t index) { return model_.bars()[index].end < to; });
+    ranges::erase_if(open_, [&](std::uint32_t index) { return model_.bars()[index].end < to; });
 }
 
 void ScheduleIndex::changeCurves(const Bar& bar, Time at, std::int64_t sign) {

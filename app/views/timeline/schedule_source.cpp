@@ -13,6 +13,7 @@
 #include "app/views/timeline/phase_looks.h"
 #include "app/views/timeline/stage_rows.h"
 #include "app/views/timeline/trouble_rows.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -57,7 +58,7 @@ bool ScheduleSource::update(std::size_t records) {
     remakeStagesAndTroubles();
     if (jobs_) {
         jobs_->select(jobs_->selected());
-        std::ranges::find(outline_.rows, true, &TimeRow::isCurve)->detail = jobs_->queueScale();
+        ranges::find(outline_.rows, true, &TimeRow::isCurve)->detail = jobs_->queueScale();
     }
     const std::size_t read = model()->read() + (runs_.thin() ? runs_.thin()->model().read() : 0);
     const std::size_t all = model()->run()->trace->size() + (runs_.thin() ? runs_.thin()->model().run()->trace->size() : 0);
@@ -153,8 +154,8 @@ std::vector<TimeBar> ScheduleSource::barsOf(const Selection& thing) const {
 bool ScheduleSource::arrows(const TimeScale& range, std::span<const std::uint32_t> /*rows*/, std::size_t most,
                             std::vector<TimeArrow>& out) const {
     const auto beginOf = [&](std::uint32_t bar) { return model()->bars()[bar].begin; };
-    const std::span<const std::uint32_t> copies(std::ranges::lower_bound(runs_.main()->copies(), range.begin, {}, beginOf),
-                                                std::ranges::upper_bound(runs_.main()->copies(), range.end, {}, beginOf));
+    const std::span<const std::uint32_t> copies(ranges::lower_bound(runs_.main()->copies(), range.begin, {}, beginOf),
+                                                ranges::upper_bound(runs_.main()->copies(), range.end, {}, beginOf));
     if (copies.size() > most / 10) return true;
     for (const std::uint32_t index : copies) {
         const Bar& copy = model()->bars()[index];
@@ -179,8 +180,8 @@ void ScheduleSource::addRepeat(const Redo& redo, std::vector<TimeRepeat>& out) c
 bool ScheduleSource::repeats(const TimeScale& range, std::size_t most, std::vector<TimeRepeat>& out) const {
     const FailureHistory& history = runs_.main()->failures();
     const auto beginOf = [&](std::uint32_t redo) { return history.redos()[redo].begin; };
-    const std::span<const std::uint32_t> begun(std::ranges::lower_bound(history.redosBegun(), range.begin, {}, beginOf),
-                                               std::ranges::upper_bound(history.redosBegun(), range.end, {}, beginOf));
+    const std::span<const std::uint32_t> begun(ranges::lower_bound(history.redosBegun(), range.begin, {}, beginOf),
+                                               ranges::upper_bound(history.redosBegun(), range.end, {}, beginOf));
     if (begun.size() > most) return false;
     for (const std::uint32_t redo : begun) addRepeat(history.redos()[redo], out);
     return true;

@@ -14,6 +14,7 @@
 #include "app/text/text.h"
 #include "app/views/canvas/trouble_text.h"
 #include "app/views/timeline/job_rows.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/domains/programs/program.h"
 
@@ -101,7 +102,7 @@ QStringList phaseLinesOfBar(const Bar& bar, const ScheduleIndex& index) {
     if (index.phases() == nullptr) return {};
     std::vector<std::pair<AttemptPhase, double>> sums;
     index.phases()->forPhasesOf(bar, [&](const PhaseSpan& span) {
-        auto sum = std::ranges::find(sums, span.phase, &std::pair<AttemptPhase, double>::first);
+        auto sum = ranges::find(sums, span.phase, &std::pair<AttemptPhase, double>::first);
         if (sum == sums.end()) sum = sums.insert(sum, {span.phase, 0});
         sum->second += (span.end - span.begin).seconds();
     });
@@ -176,8 +177,8 @@ QString ScheduleText::describe(const TimeArrow& arrow) const {
 std::vector<TimeCallout> ScheduleText::callouts(const TimeScale& range) const {
     constexpr std::size_t kMaxCallouts = 3;
     const std::vector<NodeOutage>& all = runs_.main()->lost().outages();
-    const std::span<const NodeOutage> outages(std::ranges::lower_bound(all, range.begin, {}, &NodeOutage::at),
-                                              std::ranges::upper_bound(all, range.end, {}, &NodeOutage::at));
+    const std::span<const NodeOutage> outages(ranges::lower_bound(all, range.begin, {}, &NodeOutage::at),
+                                              ranges::upper_bound(all, range.end, {}, &NodeOutage::at));
     std::vector<std::span<const NodeOutage>> incidents = incidentsOf(outages, kMaxCallouts);
     if (incidents.empty()) incidents.push_back(outages);
     std::vector<TimeCallout> found;
@@ -285,7 +286,7 @@ TimeCallout ScheduleText::calloutOf(std::span<const NodeOutage> outages) const {
     const QString crashes = countText(outages.size()), time = briefSeconds(work);
     callout.title =
         outages.size() == 1 ? tr("Lost: %1.").arg(listed(parts)) : tr("Lost in %1 crashes: %2.").arg(crashes, listed(parts));
-    const bool isWide = std::ranges::any_of(outages, &NodeOutage::hitWideAttempt);
+    const bool isWide = ranges::any_of(outages, &NodeOutage::hitWideAttempt);
     callout.text = (allRepeated ? tr("%1 of work is done again.") : tr("%1 of work is lost."))
                        .arg(isWide ? tr("Summed over the cores, %1").arg(time) : time);
     callout.brief = outages.size() == 1 ? tr("lost: %1, %2 of work").arg(listed(isNamed ? names : parts), time)

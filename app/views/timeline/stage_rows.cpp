@@ -9,6 +9,7 @@
 #include "app/text/system_text.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/pixels.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -37,7 +38,7 @@ StageRows::StageRows(const ScheduleIndex& index, bool isOpen, std::uint8_t first
     const std::size_t most = isOpen ? kOpenStageRows : kFoldedStageRows;
     for (const StageSpan& span : index.stages()->spans()) {
         const auto isFree = [&](const std::vector<Entry>& row) { return row.empty() || row.back().reach <= span.begin; };
-        auto row = static_cast<std::size_t>(std::ranges::find_if(rows_, isFree) - rows_.begin());
+        auto row = static_cast<std::size_t>(ranges::find_if(rows_, isFree) - rows_.begin());
         folds_ = folds_ || row >= kFoldedStageRows;
         row = std::min(row, most - 1);
         if (row == rows_.size()) rows_.emplace_back();
@@ -68,7 +69,7 @@ void StageRows::bars(std::uint32_t row, const TimeScale& range, std::vector<Time
     const std::vector<Entry>& all = rows_[row - firstRow_];
     const auto pixels = [&](Time begin, Time end) { return range.x(end) - range.x(begin); };
     const auto isNarrow = [&](const StageSpan& span) { return pixels(span.begin, endOf(span)) < kNarrowestStage; };
-    auto first = static_cast<std::size_t>(std::ranges::lower_bound(all, range.begin, {}, &Entry::reach) - all.begin());
+    auto first = static_cast<std::size_t>(ranges::lower_bound(all, range.begin, {}, &Entry::reach) - all.begin());
     while (first < all.size() && spanOf(all[first]).begin <= range.end) {
         const StageSpan& opening = spanOf(all[first]);
         std::size_t last = first;

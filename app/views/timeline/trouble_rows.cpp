@@ -10,6 +10,7 @@
 #include "app/text/text.h"
 #include "app/views/canvas/pixels.h"
 #include "app/views/canvas/trouble_text.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/domains/storage/storage_history.h"
 #include "core/scenario/task_workload.h"
@@ -121,11 +122,11 @@ TimeBar TroubleRows::barOf(const Track& track, const TroubleSpan& span) const {
 
 // Bars are at least a few pixels apart.
 void TroubleRows::bars(std::uint32_t row, const TimeScale& range, std::vector<TimeBar>& out) const {
-    for (const Track& track : std::span(std::ranges::lower_bound(tracks_, row, {}, &Track::row),
-                                        std::ranges::upper_bound(tracks_, row, {}, &Track::row))) {
+    for (const Track& track :
+         std::span(ranges::lower_bound(tracks_, row, {}, &Track::row), ranges::upper_bound(tracks_, row, {}, &Track::row))) {
         const std::span<const TroubleSpan> spans(track.spans->data(), track.count);
         const double apart = isInstantTrouble(track.trouble) ? 8 : 3;  // pixels
-        for (auto span = std::ranges::lower_bound(spans, range.begin, {}, &TroubleSpan::end);
+        for (auto span = ranges::lower_bound(spans, range.begin, {}, &TroubleSpan::end);
              span != spans.end() && span->begin <= range.end;) {
             const TimeBar bar = barOf(track, *span);
             out.push_back(bar);
@@ -141,12 +142,12 @@ void TroubleRows::addLegend(std::vector<TimeLegendEntry>& entries) const {
     const std::vector<BarLook> all = looks();
     for (const Trouble trouble :
          {Trouble::unnoticed, Trouble::paused, Trouble::suspected, Trouble::alertPending, Trouble::alertFiring})
-        if (std::ranges::find(tracks_, trouble, &Track::trouble) != tracks_.end())
+        if (ranges::find(tracks_, trouble, &Track::trouble) != tracks_.end())
             entries.push_back({TroubleText::word(trouble), all[static_cast<std::size_t>(trouble)]});
 }
 
 const TroubleRows::Track& TroubleRows::trackOf(std::size_t item) const {
-    return *std::prev(std::ranges::upper_bound(tracks_, item, {}, &Track::firstItem));
+    return *std::prev(ranges::upper_bound(tracks_, item, {}, &Track::firstItem));
 }
 
 const TroubleSpan& TroubleRows::spanOf(const TimeBar& bar) const {

@@ -14,6 +14,7 @@
 #include "app/views/canvas/pixels.h"
 #include "app/views/canvas/stripes.h"
 #include "app/views/topology/heat_scale.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -34,7 +35,7 @@ double loadOf(const TopologyScene& scene, LinkId link) {
 }
 
 bool contains(const std::vector<LinkId>& links, LinkId link) {
-    return link.valid() && std::find(links.begin(), links.end(), link) != links.end();
+    return link.valid() && ranges::find(links, link) != links.end();
 }
 
 void paintArrow(QPainter& painter, const QLineF& line, double size) {
@@ -176,7 +177,7 @@ void paintNumbers(QPainter& painter, const TopologyScene& scene, const Camera& c
                [](const Number& a, const Number& b) { return a.utilisation > b.utilisation; });
     std::vector<QRectF> taken;
     for (const Number& number : numbers) {
-        if (std::any_of(taken.begin(), taken.end(), [&](const QRectF& other) { return other.intersects(number.plate); }))
+        if (ranges::any_of(taken, [&](const QRectF& other) { return other.intersects(number.plate); }))
             continue;
         taken.push_back(number.plate);
         painter.setPen(Qt::NoPen);

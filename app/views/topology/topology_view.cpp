@@ -13,6 +13,7 @@
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/trouble_text.h"
 #include "app/views/topology/heat_scale.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -27,7 +28,7 @@ enum class NetworkColumn { name, state, bandwidth, latency, utilisation, flows }
 
 bool isCutAtCursor(const ViewState& state, LinkId link) {
     const std::vector<LinkStatus>& links = state.replay()->links();
-    const auto found = std::ranges::lower_bound(links, link, {}, &LinkStatus::link);
+    const auto found = ranges::lower_bound(links, link, {}, &LinkStatus::link);
     return found != links.end() && found->link == link && !found->up;
 }
 
@@ -97,7 +98,7 @@ QPointF TopologyView::positionOf(LinkId link) const {
     const std::uint32_t cable = layout_.cableOf[link.index()];
     if (cable == TopologyLayout::kNowhere) return {-1, -1};
     const auto& forth = layout_.cables[cable].forth;
-    return directionLine(layout_, camera_, cable, std::find(forth.begin(), forth.end(), link) != forth.end()).center();
+    return directionLine(layout_, camera_, cable, ranges::find(forth, link) != forth.end()).center();
 }
 
 const NetworkMoment* TopologyView::moment() const {
@@ -263,7 +264,7 @@ FaultRequest TopologyView::faultTargetAt(QPointF position) const {
     FaultRequest target = RunCanvas::faultTargetAt(position);
     const auto add = [&](const std::vector<LinkId>& links) {
         for (const LinkId link : links)
-            if (std::ranges::find(target.links, link) == target.links.end()) target.links.push_back(link);
+            if (ranges::find(target.links, link) == target.links.end()) target.links.push_back(link);
     };
     for (std::uint32_t v = 0; v < layout_.vertices.size() && !target.node.valid(); ++v) {
         if (layout_.vertices[v].node || !vertexBox(layout_, camera_, v).adjusted(-1, -1, 1, 1).contains(position)) continue;

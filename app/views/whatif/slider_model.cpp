@@ -8,6 +8,7 @@
 #include "app/session/document/scenario_numbers.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/domains/storage/storage_registry.h"
 #include "core/results/prediction/save_outlook.h"
 #include "core/scenario/failures/failure_keys_readable.h"
@@ -67,7 +68,8 @@ void spanQuestionValues(SliderState& state, const ScenarioQuestion& question) {
         if (const Result<double> value = parseQuantity(text, state.range.dimension))
             extendStops(state, values.emplace_back(std::clamp(*value, state.range.low, state.range.high)));
     std::ranges::sort(values);
-    if (values.size() > 1) std::erase_if(state.stops, [&](double stop) { return stop < values.front() || stop > values.back(); });
+    if (values.size() > 1)
+        ranges::erase_if(state.stops, [&](double stop) { return stop < values.front() || stop > values.back(); });
 }
 
 struct SliderText {
@@ -136,7 +138,7 @@ SaveRule lastSaveRule(const Document& document) {
 }  // namespace
 
 SliderState sliderState(const ChosenSlider& slider, const Document& document, double seconds) {
-    if (std::ranges::count(kOverlaySliders, slider.key) > 0) return SliderText::overlay(slider.key, document.model(), seconds);
+    if (ranges::count(kOverlaySliders, slider.key) > 0) return SliderText::overlay(slider.key, document.model(), seconds);
     const std::optional<ScenarioNumber> number = findNumber(*document.effective(), slider.key);
     if (!number) return {toQString(slider.key), SliderText::tr("The scenario no longer has this number.")};
     const SaveRule rule = slider.key == kSaveIntervalSlider ? document.effective()->savePoints.save.rule : SaveRule::fixed;
@@ -197,9 +199,8 @@ Model withSliderAt(const Document& document, const std::string& key, double valu
 
 bool anySliderMoved(const Document& document) {
     const Model& model = document.model();
-    return !model.whatIf.neutral() || std::ranges::any_of(document.sliders(), [&](const ChosenSlider& slider) {
-        return hasLeftOrigin(slider, *model.file);
-    });
+    return !model.whatIf.neutral() ||
+           ranges::any_of(document.sliders(), [&](const ChosenSlider& slider) { return hasLeftOrigin(slider, *model.file); });
 }
 
 Model withSlidersReset(const Document& document) {

@@ -25,6 +25,7 @@
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -38,7 +39,7 @@ QString offerText(const ScenarioNumber& number) {
     return number.name.left(kLongestSliderName) + (number.value ? " · " + fieldText(*number.value, number.range) : QString());
 }
 
-bool isAboutMachines(const ChosenSlider& slider) { return slider.key != "failure" && std::ranges::count(kOverlaySliders, slider.key) > 0; }
+bool isAboutMachines(const ChosenSlider& slider) { return slider.key != "failure" && ranges::count(kOverlaySliders, slider.key) > 0; }
 
 QString waitsText(const JobLedger& now, const RunEntry* ghost) {
     if (ghost == nullptr || !ghost->digest->jobs)
@@ -112,7 +113,7 @@ void WhatIfPanel::makeParameterMenu(QPushButton* button, const std::string& pref
             QAction* action = menu->addAction(offerText(number));
             action->setToolTip(plainTip(number.help));
             action->setCheckable(true);
-            action->setChecked(std::ranges::count(studio_->document().sliders(), number.path, &ChosenSlider::key) > 0);
+            action->setChecked(ranges::count(studio_->document().sliders(), number.path, &ChosenSlider::key) > 0);
             connect(action, &QAction::triggered, this, [this, key = number.path](bool wanted) { wanted ? add(toQString(key)) : studio_->document().removeSlider(key); });
         }
         menu->popup(button->mapToGlobal(button->rect().bottomLeft()));
@@ -132,9 +133,9 @@ void WhatIfPanel::offerNumbers() {
     QList<QStandardItem*> byName, byHelp;
     const std::vector<ChosenSlider> shown = slidersToShow();
     const auto offer = [&](const ScenarioNumber& number) {
-        const auto matches = [&](const QString& text) { return std::ranges::all_of(words, [&](const QString& word) { return text.contains(word, Qt::CaseInsensitive); }); };
+        const auto matches = [&](const QString& text) { return ranges::all_of(words, [&](const QString& word) { return text.contains(word, Qt::CaseInsensitive); }); };
         const QString name = number.name + ' ' + toQString(number.path);
-        if (byName.size() >= kMaxOfferedNumbers || !matches(name + ' ' + number.help) || std::ranges::count(shown, number.path, &ChosenSlider::key) > 0) return;
+        if (byName.size() >= kMaxOfferedNumbers || !matches(name + ' ' + number.help) || ranges::count(shown, number.path, &ChosenSlider::key) > 0) return;
         auto* item = new QStandardItem(offerText(number));
         item->setData(toQString(number.path), kSliderKeyRole);
         item->setToolTip(plainTip(number.help.isEmpty() ? toQString(number.path) : number.help));
@@ -173,11 +174,11 @@ std::vector<ChosenSlider> WhatIfPanel::slidersToShow() const {
     std::vector<ChosenSlider> first, rest = document.sliders();
     std::vector<std::string> keys = jobTraitsOf(document.model().file->workload).sliderKeys(*document.model().file);
     if (!keys.empty())
-        std::erase_if(rest, isAboutMachines);
+        ranges::erase_if(rest, isAboutMachines);
     std::ranges::copy(failureSliderKeys(*document.model().file), std::back_inserter(keys));
     if (const std::optional<ScenarioQuestion>& question = document.model().file->question) keys = {question->slider};
     for (const std::string& key : keys) {
-        if (const auto chosen = std::ranges::find(rest, key, &ChosenSlider::key); chosen != rest.end()) {
+        if (const auto chosen = ranges::find(rest, key, &ChosenSlider::key); chosen != rest.end()) {
             first.push_back(*chosen);
             rest.erase(chosen);
         } else if (const std::optional<ScenarioNumber> number = findNumber(*document.effective(), key); number && !dismissed_.contains(key)) {
@@ -193,7 +194,7 @@ void WhatIfPanel::followDocument() {
     const std::vector<ChosenSlider> wanted = slidersToShow();
     if (std::ranges::equal(wanted, rows_, {}, &ChosenSlider::key, [](const Row& row) { return row.chosen.key; })) {
         for (std::size_t i = 0; i < rows_.size(); ++i) rows_[i].chosen = wanted[i];
-    } else if (std::ranges::none_of(rows_, [](const Row& row) { return row.slider->isSliderDown(); })) {
+    } else if (ranges::none_of(rows_, [](const Row& row) { return row.slider->isSliderDown(); })) {
         return makeRows();
     }
     showValues();
@@ -290,7 +291,7 @@ void WhatIfPanel::showBest(Row& row) {
     if (!state.best) return;
     row.best->setText(tr("▲ best: %1").arg(fieldText(*state.best, state.range)));
     row.best->setToolTip(plainTip(state.bestHelp));
-    row.slider->setMark(state.firstPosition + static_cast<int>(std::ranges::find(state.stops, *state.best) - state.stops.begin()));
+    row.slider->setMark(state.firstPosition + static_cast<int>(ranges::find(state.stops, *state.best) - state.stops.begin()));
 }
 
 void WhatIfPanel::showValues() {

@@ -1,11 +1,11 @@
 #include "core/domains/collectives/collective_names.h"
 
-#include <algorithm>
 #include <array>
 #include <optional>
 
 #include "core/base/join.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/domains/collectives/collective_choice.h"
 
@@ -79,7 +79,7 @@ std::string bareSpelling(std::string_view text) {
     std::string bare;
     for (const char letter : text) bare += letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
     if (bare.starts_with("mpi_")) bare.erase(0, 4);
-    std::erase_if(bare, [](char letter) { return letter == '-' || letter == '_' || letter == ' ' || letter == '+'; });
+    ranges::erase_if(bare, [](char letter) { return letter == '-' || letter == '_' || letter == ' ' || letter == '+'; });
     return bare;
 }
 
@@ -100,7 +100,7 @@ template <class Which>
 Result<Which> parseAmong(const CollectiveNameTable& names, const Message& what, std::string_view text) {
     const std::string bare = bareSpelling(text);
     for (std::size_t i = 0; i < names.size(); ++i)
-        if (bare == bareSpelling(names[i].words.name) || std::ranges::count(names[i].spellings, bare) > 0)
+        if (bare == bareSpelling(names[i].words.name) || ranges::count(names[i].spellings, bare) > 0)
             return static_cast<Which>(i);
     return failure(unknownWord(what, text, firstNames(names)));
 }
@@ -145,7 +145,7 @@ std::span<const CollectiveAlgorithm> algorithmsOf(CollectiveKind kind) {
 }
 
 bool serves(CollectiveAlgorithm algorithm, CollectiveKind kind) {
-    return algorithm == CollectiveAlgorithm::automatic || std::ranges::count(algorithmsOf(kind), algorithm) > 0;
+    return algorithm == CollectiveAlgorithm::automatic || ranges::count(algorithmsOf(kind), algorithm) > 0;
 }
 
 Status checkCollective(const Collective& collective, std::uint32_t ranks) {

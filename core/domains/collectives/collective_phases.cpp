@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "core/base/ranges.h"
 #include "core/domains/collectives/collective_names.h"
 
 namespace loom {
@@ -44,7 +45,7 @@ public:
 
     CollectivePhases compose() {
         PhaseList phases = ofKind();
-        std::erase_if(phases, [](const CollectivePhase& phase) { return phase.steps() == 0; });
+        ranges::erase_if(phases, [](const CollectivePhase& phase) { return phase.steps() == 0; });
         return {std::move(phases), blocks_};
     }
 

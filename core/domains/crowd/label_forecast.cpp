@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 
+#include "core/base/ranges.h"
 #include "core/base/shuffle.h"
 #include "core/base/stable_sort.h"
 #include "core/domains/crowd/label_model.h"
@@ -145,7 +146,7 @@ private:
     std::uint32_t drawWorker(const std::vector<VoteGroups::Entry>& answers, RandomStream& random) const {
         for (int tries = 1;; ++tries) {
             const std::uint32_t worker = asked_[random.below(asked_.size())];
-            if (tries == kTriesForAnotherWorker || std::ranges::find(answers, worker, &VoteGroups::Entry::other) == answers.end())
+            if (tries == kTriesForAnotherWorker || ranges::find(answers, worker, &VoteGroups::Entry::other) == answers.end())
                 return worker;
         }
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/crowd/aggregation.h"
 
 namespace loom {
@@ -10,7 +11,7 @@ namespace {
 
 // Of several answers of a model to one item the first counts.
 std::vector<ModelLabels> modelsAmongWorkers(const LabelSet& set) {
-    const auto count = std::ranges::count(set.workers, true, &Labeller::isModel);
+    const auto count = ranges::count(set.workers, true, &Labeller::isModel);
     if (count == 0 || count == std::ssize(set.workers)) return {};
     const std::vector<double> accuracy = aggregate(set, Aggregation::weighted).accuracy;
     std::vector<ModelLabels> models;

@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <span>
 #include <string>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/domains/crowd/label_set.h"
 
 namespace loom {
@@ -32,7 +32,7 @@ struct ModelLabels {
     std::vector<ModelGuess> guesses;  // by item
     double work = 0;                  // flop per item
     // Makes a guess from an item's picture, on any thread. Empty: the model is simulated, or its guesses were read from a file.
-    std::function<ModelGuess(std::span<const std::uint8_t> picture)> recognise = {};
+    Function<ModelGuess(std::span<const std::uint8_t> picture)> recognise = {};
 };
 
 // A square greyscale image for each item.
@@ -56,7 +56,7 @@ struct LabelJob {
     // worker's answers.
     std::shared_ptr<const LabelSet> recorded = {};
     // Retrains the model on its earlier data plus these labels, one per item or kNoLabel. Empty if the model cannot learn.
-    std::function<Retraining(std::span<const Label>)> retrain = {};
+    Function<Retraining(std::span<const Label>)> retrain = {};
 };
 
 // The job of labelling a recorded set again. Its workers that are models become the job's models, unless it has no others. Their

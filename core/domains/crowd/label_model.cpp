@@ -5,6 +5,7 @@
 #include <numeric>
 
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/domains/crowd/class_tally.h"
 
 namespace loom {
@@ -132,7 +133,7 @@ Label FittedAnswers::drawAnswer(std::uint32_t worker, Label truth, std::size_t e
 // Draws a wrong label from the item's errors, else the worker's, else everybody's, else evenly.
 Label FittedAnswers::drawError(std::uint32_t worker, Label truth, Answers earlier, RandomStream& random) const {
     const auto isWrong = [truth](const VoteGroups::Entry& answer) { return answer.label != truth; };
-    double rest = random.uniform() * (static_cast<double>(std::ranges::count_if(earlier, isWrong) - 1) * repetition_ + 1);
+    double rest = random.uniform() * (static_cast<double>(ranges::count_if(earlier, isWrong) - 1) * repetition_ + 1);
     for (const VoteGroups::Entry& answer : earlier)
         if (isWrong(answer) && (rest -= repetition_) < 0) return answer.label;
     for (const Confusion* confusion : {&study_.workers[worker].confusion, &study_.confusion})

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/statistics.h"
 
@@ -85,7 +86,7 @@ void studyMethods(const LabelSet& set, LabelStudy& study) {
         const auto differs = [&](const MethodResult& other) {
             return other.verdicts.labels[item] != study.methods.front().verdicts.labels[item];
         };
-        if (std::ranges::any_of(study.methods, differs)) study.disputed.push_back(item);
+        if (ranges::any_of(study.methods, differs)) study.disputed.push_back(item);
     }
 }
 
@@ -178,7 +179,7 @@ const char* flagName(WorkerResult::Flag flag) {
 
 std::vector<std::uint32_t> LabelStudy::unlikeMajority(Aggregation method) const {
     std::vector<std::uint32_t> unlike = disputed;
-    std::erase_if(unlike, [&](std::uint32_t item) {
+    ranges::erase_if(unlike, [&](std::uint32_t item) {
         return by(method).verdicts.labels[item] == by(Aggregation::majority).verdicts.labels[item];
     });
     return unlike;

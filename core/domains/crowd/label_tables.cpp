@@ -8,6 +8,7 @@
 #include <numeric>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -345,7 +346,7 @@ std::vector<std::string> labelTableNames() {
 }
 
 ReportTable labelTableNamed(const LabelResults& results, std::string_view name) {
-    const auto* found = std::ranges::find(kNamedLabelTables, name, &NamedLabelTable::name);
+    const auto* found = ranges::find(kNamedLabelTables, name, &NamedLabelTable::name);
     assert(found != std::end(kNamedLabelTables));
     return found->make(results);
 }

@@ -10,6 +10,7 @@
 
 #include "core/base/param_defs.h"
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/domains/crowd/person.h"
 
@@ -28,11 +29,11 @@ constexpr int kTraitDigits = 4;
 constexpr std::array<const char*, 3> kSkillTraits{"accuracy", "specificity", "sensitivity"};
 
 bool isAmongTraits(std::string_view trait, std::initializer_list<std::string_view> traits) {
-    return std::ranges::find(traits, trait) != traits.end();
+    return ranges::find(traits, trait) != traits.end();
 }
 
 bool statesSkill(const Params& params) {
-    return std::ranges::any_of(kSkillTraits, [&](const char* trait) { return params.has(trait); });
+    return ranges::any_of(kSkillTraits, [&](const char* trait) { return params.has(trait); });
 }
 
 // The kinds without a stated share divide the rest as in `usual`.
@@ -79,7 +80,7 @@ Result<KindOfCrowd> kindOfCrowd(const Params& params, PersonKind kind, bool alik
     if (kind == PersonKind::spammer) take("spammerTime", "time");
     if (params.has("arrivals")) {
         const double visits = params.number("arrivals") * 24 / static_cast<double>(people);
-        const double most = std::ranges::find(entry.params, "visits", &ParamDef::name)->high;
+        const double most = ranges::find(entry.params, "visits", &ParamDef::name)->high;
         if (visits == 0 || visits > most)
             return failure("crowd: 'arrivals' must be above 0 and at most %1 for each of the people", {formatNumber(most / 24)});
         traits.set("visits", formatNumber(visits));
@@ -90,7 +91,7 @@ Result<KindOfCrowd> kindOfCrowd(const Params& params, PersonKind kind, bool alik
 }
 
 double withinRangeOf(std::string_view trait, double value) {
-    const ParamDef& param = *std::ranges::find(personRegistry().front().params, trait, &ParamDef::name);
+    const ParamDef& param = *ranges::find(personRegistry().front().params, trait, &ParamDef::name);
     return std::clamp(value, param.low, param.high * 0.999);  // the margin keeps the value in range after rounding
 }
 
@@ -153,7 +154,7 @@ Result<std::vector<NamedPerson>> peopleCalled(std::span<const std::string> names
 }  // namespace
 
 std::string nameBeside(const std::vector<NamedPerson>& people, std::string name) {
-    while (std::ranges::find(people, name, &NamedPerson::name) != people.end()) name += '_';
+    while (ranges::find(people, name, &NamedPerson::name) != people.end()) name += '_';
     return name;
 }
 
@@ -187,8 +188,7 @@ std::vector<ParamDef> peopleParams() {
 
 bool statesWhoAnswers(const Spec& crowd) {
     const auto states = [&](const char* param) { return crowd.find(param) != nullptr; };
-    return states("people") || states("spread") || std::ranges::any_of(kSkillTraits, states) ||
-           std::ranges::any_of(kShareParams, states);
+    return states("people") || states("spread") || ranges::any_of(kSkillTraits, states) || ranges::any_of(kShareParams, states);
 }
 
 Result<std::vector<NamedPerson>> drawPeople(const Params& params, std::uint64_t seed) {

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 
@@ -133,7 +134,7 @@ Attendance::Span Attendance::shiftAt(double seconds) const {
     if (shifts.empty()) return {-kForEver, kForEver};
     const double lastWeek = (std::floor((seconds + weekAtZero_) / kWorkingWeek) - 1) * kWorkingWeek - weekAtZero_;
     for (double monday = lastWeek;; monday += kWorkingWeek) {
-        const auto shift = std::ranges::find_if(shifts, [&](const WeeklyShift& each) { return monday + each.to > seconds; });
+        const auto shift = ranges::find_if(shifts, [&](const WeeklyShift& each) { return monday + each.to > seconds; });
         if (shift != shifts.end()) return {monday + shift->from, monday + shift->to};
     }
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "core/base/ranges.h"
 #include "core/domains/crowd/class_tally.h"
 
 namespace loom {
@@ -43,7 +44,7 @@ void Posteriors::add(std::span<const ClassChance> chances) {
 
 double Posteriors::chance(std::size_t item, Label label) const {
     const std::span<const ClassChance> chances = (*this)[item];
-    const auto found = std::ranges::lower_bound(chances, label, {}, &ClassChance::label);
+    const auto found = ranges::lower_bound(chances, label, {}, &ClassChance::label);
     return found != chances.end() && found->label == label ? found->chance : 0;
 }
 
@@ -55,12 +56,12 @@ ClassChance Posteriors::likeliest(std::size_t item) const {
 }
 
 std::span<const Confusion::Cell> Confusion::row(Label truth) const {
-    return {std::ranges::lower_bound(cells, truth, {}, &Cell::truth), std::ranges::upper_bound(cells, truth, {}, &Cell::truth)};
+    return {ranges::lower_bound(cells, truth, {}, &Cell::truth), ranges::upper_bound(cells, truth, {}, &Cell::truth)};
 }
 
 double Confusion::count(Label truth, Label said) const {
     const std::span<const Cell> ofTruth = row(truth);
-    const auto found = std::ranges::lower_bound(ofTruth, said, {}, &Cell::said);
+    const auto found = ranges::lower_bound(ofTruth, said, {}, &Cell::said);
     return found != ofTruth.end() && found->said == said ? found->count : 0;
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/domains/dataflow/stage_cutter.h"
 
@@ -46,9 +47,7 @@ public:
     }
 
 private:
-    [[nodiscard]] bool has(DependencyKind kind) const {
-        return std::ranges::count(set_.from, kind, &DatasetDependency::kind) > 0;
-    }
+    [[nodiscard]] bool has(DependencyKind kind) const { return ranges::count(set_.from, kind, &DatasetDependency::kind) > 0; }
     [[nodiscard]] double split() const { return set_.split > 0 ? set_.split : kUsualSplit; }
 
     [[nodiscard]] Status checkParents() const {
@@ -185,9 +184,9 @@ Status settleActions(Dataflow& flow) {
         const auto unknown = [&](std::uint32_t dataset) { return dataset >= flow.datasets.size(); };
         action.name = nameOfAction(action, a);
         if (!names.insert(action.name).second) return failureAt(place + "name", "two actions are called '%1'", {action.name});
-        if (unknown(action.dataset) || std::ranges::any_of(action.uncache, unknown))
+        if (unknown(action.dataset) || ranges::any_of(action.uncache, unknown))
             return failureAt(place + "dataset", "names no dataset");
-        if (std::ranges::any_of(action.after, [&](std::uint32_t other) { return other >= a; }))
+        if (ranges::any_of(action.after, [&](std::uint32_t other) { return other >= a; }))
             return failureAt(place + "after", "an action can only depend on earlier ones");
         if (action.output == StageOutput::shuffle && !flow.datasets[action.dataset].sharesShuffle)
             return failureAt(place + "output", "'shuffle' needs a dataset with 'sharesShuffle'; nobody else could read it");

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/domains/dataflow/task_needs.h"
 #include "core/model/graph/graph_builder.h"
@@ -62,7 +63,7 @@ private:
     void addTasks(const DataflowStage& stage, const TaskNeeds& needs) {
         const DataflowAction& action = flow_.actions[stage.action];
         const std::optional<RecordedStage>& recorded = flow_.datasets[stage.dataset].recorded;
-        const CacheLookup inCache = [&](std::uint32_t dataset) { return std::ranges::count(needs.hits, dataset) > 0; };
+        const CacheLookup inCache = [&](std::uint32_t dataset) { return ranges::count(needs.hits, dataset) > 0; };
         TaskAttributes task;
         task.kind = stage.name;
         task.cores = flow_.spec.taskCores;
@@ -92,7 +93,7 @@ private:
 
     [[nodiscard]] bool beginsAction(const DataflowStage& stage, const TaskNeeds& needs) const {
         const auto isOwn = [&](const StageInput& input) { return flow_.stages[input.stage].action == stage.action; };
-        return std::ranges::none_of(needs.shuffles, isOwn) && std::ranges::none_of(needs.broadcasts, isOwn);
+        return ranges::none_of(needs.shuffles, isOwn) && ranges::none_of(needs.broadcasts, isOwn);
     }
 
     void addObjects(std::size_t number, const TaskNeeds& needs) {

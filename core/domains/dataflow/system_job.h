@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -11,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 
 namespace loom {
@@ -33,7 +33,7 @@ public:
     using Made = Result<std::shared_ptr<const Form>>;
 
     JobForm() = default;  // the job has no such form
-    explicit JobForm(std::function<Made()> make) : state_(std::make_shared<State>()) { state_->make = std::move(make); }
+    explicit JobForm(Function<Made()> make) : state_(std::make_shared<State>()) { state_->make = std::move(make); }
     explicit JobForm(std::shared_ptr<const Form> form) : state_(std::make_shared<State>()) {
         state_->made.emplace(std::move(form));
     }
@@ -49,7 +49,7 @@ public:
 private:
     struct State {
         std::mutex mutex;
-        std::function<Made()> make;
+        Function<Made()> make;
         std::optional<Made> made;
     };
     std::shared_ptr<State> state_;
@@ -93,7 +93,7 @@ struct JobSources {
     std::uint64_t seed = 1;
     // Reads and decompresses a file by the path that the job gives, from the scenario's folder or from a saved run. Call it only
     // while building the job.
-    std::function<Result<std::string>(const std::string& path)> read = {};
+    Function<Result<std::string>(const std::string& path)> read = {};
 };
 
 }  // namespace loom

@@ -1,6 +1,6 @@
 #include "core/domains/dataflow/task_needs.h"
 
-#include <algorithm>
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -9,7 +9,7 @@ TaskNeeds needsOf(const Dataflow& flow, const DataflowStage& stage, std::uint32_
     const std::vector<std::uint32_t>& chain = stage.chain;
     std::vector<Need> need(chain.size(), Need::none);
     const auto of = [&](std::uint32_t dataset) -> Need& {
-        return need[static_cast<std::size_t>(std::lower_bound(chain.begin(), chain.end(), dataset) - chain.begin())];
+        return need[static_cast<std::size_t>(ranges::lower_bound(chain, dataset) - chain.begin())];
     };
     TaskNeeds needs;
     need.back() = Need::wanted;

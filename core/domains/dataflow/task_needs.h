@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/domains/dataflow/dataflow.h"
 
 namespace loom {
@@ -19,7 +19,7 @@ struct TaskNeeds {
 };
 
 // Whether the task's partition of a dataset is in the cache. If null, nothing is cached.
-using CacheLookup = std::function<bool(std::uint32_t dataset)>;
+using CacheLookup = Function<bool(std::uint32_t dataset)>;
 
 // Walks from the stage's last dataset towards the sources, and stops at what is in the cache.
 TaskNeeds needsOf(const Dataflow& flow, const DataflowStage& stage, std::uint32_t task, const CacheLookup& inCache = nullptr);

@@ -6,7 +6,9 @@
 #include <string>
 #include <utility>
 
+#include "core/base/function.h"
 #include "core/base/param_defs.h"
+#include "core/base/ranges.h"
 #include "core/base/shuffle.h"
 
 namespace loom {
@@ -16,7 +18,7 @@ namespace {
 constexpr std::uint64_t kMaxCopysetPlaces = 20'000'000;  // nodes x permutations
 
 bool holdsUnit(std::span<const std::uint32_t> holders, std::uint32_t node) {
-    return std::find(holders.begin(), holders.end(), node) != holders.end();
+    return ranges::find(holders, node) != holders.end();
 }
 
 // Draws uniformly among the numbers below `count` that fit, or returns kNoNode. Falls back to a full scan if a few draws fail.
@@ -259,14 +261,14 @@ std::uint32_t BlockPlacer::misfit(std::span<const std::uint32_t> holders) const 
         for (const std::uint32_t node : holders)
             for (const std::uint32_t set : copysetsOf_[node]) {
                 const auto outside = [&](std::uint32_t each) { return !holdsUnit(copysets_[set], each); };
-                count = std::min(count, static_cast<std::uint32_t>(std::ranges::count_if(holders, outside)));
+                count = std::min(count, static_cast<std::uint32_t>(ranges::count_if(holders, outside)));
             }
     }
     return count;
 }
 
 std::uint32_t BlockPlacer::surplus(std::span<const std::uint32_t> holders,
-                                   const std::function<double(std::uint32_t)>& freeSpace) const {
+                                   const Function<double(std::uint32_t)>& freeSpace) const {
     return *std::ranges::min_element(holders, {}, [&](std::uint32_t node) {
         Nodes rest(holders.begin(), holders.end());
         std::erase(rest, node);

@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <span>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 #include "core/base/rng.h"
 #include "core/base/spec.h"
@@ -33,7 +33,7 @@ public:
     enum class Policy : std::uint8_t { rack, spread, random, window, copysets };
     using Nodes = std::vector<std::uint32_t>;
     // Whether a node may take a unit: not down, stale or full. If empty, all nodes may.
-    using Usable = std::function<bool(std::uint32_t node)>;
+    using Usable = Function<bool(std::uint32_t node)>;
     static constexpr std::uint32_t kNoNode = 0xFFFFFFFFu;
 
     // `rackOfNode` has a number for each node, the same for those of one rack. `seed` makes the copysets.
@@ -49,7 +49,7 @@ public:
     // Chooses the holder that deletes an excess replica: the one with the least free space among those that the policy can spare.
     // `holders` must not be empty.
     [[nodiscard]] std::uint32_t surplus(std::span<const std::uint32_t> holders,
-                                        const std::function<double(std::uint32_t node)>& freeSpace) const;
+                                        const Function<double(std::uint32_t node)>& freeSpace) const;
     // Whether a balancer may move the unit on `from` to `to` without making the placement worse.
     [[nodiscard]] bool mayMove(std::span<const std::uint32_t> holders, std::uint32_t from, std::uint32_t to) const;
 

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/param_defs.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 
 namespace loom {
@@ -145,7 +146,7 @@ Status checkDurabilityKeys(const Spec& keys) {
 void setDurabilityKey(Spec& keys, std::string_view key, std::string value) {
     for (const auto& [one, other] : kRivalDurabilityKeys) {
         const std::string_view rival = key == one ? other : key == other ? one : "";
-        std::erase_if(keys.arguments, [&](const auto& argument) { return argument.first == rival; });
+        ranges::erase_if(keys.arguments, [&](const auto& argument) { return argument.first == rival; });
     }
     keys.set(key, std::move(value));
 }

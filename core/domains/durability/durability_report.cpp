@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/domains/durability/durability_data.h"
 #include "core/domains/durability/durability_text.h"
@@ -80,7 +81,7 @@ bool disagreesWithItsSimulation(const DurabilityAnswer& answer) {
                std::fabs(formula - tried.value) > 3 * tried.error + 1e-3 * formula;
     };
     if (!answer.triedChance || answer.triedTooFewBlocks) return false;
-    return apart(answer.chance, *answer.triedChance) || std::ranges::any_of(answer.events, [&](const EventOutcome& outcome) {
+    return apart(answer.chance, *answer.triedChance) || ranges::any_of(answer.events, [&](const EventOutcome& outcome) {
                return outcome.tried && apart(outcome.odds.chance, outcome.tried->chance);
            });
 }
@@ -217,11 +218,11 @@ Message durabilityDetail(const LayoutComparison& comparison) {
 Messages durabilityNotes(const LayoutComparison& comparison) {
     const DurabilityQuestion& question = comparison.question;
     Messages notes = comparison.assumptions;
-    if (std::ranges::any_of(comparison.answers, &DurabilityAnswer::triedTooFewBlocks))
+    if (ranges::any_of(comparison.answers, &DurabilityAnswer::triedTooFewBlocks))
         notes.push_back(Message(
             "The simulation placed only %1 blocks, so chances marked > are lower bounds%hint{; --place raises the limit}.",
             {question.trials.maxBlocks}));
-    if (std::ranges::any_of(comparison.answers, disagreesWithItsSimulation))
+    if (ranges::any_of(comparison.answers, disagreesWithItsSimulation))
         notes.emplace_back(
             Text("Where a chance by formula is outside the simulated interval, trust the simulation: the formula takes groups of "
                  "nodes as independent, as Cidon et al. do, although they overlap."));

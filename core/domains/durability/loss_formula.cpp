@@ -6,6 +6,7 @@
 #include <numeric>
 #include <set>
 
+#include "core/base/ranges.h"
 #include "core/laws/numerics.h"
 #include "core/laws/tails.h"
 
@@ -118,7 +119,7 @@ LossFormula::RackPatterns LossFormula::rackPatterns() const {
             byRack[own] -= window + 1;
             --byRack[leaving];
             ++byRack[placer_->rackOf((first + 1 + window) % nodes_)];
-            std::erase_if(byRack, [](const auto& rack) { return rack.second == 0; });
+            ranges::erase_if(byRack, [](const auto& rack) { return rack.second == 0; });
         }
     } else if (placer_->policy() == PlacerPolicy::rack && units_ > 2 && racks_ > 1 && rackSize_ > 1) {
         return patternsByRack();

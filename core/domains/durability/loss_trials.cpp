@@ -5,6 +5,7 @@
 #include <cmath>
 #include <map>
 
+#include "core/base/ranges.h"
 #include "core/laws/numerics.h"
 
 namespace loom {
@@ -181,7 +182,7 @@ std::vector<TrialEstimate> tryRoundOfRareLosses(const LossFormula& formula, std:
     std::vector<double> deadlySets(trials);  // pairs of a block and `fatal` dead units of it
     forEachPlacedBlock(placer, blocks, round, options, [&](const BlockPlacer::Nodes& holders) {
         forEachSetBit(table.losses(holders), [&](std::size_t trial) {
-            const auto dead = std::ranges::count_if(holders, [&](std::uint32_t node) { return table.dead(trial, node); });
+            const auto dead = ranges::count_if(holders, [&](std::uint32_t node) { return table.dead(trial, node); });
             deadlySets[trial] += laws::binomial(static_cast<int>(dead), fatal);
         });
     });

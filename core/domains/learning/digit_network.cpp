@@ -12,6 +12,7 @@
 
 #include "core/base/embedded_file.h"
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/base/shuffle.h"
 #include "core/domains/learning/digits.h"
@@ -233,8 +234,7 @@ DigitReader::Reading DigitReader::read(const DigitImage& image) const {
 }
 
 double DigitReader::accuracyOn(std::span<const Digit> digits) const {
-    const auto right =
-        std::ranges::count_if(digits, [this](const Digit& digit) { return read(digit.image).label == digit.label; });
+    const auto right = ranges::count_if(digits, [this](const Digit& digit) { return read(digit.image).label == digit.label; });
     return static_cast<double>(right) / static_cast<double>(digits.size());
 }
 

@@ -2,13 +2,15 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
 
 // The last of these records before the moment, or Record::kNone.
 std::uint32_t lastBefore(std::span<const std::uint32_t> records, std::size_t moment) {
-    const auto next = std::lower_bound(records.begin(), records.end(), moment);
+    const auto next = ranges::lower_bound(records, moment);
     return next == records.begin() ? Record::kNone : *std::prev(next);
 }
 
@@ -97,8 +99,8 @@ const ProcessHistory::Steps& ProcessHistory::stepsOf(ProcessId process, std::uin
 }
 
 std::uint32_t ProcessHistory::headAt(const Steps& steps, std::size_t moment) const {
-    const auto next = std::lower_bound(steps.begin(), steps.end(), moment,
-                                       [](const Step& step, std::size_t before) { return step.record < before; });
+    const auto next =
+        ranges::lower_bound(steps, moment, [](const Step& step, std::size_t before) { return step.record < before; });
     return headAfter(steps, static_cast<std::size_t>(next - steps.begin()));
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/json_body.h"
 
 namespace loom {
@@ -56,7 +57,7 @@ void MessagePaths::addSent(std::uint32_t number) {
     Half& half = halfOf(record);
     if (record.a != Record::kNone) half.sent[record.a].push_back(number);
     if (half.open.size() > 64 + 2 * half.openCount)
-        std::erase_if(half.open, [&](std::uint32_t sent) { return fates_[(*trace_)[sent].subject].ended != Record::kNone; });
+        ranges::erase_if(half.open, [&](std::uint32_t sent) { return fates_[(*trace_)[sent].subject].ended != Record::kNone; });
     half.open.push_back(number);
     ++half.openCount;
 }
@@ -108,7 +109,7 @@ bool MessagePaths::pathOf(std::uint32_t number, MessagePath& out) const {
 void MessagePaths::find(Group group, std::size_t begin, std::size_t end, std::size_t most, std::vector<MessagePath>& out) const {
     const Half& half = of(group);
     const std::vector<std::uint32_t>& ended = half.ended;
-    auto i = static_cast<std::size_t>(std::lower_bound(ended.begin(), ended.end(), begin) - ended.begin());
+    auto i = static_cast<std::size_t>(ranges::lower_bound(ended, begin) - ended.begin());
     for (; i < ended.size() && ended[i] < end && out.size() <= most; ++i) out.push_back(path(sentOf(ended[i]), ended[i]));
     // A message that ends after the interval may have been sent before its end.
     while (i < ended.size() && out.size() <= most) {

@@ -4,6 +4,8 @@
 #include <numeric>
 #include <tuple>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 Communicators::Communicators(std::uint32_t ranks) : groups_(1, std::vector<std::uint32_t>(ranks)) {
@@ -44,7 +46,7 @@ void Communicators::answer(Split& split) {
 std::uint32_t Communicators::missingFrom(const SplitCall& call) const {
     std::vector<bool> called(groups_[call.parent].size());
     for (const SplitCall& each : splits_.at({call.parent, call.number}).calls) called[each.place] = true;
-    return groups_[call.parent][static_cast<std::size_t>(std::find(called.begin(), called.end(), false) - called.begin())];
+    return groups_[call.parent][static_cast<std::size_t>(ranges::find(called, false) - called.begin())];
 }
 
 }  // namespace loom

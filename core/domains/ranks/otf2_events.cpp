@@ -6,6 +6,8 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -39,7 +41,7 @@ public:
         call_ = found->second;
         entered_ = time;
         const auto isOneOf = [&](std::initializer_list<std::string_view> names) {
-            return std::ranges::any_of(names, [&](std::string_view name) { return call_.starts_with(name); });
+            return ranges::any_of(names, [&](std::string_view name) { return call_.starts_with(name); });
         };
         if (isOneOf({"MPI_Wait", "MPI_Test", "MPI_Probe", "MPI_Mprobe"})) stopComputing(time);
         if (isOneOf({"MPI_Put", "MPI_Get_acc", "MPI_Accumulate", "MPI_Win_"})) rank_.hasOneSidedCalls = true;

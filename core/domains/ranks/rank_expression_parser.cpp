@@ -1,8 +1,8 @@
 // Expressions, by precedence climbing. Operators and their order are those of Python, but for ^ as the power.
-#include <algorithm>
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/domains/ranks/rank_tokens.h"
 #include "core/io/text/lines.h"
 
@@ -41,7 +41,7 @@ constexpr RankFunction kRankFunctions[]{
 bool mayFollowRankNumber(std::string_view word) {
     constexpr std::string_view kWords[]{"to", "from", "tag", "root", "segments", "color", "key",
                                         "by", "in",   "as",  "then", "do",       "times", "algorithm"};
-    return isReservedRankWord(word) || std::ranges::count(kWords, word) > 0;
+    return isReservedRankWord(word) || ranges::count(kWords, word) > 0;
 }
 
 class RankExpressionParser {
@@ -70,7 +70,7 @@ private:
         if (++depth_ > kDeepestRankExpression) tokens_.fail(tokens_.peek().place, Message("the expression is nested too deeply"));
         RankExpression left = prefixed();
         for (int before = 0;;) {
-            const RankInfix* infix = std::ranges::find(kRankInfixes, tokens_.peek().text, &RankInfix::text);
+            const RankInfix* infix = ranges::find(kRankInfixes, tokens_.peek().text, &RankInfix::text);
             if (infix == std::end(kRankInfixes) || infix->binding < binding) break;
             const RankTextPlace place = tokens_.take().place;
             if (std::exchange(before, infix->binding) == kComparisonBinding && infix->binding == kComparisonBinding)
@@ -126,7 +126,7 @@ private:
     }
 
     RankExpression call(const RankToken& name) {
-        const RankFunction* function = std::ranges::find(kRankFunctions, name.text, &RankFunction::name);
+        const RankFunction* function = ranges::find(kRankFunctions, name.text, &RankFunction::name);
         if (function == std::end(kRankFunctions)) {
             std::vector<std::string> known;
             for (const RankFunction& each : kRankFunctions) known.emplace_back(each.name);
@@ -151,7 +151,7 @@ private:
 
 bool isReservedRankWord(std::string_view word) {
     constexpr std::string_view kWords[]{"rank", "size", "any", "none", "if", "else", "and", "or", "not"};
-    return std::ranges::count(kWords, word) > 0;
+    return ranges::count(kWords, word) > 0;
 }
 
 RankExpression parseRankExpression(RankTokens& tokens, const RankScope& scope) {

@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 #include "core/domains/collectives/collective.h"
 
@@ -57,7 +57,7 @@ struct RankJob {
     std::string name;                    // the name of its file or generator, for messages
     std::optional<std::uint32_t> ranks;  // if unset, the system chooses
     // Thread-safe. Errors name the line.
-    std::function<Result<std::shared_ptr<const RankPrograms>>(std::uint32_t ranks)> programs;
+    Function<Result<std::shared_ptr<const RankPrograms>>(std::uint32_t ranks)> programs;
     std::optional<double> recordedSeconds = {};  // the duration of a trace with times
     std::string format = {};                     // the detected format
     Messages warnings = {};                      // parts of a trace that were left out or simplified

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/domains/collectives/collective_names.h"
 #include "core/domains/ranks/rank_syntax.h"
@@ -222,7 +223,7 @@ private:
         if (!lua_istable(state, index)) return out;
         for (lua_pushnil(state); lua_next(state, index) != 0; lua_pop(state, 1)) {
             const std::string key = text(-2, Message("the name of an option"));
-            if (std::ranges::count(known, key) == 0)
+            if (ranges::count(known, key) == 0)
                 mpi.fail(unknownWord(Message("option"), key, std::vector<std::string>(known.begin(), known.end())));
             option(key, out);
         }

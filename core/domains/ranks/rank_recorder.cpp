@@ -5,6 +5,7 @@
 #include <mutex>
 #include <utility>
 
+#include "core/base/function.h"
 #include "core/base/units.h"
 #include "core/domains/collectives/collective_names.h"
 
@@ -121,7 +122,7 @@ void RankRecorder::waitAll() {
 
 void RankRecorder::save() { record({.kind = RankOperation::Kind::save}); }
 
-void RankRecorder::repeat(double times, const std::function<bool()>& round) {
+void RankRecorder::repeat(double times, const Function<bool()>& round) {
     if (!isWholeUpTo(times, kMaxRankRounds))
         fail(Message("the number of rounds is a whole number from 0 to 10^12, not %1", {formatNumber(times)}));
     if (++depth_ > kDeepestRepeat) fail(Message("more than %1 repetitions are nested", {kDeepestRepeat}));
@@ -137,7 +138,7 @@ void RankRecorder::repeat(double times, const std::function<bool()>& round) {
     --depth_;
 }
 
-std::function<void(double)> RankRecorder::stretch(const std::function<void()>& calls) {
+Function<void(double)> RankRecorder::stretch(const Function<void()>& calls) {
     folder_.openLoop();
     calls();
     return [this, stretch = folder_.closeStretch()](double times) {

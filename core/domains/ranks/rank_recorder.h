@@ -3,12 +3,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <set>
 
+#include "core/base/function.h"
 #include "core/base/message.h"
 #include "core/domains/ranks/communicators.h"
 #include "core/domains/ranks/loop_folder.h"
@@ -67,10 +67,10 @@ public:
     void save();
     // `round` makes the calls of one iteration and returns whether the next would be the same. It is called until it returns true
     // for an iteration that leaves the open requests unchanged.
-    void repeat(double times, const std::function<bool()>& round);
+    void repeat(double times, const Function<bool()>& round);
     // For calls that are made in many places: records them once, and returns a function that makes them a whole number of times.
     // No request may be open before or after them. The function refers to the recorder.
-    std::function<void(double times)> stretch(const std::function<void()>& calls);
+    Function<void(double times)> stretch(const Function<void()>& calls);
 
     // Takes no simulated time. Fails until the other ranks have reached the same call; recordRanks() then restarts this rank.
     Communicators::Membership split(const Communicators::Membership& parent, std::int64_t color, std::int64_t key);
@@ -99,7 +99,7 @@ private:
 };
 
 // Makes the calls of one rank. Returns the recorder's error with its location, or an error of its own.
-using RankProgram = std::function<Status(RankRecorder& mpi)>;
+using RankProgram = Function<Status(RankRecorder& mpi)>;
 Result<std::shared_ptr<const RankPrograms>> recordRanks(RankRecorder::Shared shared, const RankProgram& program);
 
 // A job that records the program for as many ranks as it is asked for, and keeps the last recording.

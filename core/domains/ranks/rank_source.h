@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "core/base/function.h"
 #include "core/domains/ranks/rank_job.h"
 
 namespace loom {
@@ -23,7 +23,7 @@ struct RankSource {
     std::map<std::string, std::string> constants = {};  // quantities that override the program's constants
     std::uint64_t seed = 1;
     // Reads a trace's other files beside `path`. The job does not keep this function.
-    std::function<Result<std::string>(const std::string& path)> read = {};
+    Function<Result<std::string>(const std::string& path)> read = {};
 };
 
 // Content of no known form is read as text. Errors, also those of RankJob::programs, have the place "line" or "line:column".

@@ -1,10 +1,10 @@
 // Statements: a word, its amount, and clauses in any order.
-#include <algorithm>
 #include <set>
 #include <utility>
 
 #include "core/base/join.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/domains/collectives/collective_names.h"
 #include "core/domains/ranks/rank_tokens.h"
@@ -257,7 +257,7 @@ private:
     }
 
     [[nodiscard]] std::optional<RankClause> nextClause(const std::vector<RankClause>& allowed) const {
-        const auto found = std::ranges::find(allowed, tokens_.peek().text, rankClauseWord);
+        const auto found = ranges::find(allowed, tokens_.peek().text, rankClauseWord);
         return found != allowed.end() ? std::optional(*found) : std::nullopt;
     }
 
@@ -330,7 +330,7 @@ const std::vector<std::string>& rankCallNames() {
 }
 
 bool beginsRankStatement(std::string_view word) {
-    return std::ranges::count(kRankKeywords, plainRankWord(word)) > 0 || rankCallOf(word).has_value();
+    return ranges::count(kRankKeywords, plainRankWord(word)) > 0 || rankCallOf(word).has_value();
 }
 
 Result<RankSyntax> parseRankText(std::string_view text) { return RankStatementParser(text).parse(); }

@@ -6,6 +6,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/base/typed_text.h"
 #include "core/domains/ranks/rank_arithmetic.h"
@@ -266,7 +267,7 @@ Result<RankJob> readRankText(std::string_view text, const RankSource& source) {
     for (const RankStatement& statement : syntax->statements)
         if (!statement.constant.empty()) known.push_back(statement.constant);
     for (const auto& [name, value] : *constants)
-        if (std::ranges::count(known, name) == 0)
+        if (ranges::count(known, name) == 0)
             return failure(known.empty() ? Message("the program has no 'const %1 = ...'", {name})
                                          : unknownWord(Message("constant"), name, known));
     const std::optional<std::uint32_t> ranks = source.ranks ? source.ranks : syntax->ranks;

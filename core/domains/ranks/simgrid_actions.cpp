@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/io/text/lines.h"
 
 namespace loom {
@@ -45,7 +46,7 @@ const std::vector<std::string>& simgridActionNames() {
 
 }  // namespace
 
-bool isSimgridAction(std::string_view name) { return std::ranges::count(simgridActionNames(), name) > 0; }
+bool isSimgridAction(std::string_view name) { return ranges::count(simgridActionNames(), name) > 0; }
 
 void SimgridReplay::act(const std::string& name, std::span<const std::string_view> arguments) {
     name_ = name;
@@ -63,7 +64,7 @@ void SimgridReplay::act(const std::string& name, std::span<const std::string_vie
     if (name == "sendrecv") return sendReceive();
     if (name == "init")
         usualTypeBytes_ = arguments.empty() ? 1 : sizeof(double);
-    else if (!collective(call, style) && std::ranges::count(simgridIdleNames(), name) == 0)
+    else if (!collective(call, style) && ranges::count(simgridIdleNames(), name) == 0)
         mpi_.fail(Message("unknown action %1%2", {shown(name), didYouMean(name, simgridActionNames())}));
 }
 

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/domains/ranks/simgrid_actions.h"
 #include "core/io/text/lines.h"
@@ -46,7 +47,7 @@ public:
 
     Result<RankJob> job() {
         if (ranks_.empty()) return failure("the trace has no action");
-        if (const auto idle = std::ranges::find_if(ranks_, [](const auto& lines) { return lines.empty(); }); idle != ranks_.end())
+        if (const auto idle = ranges::find_if(ranks_, [](const auto& lines) { return lines.empty(); }); idle != ranks_.end())
             return failure("rank %1 has no line%2", {idle - ranks_.begin(), kOpenTheList});
         settleSyntax();
         if (hasOpenSender_ && dialect_.hasTags) countUnclaimed();
@@ -153,8 +154,8 @@ bool looksLikeSimgridTrace(std::string_view content) {
 
 bool looksLikeFileList(std::string_view content) {
     std::vector<std::string_view> lines = firstLines(content, kLinesThatTellTrace);
-    std::erase_if(lines, isTraceComment);
-    return !lines.empty() && std::ranges::all_of(lines, [](std::string_view line) {
+    ranges::erase_if(lines, isTraceComment);
+    return !lines.empty() && ranges::all_of(lines, [](std::string_view line) {
         const std::string_view path = withoutLeadingBlanks(line);
         const bool isText = path.ends_with(".txt");  // smpirun's extension for trace files
         return path.size() < kLongestListedPath &&
@@ -183,7 +184,7 @@ Result<RankJob> readSimgridTraceList(std::string_view list, const RankSource& so
             return failureAt(place, "too many or too long paths");
         const std::vector<std::string> places = placesOfListed(std::string(name), source.path);
         Error missing = failureAt(place, "this is taken for a list of SimGrid traces, and %1 cannot be read", {shown(name)});
-        const auto found = std::ranges::find_if(places, [&](const std::string& path) {
+        const auto found = ranges::find_if(places, [&](const std::string& path) {
             Result<std::string> content = source.read(path);
             if (content) contents.push_back(std::move(*content));
             return content.ok();

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 
 namespace loom {
@@ -223,7 +224,7 @@ private:
         bind(step.subject, {RemoteSort::objects, listed(made)});
     }
     void reserve(const RemoteStep& step) {
-        const auto shape = std::ranges::find(description_.groups, step.subject, &RemoteGroup::name);
+        const auto shape = ranges::find(description_.groups, step.subject, &RemoteGroup::name);
         if (shape == description_.groups.end()) return refuse(Message("there is no placement group '%1'", {step.subject}));
         if (!afford(step.count * (16 + shape->bundles.size()))) return;
         std::vector<std::uint32_t> made;

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <functional>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -30,9 +31,9 @@ void packOnto(std::span<PodBin> bins, std::vector<PendingPods>& pods) {
     for (PendingPods& pending : pods) {
         for (std::size_t i = 0; i < open.size() && pending.count > 0; ++i)
             pending.count -= open[i]->take(*pending.group, pending.count);
-        std::erase_if(open, [](const PodBin* bin) { return bin->slots == 0; });
+        ranges::erase_if(open, [](const PodBin* bin) { return bin->slots == 0; });
     }
-    std::erase_if(pods, [](const PendingPods& pending) { return pending.count == 0; });
+    ranges::erase_if(pods, [](const PendingPods& pending) { return pending.count == 0; });
 }
 
 NodeEstimate estimateNodes(std::vector<PendingPods> pods, const PodBin& fresh, std::uint32_t most) {
@@ -53,7 +54,7 @@ NodeEstimate estimateNodes(std::vector<PendingPods> pods, const PodBin& fresh, s
             open.push_back(bin);
             ++estimate.nodes;
         }
-        std::erase_if(open, [](const PodBin& bin) { return bin.slots == 0; });
+        ranges::erase_if(open, [](const PodBin& bin) { return bin.slots == 0; });
         const std::uint64_t taken = pending.count - left;
         estimate.pods += taken;
         estimate.asked.cores += static_cast<double>(taken) * coresOf(*pending.group);

@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -28,7 +29,7 @@ bool movePodsAway(const FleetNode& node, const PodBin& own, std::span<PodBin* co
             changed.emplace_back(bin, before);
             return true;
         };
-        if (std::ranges::any_of(destinations, takesPod)) continue;
+        if (ranges::any_of(destinations, takesPod)) continue;
         for (; !changed.empty(); changed.pop_back()) *changed.back().first = changed.back().second;
         return false;
     }
@@ -117,7 +118,7 @@ void ClusterAutoscaler::findUnneeded(const FleetView& view) {
         else
             candidate->since = Time::never();
     }
-    std::erase_if(unneeded_, [](const Candidate& each) { return each.since.isNever(); });
+    ranges::erase_if(unneeded_, [](const Candidate& each) { return each.since.isNever(); });
 }
 
 // Removes empty nodes and, if the budget allows, one node with pods. After RemovableAt of core/scaledown/unneeded/nodes.go and

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -50,7 +52,7 @@ ScaleOrder FailoverRule::decide(const FleetView& view) {
     downSince_ = lost > 0 ? std::min(downSince_, view.now) : Time::never();
     const Time due = lost > 0 ? downSince_ + after_ : Time::never();
     if (due <= view.now) return replaceLostCores(view, lost);
-    const bool isAskedFor = std::ranges::any_of(view.groups, [&](const PodGroup* group) { return needsStandby(view, *group); });
+    const bool isAskedFor = ranges::any_of(view.groups, [&](const PodGroup* group) { return needsStandby(view, *group); });
     ScaleOrder order = isAskedFor && view.size() == 0 ? orderTo(view, 1, {ScaleCause::wideTask, 1})
                                                       : orderTo(view, isAskedFor ? 1 : 0, {ScaleCause::failback});
     order.lookAgain = due;

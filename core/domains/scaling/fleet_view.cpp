@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -98,7 +99,7 @@ std::uint32_t nodesFilled(const FleetView& view, bool withRunning, double share)
 
 bool isBarred(const FleetView& view, std::size_t kind) {
     return view.kinds[kind].isRestricted &&
-           std::ranges::none_of(view.groups, [kind](const PodGroup* group) { return group->perNode[kind] > 0; });
+           ranges::none_of(view.groups, [kind](const PodGroup* group) { return group->perNode[kind] > 0; });
 }
 
 std::uint32_t wholeNodes(double nodes) { return static_cast<std::uint32_t>(std::clamp(std::ceil(nodes), 0.0, 1e9)); }

@@ -1,7 +1,7 @@
-#include <algorithm>
 #include <utility>
 
 #include "core/base/param_defs.h"
+#include "core/base/ranges.h"
 #include "core/domains/scaling/autoscaler.h"
 #include "core/domains/scaling/by_alerts.h"
 #include "core/domains/scaling/cluster_autoscaler.h"
@@ -84,7 +84,7 @@ RegistryEntry clusterAutoscalerEntry() {
 
 template <class Choice>
 Choice scalingChoice(const Params& params, const std::string& name, const std::vector<std::string>& words) {
-    return static_cast<Choice>(std::ranges::find(words, params.text(name)) - words.begin());
+    return static_cast<Choice>(ranges::find(words, params.text(name)) - words.begin());
 }
 
 // Checked parameters, in the types that rules take.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cassert>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -145,7 +147,7 @@ std::uint32_t Replica::endStep() {
         cache_.release(sequence.allocation, 0);
     }
     if (!events_.empty())
-        std::erase_if(running_, [](const Sequence& each) { return each.request.generated == each.request.output; });
+        ranges::erase_if(running_, [](const Sequence& each) { return each.request.generated == each.request.output; });
     assert(!empty() || (usedBlocks() == 0 && outstanding_ == 0));
     return made;
 }

@@ -1,7 +1,8 @@
 #include "core/domains/serving/serving_cluster.h"
 
-#include <algorithm>
 #include <numeric>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -12,7 +13,7 @@ Result<ReplicaSetup> replicaSetupFor(const Spec& system, const ServingJob& job, 
     for (const char* name : {"tensorParallelSize", "dataParallelSize", "gpuMemoryUtilization", "blockSize", "kvCacheDtype"})
         if (const std::string* given = system.find(name), *then = recorded.find(name);
             given != nullptr && (then == nullptr || *given != *then))
-            std::erase_if(recorded.arguments, [](const auto& argument) { return argument.first == "numGpuBlocks"; });
+            ranges::erase_if(recorded.arguments, [](const auto& argument) { return argument.first == "numGpuBlocks"; });
     Spec merged{system.name, {}};
     for (const ParamDef& param : entry.params) {
         if (const std::string* text = recorded.find(param.name)) merged.set(param.name, *text);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 ReplicaTable::ReplicaTable(const StorageLayout& layout)
@@ -60,7 +62,7 @@ void ReplicaTable::remove(std::uint32_t block, NodeId node) {
 std::span<const std::uint32_t> ReplicaTable::blocksOn(NodeId node) {
     List& list = lists_[node.index()];
     if (std::exchange(list.exact, true)) return list.blocks;
-    std::erase_if(list.blocks, [&](std::uint32_t block) { return find(block, node) == nullptr; });
+    ranges::erase_if(list.blocks, [&](std::uint32_t block) { return find(block, node) == nullptr; });
     const auto sorted = std::is_sorted_until(list.blocks.begin(), list.blocks.end());
     std::sort(sorted, list.blocks.end());
     std::inplace_merge(list.blocks.begin(), sorted, list.blocks.end());

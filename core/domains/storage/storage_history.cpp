@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/storage/storage_state.h"
 
 namespace loom {
@@ -34,7 +35,7 @@ public:
         endRepairs();
         if (nameServerDownSince_) all_.nameServerDownSeconds += (now_ - *nameServerDownSince_).seconds();
         if (all_.deadNodes > 0) all_.detection = silence_ / all_.deadNodes;
-        std::erase_if(all_.lostFiles, [](const LostFile& file) { return file.blocks == 0; });
+        ranges::erase_if(all_.lostFiles, [](const LostFile& file) { return file.blocks == 0; });
         all_.blocks = state_.blocks();
         all_.usedBytes = std::round(state_.usedBytes());  // units of a code have fractions of bytes
         all_.skew = state_.skew();

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 StorageRules::StorageRules(const StorageLayout& layout) : layout_(&layout), state_(layout), nodes_(layout.platform->nodeCount()) {
@@ -200,7 +202,7 @@ void StorageRules::endInstant() {
             blame("loss", "too little is left of " + blockName(block) + ", but it was not said to be lost");
     delivered_.clear();
     movedFrom_.clear();
-    std::erase_if(crashedNodes_, [this](NodeId node) { return nodes_[node.index()].up; });
+    ranges::erase_if(crashedNodes_, [this](NodeId node) { return nodes_[node.index()].up; });
     if (crashedNodes_.empty() || !layout_->fileSystem) return crashedNodes_.clear();
     for (const auto& [block, from, to] : flows_)
         if (crashedNodes_.contains(from) || crashedNodes_.contains(to))
@@ -229,10 +231,9 @@ void StorageRules::checkQuiet() {
     std::vector<std::pair<std::size_t, bool>> possible;
     for (std::size_t set = 0; set < std::max<std::size_t>(1, layout_->allowedNodes.size()); ++set) {
         std::vector<NodeId> nodes = live;
-        if (set > 0) std::erase_if(nodes, [&](NodeId node) { return !layout_->allowedNodes[set][node.index()]; });
-        possible.emplace_back(std::min<std::size_t>(settings.width, nodes.size()), std::ranges::any_of(nodes, [&](NodeId node) {
-                                  return layout_->distance(nodes.front(), node) == 2;
-                              }));
+        if (set > 0) ranges::erase_if(nodes, [&](NodeId node) { return !layout_->allowedNodes[set][node.index()]; });
+        possible.emplace_back(std::min<std::size_t>(settings.width, nodes.size()),
+                              ranges::any_of(nodes, [&](NodeId node) { return layout_->distance(nodes.front(), node) == 2; }));
     }
     for (std::uint32_t block = 0; block < layout_->blockCount(); ++block) {
         const auto [units, spread] = spreadOf(block, NodeId::none());

@@ -4,6 +4,8 @@
 #include <cassert>
 #include <numeric>
 
+#include "core/base/function.h"
+
 namespace loom {
 
 namespace {
@@ -112,7 +114,7 @@ StreamDeployment::StreamDeployment(const StreamJob& job, const Platform& platfor
     largestState_ = std::ranges::max(state);
 }
 
-std::vector<OperatorCapacity> StreamDeployment::capacities(const std::function<double(LinkId)>& linkRate) const {
+std::vector<OperatorCapacity> StreamDeployment::capacities(const Function<double(LinkId)>& linkRate) const {
     std::vector<OperatorCapacity> all = nominal_;
     for (std::size_t o = 0; o < all.size(); ++o)
         for (const auto& [link, limit] : linkLimits_[o]) {

@@ -1,10 +1,10 @@
 // How many subtasks each operator of a stream job gets, where they run, and what cores and links allow them.
 #pragma once
 
-#include <functional>
 #include <limits>
 #include <map>
 
+#include "core/base/function.h"
 #include "core/domains/streams/stream_job.h"
 #include "core/model/platform/message_cost.h"
 #include "core/model/platform/platform.h"
@@ -41,7 +41,7 @@ public:
 
     // `linkRate` gives a link's bandwidth as a share of the nominal one. Operators share a link in proportion to their mean
     // traffic.
-    [[nodiscard]] std::vector<OperatorCapacity> capacities(const std::function<double(LinkId)>& linkRate) const;
+    [[nodiscard]] std::vector<OperatorCapacity> capacities(const Function<double(LinkId)>& linkRate) const;
     // B of state on the node that has most.
     [[nodiscard]] double largestState() const { return largestState_; }
 

@@ -8,6 +8,7 @@
 
 #include "core/base/nearest.h"
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -65,15 +66,15 @@ Status checkStreamOperator(const StreamOperatorSpec& op, double duration) {
 
 Status addStreamOperator(StreamJob& job, const StreamOperatorSpec& spec, const std::vector<std::string>& earlier) {
     if (Status checked = checkStreamOperator(spec, job.duration); !checked) return checked;
-    if (std::ranges::count(earlier, spec.name) > 0) return failureAt("name", "two operators are called '%1'", {spec.name});
+    if (ranges::count(earlier, spec.name) > 0) return failureAt("name", "two operators are called '%1'", {spec.name});
     if (earlier.empty() && !spec.rate) return failureAt("rate", "is needed, because the first operator is a source");
     StreamOperator op{spec};
     if (!op.rate && op.inputs.empty()) op.inputs = {earlier.back()};
     for (const std::string& name : op.inputs) {
-        const auto input = static_cast<std::uint32_t>(std::ranges::find(earlier, name) - earlier.begin());
+        const auto input = static_cast<std::uint32_t>(ranges::find(earlier, name) - earlier.begin());
         if (input == earlier.size())
             return failureAt("inputs", "no earlier operator is called '%1'%2", {name, didYouMean(name, earlier)});
-        if (std::ranges::count(op.inputs, name) > 1) return failureAt("inputs", "'%1' is listed twice", {name});
+        if (ranges::count(op.inputs, name) > 1) return failureAt("inputs", "'%1' is listed twice", {name});
         op.upstream.push_back(input);
         op.meanRate += job.operators[input].meanRate * job.operators[input].selectivity;
         job.operators[input].downstream.push_back(static_cast<std::uint32_t>(earlier.size()));

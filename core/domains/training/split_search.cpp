@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/training/gpu_memory.h"
 #include "core/domains/training/step_model.h"
 
@@ -130,8 +131,7 @@ private:
         auto most = static_cast<std::uint32_t>(std::min(request_.gpus / gpusOfCopy(), largest / unit));
         if (wishes_.data) return *wishes_.data <= most && takes(*wishes_.data);
         if (!request_.roughBatch)
-            return std::any_of(divisorsOfBatch_.begin(), divisorsOfBatch_.end(),
-                               [&](std::uint32_t data) { return data <= most && takes(data); });
+            return ranges::any_of(divisorsOfBatch_, [&](std::uint32_t data) { return data <= most && takes(data); });
         while ((most -= most % group) > 0) {
             if (takes(most)) return true;
             // Tries fewer replicas, each with one more unit of the batch.

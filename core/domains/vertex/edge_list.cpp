@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/domains/vertex/graph_formats.h"
@@ -142,7 +143,7 @@ EdgeListLayout edgeListLayout(std::string_view text, VertexGraphDraft& draft) {
         splitEdgeLine(line, edgeSeparatorOf(line), fields);
         return beginsWithTwoNumbers(fields);
     };
-    const auto first = static_cast<std::size_t>(std::find_if(opening.begin(), opening.end(), numeric) - opening.begin());
+    const auto first = static_cast<std::size_t>(ranges::find_if(opening, numeric) - opening.begin());
     for (std::size_t at = 0; at < first; ++at)
         if (const auto named = namedEdgeColumns(opening[at], at + 1 == first && first < opening.size())) return *named;
     const bool onlyNumbersFollow = first < opening.size() && first <= opening.size() - first &&
@@ -228,7 +229,7 @@ private:
     }
 
     Result<std::uint32_t> vertex(std::string_view id) {
-        const bool digits = std::all_of(id.begin(), id.end(), [](char c) { return (c >= '0' && c <= '9') || c == '-'; });
+        const bool digits = ranges::all_of(id, [](char c) { return (c >= '0' && c <= '9') || c == '-'; });
         // Spreadsheets and numpy write 7 as 7.0.
         const std::optional<std::uint64_t> whole =
             !digits && id.find('.') != std::string_view::npos ? wholeNumber(id) : std::nullopt;

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/domains/vertex/graph_formats.h"
@@ -65,7 +66,7 @@ void followGraphalyticsProperties(GraphProperties& properties, VertexGraphDraft&
     if (!properties.contains("edge-properties.names") || !properties.contains("sssp.weight-property")) return;
     std::vector<std::string_view> names;
     splitFields(properties["edge-properties.names"], ',', names);
-    const auto found = std::find(names.begin(), names.end(), properties["sssp.weight-property"]);
+    const auto found = ranges::find(names, properties["sssp.weight-property"]);
     if (found != names.end()) draft.weightColumn += static_cast<std::size_t>(found - names.begin());
 }
 

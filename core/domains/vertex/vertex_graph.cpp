@@ -6,6 +6,7 @@
 #include <numeric>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/io/text/lines.h"
 
@@ -109,7 +110,7 @@ std::string VertexGraph::id(std::uint32_t vertex) const {
 
 std::optional<std::uint32_t> VertexGraph::find(std::string_view id) const {
     const auto among = [](const auto& ids, const auto& wanted) -> std::optional<std::uint32_t> {
-        const auto found = std::find(ids.begin(), ids.end(), wanted);
+        const auto found = ranges::find(ids, wanted);
         if (found == ids.end()) return {};
         return static_cast<std::uint32_t>(found - ids.begin());
     };
@@ -203,7 +204,7 @@ std::vector<std::uint32_t> VertexGraphBuilder::sortIds(VertexGraph& ids) {
     }
     for (const std::int64_t number : numbers_) ids.names.push_back(std::to_string(number));
     for (const auto& [text, vertex] : texts_) ids.names[vertex] = text;  // the iteration order does not matter
-    if (!std::all_of(ids.names.begin(), ids.names.end(), isVertexIdOfDigits)) return sortVertexIds(ids.names);
+    if (!ranges::all_of(ids.names, isVertexIdOfDigits)) return sortVertexIds(ids.names);
     // Numbers beyond 63 bits, such as hashes.
     return sortVertexIds(
         ids.names, [](const std::string& a, const std::string& b) { return a.size() != b.size() ? a.size() < b.size() : a < b; });

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/domains/vertex/graph_file.h"
 #include "core/domains/vertex/graph_generators.h"
@@ -136,8 +137,7 @@ Status adoptFile(const Params& params, const GraphFileReader& read, VertexJob& j
                        {unknownWord(Message("graph"), name, graphFamilyNames())});
     if (!read) return failure("graph: a file cannot be read here");
     const std::vector<std::string> formats{"auto", "edges", "adjacency", "metis"};
-    const auto format =
-        static_cast<GraphFormat>(std::find(formats.begin(), formats.end(), params.text("format")) - formats.begin());
+    const auto format = static_cast<GraphFormat>(ranges::find(formats, params.text("format")) - formats.begin());
     Result<GraphFile> file = readGraphFile(name, {format, askedDirection(params), job.algorithm == VertexAlgorithm::sssp}, read);
     if (!file) return file.error();
     job.warnings = std::move(file->warnings);
@@ -177,8 +177,7 @@ Status adoptAnyGraph(const Params& params, const InlineGraph* graph, const Verte
     if (job.algorithm == VertexAlgorithm::frontiers)
         return graph == nullptr ? adoptFrontiers(params, job) : failure("frontiers takes counts, not a graph");
     const std::vector<std::string>& families = graphFamilyNames();
-    const auto family = std::find_if(families.begin(), families.end(),
-                                     [&](const std::string& name) { return sameWord(name, params.text("graph")); });
+    const auto family = ranges::find_if(families, [&](const std::string& name) { return sameWord(name, params.text("graph")); });
     if (graph == nullptr && family != families.end())
         return adoptRecipe(graphRecipeOf(static_cast<GraphFamily>(family - families.begin()), params, job.algorithm), params,
                            sources.seed, job);

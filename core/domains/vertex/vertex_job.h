@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 #include "core/base/spec.h"
 #include "core/domains/vertex/vertex_graph.h"
@@ -66,7 +66,7 @@ struct VertexJob {
 
 // Reads and decompresses a file by its name in the scenario. It is also called for optional sibling files, such as NAME.v beside
 // NAME.e, where an error is harmless. A saved run needs to keep only what this returns.
-using GraphFileReader = std::function<Result<std::string>(const std::string& name)>;
+using GraphFileReader = Function<Result<std::string>(const std::string& name)>;
 
 struct VertexSources {
     std::uint64_t seed = 1;

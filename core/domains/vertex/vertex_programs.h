@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <span>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 #include "core/domains/vertex/vertex_job.h"
 
@@ -29,7 +29,7 @@ struct VertexStep {
 };
 
 // If the observer returns an error, the program stops with that error.
-using VertexObserver = std::function<Status(const VertexStep&)>;
+using VertexObserver = Function<Status(const VertexStep&)>;
 
 // The value of every vertex: hops or distance (infinity: unreachable), rank, the greatest value, or the number of the vertex
 // whose id is its label. The job has a graph. Refuses a program that would take minutes.

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/file.h"
+#include "core/base/ranges.h"
 #include "core/scenario/cluster/check_devices.h"
 #include "core/scenario/task_workload.h"
 #include "core/systems/system_flows.h"
@@ -49,7 +50,7 @@ public:
         if (run.scenario->system != nullptr) phases_ = phaseStretches(*run.trace);
         if (!recordsDevicePhases(*run.scenario)) return;
         phases_ = phaseStretches(*run.trace);
-        std::erase_if(phases_, [](const PhaseStretch& each) { return each.phase == AttemptPhase::starting; });  // on a core
+        ranges::erase_if(phases_, [](const PhaseStretch& each) { return each.phase == AttemptPhase::starting; });  // on a core
     }
 
     void write() {

@@ -1,11 +1,11 @@
 #include "core/files/export/exporter.h"
 
-#include <algorithm>
 #include <filesystem>
 
 #include "core/base/file.h"
 #include "core/base/join.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/domains/programs/checkers/history_file.h"
 #include "core/domains/programs/clients/clients.h"
 #include "core/files/export/chrome_trace.h"
@@ -234,7 +234,7 @@ Result<const Exporter*> chooseExporter(const ExportSource& source, const std::st
     std::vector<std::string> known;
     for (const Exporter& exporter : exporters()) {
         const auto& own = exporter.extensions;
-        const bool meant = format.empty() ? std::find(own.begin(), own.end(), extension) != own.end() : exporter.name == format;
+        const bool meant = format.empty() ? ranges::find(own, extension) != own.end() : exporter.name == format;
         if (meant && source.has(exporter.subject)) return &exporter;
         if (meant && !format.empty())
             return failure("format %1 needs %2, and the input has none", {format, wordOf(exporter.subject)});

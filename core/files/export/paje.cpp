@@ -4,6 +4,7 @@
 #include <set>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/files/export/kind_colors.h"
@@ -61,7 +62,7 @@ public:
         for (std::size_t k = 0; k < graph_.kindCount(); ++k)
             out_ += "5 k" + std::to_string(k) + " task " + pajeText(graph_.kindName(KindId(k))) + " " + colorOf(k) + "\n";
         const auto drawn = [this](BarKind kind) {
-            return std::ranges::any_of(timeline_.bars(), [kind](const Bar& bar) { return bar.kind == kind; });
+            return ranges::any_of(timeline_.bars(), [kind](const Bar& bar) { return bar.kind == kind; });
         };
         if (drawn(BarKind::stopped)) out_ += "5 stopped task \"stopped\" \"0.7 0.6 0.6\"\n";
         if (drawn(BarKind::work)) out_ += "5 work task \"process\" \"0.5 0.5 0.6\"\n";
@@ -91,14 +92,14 @@ private:
     void readSystem() {
         phases_ = phaseStretches(*run_.trace);
         flows_ = flowsBetweenNodes(*run_.trace, run_.trace->size(), platform_.nodeCount());
-        std::erase_if(flows_, [](const SystemFlow& flow) { return static_cast<std::size_t>(flow.purpose) >= kFlowPurposes; });
+        ranges::erase_if(flows_, [](const SystemFlow& flow) { return static_cast<std::size_t>(flow.purpose) >= kFlowPurposes; });
         for (std::size_t i = 0; i < kAttemptPhases; ++i)
             out_ += "5 p" + std::to_string(i) + " task " + pajeText(attemptPhaseText(static_cast<AttemptPhase>(i)).name) + " " + colorOf(i) + "\n";
         for (std::size_t i = 0; i < kFlowPurposes; ++i)
             out_ += "5 f" + std::to_string(i) + " transfer " + pajeText(flowPurposeText(static_cast<FlowPurpose>(i)).name) + " " + colorOf(i) + "\n";
         messages_ = rankMessages(run_, timeline_.bars());
         if (messages_.empty()) return;
-        std::erase_if(flows_, [](const SystemFlow& flow) { return flow.receiver.valid() && flow.arrived; });
+        ranges::erase_if(flows_, [](const SystemFlow& flow) { return flow.receiver.valid() && flow.arrived; });
         out_ += "4 message cluster lane lane message\n";
         for (std::size_t i = 0; i < kFlowPurposes; ++i)
             out_ += "5 m" + std::to_string(i) + " message " + pajeText(flowPurposeText(static_cast<FlowPurpose>(i)).name) + " " + colorOf(i) + "\n";

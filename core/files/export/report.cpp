@@ -1,8 +1,8 @@
 #include "core/files/export/report.h"
 
-#include <algorithm>
 #include <string_view>
 
+#include "core/base/ranges.h"
 #include "core/files/export/report_parts.h"
 #include "core/results/measures/measures.h"
 #include "core/results/sections/run_sections.h"
@@ -56,7 +56,7 @@ std::string runSectionsHtml(const ReportView& view) {
     std::string out;
     for (const RunSection& row : runSections()) {
         if (!row.applies(input)) continue;
-        const auto* found = std::ranges::find(kSectionDrawings, row.key, &SectionDrawings::key);
+        const auto* found = ranges::find(kSectionDrawings, row.key, &SectionDrawings::key);
         const SectionDrawings drawings = found != std::end(kSectionDrawings) ? *found : SectionDrawings();
         out += sectionHtml(view, row.make(input), drawings.before != nullptr ? drawings.before(view) : "");
         if (drawings.after != nullptr) out += drawings.after(view);

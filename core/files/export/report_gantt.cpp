@@ -3,6 +3,7 @@
 #include <map>
 #include <set>
 
+#include "core/base/ranges.h"
 #include "core/files/export/report_parts.h"
 #include "core/scenario/task_workload.h"
 #include "core/systems/system.h"
@@ -83,7 +84,7 @@ public:
             for (std::uint32_t lane = 0;
                  isComputing(bar) && lane < std::min(bar.lanes, kMostBarLanes) && lanes_.size() <= kMostRows; ++lane)
                 lanes_.insert({bar.node, bar.lane + lane});
-        attempts_ = static_cast<std::size_t>(std::count_if(view.bars.begin(), view.bars.end(), isComputing));
+        attempts_ = static_cast<std::size_t>(ranges::count_if(view.bars, isComputing));
     }
     void addIdleNodes() {
         for (std::size_t n = 0; view_.platform.nodeCount() <= kMapRows && n < view_.platform.nodeCount(); ++n)
@@ -93,7 +94,7 @@ public:
     void leaveOutInstants() {
         instants_ = false;
         attempts_ = static_cast<std::size_t>(
-            std::count_if(view_.bars.begin(), view_.bars.end(), [this](const Bar& bar) { return isDrawn(bar); }));
+            ranges::count_if(view_.bars, [this](const Bar& bar) { return isDrawn(bar); }));
     }
     // False where no node receives for long enough to be seen.
     bool addReceiving() {
@@ -302,7 +303,7 @@ std::string legend(const ReportView& view, bool receiving = false) {
             out += xmlText(view.say(Message("and %1 more kinds", {kinds.size() - kMostKinds}))) + " ";
     }
     const auto drawn = [&](BarKind kind) {
-        return std::any_of(view.bars.begin(), view.bars.end(), [kind](const Bar& bar) { return bar.kind == kind; });
+        return ranges::any_of(view.bars, [kind](const Bar& bar) { return bar.kind == kind; });
     };
     if (receiving) swatch(kReceivingFill, view.say(Text("receiving data")));
     if (drawn(BarKind::lost)) swatch("#b3261e", view.say(Text("lost")));
@@ -310,7 +311,7 @@ std::string legend(const ReportView& view, bool receiving = false) {
     if (drawn(BarKind::work)) swatch(kWorkFill, view.say(Text("computed by processes")));
     for (const DownLook& look : kDownLooks) {
         const auto looksSo = [&](const Bar& bar) { return bar.kind == BarKind::down && &downLookOf(bar) == &look; };
-        if (std::any_of(view.bars.begin(), view.bars.end(), looksSo)) swatch(look.fill, view.say(look.words));
+        if (ranges::any_of(view.bars, looksSo)) swatch(look.fill, view.say(look.words));
     }
     if (!view.timeline.saves().empty()) out += "<span>▴ " + xmlText(view.say(Text("state saved"))) + "</span> ";
     if (!view.timeline.additions().empty()) out += "<span>┆ " + xmlText(view.say(Text("tasks added"))) + "</span> ";
@@ -320,7 +321,7 @@ std::string legend(const ReportView& view, bool receiving = false) {
 }  // namespace
 
 std::string bareGanttSvg(const ReportView& view) {
-    if (std::none_of(view.bars.begin(), view.bars.end(), isComputing)) return {};
+    if (ranges::none_of(view.bars, isComputing)) return {};
     if (isOfRanks(view)) return ranksSvg(view, false);
     Bars bars(view);
     bars.addIdleNodes();
@@ -334,7 +335,7 @@ std::string bareGanttSvg(const ReportView& view) {
 }
 
 std::string ganttSvg(const ReportView& view) {
-    if (std::none_of(view.bars.begin(), view.bars.end(), isComputing))
+    if (ranges::none_of(view.bars, isComputing))
         return view.graph.taskCount() == 0 && view.run.scenario->population ? "" : paragraph(view.say(Text("Nothing ran.")));
     if (isOfRanks(view)) return ranksSvg(view, true);
     Bars bars(view);

@@ -1,6 +1,7 @@
 // What a reader takes along: the figures of the run, and what held it up.
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/files/export/report_parts.h"
 #include "core/systems/system_figures.h"
@@ -97,7 +98,7 @@ std::string keyFigureTiles(const ReportView& view) {
     const std::vector<Figure>& figures = view.run.systemFigures;
     std::string out = "<div class=\"key\">\n";
     for (const std::string& name : plan.keyFigures)
-        if (const auto found = std::ranges::find(figures, name, &Figure::name); found != figures.end())
+        if (const auto found = ranges::find(figures, name, &Figure::name); found != figures.end())
             out += keyTile(systemFigureText(plan, *found), view.say(systemFigureTitle(*plan.system, name)));
     return out + keyTile(secondsText(view.metrics.makespan), view.say(Text("makespan"))) + "</div>\n";
 }

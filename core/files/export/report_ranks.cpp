@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/files/export/report_parts.h"
 #include "core/io/text/text_escape.h"
 #include "core/results/trace/rank_messages.h"
@@ -41,9 +42,9 @@ public:
         : view_(view), stretches_(phaseStretches(*view.run.trace)), messages_(rankMessages(view.run, view.bars)) {
         for (std::uint32_t rank = 0; rank < view.graph.taskCount() && rows_.size() < kMaxRankRows; ++rank)
             if (view.run.scenario->system->isShown(rank)) rows_.try_emplace(TaskId(rank), rows_.size());
-        std::erase_if(stretches_, [this](const PhaseStretch& stretch) { return !rows_.contains(stretch.task); });
-        std::erase_if(messages_,
-                      [this](const RankMessage& each) { return !rows_.contains(each.task) || !rows_.contains(each.receiver); });
+        ranges::erase_if(stretches_, [this](const PhaseStretch& stretch) { return !rows_.contains(stretch.task); });
+        ranges::erase_if(
+            messages_, [this](const RankMessage& each) { return !rows_.contains(each.task) || !rows_.contains(each.receiver); });
     }
 
     [[nodiscard]] std::size_t count() const { return rows_.size(); }

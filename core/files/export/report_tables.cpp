@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/files/export/report_parts.h"
@@ -92,7 +93,7 @@ ReportSection schedulerHostDetails(const ReportView& view) {
         Message name = Message::verbatim(schedulerOf(scenario.file, workload).text());
         if (!scenario.members.empty()) name = Message("%1: %2", {workloadName(scenario, workload), name});
         const auto lostFrom = [&lost = history.lostMessages](Time time) {
-            return std::ranges::lower_bound(lost, time, {}, &Record::time);
+            return ranges::lower_bound(lost, time, {}, &Record::time);
         };
         for (const SchedulerSpan& span : history.spans) {
             const auto count = [&](RecordKind kind) {

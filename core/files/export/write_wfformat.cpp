@@ -1,11 +1,11 @@
 #include <cctype>
 #include <charconv>
 #include <cmath>
-#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/files/export/writers.h"
 #include "core/model/graph/graph_measures.h"
 #include "core/io/text/text_escape.h"
@@ -43,7 +43,7 @@ std::string identifier(std::string_view name) {
 
 // Ids, and the names they stand for where these are others: a key of our own, which the schema lets pass.
 struct Names {
-    Names(std::size_t count, const std::function<std::string_view(std::size_t)>& name, const std::string& stem)
+    Names(std::size_t count, const Function<std::string_view(std::size_t)>& name, const std::string& stem)
         : ids(uniqueNames(count, name, stem, identifier)), texts(uniqueNames(count, name, stem, jsonText)) {}
     [[nodiscard]] std::string label(std::size_t i) const { return ids[i] == texts[i] ? "" : ", \"label\": " + texts[i]; }
     std::vector<std::string> ids, texts;  // escaped

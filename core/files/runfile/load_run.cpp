@@ -1,9 +1,9 @@
-#include <algorithm>
 #include <charconv>
 #include <cmath>
 #include <memory>
 #include <optional>
 
+#include "core/base/ranges.h"
 #include "core/io/archive/run_file_open.h"
 #include "core/base/file.h"
 #include "core/domains/programs/program_figures.h"
@@ -152,7 +152,7 @@ Result<RestoredRun> readScenarioAndRecords(OpenedRun& opened, const RunParts& pa
     }
     run.scenario->warnings = parts.warnings;
     for (Message& warning : restored)  // a restored run that was saved again has it already
-        if (std::find(parts.warnings.begin(), parts.warnings.end(), warning) == parts.warnings.end())
+        if (ranges::find(parts.warnings, warning) == parts.warnings.end())
             run.scenario->warnings.push_back(std::move(warning));
     if (!metaOf(parts, "recordedMakespan")) return run;
     const Result<double> makespan = numberOf<double>(parts, "recordedMakespan");

@@ -1,6 +1,5 @@
 #include "core/files/runfile/run_input_files.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <map>
 #include <set>
@@ -8,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/ranges.h"
 #include "core/io/archive/input_file.h"
 #include "core/io/archive/packed.h"
 #include "core/base/file.h"
@@ -91,7 +91,7 @@ std::vector<std::string> namesReadBeside(const std::string& named, const Workloa
     bool belongs = all.size() == 1;
     for (const auto& [path, hash] : made->files) {
         // The job may have been built from another folder, so only the last names can be compared.
-        if (all.size() > 1 && std::ranges::count(all, lastName(path), lastName) > 0) {
+        if (all.size() > 1 && ranges::count(all, lastName(path), lastName) > 0) {
             belongs = lastName(path) == lastName(named);
             folder = folderPart(path);
         }

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/results/measures/measures.h"
 #include "core/files/runfile/run_table_writers.h"
 #include "core/results/trace/words.h"
@@ -15,7 +16,7 @@ Status writeMetricRows(const Run& run, RowSink& sink) {
     const RunMeasures measures(run);
     // Programs read this table by position: it holds the measures up to "slr", those that may be absent last, then the bill's.
     std::vector<MeasureDef> rows(measureTable().begin(), measureTable().end());
-    const auto slr = std::ranges::find_if(rows, [](const MeasureDef& row) { return std::string_view(row.name) == "slr"; });
+    const auto slr = ranges::find_if(rows, [](const MeasureDef& row) { return std::string_view(row.name) == "slr"; });
     rows.erase(slr + 1, rows.end());
     std::stable_partition(rows.begin(), rows.end(),
                           [](const MeasureDef& row) { return row.listing != MeasureListing::unlessZero; });

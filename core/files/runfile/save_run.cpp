@@ -2,6 +2,7 @@
 #include <cstdint>
 #include <variant>
 
+#include "core/base/ranges.h"
 #include "core/domains/crowd/crowd_platform.h"
 #include "core/io/archive/run_file_seal.h"
 #include "core/io/archive/run_schema.h"
@@ -68,9 +69,9 @@ bool hasKeysOfFormat8(const Scenario& scenario) {
     const auto ofTask = [](const TaskTerms& terms) {
         return terms.save != CheckpointSpec{terms.save.every, terms.save.cost, terms.save.bytes, terms.save.to};
     };
-    return isOfFormat8(file.secondAttempts, file.schedulerHost) || std::ranges::any_of(file.workloads, ofWorkload) ||
-           std::ranges::any_of(scenario.graph->distinctTerms(), ofTask) ||
-           std::ranges::any_of(file.programs, [](const ProgramSpec& each) { return each.run.name == "phi"; }) ||
+    return isOfFormat8(file.secondAttempts, file.schedulerHost) || ranges::any_of(file.workloads, ofWorkload) ||
+           ranges::any_of(scenario.graph->distinctTerms(), ofTask) ||
+           ranges::any_of(file.programs, [](const ProgramSpec& each) { return each.run.name == "phi"; }) ||
            hasNewerFailures(file.failures, *scenario.platform);
 }
 

@@ -1,11 +1,11 @@
 #include "core/files/tournament/tournament.h"
 
-#include <algorithm>
 #include <cmath>
 #include <filesystem>
 #include <set>
 
 #include "core/base/hash.h"
+#include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/import/importer.h"
 #include "core/scenario/cluster/cluster_settings.h"
@@ -72,7 +72,7 @@ Result<ScenarioFile> TournamentQuestion::scenarioOf(const TournamentCell& cell) 
 
 std::string TournamentQuestion::schedulerName(std::size_t scheduler) const {
     const std::string own = shortName(schedulers[scheduler]);
-    const bool shared = namesScript(schedulers[scheduler]) && std::ranges::count(schedulers, own, shortName) > 1;
+    const bool shared = namesScript(schedulers[scheduler]) && ranges::count(schedulers, own, shortName) > 1;
     return shared ? own + " #" + std::to_string(scheduler + 1) : own;
 }
 
@@ -82,7 +82,7 @@ std::string TournamentQuestion::caseName(std::size_t caseIndex) const {
 }
 
 std::size_t Tournament::runsDone() const {
-    return static_cast<std::size_t>(std::ranges::count(results, true, &TournamentResult::done));
+    return static_cast<std::size_t>(ranges::count(results, true, &TournamentResult::done));
 }
 
 Result<TournamentCluster> parseTournamentCluster(const std::string& word, const std::string& folder) {
@@ -114,11 +114,10 @@ std::string clusterName(const TournamentCluster& cluster) {
 
 std::vector<OwnCluster> ownClusters(const TournamentQuestion& question) {
     std::vector<OwnCluster> found;
-    if (std::ranges::all_of(question.clusters, [](const TournamentCluster& each) { return each.platform.has_value(); }))
-        return found;
+    if (ranges::all_of(question.clusters, [](const TournamentCluster& each) { return each.platform.has_value(); })) return found;
     for (const ScenarioFile& workflow : question.workflows) {
         const std::string name = clusterName({workflow.platform});
-        const auto known = std::ranges::find(found, name, &OwnCluster::name);
+        const auto known = ranges::find(found, name, &OwnCluster::name);
         (known == found.end() ? found.emplace_back(OwnCluster{name}) : *known).workflows.push_back(workflow.name);
     }
     return found;

@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/import/table/log_table.h"
 #include "core/io/text/column_matcher.h"
@@ -107,7 +108,7 @@ private:
 
     // Whether the row's column "kind" has one of these words.
     [[nodiscard]] bool says(std::string_view known) const {
-        return std::ranges::any_of(kindWords_, [&](const std::string& word) { return isListedWord(word, known); });
+        return ranges::any_of(kindWords_, [&](const std::string& word) { return isListedWord(word, known); });
     }
 
     bool readName(LoggedFailure& row) const {
@@ -197,7 +198,7 @@ private:
         for (LoggedFailure& row : log_.rows) {
             const auto own = times.find(row.name);
             if (own == times.end()) continue;
-            if (const auto next = std::ranges::lower_bound(own->second, row.begin); next != own->second.end()) row.end = *next;
+            if (const auto next = ranges::lower_bound(own->second, row.begin); next != own->second.end()) row.end = *next;
         }
     }
 

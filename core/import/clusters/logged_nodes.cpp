@@ -5,6 +5,8 @@
 #include <map>
 #include <tuple>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 namespace {
 
@@ -76,7 +78,7 @@ std::vector<LoggedNode> LoggedNodeUse::mixedNodes(double peakCores) {
     const auto differs = [&](const LoggedNode& node) {
         return node.cores != all.front().cores || node.gpus != all.front().gpus || node.partitions != all.front().partitions;
     };
-    if (std::ranges::none_of(all, differs)) all.clear();
+    if (ranges::none_of(all, differs)) all.clear();
     return all;
 }
 

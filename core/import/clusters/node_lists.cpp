@@ -1,9 +1,9 @@
 // Lists of nodes in JSON, YAML and CSV: of sinfo and scontrol (Slurm's REST API), of "kubectl get nodes" (Node v1), and of
 // Alibaba's cluster-trace-gpu-v2023.
-#include <algorithm>
 #include <array>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/import/clusters/kubernetes.h"
 #include "core/import/clusters/slurm_tables.h"
@@ -70,8 +70,8 @@ Result<NodeTable> kubernetesNodesAsTable(std::string_view content) {
 }
 
 bool isAlibabaNodeHeading(const std::vector<std::string>& titles) {
-    return std::ranges::all_of(std::array{"sn", "cpu_milli", "memory_mib"},
-                               [&](const char* title) { return placeOfTitle(titles, {title}) != std::string::npos; });
+    return ranges::all_of(std::array{"sn", "cpu_milli", "memory_mib"},
+                          [&](const char* title) { return placeOfTitle(titles, {title}) != std::string::npos; });
 }
 
 Result<NodeTable> alibabaNodesAsTable(std::string_view content) {

@@ -7,6 +7,7 @@
 #include <functional>
 #include <set>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/import/case_tally.h"
 #include "core/import/clusters/recorded_platform.h"
@@ -67,8 +68,7 @@ constexpr std::string_view kSinfoTitles[SlurmNodes::kFields]{" NODELIST HOSTNAME
 
 std::size_t slurmFieldOf(const std::string_view (&names)[SlurmNodes::kFields], std::string_view word) {
     const std::string key = " " + std::string(word) + " ";
-    const auto* found =
-        std::ranges::find_if(names, [&](std::string_view list) { return list.find(key) != std::string_view::npos; });
+    const auto* found = ranges::find_if(names, [&](std::string_view list) { return list.find(key) != std::string_view::npos; });
     return static_cast<std::size_t>(found - std::begin(names));
 }
 
@@ -94,9 +94,7 @@ std::optional<SinfoHeading> findSinfoHeading(std::string_view content) {
         SinfoHeading heading{line, mark == std::string_view::npos ? ' ' : line[mark]};
         splitSinfoRow(line, heading.separator, heading.titles);
         const auto field = [](std::string_view title) { return slurmFieldOf(kSinfoTitles, title); };
-        const auto has = [&](std::size_t wanted) {
-            return std::ranges::find(heading.titles, wanted, field) != heading.titles.end();
-        };
+        const auto has = [&](std::size_t wanted) { return ranges::find(heading.titles, wanted, field) != heading.titles.end(); };
         if (line.find("JOBID") != std::string_view::npos) continue;
         if (has(SlurmNodes::hosts) ||
             (has(SlurmNodes::count) && has(SlurmNodes::cpus) && line.find("SUBMIT") == std::string_view::npos &&
@@ -191,13 +189,13 @@ private:
             return Size{static_cast<double>(node.cores), node.memory,
                         node.accelerators.empty() ? 0.0 : node.accelerators[0].count};
         };
-        const auto isDown = [](const NodeInfo& node) { return std::ranges::count(node.labels, "down") > 0; };
+        const auto isDown = [](const NodeInfo& node) { return ranges::count(node.labels, "down") > 0; };
         std::set<Size> up;
         for (const NodeInfo& node : nodes_)
             if (!isDown(node) && up.size() < kMaxSlurmSizes) up.insert(sizeOf(node));
-        std::erase_if(nodes_, [&](const NodeInfo& node) {
+        ranges::erase_if(nodes_, [&](const NodeInfo& node) {
             if (!isDown(node)) return false;
-            const bool spare = std::ranges::any_of(
+            const bool spare = ranges::any_of(
                 up, [&](const Size& other) { return std::ranges::equal(other, sizeOf(node), std::greater_equal<>()); });
             (spare ? leftOut : kept).add(node.name);
             return spare;
@@ -206,7 +204,7 @@ private:
 
     // The reason is free text, and the only column with blanks.
     static void joinReason(const SinfoHeading& heading, std::vector<std::string_view>& cells) {
-        const auto reason = std::ranges::find(heading.titles, "REASON") - heading.titles.begin();
+        const auto reason = ranges::find(heading.titles, "REASON") - heading.titles.begin();
         cells.erase(cells.begin() + reason,
                     cells.begin() + reason + static_cast<std::ptrdiff_t>(cells.size() - heading.titles.size()));
     }
@@ -265,8 +263,7 @@ private:
         for (const std::string_view asleep : {"powered_down", "powering_down", "power_down", "dynamic_future"})
             if (const std::size_t at = state.find(asleep); at != std::string::npos) state.erase(at, asleep.size());
         const auto has = [&](const char* part) { return state.find(part) != std::string::npos; };
-        if (std::ranges::any_of(std::array{"down", "drain", "drng", "fail", "inval", "not_resp", "*", "futur", "futr", "unk"},
-                                has))
+        if (ranges::any_of(std::array{"down", "drain", "drng", "fail", "inval", "not_resp", "*", "futur", "futr", "unk"}, has))
             labels.emplace_back("down");
         return labels;
     }
@@ -299,7 +296,7 @@ private:
             if (gpus >= 1) node.accelerators = {{"gpu", static_cast<std::uint32_t>(gpus), kUsualGpuSpeed}};
             if (node.group.empty() && !row.fields[SlurmNodes::partitions].empty() && !labels.empty()) node.group = labels[0];
             for (const std::string& label : labels)
-                if (node.labels.size() <= kMaxSlurmLabels && std::ranges::find(node.labels, label) == node.labels.end())
+                if (node.labels.size() <= kMaxSlurmLabels && ranges::find(node.labels, label) == node.labels.end())
                     node.labels.push_back(label);
         }
         return Done{};
@@ -315,7 +312,7 @@ private:
 bool isScontrolOutput(std::string_view content) {
     const std::string_view start = content.substr(0, 1 << 16);
     const auto namesNode = [](std::string_view line) { return withoutLeadingBlanks(line).starts_with("NodeName="); };
-    return std::ranges::any_of(firstLines(start, 5), namesNode) && start.find("CPUTot=") != std::string_view::npos;
+    return ranges::any_of(firstLines(start, 5), namesNode) && start.find("CPUTot=") != std::string_view::npos;
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 // The nodes and partitions of slurm.conf(5).
-#include <algorithm>
 #include <map>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
@@ -114,7 +114,7 @@ bool isSlurmConf(std::string_view content) {
         const std::string key = lowerCase(withoutLeadingBlanks(line).substr(0, 20));
         return key.starts_with("nodename=") || key.starts_with("slurmctldhost=") || key.starts_with("controlmachine=");
     };
-    return std::ranges::any_of(firstLines(content, 1000), isSetting) && content.find("CPUTot=") == std::string_view::npos;
+    return ranges::any_of(firstLines(content, 1000), isSetting) && content.find("CPUTot=") == std::string_view::npos;
 }
 
 Result<NodeTable> slurmConfAsTable(std::string_view content) { return SlurmConfReader().read(content); }

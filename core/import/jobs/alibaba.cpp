@@ -5,6 +5,7 @@
 #include <cmath>
 #include <tuple>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/import/jobs/alibaba_table.h"
 #include "core/import/formats.h"
@@ -191,7 +192,7 @@ void AlibabaReader::connect() {
     CaseTally absent, own;
     std::uint64_t repeated = 0;
     for (const Parent& parent : parents_) {
-        auto row = std::lower_bound(rows_.begin(), rows_.end(), Row{parent.job, 0, parent.number});
+        auto row = ranges::lower_bound(rows_, Row{parent.job, 0, parent.number});
         if (row == rows_.end() || row->job != parent.job || row->number != parent.number) absent.add(draft_.nameOf(parent.task));
         for (; row != rows_.end() && row->job == parent.job && row->number == parent.number && !draft_.failed(); ++row) {
             if (++repeated > kMostRepeated + parents_.size())

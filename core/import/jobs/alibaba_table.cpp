@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/io/text/lines.h"
 
 namespace loom {
@@ -98,7 +99,7 @@ bool AlibabaTable::cut(std::string_view line) {
 
 std::optional<double> AlibabaTable::number(Field field) const {
     std::string text((*this)[field].substr(0, 100));
-    if (separator_ != ',' && std::count(text.begin(), text.end(), ',') == 1) std::replace(text.begin(), text.end(), ',', '.');
+    if (separator_ != ',' && ranges::count(text, ',') == 1) std::replace(text.begin(), text.end(), ',', '.');
     return finiteNumber(text);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/import/document_tree.h"
 #include "core/import/formats.h"
 #include "core/import/jobs/job_log.h"
@@ -163,7 +164,7 @@ private:
         constexpr std::string_view kRead[]{"id",   "subtime", "res",   "walltime",     "profile",
                                            "user", "user_id", "queue", "dependencies", "deps"};
         for (const TreeValue& value : written.items())
-            if (std::ranges::count(kRead, value.key()) == 0) draft_.ignoreKey(value.key());
+            if (ranges::count(kRead, value.key()) == 0) draft_.ignoreKey(value.key());
         const std::uint32_t task = log_.add(job);
         if (ids_.number(id) == taskOfId_.size()) taskOfId_.push_back(task);
         for (const TreeValue& before : either(written, "dependencies", "deps").items()) waits_.emplace_back(task, before.text());

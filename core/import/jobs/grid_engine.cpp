@@ -1,8 +1,8 @@
 // Grid Engine's accounting file: a job a line, with its fields between colons (accounting(5)). Univa's and Altair's count in ms.
-#include <algorithm>
 #include <cmath>
 #include <cstdint>
 
+#include "core/base/ranges.h"
 #include "core/import/clusters/slurm_words.h"
 #include "core/import/formats.h"
 #include "core/import/jobs/accounting_log.h"
@@ -80,7 +80,7 @@ Status readGridEngineAccounting(std::string_view content, WorkloadDraft& draft) 
 
 bool isGridEngineAccounting(std::string_view content) {
     std::vector<std::string_view> fields;
-    return std::ranges::any_of(firstLines(content, 10), [&](std::string_view line) {
+    return ranges::any_of(firstLines(content, 10), [&](std::string_view line) {
         splitFields(line, ':', fields);
         return isGridEngineRecord(fields);
     });

@@ -1,9 +1,9 @@
 #include "core/import/jobs/job_heading.h"
 
-#include <algorithm>
 #include <optional>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/import/task_heading.h"
 #include "core/io/text/column_matcher.h"
@@ -87,7 +87,7 @@ JobHeading::JobHeading(const std::vector<std::string>& titles) {
     if (const Field meant = timed ? estimate : runtime; !has(meant)) columns[meant] = columns[walltime];
     columns[walltime] = {};
     for (std::size_t index = 0; index < titles.size(); ++index)
-        if (!titles[index].empty() && std::ranges::find(columns, index, &LogTable::Column::index) == columns.end())
+        if (!titles[index].empty() && ranges::find(columns, index, &LogTable::Column::index) == columns.end())
             ignored.push_back(titles[index]);
 }
 
@@ -110,10 +110,10 @@ bool isJobHeading(const std::vector<std::string>& titles) {
     };
     const auto has = [&](JobHeading::Field field) { return jobs.has(field); };
     const bool wide = jobs.has(JobHeading::cores) && !tasks->has(TaskHeading::cores);
-    return timed && std::ranges::any_of(titles, namesJobs) && !tasks->has(TaskHeading::output) &&
-           (wide || std::ranges::any_of(std::array{JobHeading::start, JobHeading::estimate, JobHeading::deadline,
-                                                   JobHeading::nodes, JobHeading::user, JobHeading::queue},
-                                        has));
+    return timed && ranges::any_of(titles, namesJobs) && !tasks->has(TaskHeading::output) &&
+           (wide || ranges::any_of(std::array{JobHeading::start, JobHeading::estimate, JobHeading::deadline, JobHeading::nodes,
+                                              JobHeading::user, JobHeading::queue},
+                                   has));
 }
 
 bool namesComputing(const std::vector<std::string>& titles) {

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/import/formats.h"
 #include "core/import/jobs/job_heading.h"
@@ -54,10 +55,10 @@ private:
     // Reads an optional second heading row of units, such as ",s,-,min".
     void takeRowOfUnits() {
         const auto hasDigit = [](const std::string& cell) { return cell.find_first_of("0123456789") != std::string::npos; };
-        if (table_.next() && std::ranges::none_of(table_.cells(), hasDigit)) {
+        if (table_.next() && ranges::none_of(table_.cells(), hasDigit)) {
             for (std::size_t field = 0; field <= Field::memory; ++field) {
                 std::string unit(table_.cell(heading_.columns[field]));
-                std::erase_if(unit, [](char c) { return std::string_view("()[]").find(c) != std::string_view::npos; });
+                ranges::erase_if(unit, [](char c) { return std::string_view("()[]").find(c) != std::string_view::npos; });
                 if (heading_.setUnit(static_cast<Field>(field), unit)) lineOfUnits_ = table_.line();
             }
         }

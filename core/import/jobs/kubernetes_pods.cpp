@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/import/clusters/kubernetes.h"
 #include "core/import/formats.h"
 #include "core/import/jobs/accounting_log.h"
@@ -52,7 +53,7 @@ Status readKubernetesPods(std::string_view content, WorkloadDraft& draft) {
     const Result<DocumentTree> tree = DocumentTree::read(content, draft.limits());
     if (!tree) return tree.error();
     const std::vector<TreeValue> pods = kubernetesObjects(*tree, "Pod");
-    if (std::ranges::none_of(pods, [](TreeValue pod) { return static_cast<bool>(pod["status"]); }))
+    if (ranges::none_of(pods, [](TreeValue pod) { return static_cast<bool>(pod["status"]); }))
         return failure("no pod has a status with its times; run 'kubectl get pods -A -o json'");
     AccountingLog log(draft, JobLog::Width::oneNode);
     for (const TreeValue& pod : pods) {
@@ -89,8 +90,8 @@ Status readKubernetesPods(std::string_view content, WorkloadDraft& draft) {
 }
 
 bool isPodListHeading(const std::vector<std::string>& titles) {
-    return std::ranges::all_of(std::array{"cpu_milli", "creation_time", "deletion_time"},
-                               [&](const char* title) { return placeOfTitle(titles, {title}) != std::string::npos; });
+    return ranges::all_of(std::array{"cpu_milli", "creation_time", "deletion_time"},
+                          [&](const char* title) { return placeOfTitle(titles, {title}) != std::string::npos; });
 }
 
 // A pod with one GPU asks for `gpu_milli` thousandths of it.

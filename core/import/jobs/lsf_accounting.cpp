@@ -4,6 +4,7 @@
 #include <cmath>
 #include <cstdint>
 
+#include "core/base/ranges.h"
 #include "core/import/formats.h"
 #include "core/import/jobs/accounting_log.h"
 #include "core/io/text/lines.h"
@@ -100,7 +101,7 @@ Status readLsfAccounting(std::string_view content, WorkloadDraft& draft) {
 
 // A file may begin with records of other events, such as "EVENT_ADRSV_FINISH".
 bool isLsfAccounting(std::string_view content) {
-    return std::ranges::any_of(firstLines(content, 50), [](std::string_view line) { return line.starts_with(kLsfJobRecord); });
+    return ranges::any_of(firstLines(content, 50), [](std::string_view line) { return line.starts_with(kLsfJobRecord); });
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <map>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/import/clusters/slurm_words.h"
 #include "core/import/formats.h"
@@ -120,7 +121,7 @@ Status readPbsAccounting(std::string_view content, WorkloadDraft& draft) {
     return log.finish();
 }
 
-bool isPbsAccounting(std::string_view content) { return std::ranges::any_of(firstLines(content, 5), isPbsRecord); }
+bool isPbsAccounting(std::string_view content) { return ranges::any_of(firstLines(content, 5), isPbsRecord); }
 
 }  // namespace
 

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <map>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/import/clusters/slurm_tables.h"
 #include "core/import/clusters/slurm_words.h"
@@ -73,7 +74,7 @@ std::optional<SheetRows> findSacctHeading(std::string_view text, std::string& ta
     constexpr auto kQuotes = SheetRows::Quotes::endWithLine;
     if (std::optional<SheetRows> heading = findHeadingRow(text, &isSacctHeading, kQuotes)) return heading;
     const std::vector<std::string_view> first = firstLines(text, 20);
-    if (const auto dashes = std::ranges::find_if(first, isLineOfDashes); dashes != first.end()) {
+    if (const auto dashes = ranges::find_if(first, isLineOfDashes); dashes != first.end()) {
         table = fixedWidthsAsTabs(text, *dashes);
     } else {
         const std::string_view delimiter = first.empty() ? std::string_view() : delimiterBesideJobId(first[0]);
@@ -234,7 +235,7 @@ private:
         job.name = nameOfJob(id_ ? std::string(table_.cell(id_)) : std::to_string(table_.line()));
         // States are compared by their first letters, because sacct may truncate them.
         const auto is = [state = table_.cell(state_)](std::initializer_list<std::string_view> states) {
-            return std::ranges::any_of(states, [&](std::string_view each) { return state.starts_with(each); });
+            return ranges::any_of(states, [&](std::string_view each) { return state.starts_with(each); });
         };
         job.submit = table_.moment(submit_);
         job.start = table_.moment(start_);

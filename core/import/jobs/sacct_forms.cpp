@@ -1,8 +1,8 @@
 // "sacct --json" (the job of Slurm's REST API, dbv0.0.37 and later) and "sacct -P --noheader".
-#include <algorithm>
 #include <array>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/import/clusters/slurm_tables.h"
 #include "core/import/table/log_clock.h"
 #include "core/io/text/lines.h"
@@ -23,7 +23,7 @@ constexpr std::array<std::string_view, 3> kKnownSacctHeadings{
 bool isSlurmJobState(std::string_view cell) {
     constexpr std::array kStates{"COMPLETED", "CANCELLED", "FAILED",        "TIMEOUT",   "RUNNING",
                                  "PENDING",   "NODE_FAIL", "OUT_OF_MEMORY", "PREEMPTED", "REQUEUED"};
-    return std::ranges::any_of(kStates, [&](const char* state) { return cell.starts_with(state); });
+    return ranges::any_of(kStates, [&](const char* state) { return cell.starts_with(state); });
 }
 
 std::vector<std::string_view> firstCellsBetweenBars(std::string_view content) {
@@ -88,7 +88,7 @@ Result<std::string> sacctJsonAsTable(std::string_view content, const ImportLimit
 
 bool isSacctWithoutHeading(std::string_view content) {
     const std::vector<std::string_view> cells = firstCellsBetweenBars(content);
-    return cells.size() > 3 && isWhole(cells[0].substr(0, 1)) && std::ranges::any_of(cells, isSlurmJobState);
+    return cells.size() > 3 && isWhole(cells[0].substr(0, 1)) && ranges::any_of(cells, isSlurmJobState);
 }
 
 std::string_view knownSacctHeading(std::string_view content) {
@@ -97,7 +97,7 @@ std::string_view knownSacctHeading(std::string_view content) {
     for (const std::string_view heading : kKnownSacctHeadings) {
         splitFields(heading, '|', titles);
         const auto under = [&](std::string_view title) {
-            return cells[static_cast<std::size_t>(std::ranges::find(titles, title) - titles.begin())];
+            return cells[static_cast<std::size_t>(ranges::find(titles, title) - titles.begin())];
         };
         if ((cells.size() == titles.size() || (cells.size() > titles.size() && titles.back() == "JobName")) &&
             LogClock::looksLikeDate(under("Submit")) && isSlurmJobState(under("State")) &&

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/import/jobs/cluster_use.h"
 #include "core/import/formats.h"
 #include "core/import/jobs/swf_header.h"
@@ -332,7 +333,7 @@ bool looksLikeSwf(std::string_view content) {
         const auto fields = words(line, kSwfFields + 1);
         // Some simulators add columns of text, such as the name of a queue.
         if (fields.size() > kSwfFields && !isNumber(fields.back())) return std::all_of(fields.begin(), fields.end() - 1, isNumber);
-        return (keys || fields.size() == kSwfFields) && std::all_of(fields.begin(), fields.end(), isNumber);
+        return (keys || fields.size() == kSwfFields) && ranges::all_of(fields, isNumber);
     }
     return keys;
 }

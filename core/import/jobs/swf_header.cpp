@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/units.h"
 #include "core/import/table/log_clock.h"
@@ -24,7 +25,7 @@ namespace {
 std::optional<double> offsetOfZone(std::string_view zone, double unixTime) {
     // The name comes from an untrusted file and must stay inside the database, so it has no dots and is no absolute path.
     const auto isAllowed = [](unsigned char c) { return std::isalnum(c) != 0 || c == '/' || c == '_' || c == '-' || c == '+'; };
-    if (zone.empty() || zone.front() == '/' || zone == "localtime" || !std::ranges::all_of(zone, isAllowed)) return std::nullopt;
+    if (zone.empty() || zone.front() == '/' || zone == "localtime" || !ranges::all_of(zone, isAllowed)) return std::nullopt;
     cctz::time_zone rules;
     if (!cctz::load_time_zone(std::string(zone), &rules)) return std::nullopt;
     const cctz::seconds sinceEpoch(static_cast<std::int64_t>(std::clamp(unixTime, -1e15, 1e15)));

@@ -1,13 +1,13 @@
 #include "core/import/simgrid/simgrid_members.h"
 
-#include <algorithm>
+#include "core/base/ranges.h"
 
 namespace loom::simgrid {
 
 namespace {
 
 bool among(std::string_view word, std::initializer_list<std::string_view> words) {
-    return std::find(words.begin(), words.end(), word) != words.end();
+    return ranges::find(words, word) != words.end();
 }
 
 StarPoint starPoint(const Cable& cable, const std::vector<LinkId>& backbone) {

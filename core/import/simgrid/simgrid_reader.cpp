@@ -1,6 +1,7 @@
 // Reads a SimGrid platform: walks its zones, and hands their elements to the other readers of this folder.
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/import/simgrid/simgrid_clusters.h"
 #include "core/import/simgrid/simgrid_members.h"
@@ -114,7 +115,7 @@ private:
             known_.bystanders.reserved.size() + 1 >= known_.draft.nodeCount())
             return;
         const NodeId master(host->second.vertex.index());
-        const auto place = std::lower_bound(known_.bystanders.reserved.begin(), known_.bystanders.reserved.end(), master);
+        const auto place = ranges::lower_bound(known_.bystanders.reserved, master);
         if (place == known_.bystanders.reserved.end() || *place != master) known_.bystanders.reserved.insert(place, master);
     }
 

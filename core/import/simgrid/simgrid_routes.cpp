@@ -1,6 +1,6 @@
 #include "core/import/simgrid/simgrid_routes.h"
 
-#include <algorithm>
+#include "core/base/ranges.h"
 
 namespace loom::simgrid {
 
@@ -216,7 +216,7 @@ private:
     void tellMissingLegs(std::uint32_t index) {
         const ZoneDraft& zone = known_.zones[index];
         known_.zoneTree->setLegsMayBeMissing(index);
-        const auto hosts = std::count_if(zone.own.begin(), zone.own.end(), [](VertexRef own) { return own.isNode(); });
+        const auto hosts = ranges::count_if(zone.own, [](VertexRef own) { return own.isNode(); });
         std::map<std::uint32_t, std::ptrdiff_t> reached;  // by gateway: hosts that have a route to it
         for (const DeclaredRoute& route : zone.declared)
             if (route.from != route.to && zone.own[route.from].isNode() && zone.gateways.contains(route.to)) ++reached[route.to];

@@ -7,6 +7,7 @@
 #include <map>
 #include <system_error>
 
+#include "core/base/ranges.h"
 #include "core/import/formats.h"
 #include "core/io/text/lines.h"
 
@@ -31,7 +32,7 @@ std::optional<std::uint64_t> partNumber(std::string_view name) {
     if (name == "eventlog") return std::numeric_limits<std::uint64_t>::max();
     if (!name.starts_with("eventlog-")) return {};
     std::string date(name.substr(0, name.find('.')));
-    std::erase_if(date, [](char c) { return c < '0' || c > '9'; });
+    ranges::erase_if(date, [](char c) { return c < '0' || c > '9'; });
     return wholeNumber(date);
 }
 

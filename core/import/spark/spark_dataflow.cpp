@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/import/clusters/recorded_platform.h"
 #include "core/import/spark/spark_replay.h"
 
@@ -20,7 +21,7 @@ constexpr std::size_t kMaxJobsAwaited = 16;  // limits the dependencies of one j
 double loggedSeconds(double milliseconds) { return std::round(milliseconds * 1000) / 1e6; }
 
 void dropIfZero(std::vector<double>& values) {
-    if (std::ranges::all_of(values, [](double value) { return value == 0; })) values.clear();
+    if (ranges::all_of(values, [](double value) { return value == 0; })) values.clear();
 }
 
 struct LoggedSize {
@@ -101,9 +102,8 @@ void addLoggedActions(const SparkReplay& replay, double origin, DataflowSpec& sp
             latest.insert(running.top());
             if (latest.size() > kMaxJobsAwaited) latest.erase(latest.begin());
         }
-        const bool writes =
-            replay.stages[job.lastStage].isRead ||
-            std::ranges::any_of(spec.datasets[job.lastStage].partitionBytes, [](double bytes) { return bytes > 0; });
+        const bool writes = replay.stages[job.lastStage].isRead ||
+                            ranges::any_of(spec.datasets[job.lastStage].partitionBytes, [](double bytes) { return bytes > 0; });
         DataflowAction action{
             .name = job.name, .dataset = job.lastStage, .output = writes ? StageOutput::shuffle : StageOutput::discard};
         double awaited = origin;

@@ -9,6 +9,7 @@
 #include <span>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/import/spark/spark_replay.h"
 
@@ -184,7 +185,7 @@ public:
     }
     [[nodiscard]] bool wasPassed(std::uint32_t stage, double since) const {
         if (outOfTurn_ > since || (outOfTurn_ == since && (outOfTurnStage_ != stage || ofSeveral_ == since))) return true;
-        const auto last = std::ranges::lower_bound(lastInLine_, since, {}, &std::pair<double, Rank>::first);
+        const auto last = ranges::lower_bound(lastInLine_, since, {}, &std::pair<double, Rank>::first);
         return last != lastInLine_.end() && last->second > rankOf(stage);
     }
 
@@ -201,7 +202,7 @@ private:
 // A task that a timer lets go is out of turn: the slot may be offered before the timer of the same instant. So is every task
 // under fair scheduling, where the order goes by weights that a log does not tell.
 void holdBackLaunches(SparkReplay& replay, const SparkLog& log) {
-    const bool fair = log.isFair() && std::ranges::any_of(replay.jobs, [](const ReplayedJob& job) { return !job.pool.empty(); });
+    const bool fair = log.isFair() && ranges::any_of(replay.jobs, [](const ReplayedJob& job) { return !job.pool.empty(); });
     const auto readyOf = [&](const LoggedLaunch& launch) {
         const ReplayedStage& stage = replay.stages[launch.stage];
         return launch.task == 0 ? stage.offer : stage.tasks[launch.task - 1].begin;
@@ -218,7 +219,7 @@ void holdBackLaunches(SparkReplay& replay, const SparkLog& log) {
             order.launch(each.stage, now);
             if (each.task == 0 && readyOf(each) == now) order.launchOutOfTurn(each.stage, now);
         }
-        const bool held = std::ranges::any_of(together, [&](const LoggedLaunch& each) {
+        const bool held = ranges::any_of(together, [&](const LoggedLaunch& each) {
             const double ready = readyOf(each);
             return ready < now && (idleUntil > ready || order.wasPassed(each.stage, ready) ||
                                    (fair && together.front().stage != together.back().stage));

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <iterator>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/io/text/json_value.h"
 #include "core/io/text/lines.h"
@@ -220,7 +221,7 @@ Status Gatherer::take(const JsonValue& event) {
 double SparkLog::coresOfTask() const { return std::clamp(std::ceil(taskCores), 1.0, 1e6); }
 
 bool SparkLog::isFair() const {
-    return std::ranges::any_of(settings, [](const auto& each) { return each.first == "spark.scheduler.mode" && sameWord(each.second, "fair"); });
+    return ranges::any_of(settings, [](const auto& each) { return each.first == "spark.scheduler.mode" && sameWord(each.second, "fair"); });
 }
 
 std::string SparkLog::machineName(std::uint32_t executor) const {

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/io/text/lines.h"
 
@@ -113,7 +114,7 @@ bool LogClock::looksLikeDate(std::string_view text) {
     if (text.size() < 6) return false;
     if (text[4] == '-' && text.size() > 7 && text[7] == '-') return true;
     // Not "1.234.567" or "1,234,567", which are numbers, nor "1h 2m 3s".
-    const auto marks = [&](char mark) { return std::ranges::count(text, mark) >= 2; };
+    const auto marks = [&](char mark) { return ranges::count(text, mark) >= 2; };
     if (marks('/') || marks('-') || text.find("年") != std::string_view::npos) return true;
     const std::optional<WrittenDate> date = DateScanner(text).scan();
     return date &&

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/import/workbook.h"
 #include "core/io/text/column_matcher.h"
@@ -92,7 +93,7 @@ bool LogTable::next() {
     while (!draft_.failed() && rows_.next()) {
         if (rows_.endsInsideQuotes()) draft_.fail(std::to_string(line()), Message("a quotation mark is not closed"));
         if (cells() == titles() || (cells().size() == 1 && cells()[0].find_first_of("#`") == 0) ||
-            std::ranges::all_of(cells(), isRule))
+            ranges::all_of(cells(), isRule))
             continue;
         surplus_ = free_ < width_ && cells().size() > width_ ? cells().size() - width_ : 0;
         joined_.clear();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/io/text/column_matcher.h"
@@ -27,7 +28,7 @@ char decimalMarkOf(std::string_view text) {
 // "1:30" with its units, where the column's says which they are.
 std::string withClockUnits(std::string text, const std::string& unit) {
     const std::string form = lowerCase(unit);
-    if (std::ranges::count(text, ':') != 1) return text;
+    if (ranges::count(text, ':') != 1) return text;
     const Result<double> length = parseQuantity("1 " + unit, Dimension::time);
     if (form.ends_with("h:mm") || (length && *length == 3600)) return text + ":00";
     if (form == "mm:ss" || form == "m:ss" || (length && *length == 60)) return text.replace(text.find(':'), 1, "min") + "s";
@@ -45,13 +46,13 @@ bool statesNothing(std::string_view cell) {
 
 std::optional<double> SheetNumbers::plain(std::string_view cell) const {
     const bool pointIsDecimal = !comma_ && (point_ || separator_ != ';');
-    if (!std::ranges::all_of(cell, [&](char c) { return (c >= '0' && c <= '9') || (c == '.' && pointIsDecimal); })) return {};
+    if (!ranges::all_of(cell, [&](char c) { return (c >= '0' && c <= '9') || (c == '.' && pointIsDecimal); })) return {};
     return finiteNumber(cell);
 }
 
 void SheetNumbers::learn(std::string_view cell) {
-    if (std::ranges::all_of(cell, [&](char c) { return (c >= '0' && c <= '9') || (c == '.' && point_); }) &&
-        std::ranges::count(cell, '.') < 2)
+    if (ranges::all_of(cell, [&](char c) { return (c >= '0' && c <= '9') || (c == '.' && point_); }) &&
+        ranges::count(cell, '.') < 2)
         return;
     const char mark = decimalMarkOf(plainTyped(cell));
     point_ = point_ || mark == '.';

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/io/text/text_encoding.h"
 #include "core/io/text/text_escape.h"
@@ -25,7 +26,7 @@ void SheetRows::takeCell(std::string& cell) {
         unclosed_ = close == std::string_view::npos;
         if (!first) cell += '"';
         const std::string_view piece = rest_.substr(1, close - 1);
-        nextLine_ += static_cast<std::size_t>(std::ranges::count(piece, '\n'));
+        nextLine_ += static_cast<std::size_t>(ranges::count(piece, '\n'));
         cell += piece;
         rest_.remove_prefix(unclosed_ ? rest_.size() : close + 1);
     }
@@ -64,7 +65,7 @@ bool SheetRows::next() {
 
 bool looksLikeTable(std::string_view text) {
     const std::string_view start = text.substr(0, 4096);
-    return start.find('\0') == std::string_view::npos && std::ranges::any_of(std::string_view(",;\t"), [&](char separator) {
+    return start.find('\0') == std::string_view::npos && ranges::any_of(std::string_view(",;\t"), [&](char separator) {
                SheetRows rows(start, separator);
                const auto nextIsWide = [&] { return rows.next() && rows.cells().size() > 1; };
                return nextIsWide() && nextIsWide();

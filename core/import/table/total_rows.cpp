@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 
 namespace loom {
@@ -25,14 +26,14 @@ bool mentionsTotal(std::string name) {
     constexpr std::array kBeginnings{" total ", " subtotal ", " sum ", " summe ", " zwischensumme ", " gesamt",
                                      " 合计",   " 小计",      " 总计", " 总共",   " 总时",           " 总耗时"};
     constexpr std::array kEnds{" total ", " subtotal ", " 汇总 ", "合计 ", "小计 "};
-    return std::ranges::any_of(kBeginnings, [&](const char* word) { return name.starts_with(word); }) ||
-           std::ranges::any_of(kEnds, [&](const char* word) { return name.ends_with(word); });
+    return ranges::any_of(kBeginnings, [&](const char* word) { return name.starts_with(word); }) ||
+           ranges::any_of(kEnds, [&](const char* word) { return name.ends_with(word); });
 }
 
 }  // namespace
 
 bool TotalRows::isSumAbove(const Row& row) const {
-    return row.seconds > 0 && std::ranges::any_of(std::array{all_, section_}, [&](const Sum& sum) {
+    return row.seconds > 0 && ranges::any_of(std::array{all_, section_}, [&](const Sum& sum) {
                return sum.rows >= 2 && std::abs(*row.seconds - sum.seconds) <= kSumTolerance * sum.seconds;
            });
 }

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/import/workflows/argo_workflow.h"
 #include "core/io/text/lines.h"
@@ -97,7 +98,7 @@ private:
         if (!callee.written["dag"] && !callee.written["steps"])
             return {addPod(callee, path.empty() ? callee.name : path, values, after)};
         const std::string key = callee.owner + '/' + callee.name;
-        if (std::ranges::find(calling_, key) != calling_.end()) {
+        if (ranges::find(calling_, key) != calling_.end()) {
             recursive_.add(path);
             return after;
         }
@@ -188,7 +189,7 @@ private:
         }
         ArgoTasks open;
         for (const std::string_view name : names) {
-            const auto step = std::ranges::find(steps, name, [](const TreeValue& each) { return each["name"].text(); });
+            const auto step = ranges::find(steps, name, [](const TreeValue& each) { return each["name"].text(); });
             if (step == steps.end()) refuse(dag["target"], Message("no task is called %1", {shown(name)}));
             open.push_back(static_cast<std::uint32_t>(step - steps.begin()));
         }
@@ -231,8 +232,7 @@ private:
             for (const std::uint32_t child : children[i])
                 if (--waiting[child] == 0) ready.push_back(child);
         }
-        if (const auto stuck = std::ranges::find_if(waiting, [](std::size_t count) { return count > 0; });
-            stuck != waiting.end()) {
+        if (const auto stuck = ranges::find_if(waiting, [](std::size_t count) { return count > 0; }); stuck != waiting.end()) {
             const TreeValue step = steps[static_cast<std::size_t>(stuck - waiting.begin())];
             refuse(step, Message("not a DAG: task %1 waits for a cycle", {shown(step["name"].text())}));
         }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/import/table/log_clock.h"
 #include "core/import/workflows/argo_workflow.h"
 #include "core/io/text/lines.h"
@@ -31,8 +32,7 @@ public:
                 if (!followed_[task] && ++handedOn_ < kMaxHandedOn) nodes_[handler].before.push_back(task);
         walk(handlers);
         if (draft_.failed()) return Done{};
-        if (const auto stuck = std::ranges::find_if(nodes_, [](const Node& node) { return node.waiting > 0; });
-            stuck != nodes_.end())
+        if (const auto stuck = ranges::find_if(nodes_, [](const Node& node) { return node.waiting > 0; }); stuck != nodes_.end())
             return stuck->written.wrong(Message("not a DAG: task %1 waits for a cycle", {shown(stuck->written.key())}));
         if (draft_.taskCount() == 0) return failure("no pod of the recorded run has ended");
         const double span = moment(workflow_.status()["finishedAt"]) - moment(workflow_.status()["startedAt"]);

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <set>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/import/clusters/kubernetes.h"
 #include "core/import/formats.h"
@@ -80,7 +81,7 @@ ArgoWorkflow::ArgoWorkflow(const DocumentTree& tree) {
     auto chosen = std::ranges::find_if_not(objects, lends);
     if (chosen != objects.end()) others_ = static_cast<std::size_t>(std::count_if(chosen + 1, objects.end(), std::not_fn(lends)));
     if (chosen == objects.end())
-        chosen = std::ranges::find_if(objects, [](const TreeValue& object) { return !!object["spec"]["entrypoint"]; });
+        chosen = ranges::find_if(objects, [](const TreeValue& object) { return !!object["spec"]["entrypoint"]; });
     if (chosen == objects.end()) chosen = objects.begin();
     if (objects.empty()) return;
     spec_ = (*chosen)["spec"]["workflowSpec"] ? (*chosen)["spec"]["workflowSpec"] : (*chosen)["spec"];

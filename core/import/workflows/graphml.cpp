@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/import/formats.h"
 #include "core/import/workload_draft.h"
 #include "core/io/text/lines.h"
@@ -93,8 +94,8 @@ Status GraphMlReader::eachValue(const XmlElement& element, bool edge, Take take)
     const std::vector<XmlElement> children = element.children();
     for (const Key& key : keys_) {
         if (!(edge ? key.ofEdges : key.ofNodes)) continue;
-        const auto stated = std::find_if(children.begin(), children.end(),
-                                         [&](const XmlElement& c) { return c.name() == "data" && c.text("key") == key.id; });
+        const auto stated =
+            ranges::find_if(children, [&](const XmlElement& c) { return c.name() == "data" && c.text("key") == key.id; });
         const std::string& text = stated == children.end() ? key.standard : stated->content();
         if (text.empty()) continue;
         if (key.value == Value::name || key.value == Value::kind || key.value == Value::accelerator) {

@@ -1,9 +1,9 @@
 // Nextflow's trace.txt: a row for each attempt of a task, in the columns that the user chose. Names and units are those of
 // nextflow.trace.TraceRecord; with trace.raw, times are milliseconds and sizes bytes.
-#include <algorithm>
 #include <array>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/import/clusters/slurm_words.h"
 #include "core/import/formats.h"
@@ -31,7 +31,7 @@ std::optional<double> nextflowSeconds(std::string_view text) {
     splitWords(text, pieces);
     double milliseconds = 0;
     for (const std::string_view piece : pieces) {
-        const auto* unit = std::ranges::find_if(kUnits, [&](const auto& each) { return piece.ends_with(each.first); });
+        const auto* unit = ranges::find_if(kUnits, [&](const auto& each) { return piece.ends_with(each.first); });
         const auto number =
             unit == std::end(kUnits) ? std::nullopt : finiteNumber(piece.substr(0, piece.size() - unit->first.size()));
         if (!number || *number < 0) return std::nullopt;
@@ -100,7 +100,7 @@ private:
         const std::string_view status = table_.cell(status_), exit = table_.text(exit_);
         const auto is = [&](const char* word) { return sameWord(status, word); };
         if (is("CACHED")) return cached_.add(job.name);
-        if (!std::ranges::any_of(std::array{"COMPLETED", "FAILED", "ABORTED", "NEW", "SUBMITTED", "RUNNING", "-", ""}, is))
+        if (!ranges::any_of(std::array{"COMPLETED", "FAILED", "ABORTED", "NEW", "SUBMITTED", "RUNNING", "-", ""}, is))
             return table_.refuse(status_, Message("%1 is not a Nextflow status", {shown(status)}));
         if (status_ ? !is("COMPLETED") : !exit.empty() && exit != "0") return failed_.add(job.name);
         job.submit = table_.moment(submit_);

@@ -6,6 +6,7 @@
 
 #include "core/base/join.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/import/formats.h"
@@ -73,8 +74,8 @@ private:
     // Whether the row is the rule under a Markdown heading, a code fence or a comment.
     [[nodiscard]] bool isRule() const {
         return (rows_.cells().size() == 1 && rows_.cells()[0].find_first_of("#`") == 0) ||
-               std::ranges::all_of(rows_.cells(),
-                                   [](const std::string& each) { return each.find_first_not_of("-:") == std::string::npos; });
+               ranges::all_of(rows_.cells(),
+                              [](const std::string& each) { return each.find_first_not_of("-:") == std::string::npos; });
     }
 
     Status forEachRow(Status (TaskTableReader::*pass)()) {
@@ -196,8 +197,7 @@ private:
             std::vector<std::string_view> finer;
             for (const std::string_view name : names) {
                 std::vector<std::string_view> pieces = piecesOfList(name, marks);
-                const bool misspelt =
-                    marks == " " && std::ranges::any_of(pieces, [&](auto piece) { return find(piece) == kNothing; });
+                const bool misspelt = marks == " " && ranges::any_of(pieces, [&](auto piece) { return find(piece) == kNothing; });
                 if (find(name) != kNothing || misspelt) pieces.assign(1, name);
                 if (find(name) != kNothing || !statesNothing(name)) finer.insert(finer.end(), pieces.begin(), pieces.end());
             }

@@ -1,8 +1,8 @@
 // WfFormat of WfCommons, versions 1.0 to 1.6: one JSON object a workflow execution.
-#include <algorithm>
 #include <array>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/import/formats.h"
 #include "core/import/workflows/wfformat_document.h"
 #include "core/io/text/recognise.h"
@@ -24,7 +24,7 @@ Status importWfformat(std::string_view content, WorkloadDraft& draft) {
     const Result<WfDocument> document = readWfDocument(content, draft.limits());
     if (!document) return document.error();
     const std::string version = document->version;
-    if (!version.empty() && std::find(kVersions.begin(), kVersions.end(), version) == kVersions.end())
+    if (!version.empty() && ranges::find(kVersions, version) == kVersions.end())
         return failureAt("schemaVersion", "WfFormat version '%1' is unknown; known: %2", {version, knownVersions()});
     if (!document->anyTasks) return failureAt("workflow", "there is no list of tasks");
     if (version.empty())

@@ -5,6 +5,7 @@
 #include <vector>
 #include <iterator>
 
+#include "core/base/ranges.h"
 #include "core/import/workflows/wfformat_document.h"
 #include "core/import/case_tally.h"
 
@@ -43,7 +44,7 @@ private:
 // Calls `take` with each task that stands beside the text.
 template <class Pairs, class Take>
 void eachOf(const Pairs& pairs, std::uint32_t text, Take take) {
-    for (auto pair = std::lower_bound(pairs.begin(), pairs.end(), std::pair(text, 0u)); pair != pairs.end() && pair->first == text; ++pair)
+    for (auto pair = ranges::lower_bound(pairs, std::pair(text, 0u)); pair != pairs.end() && pair->first == text; ++pair)
         take(pair->second);
 }
 
@@ -132,7 +133,7 @@ void Judge::chooseKeys() {
     for (const WfTask& task : document_.tasks) {
         if (task.name == kAbsent || ++seen[task.name] > 1) namesTell = false;
     }
-    const bool anyId = std::any_of(document_.tasks.begin(), document_.tasks.end(), [](const WfTask& t) { return t.id != kAbsent; });
+    const bool anyId = ranges::any_of(document_.tasks, [](const WfTask& t) { return t.id != kAbsent; });
     if (!document_.split && !anyId) namesTell = true;
 
     byKey_.assign(texts_.size(), kAbsent);

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/import/workflows/wfformat_document.h"
 #include "core/io/text/json_fault.h"
@@ -83,7 +84,7 @@ public:
         Frame& frame = frames_.back();
         frame.key = name;
         if (frame.part == Part::ignored) return true;
-        const auto known = std::lower_bound(kKeys.begin(), kKeys.end(), name);
+        const auto known = ranges::lower_bound(kKeys, name);
         if (known == kKeys.end() || *known != name) return true;
         const std::uint64_t bit = 1ull << (known - kKeys.begin());
         if ((frame.seen & bit) != 0) return fail(path(), Message("the key '%1' appears twice in one object", {name}));

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/io/fields/json_values.h"
 
@@ -57,8 +58,7 @@ private:
         lister.setFailed();
         describe(lister);
         const auto& members = object.get_ref<const Json::object_t&>();
-        const auto unknown =
-            std::ranges::find_if(members, [&](const auto& each) { return std::ranges::count(known, each.first) == 0; });
+        const auto unknown = ranges::find_if(members, [&](const auto& each) { return ranges::count(known, each.first) == 0; });
         assert(unknown != members.end());
         return failureAt("." + unknown->first.substr(0, 80), unknownWord(Message("key"), unknown->first, known));
     }
@@ -211,7 +211,7 @@ private:
         }
         std::string word;
         if (!check(field, readText(*field.given, word))) return false;
-        const auto found = std::ranges::find_if(words, [&](const std::string& known) { return sameWord(known, word); });
+        const auto found = ranges::find_if(words, [&](const std::string& known) { return sameWord(known, word); });
         index = static_cast<std::size_t>(found - words.begin());
         return found != words.end() || check(field, failure(unknownWord(Message("word"), word, words)));
     }
@@ -246,7 +246,7 @@ private:
         if (!value.is_array() && !field.takesOne && !refuse(field, Message("an array"))) return;
         // An element takes far more memory than "0,", so only what may become one is counted.
         const auto isFilled = [](const Json& each) { return each.is_object() && !each.empty(); };
-        const auto filled = static_cast<double>(value.is_array() ? std::count_if(value.begin(), value.end(), isFilled) : 1);
+        const auto filled = static_cast<double>(value.is_array() ? ranges::count_if(value, isFilled) : 1);
         if (list.clear) list.clear(static_cast<std::size_t>(std::min(filled, field.high)));
         const Json* outerLone = std::exchange(lone_, value.is_array() ? nullptr : &value);
         for (std::size_t i = 0; i < (value.is_array() ? value.size() : 1) && reads(); ++i) {

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/io/fields/json_values.h"
 
 namespace loom {
@@ -85,7 +86,7 @@ public:
         beginLine();
         quote(name);
         out_ += ": ";
-        keepsLines_ = std::ranges::count(linesKeys_, name) > 0;
+        keepsLines_ = ranges::count(linesKeys_, name) > 0;
     }
 
     void text(std::string_view value) override {

@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 
 namespace loom {
@@ -182,7 +183,7 @@ bool NumberWalk::parameters(Spec& spec, const std::vector<RegistryEntry>& regist
         if (value.has_value())
             spec.set(param.name, sliderParameterText(*value, range.dimension));
         else
-            std::erase_if(spec.arguments, [&](const auto& argument) { return sameParameter(argument.first, param.name); });
+            ranges::erase_if(spec.arguments, [&](const auto& argument) { return sameParameter(argument.first, param.name); });
         return true;
     }
     return false;

@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/text_escape.h"
@@ -76,7 +77,7 @@ private:
                 members.push_back({false, lua_tointeger(state_, -2), {}, slot});
             else if (lua_type(state_, -2) != LUA_TSTRING)
                 return Message("the keys of a table that is sent, stored or shown must be texts or whole numbers");
-            else if (!omits || std::ranges::count(options_.without, textAt(-2)) == 0)
+            else if (!omits || ranges::count(options_.without, textAt(-2)) == 0)
                 members.push_back({true, 0, textAt(-2), slot});
         }
         std::sort(members.begin(), members.end());

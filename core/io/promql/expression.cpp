@@ -1,7 +1,8 @@
 #include "core/io/promql/expression.h"
 
-#include <algorithm>
 #include <cmath>
+
+#include "core/base/ranges.h"
 
 namespace loom::promql {
 
@@ -98,7 +99,7 @@ void visitSelectors(const Expression& expression, const SelectorVisit& visit) {
 
 bool dependsOnTime(const Expression& expression) {
     return expression.op == Op::time || expression.range + expression.offset > Time::zero() ||
-           std::ranges::any_of(expression.arguments, dependsOnTime);
+           ranges::any_of(expression.arguments, dependsOnTime);
 }
 
 std::optional<Threshold> thresholdOf(const Expression& expression) {

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 #include "core/base/time.h"
 #include "core/io/promql/label_matcher.h"
@@ -84,7 +84,7 @@ std::string durationText(double seconds);
 Error failureAtColumn(std::size_t offset, Message cause);
 
 // `reach`: how far back from the time of the evaluation the selector reads. `mayLack`: it stands in absent().
-using SelectorVisit = std::function<void(const Expression& selector, Time reach, bool mayLack)>;
+using SelectorVisit = Function<void(const Expression& selector, Time reach, bool mayLack)>;
 void visitSelectors(const Expression& expression, const SelectorVisit& visit);
 // Whether the result depends on more than the newest samples: on a range, an offset or the time.
 bool dependsOnTime(const Expression& expression);

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom::promql {
@@ -47,7 +48,7 @@ double quantileOfValues(double share, std::vector<double>& values) {
 // The amount that a counter lost to resets between two of its samples.
 double lostToResets(const StoredSeries& series, const Sample& first, const Sample& last) {
     double lost = 0;
-    auto reset = std::ranges::upper_bound(series.resets, first.time, {}, &Sample::time);
+    auto reset = ranges::upper_bound(series.resets, first.time, {}, &Sample::time);
     for (; reset != series.resets.end() && reset->time <= last.time; ++reset) lost += reset->value;
     return lost;
 }
@@ -79,7 +80,7 @@ std::optional<double> changeInWindow(Op op, const StoredSeries& series, std::spa
 // The line of least squares: its slope, and its value at `origin`.
 std::pair<double, double> regressionLine(std::span<const Sample> samples, Time origin) {
     const double first = samples[0].value;
-    if (std::ranges::all_of(samples, [first](const Sample& sample) { return sample.value == first; }))
+    if (ranges::all_of(samples, [first](const Sample& sample) { return sample.value == first; }))
         return std::isinf(first) ? std::pair(kPromqlNaN, kPromqlNaN) : std::pair(0.0, first);
     CompensatedSum x, y, xy, xx;
     for (const Sample& sample : samples) {

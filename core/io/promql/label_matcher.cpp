@@ -6,6 +6,8 @@
 #include <charconv>
 #include <vector>
 
+#include "core/base/ranges.h"
+
 namespace loom::promql {
 
 namespace {
@@ -67,7 +69,7 @@ std::optional<std::string> LabelPattern::replace(std::string_view value, const s
 }
 
 bool matchesAll(std::span<const LabelMatcher> matchers, const Labels& labels) {
-    return std::ranges::all_of(matchers, [&](const LabelMatcher& matcher) {
+    return ranges::all_of(matchers, [&](const LabelMatcher& matcher) {
         const std::string_view value = labelValue(labels, matcher.label);
         return (matcher.pattern ? matcher.pattern->matches(value) : value == matcher.value) != matcher.negated;
     });

@@ -1,9 +1,9 @@
 // The grammar is that of Prometheus's promql/parser/generated_parser.y, for series of floats.
-#include <algorithm>
 #include <limits>
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/io/promql/expression.h"
 
 namespace loom::promql {
@@ -219,7 +219,7 @@ private:
 
     Expression call(Expression called) {
         const std::string word(scan_.peekWord());
-        const auto row = std::ranges::find_if(functionRows(), [&](const FunctionRow& each) { return scan_.takeWord(each.name); });
+        const auto row = ranges::find_if(functionRows(), [&](const FunctionRow& each) { return scan_.takeWord(each.name); });
         if (row == functionRows().end()) {
             std::vector<std::string> known;
             for (const FunctionRow& each : functionRows()) known.emplace_back(each.name);

@@ -7,6 +7,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/io/promql/functions.h"
 
@@ -137,7 +138,7 @@ Vector Query::absent(const Expression& call, Time time) {
     if (!(call.op == Op::absent ? evaluate(inner, time) : ofRange(call, time)).empty()) return {};
     Labels labels;
     for (const LabelMatcher& matcher : inner.matchers)
-        if (!matcher.negated && !matcher.pattern && std::ranges::count(inner.matchers, matcher.label, &LabelMatcher::label) == 1)
+        if (!matcher.negated && !matcher.pattern && ranges::count(inner.matchers, matcher.label, &LabelMatcher::label) == 1)
             setLabel(labels, matcher.label, matcher.value);
     return {{store_->intern(std::move(labels)), 1}};
 }
@@ -167,8 +168,8 @@ LabelsId Query::keyOf(const Expression& node, Memory& memory, LabelsId id) {
     if (memory.keys[id] != kUnknown) return memory.keys[id];
     const bool ofBuckets = node.op == Op::histogramQuantile || node.op == Op::histogramFraction;
     Labels labels = store_->labels(id);
-    std::erase_if(labels, [&](const Label& label) {
-        const bool listed = ofBuckets ? label.first == "le" : std::ranges::count(node.labels, label.first) > 0;
+    ranges::erase_if(labels, [&](const Label& label) {
+        const bool listed = ofBuckets ? label.first == "le" : ranges::count(node.labels, label.first) > 0;
         return node.only ? !listed : listed || label.first == kNameLabel;
     });
     return memory.keys[id] = store_->intern(std::move(labels));
@@ -197,7 +198,7 @@ Vector Query::histogram(const Expression& call, Time time) {
     std::vector<double>& bounds = memories_[&call].bounds;
     const double none = std::numeric_limits<double>::quiet_NaN();
     bounds.resize(store_->labelSets(), none);
-    std::erase_if(elements, [&](const Element& element) {
+    ranges::erase_if(elements, [&](const Element& element) {
         double& bound = bounds[element.labels];
         if (std::isnan(bound)) bound = parseSample(labelValue(store_->labels(element.labels), "le")).value_or(none);
         return std::isnan(bound);
@@ -238,7 +239,7 @@ Vector Query::withNumber(const Expression& joined, Time time) {
         return numberFirst ? applyOperator(joined.op, other, element.value) : applyOperator(joined.op, element.value, other);
     };
     if (isComparison(joined.op) && !joined.asBool) {
-        std::erase_if(result, [&](const Element& element) { return apply(element) == 0; });
+        ranges::erase_if(result, [&](const Element& element) { return apply(element) == 0; });
         return result;
     }
     for (Element& element : result) element.value = apply(element);
@@ -257,7 +258,7 @@ Vector Query::asSets(const Expression& joined, Time time) {
     if (joined.op == Op::either)
         std::ranges::remove_copy_if(right, std::back_inserter(left), isKnown);
     else
-        std::erase_if(left, [&](const Element& element) { return isKnown(element) == (joined.op == Op::unless); });
+        ranges::erase_if(left, [&](const Element& element) { return isKnown(element) == (joined.op == Op::unless); });
     return left;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/io/promql/expression.h"
 
@@ -22,7 +23,7 @@ bool isWordInAnyCase(std::string_view text, std::string_view lower) {
 bool goesOnAfterNumber(std::string_view word) {
     constexpr std::string_view kWords[] = {"and",  "or",    "unless",   "offset", "anchored",       "for",
                                            "keep", "clear", "severity", "then",   "keep_firing_for"};
-    return std::ranges::any_of(kWords, [&](std::string_view each) { return isWordInAnyCase(word, each); });
+    return ranges::any_of(kWords, [&](std::string_view each) { return isWordInAnyCase(word, each); });
 }
 
 // 1h30m. A year is 365 days (model/time.go of github.com/prometheus/common).
@@ -35,7 +36,7 @@ std::optional<double> prometheusDuration(std::string_view text) {
         const auto [rest, problem] = std::from_chars(text.data(), text.data() + text.size(), count);
         if (problem != std::errc{} || !isAsciiDigit(text[0])) return std::nullopt;
         text.remove_prefix(static_cast<std::size_t>(rest - text.data()));
-        const auto* unit = std::ranges::find_if(kUnits, [&](const auto& each) { return text.starts_with(each.first); });
+        const auto* unit = ranges::find_if(kUnits, [&](const auto& each) { return text.starts_with(each.first); });
         if (unit == std::end(kUnits)) return std::nullopt;
         milliseconds += count * unit->second;
         text.remove_prefix(unit->first.size());
@@ -46,7 +47,7 @@ std::optional<double> prometheusDuration(std::string_view text) {
 }  // namespace
 
 bool isSeriesName(std::string_view text) {
-    return !text.empty() && !isAsciiDigit(text[0]) && std::ranges::all_of(text, isNameCharacter);
+    return !text.empty() && !isAsciiDigit(text[0]) && ranges::all_of(text, isNameCharacter);
 }
 
 bool isLabelName(std::string_view text) { return isSeriesName(text) && text.find(':') == std::string_view::npos; }

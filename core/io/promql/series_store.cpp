@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/io/text/lines.h"
 
@@ -27,9 +28,9 @@ std::string_view labelValue(const Labels& labels, std::string_view name) {
 
 void setLabel(Labels& labels, std::string_view name, std::string_view value) {
     Label label{std::string(name), std::string(value)};  // both may point into `labels`
-    std::erase_if(labels, [&](const Label& each) { return each.first == label.first; });
+    ranges::erase_if(labels, [&](const Label& each) { return each.first == label.first; });
     if (label.second.empty()) return;
-    const auto place = std::ranges::lower_bound(labels, label);
+    const auto place = ranges::lower_bound(labels, label);
     labels.insert(place, std::move(label));
 }
 
@@ -69,8 +70,8 @@ void StoredSeries::append(Time time, double value) {
     if (half < 4 || keep.isNever() || samples[half].time + keep > time) return;
     const Time oldest = samples[half].time;
     samples.erase(samples.begin(), samples.begin() + static_cast<std::ptrdiff_t>(half));
-    std::erase_if(resets, [oldest](const Sample& reset) { return reset.time <= oldest; });
-    std::erase_if(stale, [oldest](Time mark) { return mark < oldest; });
+    ranges::erase_if(resets, [oldest](const Sample& reset) { return reset.time <= oldest; });
+    ranges::erase_if(stale, [oldest](Time mark) { return mark < oldest; });
 }
 
 void StoredSeries::markStale(Time time) {
@@ -87,7 +88,7 @@ const Sample* StoredSeries::at(Time time, Time lookback) const {
     const Sample* sample = after - 1;
     if (time - sample->time >= lookback) return nullptr;
     if (stale.empty()) return sample;
-    const auto mark = std::ranges::upper_bound(stale, sample->time);
+    const auto mark = ranges::upper_bound(stale, sample->time);
     return mark != stale.end() && *mark <= time ? nullptr : sample;
 }
 

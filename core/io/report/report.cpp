@@ -4,6 +4,8 @@
 #include <cassert>
 #include <utility>
 
+#include "core/base/function.h"
+
 namespace loom {
 
 ReportCell::ReportCell() = default;
@@ -34,12 +36,12 @@ std::string ReportCell::text(const ReportColumn& column, const Locale& locale) c
 
 struct ReportTable::Rows {
     std::size_t onDemand = 0;
-    std::function<ReportRow(std::size_t)> make = {};
+    Function<ReportRow(std::size_t)> make = {};
     std::vector<ReportRow> added = {};
 };
 
 ReportTable::ReportTable(std::vector<ReportColumn> inColumns) : columns(std::move(inColumns)) {}
-ReportTable::ReportTable(std::vector<ReportColumn> inColumns, std::size_t rows, std::function<ReportRow(std::size_t)> row)
+ReportTable::ReportTable(std::vector<ReportColumn> inColumns, std::size_t rows, Function<ReportRow(std::size_t)> row)
     : columns(std::move(inColumns)), rows_(std::make_shared<Rows>(Rows{rows, std::move(row)})) {}
 ReportTable::ReportTable(const ReportTable& other) = default;
 ReportTable::ReportTable(ReportTable&& other) noexcept = default;

@@ -3,13 +3,13 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <type_traits>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/message.h"
 #include "core/io/report/number_formats.h"
 #include "core/io/report/report_value.h"
@@ -61,7 +61,7 @@ class ReportTable {
 public:
     ReportTable(std::vector<ReportColumn> columns = {});
     // Rows that are made when a writer asks for them. `row` owns what it reads, or that outlives the table and its data().
-    ReportTable(std::vector<ReportColumn> columns, std::size_t rows, std::function<ReportRow(std::size_t)> row);
+    ReportTable(std::vector<ReportColumn> columns, std::size_t rows, Function<ReportRow(std::size_t)> row);
     // A name and a value in each row, for people.
     static ReportTable ofFacts(const Message& nameTitle, const Message& valueTitle = {});
     ReportTable(const ReportTable& other);

@@ -1,11 +1,13 @@
 #include "core/io/report/report_value.h"
 
-#include <algorithm>
 #include <cassert>
 #include <charconv>
 #include <cmath>
 #include <map>
 #include <utility>
+
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -14,7 +16,7 @@ struct ReportValue::Items {
     std::vector<std::string> keys;                           // of an object
     std::map<std::string, std::size_t, std::less<>> places;  // index of the keys, built once there are many
     std::size_t onDemand = 0;
-    std::function<ReportValue(std::size_t)> make;
+    Function<ReportValue(std::size_t)> make;
 };
 
 ReportValue::ReportValue() = default;
@@ -59,7 +61,7 @@ ReportValue ReportValue::list(std::initializer_list<ReportValue> items) {
     return made;
 }
 
-ReportValue ReportValue::listOnDemand(std::size_t size, std::function<ReportValue(std::size_t)> item) {
+ReportValue ReportValue::listOnDemand(std::size_t size, Function<ReportValue(std::size_t)> item) {
     ReportValue made = list();
     made.items_->onDemand = size;
     made.items_->make = std::move(item);
@@ -75,7 +77,7 @@ ReportValue& ReportValue::operator[](std::string_view key) {
     Items& items = ownItems(Kind::object);
     std::size_t place = items.keys.size();
     if (place < kMaxScannedKeys) {
-        place = static_cast<std::size_t>(std::ranges::find(items.keys, key) - items.keys.begin());
+        place = static_cast<std::size_t>(ranges::find(items.keys, key) - items.keys.begin());
     } else {
         for (std::size_t i = items.places.size(); i < items.keys.size(); ++i) items.places.emplace(items.keys[i], i);
         if (const auto found = items.places.find(key); found != items.places.end()) place = found->second;
@@ -107,11 +109,9 @@ std::optional<std::int64_t> ReportValue::integer() const {
 
 std::size_t ReportValue::size() const { return items_ ? items_->onDemand + items_->values.size() : 0; }
 
-bool ReportValue::contains(std::string_view key) const {
-    return items_ && std::ranges::find(items_->keys, key) != items_->keys.end();
-}
+bool ReportValue::contains(std::string_view key) const { return items_ && ranges::find(items_->keys, key) != items_->keys.end(); }
 
-void ReportValue::forEach(const std::function<void(std::string_view, const ReportValue&)>& visit) const {
+void ReportValue::forEach(const Function<void(std::string_view, const ReportValue&)>& visit) const {
     if (!items_) return;
     for (std::size_t i = 0; i < items_->onDemand; ++i) visit({}, items_->make(i));
     for (std::size_t i = 0; i < items_->values.size(); ++i)

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <initializer_list>
 #include <memory>
 #include <optional>
@@ -10,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/message.h"
 #include "core/base/time.h"
 
@@ -51,7 +51,7 @@ public:
     static ReportValue object(std::initializer_list<Member> members = {});
     static ReportValue list(std::initializer_list<ReportValue> items = {});
     // A list whose items are made when a writer asks for them. `item` owns what it reads, or that outlives the value.
-    static ReportValue listOnDemand(std::size_t size, std::function<ReportValue(std::size_t)> item);
+    static ReportValue listOnDemand(std::size_t size, Function<ReportValue(std::size_t)> item);
     // A whole number where `number` is one, so that JSON has no decimal point.
     static ReportValue wholeIfExact(double number);
 
@@ -71,7 +71,7 @@ public:
     [[nodiscard]] std::optional<std::int64_t> integer() const;
     [[nodiscard]] bool contains(std::string_view key) const;
     // Visits the items of a list or the members of an object. The arguments are valid only during the call.
-    void forEach(const std::function<void(std::string_view key, const ReportValue& item)>& visit) const;
+    void forEach(const Function<void(std::string_view key, const ReportValue& item)>& visit) const;
     // A text or a message as it is; a number with all its digits; empty for null, a list and an object.
     [[nodiscard]] std::string text(const Locale& locale) const;
 

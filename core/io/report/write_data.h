@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/io/report/report.h"
 
 namespace loom {
@@ -19,7 +20,7 @@ void appendTableRows(const ReportTable& table, const ReportValue& lead, ReportVa
 // nested objects are joined by dots.
 class ColumnCollector {
 public:
-    using CellVisitor = std::function<void(std::size_t column, const ReportValue& value)>;
+    using CellVisitor = Function<void(std::size_t column, const ReportValue& value)>;
 
     // Adds the columns that are new in `row`, and visits its values.
     void read(const ReportValue& row, const CellVisitor& visit, const std::string& prefix = {});

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -22,7 +24,7 @@ std::size_t displayWidth(const std::string& text) {
 std::size_t wordsOfNumber(const std::string& cell) {
     const std::size_t sign = !cell.empty() && (cell[0] == '-' || cell[0] == '+') ? 1 : 0;
     if (cell.size() <= sign || std::isdigit(static_cast<unsigned char>(cell[sign])) == 0) return 0;
-    return 1 + static_cast<std::size_t>(std::count(cell.begin(), cell.end(), ' '));
+    return 1 + static_cast<std::size_t>(ranges::count(cell, ' '));
 }
 
 std::string alignedLines(const std::vector<std::vector<std::string>>& lines) {

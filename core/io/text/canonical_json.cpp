@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/text_escape.h"
 
@@ -46,7 +47,7 @@ Result<std::string> CanonicalReader::collection(char close, bool isMap, unsigned
             Result<std::string> value = next(depth);
             if (!value) return value;
             // Quoting a collection again and again would double its backslashes at every level.
-            if (!item->starts_with('"')) std::erase_if(*item, [](char c) { return c == '"' || c == '\\'; });
+            if (!item->starts_with('"')) ranges::erase_if(*item, [](char c) { return c == '"' || c == '\\'; });
             *item = '"' + std::string(jsonUnquoted(*item)) + "\":" + *value;
         }
         items.push_back(std::move(*item));

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 
@@ -61,7 +62,7 @@ ColumnTitle::ColumnTitle(std::string_view written, const TitleSyntax& syntax) : 
 }
 
 std::optional<TitleMatch> ColumnTitle::match(std::span<const ColumnDef> defs) const {
-    const auto allows = [&](UnitSuffix suffix) { return std::ranges::find(defs, suffix, &ColumnDef::unitSuffix) != defs.end(); };
+    const auto allows = [&](UnitSuffix suffix) { return ranges::find(defs, suffix, &ColumnDef::unitSuffix) != defs.end(); };
     std::optional<TitleMatch> found = matchTitleWords(words_, key_, unit_.value_or(""), defs);
     if (!found && allows(UnitSuffix::word)) found = matchBeforeUnitWord(defs);
     if (!found && !unit_ && allows(UnitSuffix::attached)) found = matchBeforeAttachedUnit(defs);

@@ -1,12 +1,12 @@
 #include "core/io/text/json_fault.h"
 
-#include <algorithm>
 #include <array>
 #include <cctype>
 #include <optional>
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/io/text/json_characters.h"
 #include "core/io/text/place.h"
 
@@ -203,7 +203,7 @@ private:
             const auto isHex = [](char digit) { return std::isxdigit(static_cast<unsigned char>(digit)) != 0; };
             const std::string_view code = text_.substr(at_ + 1, 4);
             const bool known = std::string_view("\"\\/bfnrt").find(text_[at_]) != std::string_view::npos;
-            if (!known && !(text_[at_] == 'u' && code.size() == 4 && std::all_of(code.begin(), code.end(), isHex)))
+            if (!known && !(text_[at_] == 'u' && code.size() == 4 && ranges::all_of(code, isHex)))
                 return fail(at_ - 1, Message("'\\%1' means nothing; a backslash is written \\\\, and paths may have /",
                                              {std::string(1, text_[at_])}));
         }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "core/base/function.h"
 #include "core/io/text/recognise.h"
 
 namespace loom {
@@ -11,7 +12,7 @@ namespace {
 // From record to record. An error ends the walk, and so does the end of the text.
 class RecordWalk {
 public:
-    RecordWalk(TextWindow& text, const JsonRecords& shape, const std::function<Status(const JsonValue&)>& take)
+    RecordWalk(TextWindow& text, const JsonRecords& shape, const Function<Status(const JsonValue&)>& take)
         : text_(text), shape_(shape), take_(take), records_(shape.keys, shape.depth), others_({}, shape.depth) {}
 
     Result<ListEnd> run() {
@@ -50,7 +51,7 @@ private:
 
     TextWindow& text_;
     const JsonRecords& shape_;
-    const std::function<Status(const JsonValue&)>& take_;
+    const Function<Status(const JsonValue&)>& take_;
     JsonPicker records_, others_;
     std::optional<Error> error_;
 };
@@ -128,7 +129,7 @@ bool RecordWalk::readMember() {
 
 }  // namespace
 
-Result<ListEnd> eachRecord(TextWindow& text, const JsonRecords& shape, const std::function<Status(const JsonValue&)>& take) {
+Result<ListEnd> eachRecord(TextWindow& text, const JsonRecords& shape, const Function<Status(const JsonValue&)>& take) {
     return RecordWalk(text, shape, take).run();
 }
 

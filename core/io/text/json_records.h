@@ -3,11 +3,11 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 #include "core/io/text/json_value.h"
 #include "core/io/text/text_window.h"
@@ -29,7 +29,7 @@ enum class ListEnd : std::uint8_t {
 
 // Calls `take` with each record that is an object, until it fails. Errors of the text carry line:column. A text that ends early is no
 // error: what to make of it is for the caller to say.
-Result<ListEnd> eachRecord(TextWindow& text, const JsonRecords& shape, const std::function<Status(const JsonValue&)>& take);
+Result<ListEnd> eachRecord(TextWindow& text, const JsonRecords& shape, const Function<Status(const JsonValue&)>& take);
 // The error of one that must not end early.
 Error endsEarly(const TextWindow& text);
 

@@ -4,6 +4,8 @@
 #include <cctype>
 #include <charconv>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/io/text/place.h"
 
 namespace loom {
@@ -68,7 +70,7 @@ std::string_view withoutLeadingBlanks(std::string_view content) {
     return content.substr(static_cast<std::size_t>(first - content.begin()));
 }
 
-void eachTopLevelKey(std::string_view json, const std::function<bool(std::string_view)>& take) {
+void eachTopLevelKey(std::string_view json, const Function<bool(std::string_view)>& take) {
     json = withoutLeadingBlanks(json);
     if (json.empty() || json[0] != '{') return;
     std::size_t depth = 0;
@@ -87,7 +89,7 @@ void eachTopLevelKey(std::string_view json, const std::function<bool(std::string
 std::string_view firstTopLevelKey(std::string_view json, const std::vector<std::string_view>& keys) {
     std::string_view first;
     eachTopLevelKey(json, [&](std::string_view key) {
-        if (std::find(keys.begin(), keys.end(), key) == keys.end()) return true;
+        if (ranges::find(keys, key) == keys.end()) return true;
         first = key;
         return false;
     });
@@ -147,7 +149,7 @@ std::vector<std::string_view> words(std::string_view line, std::size_t limit) {
 }
 
 bool isWhole(std::string_view word) {
-    return !word.empty() && std::all_of(word.begin(), word.end(), [](unsigned char c) { return std::isdigit(c) != 0; });
+    return !word.empty() && ranges::all_of(word, [](unsigned char c) { return std::isdigit(c) != 0; });
 }
 
 bool isNumber(std::string_view word) {

@@ -1,10 +1,10 @@
 // By what a format is told from its content.
 #pragma once
 
-#include <functional>
 #include <string_view>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 
 namespace loom {
@@ -13,7 +13,7 @@ namespace loom {
 std::string_view withoutLeadingBlanks(std::string_view content);
 
 // Calls `take` with each key of the outermost JSON object until it returns false. Needs no valid JSON.
-void eachTopLevelKey(std::string_view json, const std::function<bool(std::string_view)>& take);
+void eachTopLevelKey(std::string_view json, const Function<bool(std::string_view)>& take);
 
 // The first key of the outermost JSON object that is one of `keys`, or empty. Needs no valid JSON beyond it.
 std::string_view firstTopLevelKey(std::string_view json, const std::vector<std::string_view>& keys);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 namespace {
 
@@ -38,7 +40,7 @@ bool TextWindow::more() {
 
 void TextWindow::pass(std::size_t bytes) {
     const std::string_view passed = shown_.substr(0, bytes);
-    const auto lines = static_cast<std::uint64_t>(std::count(passed.begin(), passed.end(), '\n'));
+    const auto lines = static_cast<std::uint64_t>(ranges::count(passed, '\n'));
     line_ += lines;
     column_ = lines == 0 ? column_ + passed.size() : passed.size() - passed.rfind('\n');
     shown_.remove_prefix(passed.size());

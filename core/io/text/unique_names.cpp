@@ -3,9 +3,11 @@
 #include <map>
 #include <set>
 
+#include "core/base/function.h"
+
 namespace loom {
 
-std::vector<std::string> uniqueNames(std::size_t count, const std::function<std::string_view(std::size_t)>& name,
+std::vector<std::string> uniqueNames(std::size_t count, const Function<std::string_view(std::size_t)>& name,
                                      const std::string& stem, std::string (*escape)(std::string_view)) {
     std::vector<std::string> names(count);
     std::vector<std::size_t> open;  // whose name is missing or taken

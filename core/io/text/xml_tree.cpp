@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <pugixml.hpp>
 
+#include "core/base/ranges.h"
 #include "core/io/text/place.h"
 #include "core/io/text/recognise.h"
 #include "core/io/text/text_encoding.h"
@@ -23,7 +24,7 @@ std::string localName(std::string_view name) {
 // Every element and attribute costs its markup, so counting that bounds the memory before any is taken.
 std::uint64_t partsOf(std::string_view content) {
     return static_cast<std::uint64_t>(
-        std::count_if(content.begin(), content.end(), [](char c) { return c == '<' || c == '='; }));
+        ranges::count_if(content, [](char c) { return c == '<' || c == '='; }));
 }
 
 }  // namespace

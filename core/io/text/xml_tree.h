@@ -3,12 +3,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 
 namespace loom {
@@ -84,7 +84,7 @@ private:
 // ends the walk. Refuses what parse() refuses; the limits are those of one element.
 class XmlWalk {
 public:
-    using Take = std::function<Status(const XmlElement&)>;
+    using Take = Function<Status(const XmlElement&)>;
     XmlWalk(const XmlSource& source, const XmlLimits& limits, std::string_view list = {})
         : source_(source), text_(source.text()), limits_(limits), list_(list) {}
     Status each(const Take& root, const Take& child);

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/estimator.h"
 
 namespace loom {
@@ -32,7 +33,7 @@ bool mayUseProcessor(const TaskGraph& graph, const Platform& platform, TaskId ta
     const std::vector<std::string>& choice = graph.terms(task).kernel.devices;
     if (choice.empty()) return processor == kOnCores;
     const std::string_view kind = processor == kOnCores ? kCoresKind : platform.node(node).accelerators[processor].kind;
-    return std::find(choice.begin(), choice.end(), kind) != choice.end();
+    return ranges::find(choice, kind) != choice.end();
 }
 
 ProcessorCost rooflineCost(const TaskGraph& graph, TaskId task, NodeId node, double speed, const ProcessorRates& rates) {
@@ -99,9 +100,9 @@ bool startsEmpty(const AcceleratorInfo& device) { return device.bitstream > 0; }
 bool usesDeviceModel(const TaskGraph& graph, const Platform& platform) {
     for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
         const NodeInfo& node = platform.node(NodeId(n));
-        if (node.rates != ProcessorRates() || std::ranges::any_of(node.accelerators, isDetailedDevice)) return true;
+        if (node.rates != ProcessorRates() || ranges::any_of(node.accelerators, isDetailedDevice)) return true;
     }
-    return std::ranges::any_of(graph.distinctTerms(), hasKernelTerms);
+    return ranges::any_of(graph.distinctTerms(), hasKernelTerms);
 }
 
 }  // namespace loom

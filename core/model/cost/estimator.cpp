@@ -6,6 +6,7 @@
 #include <map>
 
 #include "core/base/hash.h"
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/pieces.h"
@@ -259,7 +260,7 @@ Time Estimator::computeTimeOfSpecial(TaskId task, NodeId node) const {
 bool Estimator::isNearEnough(TaskId task, NodeId node, NodeId origin) const {
     if (!origin.valid() || isNear(*platform_, origin, node)) return true;
     if (canRun(task, origin)) return false;
-    return std::none_of(workers_.begin(), workers_.end(), [&](NodeId each) { return isNear(*platform_, origin, each) && canRun(task, each); });
+    return ranges::none_of(workers_, [&](NodeId each) { return isNear(*platform_, origin, each) && canRun(task, each); });
 }
 
 Time Estimator::earliestStart(TaskId task, NodeId node) const {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 std::vector<GraphPiece> graphPieces(const TaskGraph& graph) {
@@ -29,7 +31,7 @@ TaskSpan tasksBelow(TaskSpan tasks, std::uint32_t end) {
 
 TaskSpan childrenInPiece(const TaskGraph& graph, TaskId task) {
     const std::span<const Addition> additions = graph.additions();
-    const auto next = std::ranges::upper_bound(additions, task, {}, &Addition::firstTask);
+    const auto next = ranges::upper_bound(additions, task, {}, &Addition::firstTask);
     return next == additions.end() ? graph.successors(task) : tasksBelow(graph.successors(task), next->firstTask.value);
 }
 

@@ -1,9 +1,9 @@
 #include "core/model/cost/places.h"
 
-#include <algorithm>
 #include <map>
 #include <unordered_map>
 
+#include "core/base/ranges.h"
 #include "core/model/platform/location.h"
 
 namespace loom {
@@ -30,15 +30,14 @@ bool answersTo(const NodeInfo& node, std::string_view word) {
 std::vector<std::string_view> wordsNaming(const NodeInfo& node) {
     std::vector<std::string_view> words;
     anyWordOf(node, [&](std::string_view word) {
-        if (std::ranges::count(words, word) == 0) words.push_back(word);
+        if (ranges::count(words, word) == 0) words.push_back(word);
         return false;
     });
     return words;
 }
 
 bool isNamed(const TaskTerms& terms, const NodeInfo& node) {
-    return terms.on.empty() ||
-           std::any_of(terms.on.begin(), terms.on.end(), [&](const std::string& word) { return answersTo(node, word); });
+    return terms.on.empty() || ranges::any_of(terms.on, [&](const std::string& word) { return answersTo(node, word); });
 }
 
 const NodesByWord::Index& NodesByWord::index() const {
@@ -67,7 +66,7 @@ std::vector<std::string> NodesByWord::words() const {
 
 Places::Places(const TaskGraph& graph, const Platform& platform) : graph_(&graph), nodes_(platform.nodeCount()) {
     const std::span<const TaskTerms> all = graph.distinctTerms();
-    if (std::all_of(all.begin(), all.end(), [](const TaskTerms& terms) { return terms.on.empty(); })) return;
+    if (ranges::all_of(all, [](const TaskTerms& terms) { return terms.on.empty(); })) return;
     const NodesByWord named(platform);
     std::map<std::vector<std::string>, std::uint32_t> rows;
     for (const TaskTerms& terms : all) {
@@ -85,7 +84,7 @@ Places::Places(const TaskGraph& graph, const Platform& platform) : graph_(&graph
 std::vector<DataId> nearData(const TaskGraph& graph) {
     const std::span<const TaskTerms> all = graph.distinctTerms();
     std::vector<DataId> out(all.size(), DataId::none());
-    if (std::all_of(all.begin(), all.end(), [](const TaskTerms& terms) { return terms.near.empty(); })) return out;
+    if (ranges::all_of(all, [](const TaskTerms& terms) { return terms.near.empty(); })) return out;
     std::unordered_map<std::string_view, DataId> named;
     for (std::size_t d = 0; d < graph.dataCount(); ++d) named.try_emplace(graph.dataName(DataId(d)), DataId(d));
     for (std::size_t i = 0; i < all.size(); ++i)

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 namespace {
 
@@ -36,7 +38,7 @@ void addOwnObjects(GraphColumns& columns, const std::vector<double>& edgeBytes, 
 
 void fillDataColumns(GraphColumns& columns, std::vector<double> edgeBytes, std::vector<TaskDataPair> reads) {
     const auto carries = [](double bytes) { return bytes > 0; };
-    if (columns.dataBytes.empty() && std::all_of(edgeBytes.begin(), edgeBytes.end(), carries)) {
+    if (columns.dataBytes.empty() && ranges::all_of(edgeBytes, carries)) {
         columns.dataPerEdge = !edgeBytes.empty();
         columns.dataEdges = columns.structure;
         columns.dataBytes = std::move(edgeBytes);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 std::vector<std::uint32_t> levels(const TaskGraph& graph) {
@@ -61,7 +63,7 @@ CriticalPath criticalPath(const TaskGraph& graph, const TaskWeight& task, const 
     for (;;) {
         const TaskSpan parents = graph.predecessors(at);
         const auto tied =
-            std::find_if(parents.begin(), parents.end(), [&](TaskId p) { return rank[p.index()] >= rank[at.index()]; });
+            ranges::find_if(parents, [&](TaskId p) { return rank[p.index()] >= rank[at.index()]; });
         if (tied == parents.end()) break;
         at = *tied;
     }

@@ -1,16 +1,16 @@
 // Measures of a task graph's shape: levels, ranks, critical path, width.
 #pragma once
 
-#include <functional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/model/graph/task_graph.h"
 
 namespace loom {
 
 // Seconds a task or an edge weighs in a path.
-using TaskWeight = std::function<double(TaskId)>;
-using EdgeWeight = std::function<double(EdgeId)>;
+using TaskWeight = Function<double(TaskId)>;
+using EdgeWeight = Function<double(EdgeId)>;
 
 // Hop distance from the entry tasks (longest path, entry = 0), one per task.
 std::vector<std::uint32_t> levels(const TaskGraph& graph);

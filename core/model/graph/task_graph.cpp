@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/model/graph/graph_columns.h"
 #include "core/model/graph/terms_index.h"
 
@@ -170,7 +171,7 @@ DataSpan TaskGraph::edgeData(EdgeId edge) const {
     if (!columns_->dataPerEdge) return rowOf<DataSpan>(columns_->edgeData, edge.index());
     const std::vector<std::uint32_t>& cross = columns_->crossEdges;
     if (cross.empty()) return DataSpan::consecutive(edge.value, 1);
-    const auto next = std::lower_bound(cross.begin(), cross.end(), edge.value);
+    const auto next = ranges::lower_bound(cross, edge.value);
     if (next != cross.end() && *next == edge.value) return DataSpan();
     return DataSpan::consecutive(edge.value - static_cast<std::uint32_t>(next - cross.begin()), 1);
 }

@@ -4,6 +4,8 @@
 #include <functional>
 #include <queue>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 namespace {
 
@@ -23,7 +25,7 @@ std::vector<std::uint32_t> findCycle(const Csr& structure, const std::vector<std
     const auto sources = structure.sources();
     std::vector<std::uint32_t> path;
     std::vector<bool> seen(waiting.size(), false);
-    const auto first = std::find_if(waiting.begin(), waiting.end(), [](std::uint32_t w) { return w > 0; });
+    const auto first = ranges::find_if(waiting, [](std::uint32_t w) { return w > 0; });
     std::uint32_t at = static_cast<std::uint32_t>(first - waiting.begin());
     while (!seen[at]) {
         seen[at] = true;
@@ -34,7 +36,7 @@ std::vector<std::uint32_t> findCycle(const Csr& structure, const std::vector<std
             break;
         }
     }
-    std::vector<std::uint32_t> cycle(std::find(path.begin(), path.end(), at), path.end());
+    std::vector<std::uint32_t> cycle(ranges::find(path, at), path.end());
     std::reverse(cycle.begin(), cycle.end());
     std::rotate(cycle.begin(), std::min_element(cycle.begin(), cycle.end()), cycle.end());
     return cycle;

@@ -1,7 +1,8 @@
 #include "core/model/platform/check_profile.h"
 
-#include <algorithm>
 #include <cmath>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -41,7 +42,7 @@ Status checkProfiles(const NodeInfo& node, const Message& who) {
     if (Status s = checkProfile(speed, Message("the speed profile of %1", {who})); !s) return s;
     if (Status s = checkProfile(node.stateProfile, Message("the state profile of %1", {who})); !s) return s;
     if (speed.empty()) return Done{};
-    const bool staysZero = speed.loopAfter >= 0 ? std::all_of(speed.points.begin(), speed.points.end(), isZero) : isZero(speed.points.back());
+    const bool staysZero = speed.loopAfter >= 0 ? ranges::all_of(speed.points, isZero) : isZero(speed.points.back());
     if (staysZero) return failure("the speed profile of %1 ends at 0; a node that is permanently off needs a state profile", {who});
     return Done{};
 }
@@ -53,7 +54,7 @@ Status checkProfiles(const LinkInfo& link) {
     if (Status s = checkProfile(bandwidth, Message("the bandwidth profile of %1", {who})); !s) return s;
     if (Status s = checkProfile(link.latencyProfile, Message("the latency profile of %1", {who})); !s) return s;
     if (Status s = checkProfile(link.stateProfile, Message("the state profile of %1", {who})); !s) return s;
-    if (std::any_of(bandwidth.points.begin(), bandwidth.points.end(), isZero))
+    if (ranges::any_of(bandwidth.points, isZero))
         return failure("the bandwidth profile of %1 holds 0; a link that is off needs a state profile", {who});
     return Done{};
 }

@@ -6,6 +6,7 @@
 #include "core/base/hash.h"
 #include "core/base/nearest.h"
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/model/platform/location.h"
 
@@ -70,7 +71,7 @@ Result<Profile> EdgeDevices::planMoves(const EdgeDeviceSpec& spec, EdgeDevice& d
         const DeviceMove& move = spec.moves[i];
         const Time gap = Time::fromSeconds(spec.handover);
         const std::string place = "moves[" + std::to_string(i) + "]";
-        const auto site = static_cast<std::uint32_t>(std::find(names.begin(), names.end(), move.to) - names.begin());
+        const auto site = static_cast<std::uint32_t>(ranges::find(names, move.to) - names.begin());
         if (site == names.size())
             return failureAt(place + ".to", "no site is called '%1'%2", {move.to, didYouMean(move.to, names)});
         if (i > 0 && move.at <= spec.moves[i - 1].at + gap)

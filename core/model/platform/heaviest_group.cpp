@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -58,7 +59,7 @@ public:
             steps_ += neighbours(point).size();
             return true;
         };
-        const bool together = std::all_of(start.begin(), start.end(), take);
+        const bool together = ranges::all_of(start, take);
         if (together)
             for (const std::uint32_t next : neighbours(start.front()))
                 if (weights_[next] > 0) take(next);

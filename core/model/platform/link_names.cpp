@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 LinkNames::LinkNames(const Platform& platform) : platform_(&platform) {
@@ -12,7 +14,7 @@ LinkNames::LinkNames(const Platform& platform) : platform_(&platform) {
 }
 
 LinkId LinkNames::find(std::string_view name) const {
-    const auto it = std::lower_bound(byName_.begin(), byName_.end(), name,
+    const auto it = ranges::lower_bound(byName_, name,
                                      [&](LinkId id, std::string_view wanted) { return platform_->link(id).name < wanted; });
     return it != byName_.end() && platform_->link(*it).name == name ? *it : LinkId::none();
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/model/platform/platform.h"
 
 namespace loom {
@@ -19,7 +20,7 @@ std::string_view placeBeginning(const NodeInfo& node, std::string_view word) {
     const auto begins = [&](std::string_view name) {
         return std::ranges::equal(name.substr(0, word.size()), word, [](char a, char b) { return (a | ' ') == b; });
     };
-    const auto label = std::ranges::find_if(node.labels, begins);
+    const auto label = ranges::find_if(node.labels, begins);
     if (label != node.labels.end()) return *label;
     return begins(node.group) ? std::string_view(node.group) : std::string_view();
 }
@@ -27,7 +28,7 @@ std::string_view placeBeginning(const NodeInfo& node, std::string_view word) {
 NodeTier statedTier(const NodeInfo& node) {
     const std::string_view stated = statedPlace(node, "tier=");
     const auto is = [&](std::string_view word) {
-        return stated.empty() ? node.group == word || std::ranges::count(node.labels, word) > 0 : stated == word;
+        return stated.empty() ? node.group == word || ranges::count(node.labels, word) > 0 : stated == word;
     };
     if (is("device")) return NodeTier::device;
     return is("edge") || is("fog") ? NodeTier::edge : NodeTier::cloud;

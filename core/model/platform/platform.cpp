@@ -5,6 +5,7 @@
 #include <limits>
 #include <numeric>
 
+#include "core/base/ranges.h"
 #include "core/model/platform/check_profile.h"
 #include "core/model/platform/edge_devices.h"
 #include "core/model/platform/row_router.h"
@@ -106,7 +107,7 @@ Status Platform::shareCores(std::uint32_t degree) {
 }
 
 NodeId Platform::find(std::string_view name) const {
-    const auto it = std::lower_bound(byName_.begin(), byName_.end(), name,
+    const auto it = ranges::lower_bound(byName_, name,
                                      [&](NodeId id, std::string_view wanted) { return nodes_[id.index()].name < wanted; });
     return it != byName_.end() && nodes_[it->index()].name == name ? *it : NodeId::none();
 }

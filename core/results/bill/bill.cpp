@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <memory>
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/results/bill/data_charges.h"
 #include "core/results/bill/node_leases.h"
 #include "core/results/bill/power_meter.h"
@@ -28,8 +28,8 @@ namespace {
 // What the ranks of a gang use. The plan must outlive it.
 class GangUsage {
 public:
-    using Load = std::function<void(NodeId node, std::int64_t cores)>;
-    using Carry = std::function<void(NodeId from, NodeId to, double bytes)>;
+    using Load = Function<void(NodeId node, std::int64_t cores)>;
+    using Carry = Function<void(NodeId from, NodeId to, double bytes)>;
     GangUsage(const SystemPlan& plan, Load load, Carry carry);
 
     // Changes the number of the node's cores that ranks hold. They count as load while the gang runs.

@@ -1,8 +1,7 @@
 // The data that arrives at another node, as the bill counts it.
 #pragma once
 
-#include <functional>
-
+#include "core/base/function.h"
 #include "core/base/id.h"
 #include "core/base/time.h"
 
@@ -17,7 +16,7 @@ struct CarriedData {
     double bytes = 0;
     double cost = 0;  // what it adds to the bill
 };
-using CarriedDataListener = std::function<void(const CarriedData&)>;
+using CarriedDataListener = Function<void(const CarriedData&)>;
 
 // In the order of time, with or without prices. A run without the records of transfers has none.
 void forEachCarriedData(const Run& run, const CarriedDataListener& listener);

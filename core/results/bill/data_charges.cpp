@@ -1,8 +1,8 @@
 #include "core/results/bill/data_charges.h"
 
-#include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/storage/object_event.h"
 #include "core/domains/storage/storage_layout.h"
 #include "core/domains/storage/storage_records.h"
@@ -24,7 +24,7 @@ bool isTrafficOf(const TrafficPrice& row, const NodeInfo& from, const NodeInfo& 
 }
 
 bool namesBoundaries(const PriceList& prices) {
-    return std::ranges::any_of(prices.traffic, [](const TrafficPrice& row) { return !row.across.empty(); });
+    return ranges::any_of(prices.traffic, [](const TrafficPrice& row) { return !row.across.empty(); });
 }
 
 }  // namespace
@@ -95,7 +95,7 @@ void DataCharges::carried(CarriedData data) {
         locations_.empty() ? Boundary::none : boundaryBetween(locations_[data.from.index()], locations_[data.to.index()]);
     for (std::size_t row = 0; row < traffic_.size(); ++row) {
         const TrafficPrice& price = prices_->traffic[row];
-        if (!price.across.empty() && std::ranges::count(price.across, crossed) == 0) continue;
+        if (!price.across.empty() && ranges::count(price.across, crossed) == 0) continue;
         if (!isTrafficOf(price, platform.node(data.from), platform.node(data.to))) continue;
         data.cost = charge(row, data);
         break;
@@ -106,7 +106,7 @@ void DataCharges::carried(CarriedData data) {
 double DataCharges::charge(std::size_t row, const CarriedData& data) {
     const TrafficPrice& price = prices_->traffic[row];
     const std::string_view provider = price.across.empty() ? std::string_view() : locations_[data.from.index()].provider;
-    const auto known = std::ranges::find(traffic_[row], provider, &Traffic::provider);
+    const auto known = ranges::find(traffic_[row], provider, &Traffic::provider);
     Traffic& traffic = known != traffic_[row].end() ? *known : traffic_[row].emplace_back(Traffic{provider});
     if (const std::int64_t period = data.time.nanoseconds() / price.period.nanoseconds(); period != traffic.period)
         traffic = {provider, traffic.bytes, traffic.earlierCost + laws::tieredCost(traffic.gigabytes, price.tiers), 0, period};

@@ -1,8 +1,7 @@
 #include "core/results/faults/attempt_faults.h"
 
-#include <algorithm>
-
 #include "core/base/hash.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/scenario/failures/fault_targets.h"
 
@@ -76,7 +75,7 @@ Reason AttemptFaults::errorAtEnd(const Attempt& attempt, Time now) {
 }
 
 bool AttemptFaults::corrupts(const Attempt& attempt, Time now) {
-    return std::ranges::any_of(results_, [&](Rule& rule) { return hit(rule, Purpose::corruption, attempt, now).has_value(); });
+    return ranges::any_of(results_, [&](Rule& rule) { return hit(rule, Purpose::corruption, attempt, now).has_value(); });
 }
 
 bool AttemptFaults::corrupts(DataId data, NodeId to, Time now) {
@@ -86,8 +85,7 @@ bool AttemptFaults::corrupts(DataId data, NodeId to, Time now) {
     key.add(to.value);
     key.add(arrivals_[{data, to}]++);
     RandomStream stream(seed_, Purpose::corruption, key.value());
-    return std::ranges::any_of(transfers_,
-                               [&](const Rule& rule) { return stream.uniform() < rule.chance && rule.covers(to, now); });
+    return ranges::any_of(transfers_, [&](const Rule& rule) { return stream.uniform() < rule.chance && rule.covers(to, now); });
 }
 
 }  // namespace loom

@@ -1,9 +1,9 @@
 #include "core/results/faults/availability.h"
 
-#include <algorithm>
 #include <limits>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/laws/reliability.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/results/faults/fault_walk.h"
@@ -114,7 +114,7 @@ std::optional<Availability> expectedAvailability(const Scenario& scenario) {
     const FailurePlan& plan = scenario.file.failures;
     const Platform& platform = *scenario.platform;
     const auto isOfNodes = [](const auto& entry) { return entry.scope != FaultScope::disk; };
-    if (std::ranges::any_of(plan.crashes, isOfNodes) || !plan.restarts.empty() || !plan.log.empty()) return std::nullopt;
+    if (ranges::any_of(plan.crashes, isOfNodes) || !plan.restarts.empty() || !plan.log.empty()) return std::nullopt;
     std::vector<double> shares(platform.nodeCount(), 1);
     std::size_t rules = 0, ofNodes = 0;
     bool alike = true;

@@ -1,7 +1,6 @@
 #include "core/results/faults/timetable.h"
 
-#include <algorithm>
-
+#include "core/base/ranges.h"
 #include "core/model/platform/link_names.h"
 
 namespace loom {
@@ -62,7 +61,7 @@ void Timetable::addNodes(const FailurePlan& plan, const Platform& platform, std:
         return random == RandomFailures{random.nodes, random.meanTimeToFailure, random.meanTimeToRepair} &&
                (random.nodes == "*" || platform.find(random.nodes).valid());
     };
-    const bool mixed = !std::ranges::all_of(plan.random, isPlain);
+    const bool mixed = !ranges::all_of(plan.random, isPlain);
     for (const RandomFailures& random : plan.random) {
         if (!isPlain(random)) continue;
         for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
@@ -90,7 +89,7 @@ void Timetable::addLinks(const FailurePlan& plan, const Platform& platform, std:
     const auto isPlain = [&](const RandomCuts& random) {
         return random.distributions == FaultDistributions{} && (random.links == "*" || names.find(random.links).valid());
     };
-    const bool mixed = !std::ranges::all_of(plan.randomCuts, isPlain);
+    const bool mixed = !ranges::all_of(plan.randomCuts, isPlain);
     for (const RandomCuts& random : plan.randomCuts) {
         if (!isPlain(random)) continue;
         const LinkId only = random.links == "*" ? LinkId::none() : names.find(random.links);
@@ -167,7 +166,7 @@ std::optional<Fault> Timetable::unroll(Unrolled& unrolled) {
 }
 
 bool Timetable::changesLinks() const {
-    return recurrences_.touchesLinks() || std::any_of(initial_.begin(), initial_.end(), [](const Fault& fault) { return fault.link.valid() || fault.kind == Fault::Kind::partition; });
+    return recurrences_.touchesLinks() || ranges::any_of(initial_, [](const Fault& fault) { return fault.link.valid() || fault.kind == Fault::Kind::partition; });
 }
 
 std::span<const Fault> Timetable::followers(const Fault& fault) {

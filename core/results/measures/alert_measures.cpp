@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/results/monitoring/alert_analysis.h"
 
 namespace loom {
@@ -121,8 +122,8 @@ std::vector<AlertFigure> alertFigures(const RunMeasures& measures) {
 bool isAlertMeasure(const Scenario& scenario, std::string_view name) {
     if (scenario.alerting == nullptr) return false;
     const auto owns = [name](const auto& each) { return name.starts_with(each.spec.name + "."); };
-    return std::ranges::any_of(scenario.alerting->rules, owns) || std::ranges::any_of(scenario.alerting->goals, owns) ||
-           std::ranges::any_of(alertMeasures(), [name](const MeasureDef& measure) { return measure.isCalled(name); });
+    return ranges::any_of(scenario.alerting->rules, owns) || ranges::any_of(scenario.alerting->goals, owns) ||
+           ranges::any_of(alertMeasures(), [name](const MeasureDef& measure) { return measure.isCalled(name); });
 }
 
 }  // namespace loom

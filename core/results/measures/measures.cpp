@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/domains/storage/storage_history.h"
 #include "core/results/bill/bill_text.h"
@@ -265,7 +266,7 @@ Status checkMeasureName(const Scenario& scenario, const std::string& name) {
             for (const std::string& figure : own.words.figures) known.push_back(name.substr(0, dot + 1) + figureKey(figure));
         }
     }
-    return std::ranges::find(known, name) != known.end() ? Status(Done{}) : failure(unknownWord(Message("metric"), name, known));
+    return ranges::find(known, name) != known.end() ? Status(Done{}) : failure(unknownWord(Message("metric"), name, known));
 }
 
 bool statesJobFacts(const TaskGraph& graph) {
@@ -278,7 +279,7 @@ std::optional<double> plannedSeconds(const Run& run) {
     if (run.scenario->members.size() > 1) {  // the parts of one workload's tasks may outnumber the unplanned tasks of another
         std::vector<bool> planned(tasks);
         for (const Placement& placement : run.plan) planned[placement.task.index()] = true;
-        if (std::find(planned.begin(), planned.end(), false) != planned.end()) return std::nullopt;
+        if (ranges::find(planned, false) != planned.end()) return std::nullopt;
     }
     const Time end = plannedMakespan(run.plan);
     return end.isNever() ? std::nullopt : std::optional(end.seconds());
@@ -301,7 +302,7 @@ std::string figureKey(const std::string& name) {
 bool describesOnlyWorkers(const Scenario& scenario, std::string_view name) {
     constexpr std::string_view kOfTasks[]{"throughput", "meanResponse", "p99Response",  "meanReady", "peakReady", "serialSeconds",
                                           "speedup",    "efficiency",   "criticalPath", "areaBound", "slr"};
-    return !replicasOf(scenario).empty() && (std::ranges::count(kOfTasks, name) > 0 || parseTaskStatistic(name));
+    return !replicasOf(scenario).empty() && (ranges::count(kOfTasks, name) > 0 || parseTaskStatistic(name));
 }
 
 bool hasKeyMeasures(const Scenario& scenario) { return scenario.system != nullptr && !scenario.system->keyFigures.empty(); }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -69,12 +71,11 @@ std::optional<Time> judgeEpisode(AlertEpisode& episode, IncidentIndex& index, Ti
     const auto isCause = [&](const Incident* incident) { return incident->begin <= episode.firing; };
     // One that ends in the instant of the alert may well be ended by its action.
     const auto isOver = [&](const Incident* incident) { return incident->end < episode.firing; };
-    const bool during =
-        std::ranges::any_of(found, [&](const Incident* incident) { return isCause(incident) && !isOver(incident); });
-    if (during) std::erase_if(found, isOver);
-    episode.verdict = during                                ? AlertVerdict::right
-                      : std::ranges::any_of(found, isCause) ? AlertVerdict::late
-                                                            : AlertVerdict::falseAlarm;
+    const bool during = ranges::any_of(found, [&](const Incident* incident) { return isCause(incident) && !isOver(incident); });
+    if (during) ranges::erase_if(found, isOver);
+    episode.verdict = during                           ? AlertVerdict::right
+                      : ranges::any_of(found, isCause) ? AlertVerdict::late
+                                                       : AlertVerdict::falseAlarm;
     Time last;
     for (Incident* incident : found) {
         incident->detected = std::min(incident->detected, std::max(episode.firing, incident->begin));
@@ -87,7 +88,7 @@ std::optional<Time> judgeEpisode(AlertEpisode& episode, IncidentIndex& index, Ti
 }  // namespace
 
 bool labelsAgree(const promql::Labels& a, const promql::Labels& b) {
-    return std::ranges::all_of(a, [&](const promql::Label& label) {
+    return ranges::all_of(a, [&](const promql::Label& label) {
         const std::string_view other = promql::labelValue(b, label.first);
         return other.empty() || other == label.second;
     });

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/fault_targets.h"
 
@@ -139,7 +141,7 @@ std::vector<bool> HealthProbes::unreachableFrom(NodeId vantage) const {
         way.clear();
         platform_.route(vantage, NodeId(n), way);
         platform_.route(NodeId(n), vantage, way);
-        unreachable[n] = std::ranges::any_of(way, [this](LinkId link) { return linksDown_.contains(link); });
+        unreachable[n] = ranges::any_of(way, [this](LinkId link) { return linksDown_.contains(link); });
     }
     return unreachable;
 }
@@ -152,14 +154,13 @@ void HealthProbes::findCutOff() {
     const std::size_t vantages = linksDown_.empty() ? 0 : host_.valid() ? 1 : std::min(kMonitorVantages, nodes_.size());
     for (std::size_t v = 0; v < vantages; ++v) {
         std::vector<bool> seen = unreachableFrom(host_.valid() ? host_ : NodeId(v * nodes_.size() / vantages));
-        if (std::count(seen.begin(), seen.end(), true) < std::count(cutOff_.begin(), cutOff_.end(), true))
-            cutOff_ = std::move(seen);
+        if (ranges::count(seen, true) < ranges::count(cutOff_, true)) cutOff_ = std::move(seen);
     }
     for (const std::uint32_t index : partitioned_) {
         const std::vector<std::vector<NodeId>> groups = partitionGroups(partitions_[index], platform_);
-        const auto own = host_.valid() ? std::ranges::find_if(
-                                             groups, [this](const auto& group) { return std::ranges::count(group, host_) > 0; })
-                                       : std::ranges::max_element(groups, {}, [](const auto& group) { return group.size(); });
+        const auto own = host_.valid()
+                             ? ranges::find_if(groups, [this](const auto& group) { return ranges::count(group, host_) > 0; })
+                             : std::ranges::max_element(groups, {}, [](const auto& group) { return group.size(); });
         for (auto group = groups.begin(); own != groups.end() && group != groups.end(); ++group) {
             if (group == own || (partitions_[index].oneWay && own != groups.begin() && group != groups.begin())) continue;
             for (const NodeId node : *group) cutOff_[node.index()] = true;
@@ -183,7 +184,7 @@ double HealthProbes::countNodes(bool up) const {
     return count;
 }
 
-Probe HealthProbes::ofListedNodes(std::function<Reading(NodeId)> value) const {
+Probe HealthProbes::ofListedNodes(Function<Reading(NodeId)> value) const {
     Probe probe = probeOfNodes(platform_, [this, value = std::move(value)](NodeId node, Time) {
         return nodes_[node.index()].listed ? value(node) : std::nullopt;
     });

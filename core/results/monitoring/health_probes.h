@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/results/monitoring/probes.h"
 
 namespace loom {
@@ -47,7 +48,7 @@ private:
     void setFault(const char* kind, std::uint64_t number, bool present, const promql::Labels& labels);
     void findCutOff();
     [[nodiscard]] std::vector<bool> unreachableFrom(NodeId vantage) const;
-    [[nodiscard]] Probe ofListedNodes(std::function<Reading(NodeId)> value) const;
+    [[nodiscard]] Probe ofListedNodes(Function<Reading(NodeId)> value) const;
     [[nodiscard]] Probe ofDisks();
     [[nodiscard]] double countNodes(bool up) const;
 

@@ -4,6 +4,7 @@
 #include <deque>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/results/trace/alert_records.h"
 
 namespace loom {
@@ -116,8 +117,8 @@ void IncidentFold::evaluate(Time now, Time stamp, SourceMask changed) {
 
 std::vector<Incident> IncidentFold::incidents(Time end) const {
     std::vector<Incident> lasting = incidents_;
-    std::erase_if(lasting,
-                  [&](const Incident& incident) { return std::min(incident.end, end) - incident.begin < truth_->lasting; });
+    ranges::erase_if(lasting,
+                     [&](const Incident& incident) { return std::min(incident.end, end) - incident.begin < truth_->lasting; });
     return lasting;
 }
 

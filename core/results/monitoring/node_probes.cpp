@@ -3,6 +3,7 @@
 #include <functional>
 #include <queue>
 
+#include "core/base/ranges.h"
 #include "core/results/monitoring/probes.h"
 #include "core/results/trace/metrics/metrics_series.h"
 #include "core/scenario/failures/checkpoint_plan.h"
@@ -129,7 +130,7 @@ private:
             kind != RecordKind::computeStopped)
             return false;
         Counters& node = nodes_[record.a];
-        const auto attempt = std::ranges::find_if(
+        const auto attempt = ranges::find_if(
             node.running, [&](const Attempt& each) { return each.task == record.task() && each.number == record.extra; });
         if (attempt == node.running.end()) return true;
         if (saves) {

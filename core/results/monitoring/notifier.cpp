@@ -2,13 +2,15 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
 
 promql::Labels onlyLabels(const promql::Labels& labels, const std::vector<std::string>& names) {
     promql::Labels kept = labels;
-    std::erase_if(kept, [&](const promql::Label& label) { return std::ranges::count(names, label.first) == 0; });
+    ranges::erase_if(kept, [&](const promql::Label& label) { return ranges::count(names, label.first) == 0; });
     return kept;
 }
 
@@ -24,7 +26,7 @@ Notifier::Notifier(const AlertPlan& plan)
 // "..." is Alertmanager's word for all labels.
 promql::Labels Notifier::groupOf(const promql::Labels& labels) const {
     const std::vector<std::string>& names = plan_.spec.notify.groupBy;
-    return std::ranges::count(names, "...") > 0 ? labels : onlyLabels(labels, names);
+    return ranges::count(names, "...") > 0 ? labels : onlyLabels(labels, names);
 }
 
 void Notifier::countSource(const promql::Labels& labels, int by) {
@@ -76,7 +78,7 @@ std::optional<Notification> Notifier::look() {
     std::set<std::uint32_t> audible;
     for (const std::uint32_t alert : group.firing)
         if (!isMuted(alert, now)) audible.insert(alert);
-    const auto ended = std::ranges::find_if(group.told, [&](std::uint32_t alert) { return !group.firing.contains(alert); });
+    const auto ended = ranges::find_if(group.told, [&](std::uint32_t alert) { return !group.firing.contains(alert); });
     const bool repeats = !audible.empty() && now - group.toldAt >= repeat_;
     std::optional<Notification> notification;
     if (repeats || ended != group.told.end() || !std::ranges::includes(group.told, audible)) {

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "core/base/function.h"
+
 namespace loom {
 
 namespace {
@@ -22,12 +24,12 @@ promql::Labels labelsOfWorkload(const Scenario& scenario, std::size_t workload) 
     return labels;
 }
 
-Probe probeOfCluster(std::function<Reading()> value) {
+Probe probeOfCluster(Function<Reading()> value) {
     return {[] { return std::size_t{1}; }, [](std::size_t) { return promql::Labels(); },
             [value = std::move(value)](std::size_t, Time) { return value(); }};
 }
 
-Probe probeOfNodes(const Platform& platform, std::function<Reading(NodeId, Time)> value) {
+Probe probeOfNodes(const Platform& platform, Function<Reading(NodeId, Time)> value) {
     return {[&platform] { return platform.nodeCount(); },
             [&platform](std::size_t node) { return labelsOfNode(platform, NodeId(node)); },
             [value = std::move(value)](std::size_t node, Time now) { return value(NodeId(node), now); },
@@ -45,7 +47,7 @@ void ListedLinks::add(LinkId link) {
     links_.push_back(link);
 }
 
-Probe ListedLinks::probe(std::function<Reading(LinkId)> value) const {
+Probe ListedLinks::probe(Function<Reading(LinkId)> value) const {
     return {[this] { return links_.size(); },
             [this](std::size_t i) {
                 return promql::Labels{{"link", platform_->link(links_[i]).name}};

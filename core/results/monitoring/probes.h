@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstddef>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string_view>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/io/promql/series_store.h"
 #include "core/results/trace/run.h"
 #include "core/scenario/operations/alert_plan.h"
@@ -18,10 +18,10 @@ using Reading = std::optional<double>;  // empty if the series does not exist no
 
 // All series of one name. They are numbered; their count may grow.
 struct Probe {
-    std::function<std::size_t()> count;
-    std::function<promql::Labels(std::size_t)> labels;
-    std::function<Reading(std::size_t, Time now)> value;
-    std::function<NodeId(std::size_t)> target = {};  // the node that must answer for it; empty: the monitor knows it itself
+    Function<std::size_t()> count;
+    Function<promql::Labels(std::size_t)> labels;
+    Function<Reading(std::size_t, Time now)> value;
+    Function<NodeId(std::size_t)> target = {};  // the node that must answer for it; empty: the monitor knows it itself
 };
 
 // The probes of one SeriesSource. Its arguments must outlive it, and it must outlive its probes.
@@ -44,16 +44,16 @@ std::unique_ptr<ProbeSet> makeStorageProbes(const Scenario& scenario);
 promql::Labels labelsOfNode(const Platform& platform, NodeId node);
 // `workload`, where there are several.
 promql::Labels labelsOfWorkload(const Scenario& scenario, std::size_t workload);
-Probe probeOfCluster(std::function<Reading()> value);
+Probe probeOfCluster(Function<Reading()> value);
 // A probe with one series per node, which that node exports.
-Probe probeOfNodes(const Platform& platform, std::function<Reading(NodeId, Time)> value);
+Probe probeOfNodes(const Platform& platform, Function<Reading(NodeId, Time)> value);
 
 // The links that have series: all of a small network, and of a large one those that have been used or changed.
 class ListedLinks {
 public:
     explicit ListedLinks(const Platform& platform);
     void add(LinkId link);
-    [[nodiscard]] Probe probe(std::function<Reading(LinkId)> value) const;
+    [[nodiscard]] Probe probe(Function<Reading(LinkId)> value) const;
 
 private:
     const Platform* platform_;

@@ -12,6 +12,7 @@
 
 #include "core/base/file.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/trim.h"
 #include "core/io/text/plain_text.h"
@@ -65,7 +66,7 @@ public:
         const std::int64_t least = gaps.empty() ? 15'000 : gaps[0];
         for (const auto& [labels, line] : lines_)
             marksGaps =
-                marksGaps && std::ranges::all_of(line, [&](const auto& sample) { return (sample.first - first) % least == 0; });
+                marksGaps && ranges::all_of(line, [&](const auto& sample) { return (sample.first - first) % least == 0; });
         // Scrapes are some ms early or late.
         const std::int64_t middle = gaps.empty() || marksGaps ? least : gaps[gaps.size() / 2];
         const std::int64_t usual = middle >= 2000 && !marksGaps ? (middle + 500) / 1000 * 1000 : middle;

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -29,14 +31,14 @@ RuleEngine::RuleEngine(const AlertPlan& plan, promql::SeriesStore& store, AlertL
     const promql::QueryOptions options = queryOptionsOf(plan);
     for (const PlannedRule& rule : plan.rules) {
         const bool acts =
-            std::ranges::any_of(rule.actions, [](const PlannedAction& action) { return action.kind != AlertAction::notify; });
+            ranges::any_of(rule.actions, [](const PlannedAction& action) { return action.kind != AlertAction::notify; });
         const SourceMask sources = rule.spec.timing.queryOffset > 0 ? kEverySource : sourcesOf(rule.when);
         rules_.push_back(
             {&rule, promql::Query(rule.when, store, options), std::nullopt, sources, acts, RuleClock(rule.spec.timing)});
         if (rule.holds) rules_.back().holds.emplace(*rule.holds, store, options);
     }
-    if (keep || std::ranges::any_of(plan.rules, readsAlerts, &PlannedRule::when) ||
-        std::ranges::any_of(plan.series, readsAlerts, &PlannedSeries::expression))
+    if (keep || ranges::any_of(plan.rules, readsAlerts, &PlannedRule::when) ||
+        ranges::any_of(plan.series, readsAlerts, &PlannedSeries::expression))
         alertsSeries_.emplace(store, std::string(kAlertsSeries), std::max(reachOf(plan), keep.value_or(Time::zero())));
 }
 
@@ -55,7 +57,7 @@ void RuleEngine::step(bool monitorWorks) {
         for (std::uint32_t number = 0; !monitorWorks && number < alerts_.size(); ++number, ++work_)
             if (alerts_[number].stage == Stage::pending) tell(number, AlertState::dropped, now);
         for (Rule& rule : rules_)
-            std::erase_if(rule.active, [this](std::uint32_t number) { return alerts_[number].stage == Stage::inactive; });
+            ranges::erase_if(rule.active, [this](std::uint32_t number) { return alerts_[number].stage == Stage::inactive; });
         listener_.evaluated(now);
     } else if (const std::optional<Notification> notification = notifier_.look()) {
         const Alert& alert = alerts_[notification->alert];

@@ -1,11 +1,11 @@
 #include "core/results/monitoring/rule_file.h"
 
-#include <algorithm>
 #include <cmath>
 #include <numeric>
 #include <utility>
 
 #include "core/base/file.h"
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/import/document_tree.h"
 #include "core/io/text/plain_text.h"
@@ -56,7 +56,7 @@ Status readFileRule(const TreeValue& entry, const TreeValue& group, const RuleTi
     rule.timing = timing;
     rule.labels.erase("alertname");
     // Metrics need names that differ, but the alerts keep the name that the file gives.
-    if (std::ranges::count(into.rules, rule.name, &AlertRuleSpec::name) > 0)
+    if (ranges::count(into.rules, rule.name, &AlertRuleSpec::name) > 0)
         rule.labels["alertname"] = std::exchange(rule.name, rule.name + "_" + std::to_string(into.rules.size() + 1));
     into.rules.push_back(std::move(rule));
     return Done{};
@@ -71,7 +71,7 @@ Status parseRuleFile(std::string_view text, Monitoring& into) {
     std::vector<TreeValue> groups;
     for (const TreeValue& document : tree->documents())
         for (const TreeValue& group : (document["spec"] ? document["spec"] : document)["groups"].items()) groups.push_back(group);
-    const bool statesIntervals = std::ranges::any_of(groups, [](const TreeValue& group) { return bool(group["interval"]); });
+    const bool statesIntervals = ranges::any_of(groups, [](const TreeValue& group) { return bool(group["interval"]); });
     std::int64_t step = 0;  // ms; it divides every interval
     for (const TreeValue& group : groups) {
         RuleTiming timing;

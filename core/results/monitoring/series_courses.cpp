@@ -6,6 +6,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/results/monitoring/alert_quality.h"
 #include "core/results/monitoring/monitor.h"
@@ -74,7 +75,7 @@ std::string_view nodeOfCourse(const promql::Labels& labels) {
 SeriesPair compareSampledSeries(const SampledSeries& simulated, const SampledSeries& recorded, Time step) {
     SeriesPair pair{&simulated, &recorded};
     for (const promql::Sample& real : recorded.samples) {
-        const auto after = std::ranges::upper_bound(simulated.samples, real.time, {}, &promql::Sample::time);
+        const auto after = ranges::upper_bound(simulated.samples, real.time, {}, &promql::Sample::time);
         if (after == simulated.samples.begin() || real.time - std::prev(after)->time >= step) continue;
         const double value = std::prev(after)->value, difference = std::abs(value - real.value);
         if (!std::isfinite(difference)) continue;
@@ -101,8 +102,7 @@ Result<std::vector<SampledSeries>> coursesOf(const Run& run, const AlertPlan& pl
     if (request.at && *request.at > trace.end())
         return failure("the run ends before that, at %1", {formatQuantity(trace.end().seconds(), Dimension::time)});
     AlertPlan used = plan;
-    if (!readsAlerts(expression) && std::ranges::none_of(plan.series, readsAlerts, &PlannedSeries::expression))
-        used.rules.clear();
+    if (!readsAlerts(expression) && ranges::none_of(plan.series, readsAlerts, &PlannedSeries::expression)) used.rules.clear();
     AlertListener nobody;
     Monitor monitor(run, used, nobody, reachOf(expression));
     monitor.scraper().want(expression);
@@ -147,7 +147,7 @@ std::vector<SeriesPair> pairSeries(std::span<const SampledSeries> simulated, std
         promql::Labels nameless = course.labels;
         promql::setLabel(nameless, promql::kNameLabel, "");
         const auto agreeing = [&](const promql::Labels& labels) {
-            return std::ranges::find_if(candidates, [&](const SampledSeries* each) { return labelsAgree(labels, each->labels); });
+            return ranges::find_if(candidates, [&](const SampledSeries* each) { return labelsAgree(labels, each->labels); });
         };
         auto other = agreeing(course.labels);
         if (other == candidates.end()) other = agreeing(nameless);

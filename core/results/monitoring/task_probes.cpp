@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/results/monitoring/probes.h"
 #include "core/systems/system.h"
 
@@ -143,7 +144,7 @@ private:
     }
 
     void observe(Histogram& histogram, Time time) const {
-        const auto first = std::ranges::lower_bound(plan_.buckets, time.seconds()) - plan_.buckets.begin();
+        const auto first = ranges::lower_bound(plan_.buckets, time.seconds()) - plan_.buckets.begin();
         std::for_each(histogram.counts.begin() + first, histogram.counts.end(), [](double& count) { ++count; });
         histogram.sum += time.seconds();
     }

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/membership/membership.h"
 #include "core/laws/checkpoint.h"
 #include "core/results/trace/metrics/bounds.h"
@@ -67,7 +68,7 @@ Message whyApproximate(const Scenario& scenario, const SaveOutlook& outlook) {
     const FailurePlan& plan = scenario.file.failures;
     FailurePlan random;
     random.random = plan.random;
-    const bool bursts = std::ranges::any_of(plan.random, [](const RandomFailures& each) { return each.burst.chance > 0; });
+    const bool bursts = ranges::any_of(plan.random, [](const RandomFailures& each) { return each.burst.chance > 0; });
     return plan != random || bursts || scenario.file.savePoints.mtbf > 0 ? Message("only independent random crashes are counted")
                                                                          : Message();
 }

@@ -6,6 +6,7 @@
 #include <set>
 #include <string_view>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/domains/storage/storage_layout.h"
 #include "core/scenario/failures/failures_file.h"
@@ -43,7 +44,7 @@ public:
 private:
     [[nodiscard]] double nodes() const { return static_cast<double>(dataNodes_.size()); }
     [[nodiscard]] bool keepsData(const FaultTarget& target) const {
-        return std::ranges::any_of(target.nodes, [&](NodeId node) { return dataNodes_.contains(node); });
+        return ranges::any_of(target.nodes, [&](NodeId node) { return dataNodes_.contains(node); });
     }
     void set(std::string_view key, double value) { known_.keys.set(key, formatNumber(value, 12)); }
     // Writes the value with a unit if that loses no precision.
@@ -60,7 +61,7 @@ private:
     std::vector<FaultTarget> hit(FaultScope scope, const std::string& names) {
         Result<std::vector<FaultTarget>> found = targets_.find(scope, names);
         if (!found) return {};
-        std::erase_if(*found, [&](const FaultTarget& target) { return !keepsData(target); });
+        ranges::erase_if(*found, [&](const FaultTarget& target) { return !keepsData(target); });
         return std::move(*found);
     }
 
@@ -144,7 +145,7 @@ private:
             std::ranges::max_element(instants, {}, [](const auto& each) { return each.second.nodes.size(); })->second;
         const auto single = [&](NodeId node) { return !worst.racks.contains(scenario_->platform->node(node).group); };
         set("lose-racks", static_cast<double>(worst.racks.size()));
-        set("lose-nodes", static_cast<double>(std::ranges::count_if(worst.nodes, single)));
+        set("lose-nodes", static_cast<double>(ranges::count_if(worst.nodes, single)));
     }
 
     const Scenario* scenario_;

@@ -5,6 +5,7 @@
 #include <limits>
 #include <span>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/scenario/failures/crash_rates.h"
 #include "core/results/trace/metrics/bounds.h"
@@ -115,7 +116,7 @@ void measureTasks(const TaskGraph& graph, const std::vector<Time>& times, TaskId
 // Whether a task that states its times takes the same on every worker.
 bool differsByNode(const TaskGraph& graph, TaskId task, const std::vector<NodeId>& workers) {
     const std::span<const double> times = graph.runtimes(task);
-    return !times.empty() && std::any_of(workers.begin(), workers.end(), [&](NodeId node) { return times[node.index()] != times[workers[0].index()]; });
+    return !times.empty() && ranges::any_of(workers, [&](NodeId node) { return times[node.index()] != times[workers[0].index()]; });
 }
 
 // The bounds, and the longest path of the times the other laws use.
@@ -142,7 +143,7 @@ void measureLeast(const TaskGraph& graph, const Platform& platform, const std::v
 void measureStaging(const Scenario& scenario, const std::vector<NodeId>& workers, ScenarioFacts& facts) {
     const NodeId storage = scenario.platform->storage();
     if (!storage.valid()) return;
-    const auto other = std::find_if(workers.begin(), workers.end(), [&](NodeId node) { return node != storage; });
+    const auto other = ranges::find_if(workers, [&](NodeId node) { return node != storage; });
     if (other == workers.end()) return;
     for (std::size_t i = 0; i < scenario.graph->dataCount(); ++i) {
         const DataId data(i);

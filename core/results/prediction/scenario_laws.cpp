@@ -4,6 +4,7 @@
 #include <cctype>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/laws/catalog.h"
 #include "core/laws/checkpoint.h"
 #include "core/laws/serial_total.h"
@@ -36,7 +37,7 @@ public:
             row.assumptions = Message::ofRegistry(info->assumptions);
             row.source = Message::ofRegistry(info->source);
         }
-        const auto endless = std::find_if(inputs.begin(), inputs.end(), [](const LawInput& input) { return !std::isfinite(input.value); });
+        const auto endless = ranges::find_if(inputs, [](const LawInput& input) { return !std::isfinite(input.value); });
         if (std::isfinite(value))
             row.value = value;
         else if (row.note.empty() || endless != inputs.end())

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/results/prediction/scenario_facts.h"
 #include "core/results/prediction/scenario_laws.h"
 #include "core/scenario/managed_nodes.h"
@@ -59,7 +60,7 @@ void roundSteps(std::vector<AnswerStep>& steps, double from, double to, const Sh
         step.shown = scale.round(next) - scale.round(level);
         level = next;
     }
-    std::erase_if(steps, [](const AnswerStep& step) { return step.shown == 0; });
+    ranges::erase_if(steps, [](const AnswerStep& step) { return step.shown == 0; });
 }
 
 std::optional<ThreeAnswers> modelledAnswersOfRanks(const Run& simulated) {

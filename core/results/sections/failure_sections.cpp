@@ -1,9 +1,9 @@
 // What broke in a run, how it recovered, and where its time went.
-#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/membership/membership.h"
 #include "core/results/faults/availability.h"
 #include "core/results/measures/measures.h"
@@ -25,7 +25,7 @@ void addDetection(ReportSection& section, const Scenario& scenario, const Recove
     const double formula = membership::typicalDetection(scenario.population->programs.back(), scenario.file.detection.hasty);
     ReportTable table({{"", Text("detection")}, {"", Message()}, {"", Text("formula"), seconds}});
     table.add({Text("crashes noticed"), times.detections.size()});
-    if (const auto returned = std::ranges::count(times.detections, SuspicionCause::returned, &NoticedCrash::cause); returned > 0)
+    if (const auto returned = ranges::count(times.detections, SuspicionCause::returned, &NoticedCrash::cause); returned > 0)
         table.add({Text("  only when the node was back"), returned});
     const std::optional<double> mean = times.timeToDetect();
     table.add({Text("time to detect, mean"), mean ? seconds(*mean) : kNoFigure, formula});

@@ -1,8 +1,8 @@
 #include "core/results/sections/run_sections.h"
 
-#include <algorithm>
 #include <optional>
 
+#include "core/base/ranges.h"
 #include "core/domains/storage/storage_report.h"
 #include "core/results/bill/bill_report.h"
 #include "core/results/monitoring/alert_report.h"
@@ -57,7 +57,7 @@ ReportSection alertsOfRun(const RunSectionInput& in) {
         section.data = ReportValue::object({{"monitoring", section.data}});
         return section;
     }
-    const auto fired = std::ranges::count_if(alertSpans(in.run()), [](const AlertSpan& span) { return !span.firing.isNever(); });
+    const auto fired = ranges::count_if(alertSpans(in.run()), [](const AlertSpan& span) { return !span.firing.isNever(); });
     ReportSection section(Text("Alerts"));
     section.line(Message("monitoring: %1 fired; to judge the rules needs --record %2",
                          {fired, wordOf(detailForAlerts(*in.scenario().alerting))}));

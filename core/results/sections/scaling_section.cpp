@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "core/base/ranges.h"
 #include "core/results/sections/run_sections.h"
 #include "core/results/trace/scaling_history.h"
 #include "core/scenario/managed_nodes.h"
@@ -16,7 +17,7 @@ void showScaleSteps(ReportSection& section, const RunSectionInput& input, const 
     constexpr std::size_t kStepsInSummary = 5;
     const std::size_t all = history.steps.size(), shown = input.listsAll ? all : std::min(all, kStepsInSummary);
     const auto up =
-        static_cast<std::size_t>(std::ranges::count_if(history.steps, [](const ScaleStep& step) { return step.to > step.from; }));
+        static_cast<std::size_t>(ranges::count_if(history.steps, [](const ScaleStep& step) { return step.to > step.from; }));
     Message summary("autoscaler: %1 %plural{step|steps}1, %2 up and %3 down; %4 %plural{node|nodes}4 ordered",
                     {all, up, all - up, history.ordered});
     if (history.evicted > 0) summary += Message("; %1 %plural{attempt|attempts}1 cut off to free a node", {history.evicted});

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/money_text.h"
+#include "core/base/ranges.h"
 #include "core/results/sites/site_traffic.h"
 #include "core/results/trace/active_transfers.h"
 #include "core/results/trace/record_fits.h"
@@ -55,7 +56,7 @@ ReportTable siteTable(const Platform& platform, const SiteMap& map, const SiteAc
     std::vector<std::size_t> nodes(map.sites().size());
     for (std::size_t n = 0; n < platform.nodeCount(); ++n) nodes[map.homeOf(NodeId(n))] += platform.computes(NodeId(n)) ? 1 : 0;
     const auto isStated = [&](std::string_view NodeLocation::*place) {
-        return std::ranges::any_of(map.sites(), [&](const MappedSite& site) { return !(site.location.*place).empty(); });
+        return ranges::any_of(map.sites(), [&](const MappedSite& site) { return !(site.location.*place).empty(); });
     };
     ReportTable table({{"name", Text("site")},
                        {"tier", Text("tier")},

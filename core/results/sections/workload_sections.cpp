@@ -1,9 +1,9 @@
 // Several workloads, additions and the record of an imported file, as a scenario states them and as they ran.
-#include <algorithm>
 #include <span>
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/results/sections/run_sections.h"
 #include "core/results/trace/metrics/workload_figures.h"
 
@@ -12,7 +12,7 @@ namespace loom {
 namespace {
 
 std::size_t tasksWithMachine(const RecordedRun& record) {
-    return record.machine.size() - static_cast<std::size_t>(std::ranges::count(record.machine, RecordedRun::kNoMachine));
+    return record.machine.size() - static_cast<std::size_t>(ranges::count(record.machine, RecordedRun::kNoMachine));
 }
 
 ReportValue recordedRunData(const RecordedRun& record, std::optional<double> simulated) {
@@ -78,7 +78,7 @@ ReportSection additionsSection(const Scenario& scenario, const Run* run, ReportA
     const std::span<const Addition> all = graph.additions();
     // Workloads that are submitted later are additions too, which a terminal has shown as workloads.
     const auto grows = [](const auto& owner) { return !owner.additions.empty(); };
-    const bool statesAny = grows(scenario.file) || std::ranges::any_of(scenario.file.workloads, grows);
+    const bool statesAny = grows(scenario.file) || ranges::any_of(scenario.file.workloads, grows);
     if (all.empty() || (audience == ReportAudience::terminal && !statesAny)) return {};
     std::vector<std::optional<double>> added;
     if (run != nullptr && run->detail != RecordDetail::none) added = additionTimes(*run);

@@ -1,9 +1,9 @@
 #include "core/results/sites/site_map.h"
 
-#include <algorithm>
 #include <map>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/model/platform/edge_devices.h"
 #include "core/results/edge/edge_summary.h"
 #include "core/scenario/scenario.h"
@@ -44,7 +44,7 @@ SiteMap::SiteMap(const Platform& platform) : platform_(&platform) {
         const NodeLocation at = locationOf(node);
         const std::string_view names[]{at.zone, at.region, at.tier == NodeTier::cloud ? "" : switches[n], node.group,
                                        kTierWords[static_cast<std::size_t>(at.tier)]};
-        homes_.push_back(siteCalled(*std::ranges::find_if(names, [](std::string_view name) { return !name.empty(); }), at));
+        homes_.push_back(siteCalled(*ranges::find_if(names, [](std::string_view name) { return !name.empty(); }), at));
     }
     if (const EdgeDevices* devices = platform.edgeDevices(); devices != nullptr && devices->anyMoves())
         for (const AccessSite& access : devices->sites()) visited_.push_back(homeOf(access.anchor));
@@ -76,7 +76,7 @@ bool isAboutSites(const Scenario& scenario) {
     };
     if (!hasSeveralSites(scenario)) return false;
     return scenario.residency != nullptr || !scenario.file.deployment.empty() ||
-           std::ranges::any_of(platform.node(NodeId(0)).labels, statesLocation) || isEdgeScenario(scenario);
+           ranges::any_of(platform.node(NodeId(0)).labels, statesLocation) || isEdgeScenario(scenario);
 }
 
 }  // namespace loom

@@ -1,9 +1,9 @@
 #include "core/results/sites/site_traffic.h"
 
-#include <algorithm>
 #include <map>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/results/bill/carried_data.h"
 #include "core/results/trace/run.h"
@@ -12,7 +12,7 @@
 namespace loom {
 
 CrossedData SiteRoute::until(Time time) const {
-    const auto later = std::ranges::upper_bound(history, time, {}, &CrossedData::time);
+    const auto later = ranges::upper_bound(history, time, {}, &CrossedData::time);
     return later == history.begin() ? CrossedData() : *std::prev(later);
 }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 CheckpointStore::CheckpointStore(const ReplayState& initial, std::size_t budget, std::size_t interval)
@@ -78,7 +80,7 @@ void CheckpointStore::thin() {
 }
 
 std::size_t CheckpointStore::indexBefore(std::size_t count) const {
-    const auto after = std::upper_bound(saved_.begin(), saved_.end(), count,
+    const auto after = ranges::upper_bound(saved_, count,
                                         [](std::size_t value, const Saved& saved) { return value < saved.position; });
     return static_cast<std::size_t>(after - saved_.begin()) - 1;
 }

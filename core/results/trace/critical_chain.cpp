@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/estimator.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "core/systems/system.h"
@@ -115,7 +116,7 @@ private:
 
     [[nodiscard]] Input arrival(DataId data, const Bar& own, std::uint32_t producer) const {
         const Time commit = bars()[producer].end;
-        const auto later = std::upper_bound(arrivals_.begin(), arrivals_.end(), Arrival{data, own.node, own.begin, Time::never()});
+        const auto later = ranges::upper_bound(arrivals_, Arrival{data, own.node, own.begin, Time::never()});
         if (later == arrivals_.begin()) return {producer, commit, commit};
         const auto& [what, where, end, begin] = *std::prev(later);
         if (what != data || where != own.node || end < commit) return {producer, commit, commit};
@@ -158,7 +159,7 @@ private:
         std::optional<std::uint32_t> last;
         for (std::uint32_t lane = 0; lane < std::min(own.lanes, kMostLanes); ++lane) {
             const Held key{own.node, own.lane + lane, own.begin, self};
-            const auto later = std::lower_bound(lanes_.begin(), lanes_.end(), key);
+            const auto later = ranges::lower_bound(lanes_, key);
             if (later == lanes_.begin()) continue;
             const auto& [node, number, until, bar] = *std::prev(later);
             if (node != own.node || number != own.lane + lane || bar >= self) continue;
@@ -204,7 +205,7 @@ private:
         for (std::uint32_t i = 0; i < bars().size(); ++i) {
             const Bar& bar = bars()[i];
             if (bar.isPart || (bar.kind != BarKind::compute && bar.kind != BarKind::lost)) continue;
-            const auto retry = std::lower_bound(retries_.begin(), retries_.end(), std::pair(bar.task, bar.end));
+            const auto retry = ranges::lower_bound(retries_, std::pair(bar.task, bar.end));
             if (retry == retries_.end() || retry->first != bar.task) continue;
             std::uint32_t& last = lastLost_.try_emplace(retry->second, i).first->second;
             if (bar.end >= bars()[last].end) last = i;
@@ -213,7 +214,7 @@ private:
 
     // What was over before the task had to run again did not hold it up.
     [[nodiscard]] Before withRetry(const Bar& own, std::uint32_t self, const Before& found) const {
-        auto retry = std::upper_bound(retries_.begin(), retries_.end(), std::pair(own.task, own.begin));
+        auto retry = ranges::upper_bound(retries_, std::pair(own.task, own.begin));
         while (retry != retries_.begin() && (--retry)->first == own.task) {
             if (found.second && bars()[*found.second].end > retry->second) break;
             const auto lost = lastLost_.find(retry->second);
@@ -224,7 +225,7 @@ private:
 
     // The node's last outage that began by `time`; null if there is none.
     [[nodiscard]] const Outage* outageBy(NodeId node, Time time) const {
-        const auto later = std::upper_bound(outages_.begin(), outages_.end(), Outage{node, time, Time::never()});
+        const auto later = ranges::upper_bound(outages_, Outage{node, time, Time::never()});
         return later != outages_.begin() && std::get<NodeId>(*std::prev(later)) == node ? &*std::prev(later) : nullptr;
     }
 
@@ -247,7 +248,7 @@ private:
         }
         std::vector<std::pair<Time, Time>> transfers;
         for (const DataId data : graph_.inputs(step.task)) {
-            const auto later = std::upper_bound(arrivals_.begin(), arrivals_.end(), Arrival{data, step.node, step.begin, Time::never()});
+            const auto later = ranges::upper_bound(arrivals_, Arrival{data, step.node, step.begin, Time::never()});
             if (later == arrivals_.begin()) continue;
             const auto& [what, where, end, begin] = *std::prev(later);
             if (what == data && where == step.node) transfers.emplace_back(begin, end);

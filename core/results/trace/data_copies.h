@@ -1,10 +1,10 @@
 // Where copies of data objects are while a trace is read.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/model/graph/task_graph.h"
 
 namespace loom {
@@ -26,19 +26,19 @@ public:
         if (!on(data, node)) copies_[data.index()].push_back({node, life_[node.index()]});
     }
     void remove(DataId data, NodeId node) {
-        std::erase_if(copies_[data.index()], [node](const Copy& copy) { return copy.node == node; });
+        ranges::erase_if(copies_[data.index()], [node](const Copy& copy) { return copy.node == node; });
     }
     void wipe(NodeId node) { ++life_[node.index()]; }
 
     [[nodiscard]] bool on(DataId data, NodeId node) const {
         const auto here = [&](const Copy& copy) { return copy.node == node && alive(copy); };
         const std::vector<Copy>& copies = copies_[data.index()];
-        return everywhere(data) || std::any_of(copies.begin(), copies.end(), here);
+        return everywhere(data) || ranges::any_of(copies, here);
     }
     [[nodiscard]] bool exists(DataId data) const {
         const std::vector<Copy>& copies = copies_[data.index()];
         return everywhere(data) || stored_[data.index()] ||
-               std::any_of(copies.begin(), copies.end(), [&](const Copy& copy) { return alive(copy); });
+               ranges::any_of(copies, [&](const Copy& copy) { return alive(copy); });
     }
 
 private:

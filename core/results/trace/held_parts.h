@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/model/graph/task_graph.h"
 #include "core/model/platform/platform.h"
 #include "core/model/record/record.h"
@@ -90,7 +91,7 @@ public:
     void nodeDown(NodeId node, Time now, Lost lost) {
         for (auto& [key, attempt] : attempts_) {
             const auto there = [node](const HeldLanes& held) { return held.node == node; };
-            if (!attempt.runs() || std::none_of(attempt.lanes.begin(), attempt.lanes.end(), there)) continue;
+            if (!attempt.runs() || ranges::none_of(attempt.lanes, there)) continue;
             lost(key.first, std::span<const HeldLanes>(attempt.lanes));
             attempt.cutOff = now;
         }

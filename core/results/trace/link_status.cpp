@@ -1,11 +1,11 @@
 #include "core/results/trace/link_status.h"
 
-#include <algorithm>
+#include "core/base/ranges.h"
 
 namespace loom {
 
 void foldLink(std::vector<LinkStatus>& links, const Record& record) {
-    auto at = std::lower_bound(links.begin(), links.end(), record.link(),
+    auto at = ranges::lower_bound(links, record.link(),
                                [](const LinkStatus& status, LinkId link) { return status.link < link; });
     if (at == links.end() || at->link != record.link()) at = links.insert(at, LinkStatus{record.link()});
     if (record.kind == RecordKind::linkRate) at->bandwidthFactor = static_cast<double>(record.a) / 1e6;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cassert>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -29,8 +31,8 @@ void PartRanges::add(std::uint32_t bar, std::span<const HeldLanes> parts) {
 
 std::optional<HeldLanes> PartRanges::partAt(std::uint32_t bar, NodeId node, std::uint32_t lane) const {
     const std::span<const PartRange> ranges = of(bar);
-    const auto after = std::ranges::upper_bound(ranges, laneOrder(node.value, lane), {},
-                                                [](const PartRange& range) { return laneOrder(range.firstNode, range.lane); });
+    const auto after = ranges::upper_bound(ranges, laneOrder(node.value, lane), {},
+                                           [](const PartRange& range) { return laneOrder(range.firstNode, range.lane); });
     if (after == ranges.begin()) return std::nullopt;
     const PartRange& range = *std::prev(after);
     if (node.value >= range.endNode || lane < range.lane || lane - range.lane >= range.lanes) return std::nullopt;

@@ -1,8 +1,8 @@
 #include "core/results/trace/place_messages.h"
 
-#include <algorithm>
 #include <string>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/model/cost/places.h"
 #include "core/scenario/privacy/residency.h"
@@ -15,13 +15,11 @@ Message sentenceOn(const Platform& platform, const std::vector<std::string>& wor
     std::vector<std::string> names;
     names.reserve(nodes.size());
     for (const NodeId node : nodes) names.push_back(platform.node(node).name);
-    const bool areNodes =
-        std::all_of(words.begin(), words.end(), [&](const std::string& word) { return platform.find(word).valid(); });
+    const bool areNodes = ranges::all_of(words, [&](const std::string& word) { return platform.find(word).valid(); });
     if (areNodes) return {Text("It runs only on %1."), {listedNames(names)}};
     if (words.size() > 1)
         return {Text("It runs only on nodes that match one of %1: %2."), {listedNames(words), listedNames(names)}};
-    const bool isGroup =
-        std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) { return platform.node(node).group == words[0]; });
+    const bool isGroup = ranges::any_of(nodes, [&](NodeId node) { return platform.node(node).group == words[0]; });
     return {isGroup ? Text("It runs only in %1: %2.") : Text("It runs only on nodes with the label %1: %2."),
             {words[0], listedNames(names)}};
 }

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/systems/rank_rules.h"
 #include "core/systems/system.h"
@@ -34,7 +35,7 @@ private:
         Time begin, end, before;
     };
     [[nodiscard]] Time until(Time time) const {
-        const auto later = std::ranges::upper_bound(spans_, time, {}, &Span::begin);
+        const auto later = ranges::upper_bound(spans_, time, {}, &Span::begin);
         if (later == spans_.begin()) return Time::zero();
         const Span& span = *std::prev(later);
         return span.before + (std::min(time, span.end) - span.begin);
@@ -185,7 +186,7 @@ private:
             return shown(blame->second);
         if (const Arrival* arrival = arrivalWithin(wait.task, wait.begin, time); arrival != nullptr && arrival->end == time)
             return std::nullopt;
-        const auto busy = std::lower_bound(busyEnds_.begin(), busyEnds_.end(), std::pair(time, TaskId(0U)));
+        const auto busy = ranges::lower_bound(busyEnds_, std::pair(time, TaskId(0U)));
         if (busy != busyEnds_.end() && busy->first == time && isFresh(busy->second)) return busy->second;
         return std::nullopt;
     }
@@ -236,8 +237,7 @@ private:
     }
 
     void divideReused(const Piece& piece, Time kept, ChainStep& step) const {
-        const auto later =
-            std::upper_bound(course_.samples.begin(), course_.samples.end(), std::pair(piece.begin, Time::never()));
+        const auto later = ranges::upper_bound(course_.samples, std::pair(piece.begin, Time::never()));
         const auto [end, begin] = later == course_.samples.begin() ? std::pair<Time, Time>() : *std::prev(later);
         const double idling = idling_.within(begin, end).seconds(), moving = moving_.within(begin, end).seconds();
         const double whole = working_.within(begin, end).seconds() + idling + moving;

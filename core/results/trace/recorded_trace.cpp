@@ -5,6 +5,7 @@
 #include <queue>
 #include <tuple>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/model/graph/job_cores.h"
 #include "core/model/platform/topologies.h"
@@ -129,7 +130,7 @@ Result<Platform> machinesOf(const RecordedRun& record, const RecordedTrace& trac
     const std::uint32_t nameless = trace.lanesOf(record.machines.size());
     if (nameless > 0 || nodes.empty()) {
         std::string name = "?";
-        while (std::ranges::find(nodes, name, &NodeInfo::name) != nodes.end()) name += '?';
+        while (ranges::find(nodes, name, &NodeInfo::name) != nodes.end()) name += '?';
         nodes.push_back(machine(name, nameless));
     }
     const std::vector<PortInfo> ports(nodes.size(), kAnyPort);

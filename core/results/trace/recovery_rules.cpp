@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/model/record/recovery_records.h"
 #include "core/scenario/task_workload.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -219,7 +220,7 @@ void RecoveryRules::endInstant() {
             blame("save point", name(*stop.committed.begin()) + " stays committed although its workload rolls back behind it");
         for (const auto& [key, attempt] : attempts_) {
             if (attempt.begun > stop.record) continue;
-            if (stop.node.valid() && std::ranges::find(attempt.nodes, stop.node) != attempt.nodes.end())
+            if (stop.node.valid() && ranges::find(attempt.nodes, stop.node) != attempt.nodes.end())
                 blame("detection", name(key.first) + " runs on although " + name(stop.node) + " is suspected");
             if (!stop.node.valid() && workloadOf(*run_.scenario, key.first) == stop.workload)
                 blame("save point", name(key.first) + " runs on although its workload rolls back");

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/results/trace/metrics/abandoned_cores.h"
 #include "core/results/trace/record_fits.h"
 #include "core/results/trace/wrong_results.h"
@@ -146,7 +147,7 @@ TaskFates taskFates(const Run& run) {
     const auto isOfTransfers = [](const Corruption& each) { return each.what == Corruption::Of::transfers; };
     fates.knowsWrong =
         run.detail == RecordDetail::full ||
-        (run.detail == RecordDetail::tasks && std::ranges::none_of(run.scenario->file.failures.corruption, isOfTransfers));
+        (run.detail == RecordDetail::tasks && ranges::none_of(run.scenario->file.failures.corruption, isOfTransfers));
     if (!fates.knowsWrong) fates.wrong = 0;
     return fates;
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/results/trace/part_ranges.h"
 #include "core/systems/system_records.h"
 
@@ -239,7 +240,7 @@ void Timeline::nodeDown(const Record& record, const PartRanges* ranges) {
     const auto isThere = [&](std::uint32_t first) {
         const auto there = [&](const Bar& bar) { return bar.node == record.node() && (bar.task.valid() || bar.process.valid()); };
         const auto holds = [&](const PartRange& range) { return range.firstNode <= record.subject && record.subject < range.endNode; };
-        if (ranges != nullptr && std::ranges::any_of(ranges->of(first), holds)) return true;
+        if (ranges != nullptr && ranges::any_of(ranges->of(first), holds)) return true;
         return std::any_of(bars_.begin() + first, bars_.begin() + afterParts(first), there);
     };
     for (std::uint32_t slot = 0; before == kNone && slot < open_.size();) {

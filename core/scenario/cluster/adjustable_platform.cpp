@@ -1,9 +1,9 @@
 #include "core/scenario/cluster/adjustable_platform.h"
 
-#include <algorithm>
 #include <cmath>
 #include <filesystem>
 
+#include "core/base/ranges.h"
 #include "core/import/importer.h"
 #include "core/model/platform/builders/builder.h"
 #include "core/model/platform/builders/shapes.h"
@@ -61,7 +61,7 @@ bool hasParameter(const PlatformSource& source, const char* name) {
     const auto* spec = std::get_if<Spec>(&source);
     if (spec == nullptr) return false;
     const Result<const RegistryEntry*> entry = findEntry(platformRegistry(), spec->name, Message("platform"));
-    return entry && std::ranges::count((*entry)->params, name, &ParamDef::name) > 0;
+    return entry && ranges::count((*entry)->params, name, &ParamDef::name) > 0;
 }
 
 bool makeAdjustable(PlatformSource& source, FailurePlan& failures, const std::string& baseFolder, const Platform& platform) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/model/cost/device_cost.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 
@@ -14,7 +15,7 @@ namespace loom {
 namespace {
 
 bool listsDeviceWord(const std::vector<std::string>& words, std::string_view word) {
-    return std::find(words.begin(), words.end(), word) != words.end();
+    return ranges::find(words, word) != words.end();
 }
 
 bool asksForKind(const TaskGraph& graph, TaskId task, std::string_view kind) {
@@ -103,14 +104,14 @@ private:
             hasDeviceRates_ = hasDeviceRates_ || !device.rates.byClass.empty();
             if (device.bitstream == 0 && device.reconfigurationBandwidth != AcceleratorInfo().reconfigurationBandwidth)
                 warnOfLoneKey(node, "reconfigurationBandwidth", "bitstream");
-            if (std::ranges::count(node.accelerators, device.kind, &AcceleratorInfo::kind) > 1 &&
+            if (ranges::count(node.accelerators, device.kind, &AcceleratorInfo::kind) > 1 &&
                 !listsDeviceWord(repeatedKinds_, device.kind))
                 repeatedKinds_.push_back(device.kind);
             if (!listsDeviceWord(kinds_, device.kind)) kinds_.push_back(device.kind);
             const auto isSmaller = [&](const AcceleratorInfo* other) {
                 return other->kind == device.kind && other->memory <= device.memory;
             };
-            if (device.memory > 0 && std::ranges::none_of(limited_, isSmaller)) limited_.push_back(&device);
+            if (device.memory > 0 && ranges::none_of(limited_, isSmaller)) limited_.push_back(&device);
             if (device.streams == 1 || streaming_ != nullptr) continue;
             streaming_ = &node;
             if (device.capacity() > node.cores)

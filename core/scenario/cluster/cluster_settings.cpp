@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/import/clusters/recorded_platform.h"
 #include "core/model/platform/builders/builder.h"
 #include "core/model/platform/computing_nodes.h"
@@ -59,7 +60,7 @@ ClusterMeasures measuresOf(ScenarioFile& file, const Platform& platform) {
             measures.nodeStep = std::max(1u, measures.nodes / static_cast<std::uint32_t>(builder->params.integer("nodes")));
         measures.bandwidth = builder->params.number("bandwidth");
     }
-    if (const auto all = std::ranges::find_if(file.failures.random, isOfEveryNode); all != file.failures.random.end()) {
+    if (const auto all = ranges::find_if(file.failures.random, isOfEveryNode); all != file.failures.random.end()) {
         measures.mttf = all->meanTimeToFailure;
         measures.mttr = all->meanTimeToRepair;
     }
@@ -146,8 +147,8 @@ void cableCopies(InlineLinkGraph& graph, const std::multimap<std::string, std::s
         else
             leaves.insert(node.id);
     }
-    std::erase_if(graph.cables,
-                  [&](const InlineCable& cable) { return leaves.contains(cable.from) || leaves.contains(cable.to); });
+    ranges::erase_if(graph.cables,
+                     [&](const InlineCable& cable) { return leaves.contains(cable.from) || leaves.contains(cable.to); });
     const std::vector<InlineCable> cables = graph.cables;
     for (const InlineCable& cable : cables)
         for (const auto end : {&InlineCable::from, &InlineCable::to})
@@ -186,7 +187,7 @@ Status resizeListed(InlinePlatform& platform, std::size_t count, const std::vect
     std::multimap<std::string, std::string> copies;
     std::map<std::string, std::size_t> placeOf;
     for (const AddedNodes& each : added) {
-        const auto found = std::ranges::find(computing, each.like, [&](std::size_t i) { return platform.nodes[i].id; });
+        const auto found = ranges::find(computing, each.like, [&](std::size_t i) { return platform.nodes[i].id; });
         if (found == computing.end()) return failure("%1: no computing node is called '%2'", {kClusterAdd, each.like});
         placeOf[each.like] = *found;
     }
@@ -255,9 +256,9 @@ Status fitToPlatform(ScenarioFile& file, const Platform& before) {
     const LinkNames links(*after);
     const auto noLink = [&](const std::string& name) { return name != "*" && !links.find(name).valid(); };
     FaultTargets targets(plan, *after);
-    std::erase_if(plan.cuts, [&](const LinkCut& each) { return !targets.links(each.link); });
-    std::erase_if(plan.randomCuts, [&](const RandomCuts& each) { return !targets.links(each.links); });
-    std::erase_if(profiles, [&](const InlineLinkProfiles& each) { return noLink(each.link); });
+    ranges::erase_if(plan.cuts, [&](const LinkCut& each) { return !targets.links(each.link); });
+    ranges::erase_if(plan.randomCuts, [&](const RandomCuts& each) { return !targets.links(each.links); });
+    ranges::erase_if(profiles, [&](const InlineLinkProfiles& each) { return noLink(each.link); });
     if (listed != nullptr) listed->profiles = std::move(profiles);
     return Done{};
 }
@@ -295,7 +296,7 @@ void setNodeSize(PlatformSource& source, std::optional<double> cores, std::optio
 }
 
 void setFailureRate(std::vector<RandomFailures>& rules, std::optional<double> mttf, std::optional<double> mttr) {
-    auto all = std::ranges::find_if(rules, isOfEveryNode);
+    auto all = ranges::find_if(rules, isOfEveryNode);
     if (all == rules.end()) all = rules.emplace(all);
     all->meanTimeToFailure = mttf.value_or(all->meanTimeToFailure);
     all->meanTimeToRepair = mttr.value_or(all->meanTimeToRepair);
@@ -343,7 +344,7 @@ Status applyClusterSettings(ScenarioFile& file, std::span<const Setting> setting
             added = std::move(*list);
             continue;
         }
-        const auto known = std::ranges::find(paths, setting.path);
+        const auto known = ranges::find(paths, setting.path);
         if (known == paths.end()) return failure(unknownWord(Message("path"), setting.path, paths));
         const Result<double> value = parseQuantity(setting.value, kDimensions[known - paths.begin()]);
         if (!value) return value.error();

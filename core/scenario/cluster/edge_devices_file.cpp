@@ -1,8 +1,8 @@
 #include "core/scenario/cluster/edge_devices_file.h"
 
-#include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/io/fields/fields.h"
 #include "core/model/platform/edge_devices.h"
 #include "core/model/platform/location.h"
@@ -76,7 +76,7 @@ bool changesRegion(const Platform& platform, const EdgeDevice& device) {
     Time handover = device.firstHandover;
     for (std::size_t i = 0; i < devices.sites().size() && !handover.isNever(); ++i, handover = handover + device.dwell)
         if (const std::optional<std::uint32_t> site = devices.siteAt(device.node, handover); site && isAbroad(*site)) return true;
-    return std::ranges::any_of(device.moves, [&](const auto& move) { return isAbroad(move.second); });
+    return ranges::any_of(device.moves, [&](const auto& move) { return isAbroad(move.second); });
 }
 
 void warnOfRoaming(Scenario& scenario) {
@@ -104,7 +104,7 @@ Status resolveEdgeDevices(Scenario& scenario) {
         const std::string place = "edgeDevices[" + std::to_string(i) + "].";
         Result<std::vector<NodeId>> nodes = selectNodes(specs[i].on, *platform);
         if (!nodes) return failureAt(place + "on", nodes.error().cause);
-        std::erase_if(*nodes, [&](NodeId node) { return devices->find(node) != nullptr; });
+        ranges::erase_if(*nodes, [&](NodeId node) { return devices->find(node) != nullptr; });
         if (nodes->empty()) return failureAt(place + "on", "earlier entries name all these nodes; put this entry before them");
         if (const Status added = devices->add(specs[i], *nodes, *platform, scenario.file.seed); !added)
             return failureAt(place + added.error().place, added.error().cause);

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/model/graph/graph_builder.h"
 
 namespace loom {
@@ -20,7 +21,7 @@ public:
         : logged_(spansNodes), inParts_(spansNodes && !platform.sharesCores()), widest_(widestNode(platform)), all_(platform.totalCores()) {
         for (std::size_t i = 0; i < platform.nodeCount(); ++i) {
             const NodeInfo& node = platform.node(NodeId(i));
-            const auto gpu = std::ranges::find(node.accelerators, "gpu", &AcceleratorInfo::kind);
+            const auto gpu = ranges::find(node.accelerators, "gpu", &AcceleratorInfo::kind);
             const bool hasGpus = gpu != node.accelerators.end();
             ++nodes_[{node.cores, hasGpus ? gpu->count : 0, node.memory}];
             if (hasGpus && (gpuSpeed_ == 0 || gpu->speed < gpuSpeed_)) gpuSpeed_ = gpu->speed;

@@ -1,9 +1,9 @@
 #include "core/scenario/cluster/network_options.h"
 
-#include <algorithm>
 #include <array>
 #include <string_view>
 
+#include "core/base/ranges.h"
 #include "core/scenario/cluster/network_models.h"
 
 namespace loom {
@@ -45,7 +45,7 @@ void overrideWith(const Params& params, std::string_view name, double& value) {
 // The first of `names` that was given, or an empty text.
 template <std::size_t N>
 std::string_view firstGiven(const Spec& spec, const std::array<std::string_view, N>& names) {
-    const auto given = std::find_if(names.begin(), names.end(), [&](std::string_view name) { return spec.find(name) != nullptr; });
+    const auto given = ranges::find_if(names, [&](std::string_view name) { return spec.find(name) != nullptr; });
     return given == names.end() ? std::string_view{} : *given;
 }
 
@@ -102,7 +102,7 @@ Status readCipher(const Spec& spec, const Params& params, Cipher& cipher) {
 Spec withoutDefaults(const Spec& written, const RegistryEntry& entry) {
     Spec spec = written;
     for (const ParamDef& def : entry.params)
-        std::erase_if(spec.arguments, [&](const auto& argument) { return argument.first == def.name && argument.second == def.defaultValue; });
+        ranges::erase_if(spec.arguments, [&](const auto& argument) { return argument.first == def.name && argument.second == def.defaultValue; });
     return spec;
 }
 

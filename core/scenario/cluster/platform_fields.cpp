@@ -1,8 +1,8 @@
 // The key "platform".
-#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/crowd/person.h"
 #include "core/io/fields/json_values.h"
 #include "core/io/fields/number_walk.h"
@@ -339,8 +339,7 @@ void describeInlinePlatform(Fields& f, InlinePlatform& platform) {
         .schemaPatch(R"({"minItems": 1})")
         .objects("node", platform.nodes, describeInlineNode);
     if (f.reads() && platform.nodes.size() > 1 && !f.has("links")) {
-        if (std::ranges::none_of(platform.nodes, [](const InlineNode& node) { return node.person.has_value(); }))
-            f.require("links");
+        if (ranges::none_of(platform.nodes, [](const InlineNode& node) { return node.person.has_value(); })) f.require("links");
         platform.star = true;
         platform.bandwidth = {kBandwidthOfPeople};
         platform.latency = {0};

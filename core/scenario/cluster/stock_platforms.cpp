@@ -1,12 +1,12 @@
 #include "core/scenario/cluster/stock_platforms.h"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/base/embedded_file.h"
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/scenario/cluster/platform_preset.h"
 
@@ -29,7 +29,7 @@ Result<const StockPlatform*> findStock(const Spec& platform) {
     if (!platform.arguments.empty()) return failure("a stock platform has no parameters: %1", {platform.name});
     const std::string name = lowerCase(platform.name).substr(std::string_view(kStockPrefix).size());
     const std::span<const StockPlatform> all = stockPlatforms();
-    const auto found = std::find_if(all.begin(), all.end(), [&](const StockPlatform& stock) { return stock.name == name; });
+    const auto found = ranges::find_if(all, [&](const StockPlatform& stock) { return stock.name == name; });
     if (found != all.end()) return &*found;
     const std::string known = joinTexts(all, ", ", &StockPlatform::name);
     return failure("no stock platform is called '%1'; known: %2", {name, known});

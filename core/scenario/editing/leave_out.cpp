@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/model/platform/heaviest_group.h"
 #include "core/scenario/cluster/link_graph.h"
 
@@ -40,7 +41,7 @@ Bystanders findBystanders(const InlinePlatform& description, const Platform& pla
     Bystanders out;
     if (description.graph) {
         out.apart = disconnectedNodes(platform);
-        std::erase_if(out.apart, [&](NodeId node) { return !platform.computes(node); });
+        ranges::erase_if(out.apart, [&](NodeId node) { return !platform.computes(node); });
         if (platform.storage().valid()) out.unfed = out.apart;
         return out;
     }
@@ -78,7 +79,7 @@ Result<std::shared_ptr<const Platform>> leaveOut(std::shared_ptr<const Platform>
     for (std::size_t n = 0; n < platform->nodeCount(); ++n) nodes.push_back(platform->node(NodeId(n)));
     for (const std::vector<NodeId>* list : {&unreached, &bystanders.reserved})
         for (const NodeId node : *list) nodes[node.index()].cores = 0;
-    const bool none = std::none_of(nodes.begin(), nodes.end(), [](const NodeInfo& node) { return node.cores > 0; });
+    const bool none = ranges::none_of(nodes, [](const NodeInfo& node) { return node.cores > 0; });
     if (none) return platform;  // the run will report the missing route
     std::vector<LinkInfo> links;
     for (std::size_t l = 0; l < platform->linkCount(); ++l) links.push_back(platform->link(LinkId(l)));

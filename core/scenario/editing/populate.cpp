@@ -1,11 +1,11 @@
 #include "core/scenario/editing/populate.h"
 
-#include <algorithm>
 #include <unordered_map>
 #include <unordered_set>
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/io/text/lines.h"
 #include "core/scenario/check_scenario.h"
 #include "core/scenario/editing/protocol_scenario.h"
@@ -37,7 +37,7 @@ Result<std::vector<std::uint64_t>> wordsOf(const Program& program, const std::st
 
 bool hasSchedulerOnNode(const ScenarioFile& file) {
     const auto isOnNode = [](const WorkloadSpec& workload) { return !workload.host.on.empty(); };
-    return !file.schedulerHost.on.empty() || std::any_of(file.workloads.begin(), file.workloads.end(), isOnNode);
+    return !file.schedulerHost.on.empty() || ranges::any_of(file.workloads, isOnNode);
 }
 
 class Builder {
@@ -229,7 +229,7 @@ private:
 // The failure detector, which comes after the file's programs, is meant to follow the nodes.
 bool hasAutoscaledProcess(const Scenario& scenario) {
     const NodeSet nodes = autoscaledNodes(scenario);
-    return std::ranges::any_of(scenario.population->processes, [&](const ProcessPlace& process) {
+    return ranges::any_of(scenario.population->processes, [&](const ProcessPlace& process) {
         return process.program < scenario.file.programs.size() && nodes.contains(process.node);
     });
 }
@@ -245,8 +245,8 @@ Result<std::shared_ptr<const Population>> populate(const ScenarioFile& file, con
 void renewProgramWarnings(Scenario& scenario) {
     constexpr Text kOfPrograms("programs: %1");
     // The warnings of a saved run have only their English text, and no pattern.
-    std::erase_if(scenario.warnings,
-                  [&](const Message& warning) { return warning.english().starts_with(Message(kOfPrograms, {""}).english()); });
+    ranges::erase_if(scenario.warnings,
+                     [&](const Message& warning) { return warning.english().starts_with(Message(kOfPrograms, {""}).english()); });
     if (scenario.population == nullptr) return;
     if (hasAutoscaledProcess(scenario))
         scenario.warnings.push_back(Message(

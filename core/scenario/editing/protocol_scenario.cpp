@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "core/base/file.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/io/archive/input_file.h"
 #include "core/io/text/plain_text.h"
@@ -41,10 +42,10 @@ Result<Params> takeProtocolSettings(Spec& run, const Program& program, std::uint
     const Spec whole = run;
     Spec taken;
     for (const ParamDef& setting : settings.params) {
-        if (std::ranges::count(program.entry.params, setting.name, &ParamDef::name) > 0) continue;
+        if (ranges::count(program.entry.params, setting.name, &ParamDef::name) > 0) continue;
         all.params.push_back(setting);
         if (const std::string* value = run.find(setting.name)) taken.set(setting.name, *value);
-        std::erase_if(run.arguments, [&](const auto& argument) { return sameParameter(argument.first, setting.name); });
+        ranges::erase_if(run.arguments, [&](const auto& argument) { return sameParameter(argument.first, setting.name); });
     }
     if (const Result<Params> checked = checkParams(whole, all); !checked) return checked.error();
     return checkParams(taken, settings);
@@ -102,7 +103,7 @@ void keepOwnCode(const ScenarioFile& from, ScenarioFile& to) {
 }
 
 void addService(ScenarioFile& file, const std::string& service) {
-    const bool isTaken = std::ranges::count(file.programs, service, &ProgramSpec::name) > 0;
+    const bool isTaken = ranges::count(file.programs, service, &ProgramSpec::name) > 0;
     file.programs.push_back({isTaken ? service + "-service" : service, {service, {}}, {}, {}});
 }
 

@@ -6,6 +6,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/model/cost/places.h"
 #include "core/model/graph/graph_builder.h"
@@ -104,7 +105,7 @@ Pseudonyms::Pseudonyms(const TaskGraph& graph, const BatchRules& rules) {
         const std::string_view name = users.emplace_back(graph.userName(user));
         if (lengthOfPseudonym(name) == name.size()) kept.emplace(name);
     }
-    const bool ruled = std::ranges::any_of(rules.users, [](const UserRule& rule) { return rule.name != "*"; });
+    const bool ruled = ranges::any_of(rules.users, [](const UserRule& rule) { return rule.name != "*"; });
     for (std::size_t number = 1; number <= users.size() && !ruled; ++number)
         if (!kept.contains(numberedUser(number))) kept.clear();
     for (const UserRule& rule : rules.users)
@@ -120,11 +121,11 @@ Pseudonyms::Pseudonyms(const TaskGraph& graph, const BatchRules& rules) {
 
 void Pseudonyms::add(std::string_view user, const std::string& pseudonym) {
     byUser_.emplace(user, pseudonym);
-    const bool number = std::ranges::all_of(user, isAsciiDigit);
+    const bool number = ranges::all_of(user, isAsciiDigit);
     const std::string sought = (number ? "user " : "") + lowerCase(user);
     sought_.emplace(sought, Sought{pseudonym, number || user.size() < 3});
     std::vector<std::size_t>& lengths = lengths_[static_cast<unsigned char>(sought.front())];
-    if (std::ranges::count(lengths, sought.size()) == 0) lengths.push_back(sought.size());
+    if (ranges::count(lengths, sought.size()) == 0) lengths.push_back(sought.size());
 }
 
 std::string Pseudonyms::of(std::string_view user) const {

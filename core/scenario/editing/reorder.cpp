@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/scenario/cluster/compute_models.h"
 #include "core/scenario/failures/recovery_file.h"
@@ -56,7 +57,7 @@ std::vector<TaskId> insidePieces(const Scenario& scenario, std::span<const TaskI
     std::ranges::sort(firsts);
     std::vector<std::uint32_t> next = firsts;
     std::vector<TaskId> order(tasks.size());
-    for (const TaskId task : tasks) order[next[static_cast<std::size_t>(std::ranges::upper_bound(firsts, task.value) - firsts.begin()) - 1]++] = task;
+    for (const TaskId task : tasks) order[next[static_cast<std::size_t>(ranges::upper_bound(firsts, task.value) - firsts.begin()) - 1]++] = task;
     return order;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/io/fields/fields.h"
 #include "core/scenario/check_terms.h"
 
@@ -273,7 +274,7 @@ Status checkAttempts(const Scenario& scenario) {
                                       {checksums.cost + checksums.share + checksums.rate > 0, "checksums that take time"}})
         if (Status own = used ? checkOwnCores(*scenario.platform, place) : Status(Done{}); !own) return own;
     const auto grouped = [](const TaskTerms& terms) { return !terms.together.empty(); };
-    if (file.copies.agree > 1 && std::ranges::any_of(scenario.graph->distinctTerms(), grouped))
+    if (file.copies.agree > 1 && ranges::any_of(scenario.graph->distinctTerms(), grouped))
         return failureAt("copies.agree", "cannot be used with tasks that start together: they are not replicated");
     if (file.giveUp.when != GiveUpWhen::never && file.giveUp.deadline == 0 && !scenario.graph->hasDeadlines())
         return failureAt("giveUp", "no task states a deadline; give one for all as giveUp.deadline");

@@ -9,6 +9,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/laws/checkpoint.h"
 #include "core/model/cost/places.h"
 #include "core/scenario/check_terms.h"
@@ -195,7 +196,7 @@ private:
 
 bool CheckpointPlan::isNeeded(const Scenario& scenario) {
     return scenario.file.savePoints.save.isOn() ||
-           std::ranges::any_of(scenario.graph->distinctTerms(), [](const TaskTerms& terms) { return terms.save.isOn(); });
+           ranges::any_of(scenario.graph->distinctTerms(), [](const TaskTerms& terms) { return terms.save.isOn(); });
 }
 
 Result<CheckpointPlan> CheckpointPlan::make(const Scenario& scenario) {
@@ -205,7 +206,7 @@ Result<CheckpointPlan> CheckpointPlan::make(const Scenario& scenario) {
 }
 
 bool CheckpointPlan::movesStates() const {
-    return std::ranges::any_of(kinds_, [](const Kind& kind) { return kind.save.bytes > 0; });
+    return ranges::any_of(kinds_, [](const Kind& kind) { return kind.save.bytes > 0; });
 }
 
 const CheckpointSpec& savePointsOf(const Scenario& scenario, TaskId task) {

@@ -8,6 +8,7 @@
 
 #include "core/base/join.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/io/text/lines.h"
 #include "core/model/platform/location.h"
@@ -82,7 +83,7 @@ Result<std::vector<FaultTarget>> FaultTargets::disks(const std::string& names) c
     if (const NodeId node = platform_->find(names.substr(0, slash)); node.valid()) {
         const std::vector<DiskInfo>& disks = platform_->node(node).disks;
         const std::string own = names.substr(slash + 1);
-        const auto named = std::ranges::find(disks, own, &DiskInfo::name);
+        const auto named = ranges::find(disks, own, &DiskInfo::name);
         const std::size_t disk =
             named != disks.end() ? static_cast<std::size_t>(named - disks.begin()) : wholeNumber(own).value_or(SIZE_MAX);
         if (disk >= std::max<std::size_t>(disks.size(), 1))
@@ -139,7 +140,7 @@ std::vector<std::string> FaultTargets::allPlaces(FaultScope scope) const {
 Result<std::vector<FaultTarget>> FaultTargets::places(FaultScope scope, const std::string& names) {
     index();
     std::vector<FaultTarget> targets;
-    const bool one = members_.contains(names) || std::ranges::count(plan_->domains, names, &FaultDomain::name) > 0;
+    const bool one = members_.contains(names) || ranges::count(plan_->domains, names, &FaultDomain::name) > 0;
     for (const std::string& name : one ? std::vector{names} : names == "*" ? allPlaces(scope) : faultWords(names)) {
         Result<FaultTarget> target = place(scope, name);
         if (!target) return target.error();
@@ -155,7 +156,7 @@ Result<std::vector<FaultTarget>> FaultTargets::places(FaultScope scope, const st
 
 Result<FaultTarget> FaultTargets::place(FaultScope scope, const std::string& name) {
     FaultTarget target{name};
-    if (const auto domain = std::ranges::find(plan_->domains, name, &FaultDomain::name); domain != plan_->domains.end()) {
+    if (const auto domain = ranges::find(plan_->domains, name, &FaultDomain::name); domain != plan_->domains.end()) {
         Result<std::vector<NodeId>> nodes = faultNodes(domain->nodes, *platform_);
         if (!nodes) return nodes.error();
         target.nodes = std::move(*nodes);
@@ -186,8 +187,8 @@ void FaultTargets::addSwitches(FaultTarget& target) const {
     for (const NodeId node : target.nodes)
         for (const LinkId link : linksAt_[node.index()])
             if (isSwitch(beyond(link, node.value))) switches.insert(beyond(link, node.value));
-    std::erase_if(switches, [&](std::uint32_t vertex) {
-        return std::ranges::any_of(linksAt_[vertex], [&](LinkId link) {
+    ranges::erase_if(switches, [&](std::uint32_t vertex) {
+        return ranges::any_of(linksAt_[vertex], [&](LinkId link) {
             const std::uint32_t other = beyond(link, vertex);
             return !isSwitch(other) && !std::ranges::binary_search(target.nodes, NodeId(other));
         });
@@ -251,7 +252,7 @@ std::vector<bool> chosenTasks(const std::string& words, const TaskGraph& graph) 
     if (patterns.size() > 1) patterns.push_back(words);  // a name may hold blanks
     for (std::size_t t = 0; t < chosen.size(); ++t) {
         const std::string_view name = graph.name(TaskId(t)), kind = graph.kindName(graph.kind(TaskId(t)));
-        chosen[t] = std::ranges::any_of(patterns, [&](const std::string& pattern) {
+        chosen[t] = ranges::any_of(patterns, [&](const std::string& pattern) {
             return fitsPattern(pattern, name) || fitsPattern(pattern, kind) ||
                    fitsPattern(pattern, name.substr(name.find('/') + 1));
         });
@@ -264,7 +265,7 @@ std::size_t keepFailuresOfNodesOn(FailurePlan& plan, const Platform& platform) {
     const auto isGone = [&](FaultScope scope, std::string& names) {
         if (targets.find(scope, names)) return false;
         std::vector<std::string> words = faultWords(names);
-        std::erase_if(words, [&](const std::string& word) { return !targets.find(scope, word); });
+        ranges::erase_if(words, [&](const std::string& word) { return !targets.find(scope, word); });
         names = joinTexts(words, " ");
         return words.empty();
     };
@@ -290,7 +291,7 @@ std::size_t keepFailuresOfNodesOn(FailurePlan& plan, const Platform& platform) {
     keep(plan.corruption, ofAttempts);
     keep(plan.partitions, [&](Partition& each) {
         for (std::vector<std::string>& group : each.groups)
-            std::erase_if(group, [&](const std::string& name) { return !faultNodes(name, platform); });
+            ranges::erase_if(group, [&](const std::string& name) { return !faultNodes(name, platform); });
         if (each.oneWay && !each.groups.empty() && each.groups.front().empty()) return true;
         std::erase(each.groups, std::vector<std::string>{});
         return each.groups.size() < 2;

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/base/wall_time.h"
 #include "core/io/fields/json_values.h"
@@ -37,7 +38,7 @@ std::optional<std::string> takeFaultArgument(Spec& spec, const char* key) {
     const std::string* found = spec.find(key);
     if (found == nullptr) return std::nullopt;
     std::string value = *found;
-    std::erase_if(spec.arguments, [&](const auto& argument) { return sameWord(argument.first, key); });
+    ranges::erase_if(spec.arguments, [&](const auto& argument) { return sameWord(argument.first, key); });
     return value;
 }
 

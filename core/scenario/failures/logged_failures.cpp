@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/typed_text.h"
 #include "core/import/clusters/failure_log.h"
@@ -170,8 +171,8 @@ Status readLoggedFailures(Scenario& scenario) {
     if (!plan) return plan.error().in(path);
     scenario.loggedFailures = std::make_shared<const FailurePlan>(std::move(*plan));
     constexpr Text kOfLog("the log of failures: %1");
-    std::erase_if(scenario.warnings,
-                  [&](const Message& warning) { return warning.english().starts_with(Message(kOfLog, {""}).english()); });
+    ranges::erase_if(scenario.warnings,
+                     [&](const Message& warning) { return warning.english().starts_with(Message(kOfLog, {""}).english()); });
     for (const Message& note : log->notes) scenario.warnings.push_back(Message(kOfLog, {note}));
     return Done{};
 }

@@ -1,8 +1,8 @@
-#include <algorithm>
 #include <set>
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/io/text/lines.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/fault_targets.h"
@@ -87,7 +87,7 @@ private:
         checkNodes(choice.nodes, list, i);
         if (choice.tasks == "*") return;
         const std::vector<bool> chosen = chosenTasks(choice.tasks, *scenario_.graph);
-        if (std::find(chosen.begin(), chosen.end(), true) == chosen.end())
+        if (ranges::find(chosen, true) == chosen.end())
             refuse(list, i, "tasks", Message("no task has the name or the kind %1", {shown(choice.tasks)}));
     }
 
@@ -117,7 +117,7 @@ void warnOfFaultsWithoutTasks(Scenario& scenario) {
     if (scenario.graph->taskCount() > 0) return;
     const FailurePlan& plan = scenario.file.failures;
     const auto needsTasks = [](const Corruption& each) { return each.what != Corruption::Of::disks; };
-    if (!plan.taskErrors.empty() || !plan.stragglers.empty() || std::ranges::any_of(plan.corruption, needsTasks))
+    if (!plan.taskErrors.empty() || !plan.stragglers.empty() || ranges::any_of(plan.corruption, needsTasks))
         scenario.warnings.push_back(warning);
 }
 
@@ -176,7 +176,7 @@ bool hasNewerFailures(const FailurePlan& plan, const Platform& platform) {
                 (each.nodes != "*" && !isNode(each.nodes));
     for (const Partition& each : plan.partitions) {
         newer = newer || each.every > 0;
-        for (const std::vector<std::string>& group : each.groups) newer = newer || !std::ranges::all_of(group, isNode);
+        for (const std::vector<std::string>& group : each.groups) newer = newer || !ranges::all_of(group, isNode);
     }
     if (newer || (plan.cuts.empty() && plan.randomCuts.empty())) return newer;
     const LinkNames links(platform);

@@ -1,7 +1,6 @@
 #include "core/scenario/failures/search_settings.h"
 
-#include <algorithm>
-
+#include "core/base/ranges.h"
 #include "core/io/fields/fields.h"
 
 namespace loom {
@@ -14,7 +13,7 @@ const std::vector<std::string>& faultKindNames() {
 Status checkFaultKinds(const std::vector<std::string>& names) {
     const std::vector<std::string>& known = faultKindNames();
     for (const std::string& name : names)
-        if (std::find(known.begin(), known.end(), name) == known.end())
+        if (ranges::find(known, name) == known.end())
             return failure("'%1' is not a kind of fault; the kinds are %2", {name, joinAsList(verbatim(known))});
     return Done{};
 }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/scenario/operations/alert_sentence.h"
 #include "core/scenario/operations/series_catalog.h"
 #include "core/scenario/scenario.h"
@@ -26,7 +27,7 @@ struct SeriesScope {
     bool truth = false;
 
     [[nodiscard]] bool derives(std::string_view name) const {
-        return name == kAlertsSeries || std::ranges::count(plan->series, name, &PlannedSeries::name) > 0;
+        return name == kAlertsSeries || ranges::count(plan->series, name, &PlannedSeries::name) > 0;
     }
 
     [[nodiscard]] Status checkSelector(const promql::Expression& selector, bool mayLack) const {
@@ -80,22 +81,22 @@ bool mayNameNode(const promql::Expression& expression) {
         const SeriesFamily* family = familyOfSeries(expression.name);
         return family == nullptr || family->hasLabel("node");
     }
-    if (isBetween(expression.op, Op::sum, Op::quantile) && (std::ranges::count(expression.labels, "node") > 0) != expression.only)
+    if (isBetween(expression.op, Op::sum, Op::quantile) && (ranges::count(expression.labels, "node") > 0) != expression.only)
         return false;
-    return expression.op == Op::labelReplace || std::ranges::any_of(expression.arguments, mayNameNode);
+    return expression.op == Op::labelReplace || ranges::any_of(expression.arguments, mayNameNode);
 }
 
 bool hasSeriesOfDefault(const Scenario& scenario, const std::string& rule) {
     if (rule == "DiskFull" || rule == "UnderReplicated") return scenario.file.storage != Storage{};
     if (rule == "CheckpointLate") return scenario.savePlan != nullptr;
     if (rule == "NoLeader")
-        return std::ranges::any_of(scenario.file.programs, [](const ProgramSpec& each) { return each.run.name == "raft"; });
+        return ranges::any_of(scenario.file.programs, [](const ProgramSpec& each) { return each.run.name == "raft"; });
     return rule == "NodeDown" || !scenario.file.workloads.empty() || !hasNoTasks(scenario.file.workload);
 }
 
 Result<std::vector<promql::LabelMatcher>> alertMatchers(const std::string& text, const std::string& path, const AlertPlan& plan) {
     const auto isRule = [&](const std::string& name) {
-        return std::ranges::any_of(plan.rules, [&](const PlannedRule& rule) { return rule.spec.name == name; });
+        return ranges::any_of(plan.rules, [&](const PlannedRule& rule) { return rule.spec.name == name; });
     };
     if (isRule(text)) return std::vector<promql::LabelMatcher>{{"alertname", text}};
     promql::Scanner scan(text);
@@ -177,7 +178,7 @@ private:
         if (!goal.ofTasks && (spec.latency > 0 || !spec.workload.empty()))
             return failureAt(path, "'latency' and 'workload' are about tasks; a goal with 'bad' and 'total' has neither");
         if (!spec.workload.empty() && scenario_ != nullptr &&
-            std::ranges::count(scenario_->file.workloads, spec.workload, &WorkloadSpec::name) == 0)
+            ranges::count(scenario_->file.workloads, spec.workload, &WorkloadSpec::name) == 0)
             return failureAt(path + ".workload", "there is no workload '%1'", {spec.workload});
         if (goal.ofTasks) {
             spec.bad = "goal_bad_events_total{goal=" + promql::quotedLabel(spec.name) + "}";
@@ -337,7 +338,7 @@ private:
                                                                   : failure("there is no node '%1'", {action.node});
         const ScenarioFile& file = scenario_->file;
         const bool hosted = !file.schedulerHost.on.empty() ||
-                            std::ranges::any_of(file.workloads, [](const WorkloadSpec& each) { return !each.host.on.empty(); });
+                            ranges::any_of(file.workloads, [](const WorkloadSpec& each) { return !each.host.on.empty(); });
         if (mayNameNode(rule.when) || rule.spec.labels.contains("node") || (hosted && action.kind == AlertAction::failOver))
             return Done{};
         return failure(
@@ -370,7 +371,7 @@ private:
 }  // namespace
 
 const PlannedAction* PlannedRule::action(AlertAction kind) const {
-    const auto found = std::ranges::find(actions, kind, &PlannedAction::kind);
+    const auto found = ranges::find(actions, kind, &PlannedAction::kind);
     return found == actions.end() ? nullptr : &*found;
 }
 
@@ -383,7 +384,7 @@ std::string PlannedGoal::burnOver(double window) const {
 }
 
 bool AlertPlan::does(AlertAction kind) const {
-    return std::ranges::any_of(rules, [kind](const PlannedRule& rule) { return rule.action(kind) != nullptr; });
+    return ranges::any_of(rules, [kind](const PlannedRule& rule) { return rule.action(kind) != nullptr; });
 }
 
 Result<AlertPlan> planAlerts(const Monitoring& monitoring, const Scenario* scenario) {

@@ -1,9 +1,9 @@
 #include "core/scenario/operations/billing_examples.h"
 
-#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/operations/billing.h"
 
@@ -106,7 +106,7 @@ const std::vector<ExampleSheet>& examplePower() {
 }
 
 Result<const ExampleSheet*> findExample(const std::vector<ExampleSheet>& examples, const std::string& name) {
-    const auto found = std::ranges::find(examples, name, &ExampleSheet::name);
+    const auto found = ranges::find(examples, name, &ExampleSheet::name);
     if (found != examples.end()) return &*found;
     return failure("no bundled example is called '%1'; known: %2", {name, joinTexts(examples, ", ", &ExampleSheet::name)});
 }

@@ -1,12 +1,12 @@
 #include "core/scenario/operations/billing_file.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 #include <utility>
 
 #include "core/base/file.h"
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/io/fields/json_values.h"
 #include "core/io/text/plain_text.h"
 #include "core/model/platform/gpu_cluster.h"
@@ -71,7 +71,7 @@ Status loadSheet(const char* key, const SheetSource& source, const std::string& 
 
 // Belonging to a group does not make the storage node a machine of that kind. A row is for people only if it names them.
 bool isOfKind(const NodeInfo& node, const SheetNodes& kind) {
-    if (node.cores == 0) return std::ranges::find(kind.on, node.name) != kind.on.end();
+    if (node.cores == 0) return ranges::find(kind.on, node.name) != kind.on.end();
     return kind.on.empty() ? !node.person : !nameAnswering(node, kind.on).empty();
 }
 
@@ -130,7 +130,7 @@ void warnOfUnknownWords(Scenario& scenario, const char* key, const std::vector<s
         bool known = word == kSpotNodesWord || !nodesOfSets(scenario, one).empty();
         for (std::size_t n = 0; n < scenario.platform->nodeCount() && !known; ++n)
             known = !nameAnswering(scenario.platform->node(NodeId(n)), one).empty();
-        if (!known && unknown.size() < 5 && std::ranges::find(unknown, word) == unknown.end()) unknown.push_back(word);
+        if (!known && unknown.size() < 5 && ranges::find(unknown, word) == unknown.end()) unknown.push_back(word);
     }
     if (!unknown.empty())
         scenario.warnings.push_back(
@@ -204,7 +204,7 @@ void describeBilling(Fields& f, Billing& billing) {
 Status resolveBilling(Scenario& scenario) {
     const ScenarioFile& file = scenario.file;
     // A scenario that shares its graph with another has that one's warnings.
-    std::erase_if(scenario.warnings, [](const Message& warning) {
+    ranges::erase_if(scenario.warnings, [](const Message& warning) {
         const std::string line = warning.english();
         return line.starts_with("prices: ") || line.starts_with("power: ");
     });

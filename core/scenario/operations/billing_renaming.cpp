@@ -3,13 +3,14 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/base/function.h"
 #include "core/scenario/json_document.h"
 
 namespace loom {
 
 namespace {
 
-using SheetRenaming = std::function<bool(std::string&)>;
+using SheetRenaming = Function<bool(std::string&)>;
 
 // Renames within a word or a list of words. Returns false if none is left.
 bool renameSheetWords(Json& words, const SheetRenaming& follow) {

@@ -1,10 +1,10 @@
 #include "core/scenario/operations/billing_sheets.h"
 
-#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <utility>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/io/fields/json_values.h"
 #include "core/model/platform/location.h"
@@ -65,7 +65,7 @@ Result<DayCurve> readDayCurve(const Json& value) {
                                         : kSecondsInDay * static_cast<double>(steps.size()) / static_cast<double>(value.size());
         if (!from) return failureAt(place, from.error().cause);
         const double time = *from < kSecondsInDay ? *from : 0;
-        if (std::ranges::find(steps, time, &DayCurve::Step::from) != steps.end())
+        if (ranges::find(steps, time, &DayCurve::Step::from) != steps.end())
             return failureAt(place, "this time of day is given twice");
         steps.push_back({time, *level});
     }
@@ -103,8 +103,8 @@ void declareDayCurve(FieldDef field, DayCurve& curve) {
 void declareNodeWords(FieldDef field, std::vector<std::string>& words) {
     field.orOne().schema(kNodeWordsSchema, "nodeWords").texts(words);
     if (field.given() == nullptr) return;
-    if (words.empty() || std::ranges::find(words, "") != words.end()) field.fail(Message("names no node; leave it out for all"));
-    if (std::ranges::find(words, "*") != words.end()) words.clear();
+    if (words.empty() || ranges::find(words, "") != words.end()) field.fail(Message("names no node; leave it out for all"));
+    if (ranges::find(words, "*") != words.end()) words.clear();
 }
 
 void describeSheetNodes(Fields& f, SheetNodes& kind) {
@@ -230,7 +230,7 @@ void describePowerCurve(Fields& f, NodePower& power, std::vector<std::string>& c
     if (f.has("server")) {
         const PublishedServer& server = publishedServers()[chosen];
         power.table.assign(server.watts.begin(), server.watts.end());
-        if (std::ranges::find(credits, creditOf(server)) == credits.end()) credits.push_back(creditOf(server));
+        if (ranges::find(credits, creditOf(server)) == credits.end()) credits.push_back(creditOf(server));
     }
     f.key("watts", "power at 0, 10 ... 100 % load")
         .schemaPatch(R"({"minItems": 11, "maxItems": 11})")
@@ -278,7 +278,7 @@ void describePriceList(Fields& f, PriceList& list) {
         .schemaPatch(R"({"minLength": 1, "maxLength": 16})")
         .text(list.currency);
     const auto isControl = [](unsigned char c) { return c < ' '; };
-    if (list.currency.empty() || list.currency.size() > kLongestCurrency || std::ranges::any_of(list.currency, isControl))
+    if (list.currency.empty() || list.currency.size() > kLongestCurrency || ranges::any_of(list.currency, isControl))
         f.fail("currency", Message("expected a short word such as \"EUR\""));
     NodePrice common;
     f.key("minimum", "minimum billed duration of a lease").time(common.minimum);
@@ -316,8 +316,8 @@ void describePowerSheet(Fields& f, PowerSheet& sheet) {
     if (!f.reads()) return;
     const auto hasCarbon = [](const NodePower& row) { return !row.carbon.empty(); };
     const bool drawsBeside = sheet.base > 0 || sheet.perLink > 0 || sheet.joulesPerGigabyte > 0;
-    if (sheet.carbon.empty() && std::ranges::any_of(sheet.nodes, hasCarbon) &&
-        (drawsBeside || !std::ranges::all_of(sheet.nodes, hasCarbon)))
+    if (sheet.carbon.empty() && ranges::any_of(sheet.nodes, hasCarbon) &&
+        (drawsBeside || !ranges::all_of(sheet.nodes, hasCarbon)))
         f.fail(Message("the key 'carbon' is missing: some rows have one of their own, and the rest needs one too"));
     sheet.origin.example = sheet.origin.example || !credits.empty();
     if (!sheet.origin.source.empty()) credits.insert(credits.begin(), sheet.origin.source);

@@ -1,7 +1,6 @@
 #include "core/scenario/operations/billing_tariff.h"
 
-#include <algorithm>
-
+#include "core/base/ranges.h"
 #include "core/laws/economy.h"
 #include "core/model/platform/location.h"
 #include "core/systems/system.h"
@@ -24,7 +23,7 @@ std::string_view nameAnswering(const NodeInfo& node, const std::vector<std::stri
             return !name.empty() && (word.ends_with('*') ? name.starts_with(word.substr(0, word.size() - 1)) : name == word);
         };
         if (answers(node.group)) return node.group;
-        if (const auto label = std::ranges::find_if(node.labels, answers); label != node.labels.end()) return *label;
+        if (const auto label = ranges::find_if(node.labels, answers); label != node.labels.end()) return *label;
         for (const std::string& label : node.labels)
             if (answers(placeOfLabel(label))) return placeOfLabel(label);
         if (answers(node.name)) return node.name;

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/wall_time.h"
 
 namespace loom {
@@ -23,7 +24,7 @@ double DayCurve::integral(double seconds) const {
     if (steps_.size() == 1) return steps_.front().value * seconds;
     const double days = std::floor(seconds / kSecondsInDay);
     const double rest = std::max(0.0, seconds - days * kSecondsInDay);
-    const auto at = static_cast<std::size_t>(std::ranges::upper_bound(steps_, rest, {}, &Step::from) - steps_.begin()) - 1;
+    const auto at = static_cast<std::size_t>(ranges::upper_bound(steps_, rest, {}, &Step::from) - steps_.begin()) - 1;
     return days * day_ + before_[at] + steps_[at].value * (rest - steps_[at].from);
 }
 

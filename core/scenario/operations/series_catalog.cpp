@@ -1,6 +1,6 @@
 #include "core/scenario/operations/series_catalog.h"
 
-#include <algorithm>
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -107,7 +107,7 @@ const SeriesFamily* familyOfSeries(std::string_view name) {
     for (const SeriesFamily& family : kSeriesFamilies) {
         if (!name.starts_with(family.name)) continue;
         const std::string_view rest = name.substr(family.name.size());
-        if (family.kind == SeriesKind::histogram ? std::ranges::count(kHistogramParts, rest) > 0 : rest.empty()) return &family;
+        if (family.kind == SeriesKind::histogram ? ranges::count(kHistogramParts, rest) > 0 : rest.empty()) return &family;
     }
     return nullptr;
 }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/domains/storage/storage_layout.h"
@@ -77,7 +78,7 @@ private:
         for (const std::string& name : stated_.nameServers) {
             const Result<NodeId> node = nodeCalled(name, "storage.nameServers");
             if (!node) return node.error();
-            if (std::ranges::count(layout_->nameServers, *node) > 0)
+            if (ranges::count(layout_->nameServers, *node) > 0)
                 return failureAt("storage.nameServers", "names node '%1' twice", {name});
             layout_->nameServers.push_back(*node);
         }
@@ -190,8 +191,8 @@ private:
         std::vector<std::vector<NodeId>> holders;  // by restriction
         for (const Restriction& each : residency->restrictions) {
             layout_->allowedNodes.push_back(each.nodes);
-            std::erase_if(holders.emplace_back(objects ? objects->servers : layout_->dataNodes),
-                          [&](NodeId node) { return !each.nodes[node.index()]; });
+            ranges::erase_if(holders.emplace_back(objects ? objects->servers : layout_->dataNodes),
+                             [&](NodeId node) { return !each.nodes[node.index()]; });
         }
         std::vector<bool> checked(holders.size());
         for (std::uint32_t f = 0; f < layout_->files.size(); ++f) {
@@ -226,7 +227,7 @@ private:
         const auto isAnywhere = [this](std::uint32_t rule) { return scenario_.file.privacy.rules[rule].regions.empty(); };
         const std::optional<FileSystemSettings>& blocks = layout_->fileSystem;
         const std::uint32_t wanted = blocks ? blocks->width : 1;
-        if (count >= wanted || std::ranges::all_of(restrictionOf(file).rules, isAnywhere)) return Done{};
+        if (count >= wanted || ranges::all_of(restrictionOf(file).rules, isAnywhere)) return Done{};
         const Message few =
             Message("file '%1' must stay in %2, where the store has %3 %plural{node|nodes}3 and needs %4",
                     {layout_->fileName(file), scenario_.residency->regionsText(restrictionOf(file)), count, wanted});

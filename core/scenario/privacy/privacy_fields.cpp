@@ -1,5 +1,5 @@
-#include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/scenario/privacy/privacy_file.h"
 
 namespace loom {
@@ -43,7 +43,7 @@ void describePrivacy(Fields& f, Privacy& privacy) {
     declarePrivacyWords(f.key("anonymisers", "names or kinds of tasks whose outputs inherit no rule"), privacy.anonymisers);
     f.key("enclaves")
         .writtenIf(privacy.enclaves != Enclaves())
-        .slidersIf(std::ranges::any_of(privacy.rules, &PrivacyRule::enclave))
+        .slidersIf(ranges::any_of(privacy.rules, &PrivacyRule::enclave))
         .object("enclaves", privacy.enclaves, describeEnclaves);
     f.key("enforce", "false: the run ignores the rules, and the report counts their violations")
         .byDefault(1)

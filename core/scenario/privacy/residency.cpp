@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/io/fields/function_ref.h"
 #include "core/model/cost/places.h"
@@ -140,7 +141,7 @@ private:
 }  // namespace
 
 bool Residency::excludes(NodeId node) const {
-    return std::ranges::any_of(restrictions, [node](const Restriction& each) { return !each.nodes[node.index()]; });
+    return ranges::any_of(restrictions, [node](const Restriction& each) { return !each.nodes[node.index()]; });
 }
 
 Message Residency::regionsText(const Restriction& restriction) const {

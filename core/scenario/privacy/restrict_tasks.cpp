@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/model/cost/places.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/privacy/privacy_file.h"
@@ -53,7 +54,7 @@ public:
             if (checked[residency_.ofTask[task.index()]]) continue;
             checked[residency_.ofTask[task.index()]] = true;
             const Restriction& restriction = residency_.restrictionOf(task);
-            if (std::ranges::none_of(workers_, [&](NodeId node) { return residency_.mayProcess(restriction, node); }))
+            if (ranges::none_of(workers_, [&](NodeId node) { return residency_.mayProcess(restriction, node); }))
                 return failureAt(placeOf(task),
                                  "no node may run it: %1; allow another region, or anonymise the data in an earlier task",
                                  {demandsOf(task)});
@@ -90,7 +91,7 @@ private:
         std::vector<bool> allowed(platform_.nodeCount());
         for (const NodeId node : workers_)
             allowed[node.index()] = residency_.mayProcess(restriction, node) && isNamed(terms, platform_.node(node));
-        const auto count = static_cast<std::size_t>(std::count(allowed.begin(), allowed.end(), true));
+        const auto count = static_cast<std::size_t>(ranges::count(allowed, true));
         if (count == 0)
             return failureAt(placeOf(task), "asks to run on %1, but %2", {joinTexts(terms.on, ", "), demandsOf(task)});
         if (count == workers_.size() && !restriction.enclave) return Done{};
@@ -108,7 +109,7 @@ private:
             for (const std::string_view word : wordsNaming(platform_.node(node))) {
                 const std::vector<NodeId>& nodes = answering_.at(word);
                 if (!widest.empty() && nodes.size() <= answering_.at(widest).size()) continue;
-                if (std::ranges::all_of(nodes, [&](NodeId each) { return allowed[each.index()]; })) widest = word;
+                if (ranges::all_of(nodes, [&](NodeId each) { return allowed[each.index()]; })) widest = word;
             }
             if (widest.empty())
                 return failureAt("privacy", "'%1' names both a node and a group or label of other nodes; rename the node",
@@ -169,7 +170,7 @@ Status resolvePrivacy(Scenario& scenario) {
     if (scenario.system == nullptr) warnOfEmptyEdges(scenario);
     for (std::size_t rule = 0; rule < privacy.rules.size(); ++rule)
         for (const std::string& word : privacy.rules[rule].regions) warnOfAmbiguousRegion(scenario, rule, word);
-    if (privacy.enclaves != Enclaves() && std::ranges::none_of(privacy.rules, &PrivacyRule::enclave))
+    if (privacy.enclaves != Enclaves() && ranges::none_of(privacy.rules, &PrivacyRule::enclave))
         scenario.warnings.push_back(Message("privacy.enclaves has no effect, because no rule has \"enclave\": true"));
     if (!privacy.enforce) return Done{};
     const TaskRestricter restricter(scenario, *scenario.residency);

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/hash.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/domains/dataflow/dataflow.h"
 #include "core/import/importer.h"
@@ -35,7 +36,7 @@ constexpr std::size_t kLongestPrefix = 100;  // bytes; every task's name repeats
 Status claimName(const std::string& name, const std::string& place, const Message& plural, std::set<std::string>& taken) {
     const auto isControl = [](char c) { return static_cast<unsigned char>(c) < ' '; };
     if (name.empty() || name.size() > kLongestPrefix) return failureAt(place, "must have 1 to %1 bytes", {kLongestPrefix});
-    if (name.find_first_of("/.") != std::string::npos || std::any_of(name.begin(), name.end(), isControl))
+    if (name.find_first_of("/.") != std::string::npos || ranges::any_of(name, isControl))
         return failureAt(place, "may hold no '/', '.' or control character");
     if (!taken.insert(name).second) return failureAt(place, "two %1 are called '%2'", {plural, name});
     return Done{};
@@ -116,7 +117,7 @@ private:
     Result<SharedGraph> loadAddition(const AdditionSpec& spec, std::uint64_t seed, GraphJoiner& earlier, Joint& joint,
                                      const std::string& place) {
         if (const auto* tasks = std::get_if<InlineWorkload>(&spec.workload)) {
-            const auto misspelt = std::ranges::find_if(tasks->files, [&](const InlineFile& file) {
+            const auto misspelt = ranges::find_if(tasks->files, [&](const InlineFile& file) {
                 return file.bytes == 0 && file.producer.empty() && !earlier.findData(file.id).valid();
             });
             if (misspelt != tasks->files.end())

@@ -1,9 +1,9 @@
 // The detector's processes, and what the keys of recovery_file.h must fit.
-#include <algorithm>
 #include <memory>
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/scenario/check_scenario.h"
 #include "core/scenario/failures/checkpoint_plan.h"
@@ -53,7 +53,7 @@ const std::vector<RegistryEntry>& detectorEntries() {
         std::vector<RegistryEntry> all;
         for (const char* name : {"heartbeat", "phi", "swim"}) {
             all.push_back(findProgram(name)->entry);
-            std::erase_if(all.back().params, [](const ParamDef& param) { return param.name == "to"; });
+            ranges::erase_if(all.back().params, [](const ParamDef& param) { return param.name == "to"; });
         }
         return all;
     }();

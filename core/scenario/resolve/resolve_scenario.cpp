@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/model/platform/qpu_label.h"
 #include "core/scenario/cluster/check_devices.h"
 #include "core/scenario/cluster/edge_devices_file.h"
@@ -154,7 +155,7 @@ void warnOfTinyTasks(Scenario& scenario) {
 
 void warnOfUnusedQpus(Scenario& scenario) {
     for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
-        if (const NodeInfo& node = scenario.platform->node(NodeId(n)); std::ranges::count(node.labels, kQpuLabel) > 0)
+        if (const NodeInfo& node = scenario.platform->node(NodeId(n)); ranges::count(node.labels, kQpuLabel) > 0)
             return scenario.warnings.push_back(
                 Message("only the workload 'variational' uses QPUs, so '%1' counts as an ordinary node", {node.name}));
 }

@@ -3,6 +3,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/model/platform/location.h"
@@ -29,7 +30,7 @@ Status loadSystemJob(Scenario& scenario, ImportCache* imports) {
 GangCrashes gangCrashesOf(const Scenario& scenario, const std::vector<NodeId>& seats) {
     const FailurePlan& failures = scenario.file.failures;
     FailurePlan others = failures;
-    std::erase_if(others.random, [](const RandomFailures& entry) { return entry.scope != FaultScope::disk; });
+    ranges::erase_if(others.random, [](const RandomFailures& entry) { return entry.scope != FaultScope::disk; });
     const Result<CrashRates> rates = CrashRates::make(failures, *scenario.platform);
     const CrashCause cause = rates ? rates->of(seats) : CrashCause{};
     return {cause.rate, cause.repair + cause.exposed, !others.empty()};
@@ -82,7 +83,7 @@ bool breaksNetwork(const FailurePlan& plan) { return !plan.cuts.empty() || !plan
 
 bool scalesEveryNode(const Autoscaling& autoscaling) {
     if (!autoscaling.rule) return false;
-    if (!autoscaling.pools.empty()) return std::ranges::count(autoscaling.pools, "*", &NodePool::nodes) > 0;
+    if (!autoscaling.pools.empty()) return ranges::count(autoscaling.pools, "*", &NodePool::nodes) > 0;
     const std::string* nodes = autoscaling.rule->find("nodes");
     return nodes == nullptr || *nodes == "*";
 }

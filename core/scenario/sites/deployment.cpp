@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "core/base/ranges.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/managed_nodes.h"
 
@@ -23,7 +24,7 @@ Status reserveUndeployed(const std::string& deployment, const Platform& platform
     std::istringstream stream(words);
     for (std::string word; stream >> word;) {
         // A node is of a tier even if no label says so.
-        if (std::ranges::count(tiers, word) > 0) {
+        if (ranges::count(tiers, word) > 0) {
             for (std::size_t n = 0; n < tiers.size(); ++n) isDeployed[n] = isDeployed[n] || tiers[n] == word;
             continue;
         }

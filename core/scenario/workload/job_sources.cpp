@@ -1,11 +1,11 @@
 #include "core/scenario/workload/job_sources.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <functional>
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/dataflow/dataflow.h"
 #include "core/import/importer.h"
 #include "core/scenario/inline_form.h"
@@ -61,7 +61,7 @@ Result<SystemJob> buildJobOf(const WorkloadSource& source, const std::string& ba
     Result<SystemJob> job = spec != nullptr ? buildJob(*spec, sources) : std::get<DescribedJob>(source).job->build(sources);
     if (job) job->files = std::move(files);
     if (job) return job;
-    if (std::ranges::count(files, job.error().file, &decltype(files)::value_type::first) > 0)
+    if (ranges::count(files, job.error().file, &decltype(files)::value_type::first) > 0)
         return fromFolder(job.error(), baseFolder);
     if (!job.error().file.empty()) return job;
     if (spec != nullptr || job.error().place.empty()) return failureAt(place, job.error().message());
@@ -100,7 +100,7 @@ bool drawsFromSeed(const WorkloadSource& source) {
 }
 
 bool filesAreUnchanged(const SystemJob& job, const std::string& baseFolder) {
-    return std::ranges::all_of(job.files, [&](const auto& file) {
+    return ranges::all_of(job.files, [&](const auto& file) {
         const Result<std::string> text = readJobFile(baseFolder, file.first);
         return text && std::hash<std::string>{}(*text) == file.second;
     });

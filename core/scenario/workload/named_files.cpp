@@ -1,6 +1,5 @@
 #include "core/scenario/workload/named_files.h"
 
-#include <algorithm>
 #include <array>
 #include <fstream>
 #include <string_view>
@@ -9,6 +8,7 @@
 
 #include "core/base/file.h"
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/import/importer.h"
 #include "core/import/simgrid/simgrid_xml.h"
@@ -66,7 +66,7 @@ static_assert(std::size(kFileRoleTexts) == static_cast<std::size_t>(FileRole::fa
 
 bool isImageName(const fs::path& path) {
     constexpr std::array<std::string_view, 7> kEndings{".png", ".jpg", ".jpeg", ".bmp", ".gif", ".ppm", ".pgm"};
-    return std::find(kEndings.begin(), kEndings.end(), lowerCase(path.extension().string())) != kEndings.end();
+    return ranges::find(kEndings, lowerCase(path.extension().string())) != kEndings.end();
 }
 
 std::vector<NamedFile> namedFiles(const ScenarioFile& file) {
@@ -105,7 +105,7 @@ std::vector<NamedFile> namedFiles(const Scenario& scenario) {
     const std::vector<std::string> own = workloadPathsOf(scenario.file.workload);
     for (const auto& [name, hash] : scenario.job->files) {
         const std::string path = (fs::path(scenario.file.baseFolder) / name).string();
-        if (std::ranges::count(own, name) == 0)
+        if (ranges::count(own, name) == 0)
             files.push_back({FileRole::workload, fileHolding(path), isKeptInRun(path) ? path : ""});
     }
     return files;
@@ -119,7 +119,7 @@ std::vector<std::string> filesOutside(const std::string& own, const std::vector<
     for (const NamedFile& file : files) {
         if (file.path == own || !fs::exists(file.path, failed) || liesWithin(file.path, piped ? "." : folderOf(own))) continue;
         const std::string path = fs::weakly_canonical(file.path, failed).string();
-        if (std::ranges::count(paths, path) == 0) paths.push_back(path);
+        if (ranges::count(paths, path) == 0) paths.push_back(path);
     }
     return paths;
 }
@@ -135,7 +135,7 @@ const NamedFile* findReplaced(const std::string& path, const std::vector<NamedFi
     std::error_code failed;
     if (!fs::is_regular_file(path, failed)) return nullptr;  // the file does not exist yet
     const fs::path parent = fs::absolute(path, failed).parent_path();
-    const auto replaced = std::find_if(files.begin(), files.end(), [&](const NamedFile& file) {
+    const auto replaced = ranges::find_if(files, [&](const NamedFile& file) {
         std::error_code unknown;
         if (isOriginalOf(path, file.kept)) return true;
         if (!fs::is_directory(file.path, unknown)) return fs::equivalent(path, file.path, unknown);

@@ -1,8 +1,8 @@
 #include "core/scenario/workload/shapes_in_use.h"
 
-#include <algorithm>
 #include <string>
 
+#include "core/base/ranges.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
@@ -46,8 +46,7 @@ bool nodesMayGoDown(const Scenario& scenario) {
 }
 
 bool takesCores(const Population& population) {
-    return std::any_of(population.programs.begin(), population.programs.end(),
-                       [](const ProgramInstance& each) { return each.cores > 0; });
+    return ranges::any_of(population.programs, [](const ProgramInstance& each) { return each.cores > 0; });
 }
 
 }  // namespace loom

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 
+#include "core/base/ranges.h"
 #include "core/schedule/group_rule.h"
 #include "core/schedule/online/idle_nodes.h"
 #include "core/schedule/online/view_totals.h"
@@ -309,7 +310,7 @@ JobPlacement BatchScheduler::findPlacementOn(const TaskPlacement& wanted) const 
         if (!left_.open().contains(each.node) || room.on(each.node) < each.parts) return {};
     JobPlacement placed(1, wanted);
     std::vector<NodeParts>& nodes = placed.front().nodes;
-    const auto first = std::ranges::find_if(nodes, [&](const NodeParts& each) { return isNearData(view(), task, each.node); });
+    const auto first = ranges::find_if(nodes, [&](const NodeParts& each) { return isNearData(view(), task, each.node); });
     if (first == nodes.end()) return {};
     std::rotate(nodes.begin(), first, first + 1);
     return placed;
@@ -325,7 +326,7 @@ bool BatchScheduler::couldRun(TaskId task) {
         return room >= parts;
     };
     const bool could = isInGang(task) ? !findGangPlacement(task, asIdle(view().estimate.platform(), view().nodes)).empty()
-                                      : std::ranges::any_of(view().estimate.workers(), completes);
+                                      : ranges::any_of(view().estimate.workers(), completes);
     if (could) runnable_ = task;
     return could;
 }
@@ -366,7 +367,7 @@ void BatchScheduler::explain(const TaskPlacement& placed, Text rule) const {
             {.node = node, .dataReady = inputsThere(view(), task, node), .score = secondsOf(Time::never())});
     for (const NodeParts& each : placed.nodes) {
         Candidate& taken =
-            decision.candidates[static_cast<std::size_t>(std::ranges::lower_bound(workers, each.node) - workers.begin())];
+            decision.candidates[static_cast<std::size_t>(ranges::lower_bound(workers, each.node) - workers.begin())];
         taken.start = taken.dataReady;
         taken.finish = taken.start + view().estimate.computeTime(task, each.node);
         taken.score = static_cast<double>(each.node.index());

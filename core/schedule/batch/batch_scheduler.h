@@ -1,13 +1,13 @@
 // What batch policies share: the queue and its order, the jobs that run and when they should end, and finding room now.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/schedule/alike_nodes.h"
 #include "core/schedule/batch/batch_options.h"
 #include "core/schedule/batch/expected_runtimes.h"
@@ -27,7 +27,7 @@ struct TaskPlacement {
 // A job is one task, or the waiting members of a gang.
 using JobPlacement = std::vector<TaskPlacement>;
 // The most parts of a task that may go to a node, whatever is free there.
-using PartsAllowed = std::function<std::uint32_t(TaskId, NodeId)>;
+using PartsAllowed = Function<std::uint32_t(TaskId, NodeId)>;
 
 // What a job asks of the nodes. Shapes are ordered by width first.
 struct JobShape {

@@ -7,6 +7,7 @@
 #include <map>
 #include <tuple>
 
+#include "core/base/ranges.h"
 #include "core/schedule/batch/outlook.h"
 
 namespace loom {
@@ -25,7 +26,7 @@ public:
         return true;
     }
     [[nodiscard]] bool covers(const JobShape& shape) const {
-        return std::ranges::any_of(misfits_, [&](const JobShape& misfit) {
+        return ranges::any_of(misfits_, [&](const JobShape& misfit) {
             return shape.terms == misfit.terms && shape.cores >= misfit.cores && shape.memory >= misfit.memory &&
                    shape.partition == misfit.partition && shape.accelerator == misfit.accelerator;
         });

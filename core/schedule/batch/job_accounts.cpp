@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/schedule/online/policies.h"
 
 namespace loom {
@@ -20,7 +21,7 @@ JobAccounts::JobAccounts(const TaskGraph& graph, BatchRules rules, double halfLi
       users_(graph.userCount() + 1) {
     for (const QueueRule& queue : rules_.queues) queues_.push_back({queue.most});
     for (std::uint32_t number = 1; number < named_.size(); ++number)
-        if (const auto listed = std::ranges::find(rules_.queues, graph.queueName(number), &QueueRule::name);
+        if (const auto listed = ranges::find(rules_.queues, graph.queueName(number), &QueueRule::name);
             listed != rules_.queues.end())
             named_[number] = static_cast<std::uint32_t>(listed - rules_.queues.begin()) + 1;
     std::map<std::string_view, const UserRule*> byName;
@@ -78,7 +79,7 @@ void JobAccounts::rankUsers() {
     std::ranges::sort(loads);
     for (const std::uint32_t number : knownUsers_)
         users_[number].factor =
-            static_cast<double>(loads.end() - std::ranges::lower_bound(loads, load(number))) / static_cast<double>(loads.size());
+            static_cast<double>(loads.end() - ranges::lower_bound(loads, load(number))) / static_cast<double>(loads.size());
 }
 
 void JobAccounts::updateFairShare(Time now, bool fairTree) {

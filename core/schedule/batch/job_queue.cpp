@@ -3,6 +3,8 @@
 #include <cassert>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -25,7 +27,7 @@ void JobQueue::Block::measure() {
     arrays.fill(jobs.front().array);
     std::size_t listed = 1;
     for (const QueuedJob& job : jobs) {
-        if (std::ranges::find(arrays, job.array) != arrays.end()) continue;
+        if (ranges::find(arrays, job.array) != arrays.end()) continue;
         if (listed == arrays.size()) return arrays.fill(0);
         arrays[listed++] = job.array;
     }
@@ -45,7 +47,7 @@ void JobQueue::insert(const QueuedJob& job) {
         return blocks_.back().measure();
     }
     const auto block = blockOf(job);
-    block->jobs.insert(std::ranges::lower_bound(block->jobs, job, standsBefore), job);
+    block->jobs.insert(ranges::lower_bound(block->jobs, job, standsBefore), job);
     Block second;
     if (std::ssize(block->jobs) == 2 * kJobsInBlock) {
         second.jobs.assign(block->jobs.begin() + kJobsInBlock, block->jobs.end());
@@ -59,7 +61,7 @@ void JobQueue::insert(const QueuedJob& job) {
 void JobQueue::erase(const QueuedJob& job) {
     const auto block = blockOf(job);
     std::vector<QueuedJob>& jobs = block->jobs;
-    jobs.erase(std::ranges::lower_bound(jobs, job, standsBefore));
+    jobs.erase(ranges::lower_bound(jobs, job, standsBefore));
     if (const auto next = block + 1; next != blocks_.end() && std::ssize(jobs) + std::ssize(next->jobs) <= kJobsInBlock) {
         jobs.insert(jobs.end(), next->jobs.begin(), next->jobs.end());
         blocks_.erase(next);

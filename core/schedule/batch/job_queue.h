@@ -1,13 +1,13 @@
 // The waiting jobs of a batch policy, in the order they are served.
 #pragma once
 
-#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <tuple>
 #include <vector>
 
 #include "core/base/id.h"
+#include "core/base/ranges.h"
 #include "core/base/time.h"
 
 namespace loom {
@@ -47,7 +47,7 @@ public:
         ++round_;
         const auto isSkipped = [this](std::uint32_t array) { return skippedIn_[array] == round_; };
         for (const Block& block : blocks_) {
-            if (!hasChance(block.narrowest, block.shortest, block.leastMemory) || std::ranges::all_of(block.arrays, isSkipped))
+            if (!hasChance(block.narrowest, block.shortest, block.leastMemory) || ranges::all_of(block.arrays, isSkipped))
                 continue;
             for (const QueuedJob& job : block.jobs) {
                 if (!hasChance(job.width, job.estimate, job.memory) || isSkipped(job.array)) continue;

@@ -1,8 +1,8 @@
 #include "core/schedule/batch/nodes_left.h"
 
-#include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/schedule/part_capacity.h"
 
 namespace loom {
@@ -20,7 +20,7 @@ std::uint32_t NodesLeft::room(TaskId task, NodeId id) const {
     const NodeView& node = (*this)[id];
     if (!open_.contains(id) || node.freeCores < estimate.graph().cores(task)) return 0;
     if (node.freeMemory < estimate.graph().memory(task) || !estimate.canRun(task, id)) return 0;
-    if (!node.apart.empty() && std::ranges::count(node.apart, std::string_view(estimate.graph().terms(task).apart)) > 0) return 0;
+    if (!node.apart.empty() && ranges::count(node.apart, std::string_view(estimate.graph().terms(task).apart)) > 0) return 0;
     std::uint32_t devices = 0;
     if (const auto device = deviceFor(estimate.graph(), estimate.platform(), task, id))
         devices = *device < node.freeDevices.size() ? node.freeDevices[*device] : View::kUnlimited;

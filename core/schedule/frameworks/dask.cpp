@@ -5,12 +5,12 @@
 // Left out: bandwidth is a constant where Dask measures it; durations are learnt when a task ends, not while it runs; memory
 // limits, restrictions, and the milliseconds a message takes.
 // O(m) a root, O(h) another task of h holders, O(w log m) a round of stealing over w waiting tasks.
-#include <algorithm>
 #include <cmath>
 #include <limits>
 #include <optional>
 #include <set>
 
+#include "core/base/ranges.h"
 #include "core/schedule/frameworks/dask_groups.h"
 #include "core/schedule/frameworks/dask_placement.h"
 #include "core/schedule/frameworks/dask_stealing.h"
@@ -101,7 +101,7 @@ private:
         if (isRootish(view, task)) return together(task);
         if (view.estimate.graph().predecessors(task).empty() && view.estimate.isPlain(task)) return anywhere(task);
         std::vector<NodeId> pool = workers_->live();
-        std::erase_if(pool, [&](NodeId node) { return !workers_->ledger().holdsInput(task, node); });
+        ranges::erase_if(pool, [&](NodeId node) { return !workers_->ledger().holdsInput(task, node); });
         const bool held = !pool.empty();
         const DaskChoice choice = placement_->nearInputs(task, std::move(pool), workers_->live());
         if (!choice.worker.valid()) return false;
@@ -170,7 +170,7 @@ private:
         changed_ = true;
     }
     [[nodiscard]] static bool amongst(const std::vector<NodeId>& pool, NodeId node) {
-        return std::find(pool.begin(), pool.end(), node) != pool.end();
+        return ranges::find(pool, node) != pool.end();
     }
 
     static constexpr double kNever = std::numeric_limits<double>::infinity();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cassert>
 
+#include "core/base/ranges.h"
 #include "core/schedule/online/policies.h"
 
 namespace loom {
@@ -36,7 +37,7 @@ bool DaskLedger::isMissing(DataId data, NodeId node) const {
 }
 
 void DaskLedger::count(KindCounts& counts, KindId kind, bool adds) {
-    auto at = std::lower_bound(counts.begin(), counts.end(), KindCounts::value_type(kind, 0));
+    auto at = ranges::lower_bound(counts, KindCounts::value_type(kind, 0));
     if (at == counts.end() || at->first != kind) at = counts.insert(at, {kind, 0});
     assert(adds || at->second > 0);
     if (adds) ++at->second;
@@ -96,7 +97,7 @@ double DaskLedger::network(Node& row, NodeId node) {
     if (told_ || row.instant == instant_) return row.network;
     row.instant = instant_;
     // What has arrived stays as long as the node is up, and then nothing is assigned to it any more.
-    std::erase_if(row.missing, [&](DataId data) { return !isMissing(data, node); });
+    ranges::erase_if(row.missing, [&](DataId data) { return !isMissing(data, node); });
     row.network = 0;
     for (const DataId data : row.missing) row.network += graph_->dataBytes(data);
     return row.network;

@@ -4,6 +4,8 @@
 #include <array>
 #include <bitset>
 
+#include "core/base/function.h"
+
 namespace loom {
 
 namespace {
@@ -40,7 +42,7 @@ std::optional<int> levelOf(const DaskLedger& ledger, const TaskGraph& graph, Tas
 
 class Round {
 public:
-    Round(DaskWorkers& workers, const DaskStealRules& rules, const std::function<void(const DaskTheft&)>& steal)
+    Round(DaskWorkers& workers, const DaskStealRules& rules, const Function<void(const DaskTheft&)>& steal)
         : workers_(workers), rules_(rules), steal_(steal), idle_(workers.idle()) {}
 
     void run() {
@@ -109,14 +111,14 @@ private:
 
     DaskWorkers& workers_;
     const DaskStealRules& rules_;
-    const std::function<void(const DaskTheft&)>& steal_;
+    const Function<void(const DaskTheft&)>& steal_;
     std::vector<NodeId> idle_;
     double average_ = 0;  // occupancy of a thread when the round began
 };
 
 }  // namespace
 
-void daskStealingRound(DaskWorkers& workers, const DaskStealRules& rules, const std::function<void(const DaskTheft&)>& steal) {
+void daskStealingRound(DaskWorkers& workers, const DaskStealRules& rules, const Function<void(const DaskTheft&)>& steal) {
     Round(workers, rules, steal).run();
 }
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 
+#include "core/base/function.h"
 #include "core/schedule/frameworks/dask_workers.h"
 #include "core/schedule/online/policies.h"
 
@@ -12,12 +12,12 @@ namespace loom {
 inline constexpr int kDaskStealLevels = 15;
 
 struct DaskStealRules {
-    std::function<bool(TaskId)> mayMove;  // it is worth asking for the task at all
+    Function<bool(TaskId)> mayMove;  // it is worth asking for the task at all
     double shortest = 0.001;              // s; tasks that are believed to take no longer stay
     // A victim keeps a task for each thread, and idleness is judged anew after each move. distributed does neither.
     bool cautious = true;
     // The order among the tasks of one victim and level, which in distributed is that of a hash. Unset: as they were assigned.
-    std::function<std::uint64_t(TaskId)> rank = {};
+    Function<std::uint64_t(TaskId)> rank = {};
 };
 
 struct DaskTheft {
@@ -28,7 +28,7 @@ struct DaskTheft {
 };
 
 // Calls steal() for every task that is to move, in order; it must book the move with the workers.
-void daskStealingRound(DaskWorkers& workers, const DaskStealRules& rules, const std::function<void(const DaskTheft&)>& steal);
+void daskStealingRound(DaskWorkers& workers, const DaskStealRules& rules, const Function<void(const DaskTheft&)>& steal);
 // Somebody has more than it has threads for. Whether somebody is idle is seen in the round itself, as in Dask.
 bool daskMaySteal(DaskWorkers& workers);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/schedule/terms_fit.h"
 
@@ -62,7 +63,7 @@ std::vector<TaskId> DaskWorkers::tasksFor(NodeId node, std::span<const NodeId> t
         const TaskId smallest = at->first.first;
         end = all.upper_bound({smallest, next_});
         const auto runs = [&](NodeId thief) { return canRun(smallest, thief); };
-        if (smallest.valid() && !thieves.empty() && std::none_of(thieves.begin(), thieves.end(), runs)) continue;
+        if (smallest.valid() && !thieves.empty() && ranges::none_of(thieves, runs)) continue;
         for (; at != end; ++at) out.push_back(at->second);
     }
     const auto earlier = [&](TaskId a, TaskId b) { return when_[a.index()] < when_[b.index()]; };

@@ -8,6 +8,7 @@
 // O(m + p log n) an instant in which p tasks are placed.
 #include <set>
 
+#include "core/base/ranges.h"
 #include "core/schedule/frameworks/locality.h"
 #include "core/schedule/frameworks/named_schedulers.h"
 #include "core/schedule/online/online_scheduler.h"
@@ -46,7 +47,7 @@ private:
     [[nodiscard]] Time heartbeat(const View& view, NodeId node, Time from) const {
         const std::int64_t period = parameters_.heartbeat.nanoseconds();
         const std::vector<NodeId>& workers = view.estimate.workers();
-        const auto place = std::lower_bound(workers.begin(), workers.end(), node) - workers.begin();
+        const auto place = ranges::lower_bound(workers, node) - workers.begin();
         const std::int64_t first = period / static_cast<std::int64_t>(workers.size()) * place;
         if (from.nanoseconds() <= first) return Time::fromNanoseconds(first);
         return Time::fromNanoseconds(first) + Time::fromNanoseconds((from.nanoseconds() - first + period - 1) / period * period);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/schedule/online/online_scheduler.h"
 
 namespace loom {
@@ -66,7 +67,7 @@ void PendingTasks::add(TaskId task, std::int64_t order, CoreWidth cores, std::ve
     const std::vector<NodeId>& nodes = at->second.preferred;
     const auto inRack = [this](NodeId node) { return rackOf_[node.index()] != kNoRack; };
     preferNode_ += nodes.empty() ? 0 : 1;
-    preferRack_ += std::any_of(nodes.begin(), nodes.end(), inRack) ? 1 : 0;
+    preferRack_ += ranges::any_of(nodes, inRack) ? 1 : 0;
 }
 
 void PendingTasks::remove(TaskId task) {
@@ -76,7 +77,7 @@ void PendingTasks::remove(TaskId task) {
     const std::vector<NodeId>& nodes = at->second.preferred;
     const auto inRack = [this](NodeId node) { return rackOf_[node.index()] != kNoRack; };
     preferNode_ -= nodes.empty() ? 0 : 1;
-    preferRack_ -= std::any_of(nodes.begin(), nodes.end(), inRack) ? 1 : 0;
+    preferRack_ -= ranges::any_of(nodes, inRack) ? 1 : 0;
     rows_.erase(at);
 }
 

@@ -21,6 +21,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/schedule/frameworks/named_schedulers.h"
 #include "core/schedule/online/online_scheduler.h"
@@ -78,8 +79,8 @@ private:
         ready_.sync(
             view, [&](TaskId task) { kept_[shapeOf(view, task)].push_back({++order_, task}); },
             [&](TaskId task) {
-                std::erase_if(requests_, [task](const auto& r) { return r.second.task == task; });
-                std::erase_if(kept_[shapeOf(view, task)], [task](const Kept& kept) { return kept.task == task; });
+                ranges::erase_if(requests_, [task](const auto& r) { return r.second.task == task; });
+                ranges::erase_if(kept_[shapeOf(view, task)], [task](const Kept& kept) { return kept.task == task; });
             });
         useLeases(view);
         for (const Request& request : arrived(view.now)) {
@@ -93,7 +94,7 @@ private:
     }
     // In the order the tasks became ready; a shape one of which stays with the owner is not asked for again. True when any stays.
     bool askForKept(const View& view) {
-        std::erase_if(kept_, [](const auto& queue) { return queue.second.empty(); });
+        ranges::erase_if(kept_, [](const auto& queue) { return queue.second.empty(); });
         using Front = std::tuple<std::uint64_t, TaskId, std::deque<Kept>*>;  // all that were turned away have order 0
         std::priority_queue<Front, std::vector<Front>, std::greater<>> fronts;
         for (auto& [shape, tasks] : kept_) fronts.emplace(tasks.front().order, tasks.front().task, &tasks);
@@ -141,13 +142,13 @@ private:
     // Nodes that have room for something.
     [[nodiscard]] std::size_t openNodes(const View& view) const {
         const std::vector<NodeId>& workers = view.estimate.workers();
-        return static_cast<std::size_t>(std::count_if(workers.begin(), workers.end(), [&](NodeId node) {
+        return static_cast<std::size_t>(ranges::count_if(workers, [&](NodeId node) {
             return view.nodes[node.index()].up && book().cores(node) < view.estimate.platform().lanes(node);
         }));
     }
     [[nodiscard]] bool hasRoom(NodeId node, TaskId task) const { return known_.seen(node, node, task, book()).available; }
     [[nodiscard]] bool onItsWay(TaskId task) const {
-        return std::any_of(requests_.begin(), requests_.end(), [task](const auto& r) { return r.second.task == task; });
+        return ranges::any_of(requests_, [task](const auto& r) { return r.second.task == task; });
     }
     // False when the raylet knows of no room for it.
     bool passOn(const View& view, TaskId task, NodeId raylet) {
@@ -162,7 +163,7 @@ private:
     // A request that was passed on has arrived: the task moves if there is room, else it waits where it did.
     void moveOn(const View& view, const Request& request) {
         std::vector<TaskId>& there = waiting_[request.first.index()];
-        const auto waits = std::find(there.begin(), there.end(), request.task);
+        const auto waits = ranges::find(there, request.task);
         if (waits == there.end() || !couldRun(view, request.task, request.target)) return;
         if (!hasRoom(request.target, request.task)) return;
         there.erase(waits);

@@ -16,6 +16,7 @@
 #include <optional>
 #include <set>
 
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/schedule/frameworks/locality.h"
 #include "core/schedule/frameworks/locality_ladder.h"
@@ -146,7 +147,7 @@ private:
     }
     // An idle node could take a task of the stage if it were less particular.
     [[nodiscard]] bool anyWaitsFor(TaskSet& set, const std::vector<NodeId>& offers) {
-        return std::any_of(offers.begin(), offers.end(), [&](NodeId node) {
+        return ranges::any_of(offers, [&](NodeId node) {
             const auto fits = [&](TaskId task) { return idle().fits(task, node); };
             return idle().has(node) && set.pending().first(node, Locality::any, idle().widest(node), fits).task.valid();
         });

@@ -2,6 +2,7 @@
 #include <array>
 #include <set>
 
+#include "core/base/ranges.h"
 #include "core/schedule/heuristics/optimistic_cost.h"
 #include "core/schedule/heuristics/ready_count.h"
 #include "core/schedule/heuristics/ready_tree.h"
@@ -169,10 +170,10 @@ private:
         for (std::size_t p = 0; p < m_; ++p) {
             if (options[p].finish.isNever() || options[p].score != least) continue;
             const auto same = [&](std::size_t q) { return twin_[q] == twin_[p] && tree.freeAlike(q, p); };
-            if (std::none_of(equal.begin(), equal.end(), same)) equal.push_back(p);
+            if (ranges::none_of(equal, same)) equal.push_back(p);
         }
         if (equal.size() == 1) return *best;
-        const bool twins = std::all_of(equal.begin(), equal.end(), [&](std::size_t p) { return twin_[p] == twin_[equal.front()]; });
+        const bool twins = ranges::all_of(equal, [&](std::size_t p) { return twin_[p] == twin_[equal.front()]; });
         if (twins) return options[worstForOthers(tree, equal)];
         double others = -1;
         for (const std::size_t p : equal) {

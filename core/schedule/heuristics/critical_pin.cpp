@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/schedule/planning/priority_order.h"
 
 namespace loom {
@@ -58,7 +59,7 @@ CriticalPin criticalPin(const Estimator& estimate, const std::vector<double>& pr
 
 Candidate* CriticalPin::option(TaskId task, std::span<Candidate> options) const {
     if (!isCritical[task.index()]) return nullptr;
-    const auto it = std::find_if(options.begin(), options.end(), [&](const Candidate& c) { return c.node == node; });
+    const auto it = ranges::find_if(options, [&](const Candidate& c) { return c.node == node; });
     return it->finish.isNever() ? nullptr : &*it;
 }
 

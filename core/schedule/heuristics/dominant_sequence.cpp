@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/ranges.h"
 #include "core/schedule/planning/priority_order.h"
 
 namespace loom {
@@ -37,7 +38,7 @@ public:
             free_.erase(free_.begin());
             announce(task);
         }
-        std::erase_if(out_.clusters, [](const auto& cluster) { return cluster.empty(); });
+        ranges::erase_if(out_.clusters, [](const auto& cluster) { return cluster.empty(); });
         for (std::size_t c = 0; c < out_.clusters.size(); ++c)
             for (const TaskId task : out_.clusters[c]) out_.clusterOf[task.index()] = c;
         for (const double finish : finish_) out_.makespan = std::max(out_.makespan, finish);
@@ -99,7 +100,7 @@ private:
         Merge best{{}, tlevel_[task.index()]};
         bool joins = false;
         const auto runsBefore = [&](TaskId a, TaskId b) { return std::pair(tlevel_[a.index()], a) < std::pair(tlevel_[b.index()], b); };
-        std::erase_if(edges, [&](EdgeId edge) { return clusterOf(graph_.source(edge)) == cluster; });
+        ranges::erase_if(edges, [&](EdgeId edge) { return clusterOf(graph_.source(edge)) == cluster; });
         std::vector<TaskId> movers;  // the senders of the edges before `next`
         for (auto next = edges.begin(); cluster != kNone && cluster != forbidden; ++next) {
             if (const double rest = next == edges.end() ? 0 : arrival(*next); rest < best.tlevel) {
@@ -110,7 +111,7 @@ private:
             }
             if (next == edges.end() || graph_.successors(graph_.source(*next)).size() > 1) break;
             const TaskId parent = graph_.source(*next);
-            movers.insert(std::upper_bound(movers.begin(), movers.end(), parent, runsBefore), parent);
+            movers.insert(ranges::upper_bound(movers, parent, runsBefore), parent);
         }
         if (!joins) {
             cluster = out_.clusters.size();

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/schedule/schedulers.h"
 #include "core/schedule/search_budget.h"
 #include "core/schedule/planning/static_scheduler.h"
@@ -102,7 +103,7 @@ private:
             return x != y ? x < y : members_[a].task < members_[b].task;
         };
         const std::vector<std::size_t>& members = parts_[worker].members;
-        return static_cast<std::size_t>(std::lower_bound(members.begin(), members.end(), member, before) - members.begin());
+        return static_cast<std::size_t>(ranges::lower_bound(members, member, before) - members.begin());
     }
     // When the node would complete its part with one member more; not before `limit` if it would not be sooner.
     [[nodiscard]] Time endWith(std::size_t worker, std::size_t member, Time limit) {
@@ -237,7 +238,7 @@ public:
         for (const TaskId task : priorityOrder(schedule.graph(), priorities_)) {
             if (schedule.cancelled()) return;
             const TaskSpan parents = schedule.graph().predecessors(task);
-            if (std::any_of(parents.begin(), parents.end(), [&](TaskId p) { return inGroup[p.index()]; })) close();
+            if (ranges::any_of(parents, [&](TaskId p) { return inGroup[p.index()]; })) close();
             group.push_back(task);
             inGroup[task.index()] = true;
         }

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/schedule/schedulers.h"
 #include "core/schedule/planning/static_scheduler.h"
 
@@ -77,7 +78,7 @@ private:
             if (idle + duration > placed.start) continue;  // most tasks are too long, and need no look at the other nodes
             const std::span<Candidate> options = behind(task);
             const auto own =
-                std::find_if(options.begin(), options.end(), [&](const Candidate& c) { return c.node == placed.node; });
+                ranges::find_if(options, [&](const Candidate& c) { return c.node == placed.node; });
             own->start = schedule_.timeline(placed.node).earliest(idle, duration, schedule_.needs(task, placed.node));
             own->finish = own->start + duration;
             if (own->finish > placed.start || own->start == placed.start) continue;

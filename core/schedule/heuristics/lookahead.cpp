@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/schedule/schedulers.h"
 #include "core/schedule/planning/static_scheduler.h"
@@ -58,7 +59,7 @@ private:
 
     [[nodiscard]] std::size_t workerOf(NodeId node) const {
         const std::vector<NodeId>& workers = schedule_.workers();
-        return static_cast<std::size_t>(std::lower_bound(workers.begin(), workers.end(), node) - workers.begin());
+        return static_cast<std::size_t>(ranges::lower_bound(workers, node) - workers.begin());
     }
     void readyWithout(Child& child) const {
         const Estimator& estimate = schedule_.estimate();

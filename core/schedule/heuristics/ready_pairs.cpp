@@ -1,8 +1,9 @@
 #include "core/schedule/heuristics/ready_pairs.h"
 
-#include <algorithm>
 #include <cmath>
 #include <optional>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -84,7 +85,7 @@ ReadyPairs::Choice ReadyPairs::take() {
 
 void ReadyPairs::nodeTaken(NodeId node) {
     const std::vector<NodeId>& workers = schedule_.workers();
-    const auto at = static_cast<std::size_t>(std::lower_bound(workers.begin(), workers.end(), node) - workers.begin());
+    const auto at = static_cast<std::size_t>(ranges::lower_bound(workers, node) - workers.begin());
     for (auto& [kind, queues] : kinds_) {
         const auto& [like, row] = queues;
         renew(queues.second[at], like, node);

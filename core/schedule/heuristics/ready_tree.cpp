@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 void ScoreTree::add(TaskId task, const std::vector<double>& after, const std::vector<double>& least, double order) {
@@ -113,7 +115,7 @@ void ReadyTree::remove(TaskId task) {
 
 void ReadyTree::nodeTaken(NodeId node) {
     const std::vector<NodeId>& workers = schedule_.workers();
-    const auto at = static_cast<std::size_t>(std::lower_bound(workers.begin(), workers.end(), node) - workers.begin());
+    const auto at = static_cast<std::size_t>(ranges::lower_bound(workers, node) - workers.begin());
     for (auto& [needs, kind] : kinds_) {
         kind.idle[at] = idleFor(kind.like, node);
         for (std::size_t i = 0; i < workers.size() && schedule_.isSpread(kind.like); ++i)
@@ -122,8 +124,7 @@ void ReadyTree::nodeTaken(NodeId node) {
 }
 
 bool ReadyTree::freeAlike(std::size_t worker, std::size_t other) const {
-    return std::all_of(kinds_.begin(), kinds_.end(),
-                       [&](const auto& kind) { return kind.second.idle[worker] == kind.second.idle[other]; });
+    return ranges::all_of(kinds_, [&](const auto& kind) { return kind.second.idle[worker] == kind.second.idle[other]; });
 }
 
 double ReadyTree::idleOfAll(std::size_t worker) const {

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "core/base/hash.h"
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/schedule/heuristics/ready_count.h"
 #include "core/schedule/schedulers.h"
@@ -40,14 +41,14 @@ public:
         ++size_;
         kindOf_[task.index()] = kind;
         std::vector<Share>& shares = blocks_[task.index() / kBlock];
-        const auto share = std::find_if(shares.begin(), shares.end(), [&](const Share& s) { return s.kind == kind; });
+        const auto share = ranges::find_if(shares, [&](const Share& s) { return s.kind == kind; });
         if (share == shares.end()) shares.push_back({kind, 1});
         else ++share->tasks;
     }
     void remove(TaskId task) {
         const std::uint32_t kind = std::exchange(kindOf_[task.index()], kNone);
         std::vector<Share>& shares = blocks_[task.index() / kBlock];
-        const auto share = std::find_if(shares.begin(), shares.end(), [&](const Share& s) { return s.kind == kind; });
+        const auto share = ranges::find_if(shares, [&](const Share& s) { return s.kind == kind; });
         if (--share->tasks == 0) {
             *share = shares.back();
             shares.pop_back();
@@ -58,7 +59,7 @@ public:
     // The node took a task: there others finish later now, and those of several parts anywhere.
     void renew(NodeId node) {
         const std::vector<NodeId>& workers = schedule_.workers();
-        const auto worker = static_cast<std::size_t>(std::lower_bound(workers.begin(), workers.end(), node) - workers.begin());
+        const auto worker = static_cast<std::size_t>(ranges::lower_bound(workers, node) - workers.begin());
         for (const std::uint32_t kind : live_) {
             Kind& row = kinds_[kind];
             if (schedule_.isSpread(row.like)) {

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/device_cost.h"
 #include "core/schedule/online/ready_book.h"
 #include "core/schedule/registry_row.h"
@@ -34,7 +35,7 @@ struct ProcessorQueue {
     [[nodiscard]] std::size_t size() const { return waiting.size() + running; }
     [[nodiscard]] double secondsLeft(double now) const { return waitingSeconds + std::max(0.0, runningEnds - running * now); }
     [[nodiscard]] double setupFor(KindId kind) const {
-        return (!startsEmpty && assigned.size() < units) || std::ranges::count(assigned, kind) > 0 ? 0 : setup;
+        return (!startsEmpty && assigned.size() < units) || ranges::count(assigned, kind) > 0 ? 0 : setup;
     }
     // The number of arrival of the oldest waiting task of the kind, or `arrivals`.
     [[nodiscard]] std::uint64_t oldestOf(KindId kind) const {
@@ -104,7 +105,7 @@ private:
         for (const TaskId task : fresh) ++alike[graph_->kind(task)];
         const double longestRun = tasksPerSetup(fresh, alike.size());
         for (const TaskId task : fresh) assign(view, task, alike[graph_->kind(task)]--, longestRun);
-        std::erase_if(unqueued_, [&](TaskId task) { return idle().any() && idle().mayFit(task) && placeAtOnce(view, task); });
+        ranges::erase_if(unqueued_, [&](TaskId task) { return idle().any() && idle().mayFit(task) && placeAtOnce(view, task); });
         for (const NodeId node : view.estimate.workers())
             if (idle().has(node))
                 for (ProcessorQueue& queue : queues_[node.index()]) serve(view, queue);
@@ -230,7 +231,7 @@ private:
             ++queue.running;
             queue.runningEnds += end;
             queue.lastBegun = graph_->kind(task);
-            if (const auto same = std::ranges::find(queue.loaded, queue.lastBegun); same != queue.loaded.end())
+            if (const auto same = ranges::find(queue.loaded, queue.lastBegun); same != queue.loaded.end())
                 queue.loaded.erase(same);
             else if (!queue.loaded.empty() && queue.running + queue.loaded.size() > queue.capacity())
                 queue.loaded.erase(queue.loaded.begin());

@@ -1,10 +1,10 @@
 // A node's deque under work stealing, in which the task that fits nearest to either end is found without testing all others.
 #pragma once
 
-#include <algorithm>
 #include <deque>
 #include <map>
 
+#include "core/base/ranges.h"
 #include "core/schedule/online/width_queue.h"
 
 namespace loom {
@@ -28,7 +28,7 @@ public:
             fromBottom_.erase({}, mirrored(found.mapped()));
         } else if (!unclassified_.empty() && unclassified_.back().task == task) {
             unclassified_.pop_back();
-        } else if (const auto at = std::ranges::find(unclassified_, task, &Entry::task); at != unclassified_.end()) {
+        } else if (const auto at = ranges::find(unclassified_, task, &Entry::task); at != unclassified_.end()) {
             unclassified_.erase(at);
         }
     }

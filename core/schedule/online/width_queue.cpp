@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cassert>
 
+#include "core/base/function.h"
+
 namespace loom {
 
 void WidthQueue::insert(CoreWidth width, const Entry& entry) {
@@ -74,7 +76,7 @@ WidthQueue::Entries* WidthQueue::offerAt(Cursor& cursor, const Test& fits, const
     return nullptr;
 }
 
-void WidthQueue::serve(const std::function<std::uint32_t()>& free, const Test& fits, const Test& take) {
+void WidthQueue::serve(const Function<std::uint32_t()>& free, const Test& fits, const Test& take) {
     const auto later = [](const Cursor& a, const Cursor& b) { return *b.at < *a.at; };
     const auto push = [&](const Cursor& cursor) {
         if (cursor.at == cursor.list->end()) return;

@@ -3,11 +3,11 @@
 
 #include <compare>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <set>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/id.h"
 
 namespace loom {
@@ -27,7 +27,7 @@ public:
         TaskId smallest = TaskId::none();  // RequestClasses::smallestLike(task), or none()
         friend bool operator<(const Entry& a, const Entry& b) { return a.order != b.order ? a.order < b.order : a.task < b.task; }
     };
-    using Test = std::function<bool(TaskId)>;
+    using Test = Function<bool(TaskId)>;
 
     void insert(CoreWidth width, const Entry& entry);
     void erase(CoreWidth width, const Entry& entry);
@@ -39,7 +39,7 @@ public:
     [[nodiscard]] TaskId first(CoreWidth free, const Test& fits) const;
     // Offers in order the tasks whose total width is at most free(), which may only fall, and erases those that take() takes.
     // After a refusal, the rest of the task's class is passed over unless fits() holds for its smallest task.
-    void serve(const std::function<std::uint32_t()>& free, const Test& fits, const Test& take);
+    void serve(const Function<std::uint32_t()>& free, const Test& fits, const Test& take);
 
 private:
     using Entries = std::set<Entry>;

@@ -1,7 +1,6 @@
 #include "core/schedule/planning/candidates.h"
 
-#include <algorithm>
-
+#include "core/base/ranges.h"
 #include "core/schedule/search_report.h"
 
 namespace loom {
@@ -10,7 +9,7 @@ namespace {
 
 bool comparesPairs(const std::string& name) {
     const std::initializer_list<const char*> slow = {"lookahead-heft", "sufferage", "bil", "gdl", "wba"};
-    return std::find(slow.begin(), slow.end(), name) != slow.end();
+    return ranges::find(slow, name) != slow.end();
 }
 
 bool isCandidate(const Scheduler& scheduler) { return scheduler.isStatic() && searchReport(scheduler) == nullptr; }
@@ -34,7 +33,7 @@ std::vector<std::string> allNames() {
     std::vector<std::string> names;
     for (const RegistryEntry& entry : schedulerRegistry()) {
         const bool searches =
-            std::any_of(entry.params.begin(), entry.params.end(), [](const ParamDef& p) { return p.name == "of"; });
+            ranges::any_of(entry.params, [](const ParamDef& p) { return p.name == "of"; });
         if (searches) continue;  // made of others: would ask for this list again
         if (isCandidate(**makeScheduler(Spec{entry.name, {}}))) names.push_back(entry.name);
     }
@@ -53,7 +52,7 @@ Result<std::vector<NamedScheduler>> schedulersOf(const std::string& text) {
         if (!scheduler) return scheduler.error();
         if (!isCandidate(**scheduler))
             return failure("'%1' cannot be a candidate: it decides online or searches itself", {name});
-        if (std::any_of(out.begin(), out.end(), [&](const NamedScheduler& known) { return known.name == name; }))
+        if (ranges::any_of(out, [&](const NamedScheduler& known) { return known.name == name; }))
             return failure("'%1' is named twice", {name});
         out.push_back({name, std::move(*scheduler), comparesPairs(spec->name)});
     }

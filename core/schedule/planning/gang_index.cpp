@@ -1,15 +1,15 @@
 #include "core/schedule/planning/gang_index.h"
 
-#include <algorithm>
 #include <string_view>
 #include <unordered_map>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/pieces.h"
 
 namespace loom {
 
 bool hasGangs(const TaskGraph& graph) {
-    return std::ranges::any_of(graph.distinctTerms(), [](const TaskTerms& terms) { return !terms.together.empty(); });
+    return ranges::any_of(graph.distinctTerms(), [](const TaskTerms& terms) { return !terms.together.empty(); });
 }
 
 GangIndex::GangIndex(const TaskGraph& graph) {

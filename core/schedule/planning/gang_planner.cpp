@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -74,8 +76,7 @@ Time GangPlanner::commonStart(const Members& members) const {
         before = start;
         for (const Claim& claim : claims) start = schedule_.timeline(claim.node).earliest(start, claim.lasts, claim.needs);
     }
-    return std::ranges::any_of(claims, [&](const Claim& claim) { return (start + claim.lasts).isNever(); }) ? Time::never()
-                                                                                                            : start;
+    return ranges::any_of(claims, [&](const Claim& claim) { return (start + claim.lasts).isNever(); }) ? Time::never() : start;
 }
 
 void GangPlanner::trySooner(Members& best, Time& start) {

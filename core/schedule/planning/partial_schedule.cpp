@@ -5,6 +5,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/schedule/earlier_work.h"
 #include "core/schedule/part_capacity.h"
 #include "core/schedule/task_shapes.h"
@@ -233,7 +234,7 @@ void PartialSchedule::placeMember(TaskId task, std::span<const NodeParts> nodes,
     if (wants(task)) {
         const Candidate chosen{first, dataReady(task, first), start, start + duration, (start + duration).seconds()};
         const std::span<Candidate> options = candidates(task);
-        *std::ranges::find(options, first, &Candidate::node) = chosen;
+        *ranges::find(options, first, &Candidate::node) = chosen;
         record(task, chosen, 0, options);
     }
     ++step_;

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/model/graph/graph_builder.h"
 
 namespace loom {
@@ -56,8 +57,7 @@ void addObjectsAndEdges(const TaskGraph& all, const GraphPiece& piece, const std
         builder.addData(std::string(all.dataName(data)), all.dataBytes(data), own(all.producer(data)));
     for (const TaskId task : piece.tasks()) {
         for (const DataId data : all.inputs(task))
-            builder.addInput(own(task), DataId(static_cast<std::size_t>(std::lower_bound(objects.begin(), objects.end(), data) -
-                                                                        objects.begin())));
+            builder.addInput(own(task), DataId(static_cast<std::size_t>(ranges::lower_bound(objects, data) - objects.begin())));
         for (const TaskId parent : all.predecessors(task))
             if (piece.has(parent)) builder.addEdge(own(parent), own(task));
     }

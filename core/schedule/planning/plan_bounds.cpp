@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/schedule/part_capacity.h"
 
 namespace loom {
@@ -33,7 +34,7 @@ PlanBounds::PlanBounds(const Estimator& estimate)
             shortest[task.index()] = std::min(shortest[task.index()], estimate.computeTime(task, node));
         const TaskSpan parents = graph.predecessors(task);
         if (shortest[task.index()].isNever() ||
-            std::any_of(parents.begin(), parents.end(), [&](TaskId t) { return !isPart[t.index()]; }) || (parted && isTooWide(estimate, task)))
+            ranges::any_of(parents, [&](TaskId t) { return !isPart[t.index()]; }) || (parted && isTooWide(estimate, task)))
             continue;
         isPart[task.index()] = true;
         tasks.push_back(task);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/schedule/planning/gang_index.h"
 #include "core/schedule/rehearsal.h"
 #include "core/schedule/schedulers.h"
@@ -53,18 +54,18 @@ bool PlanDecoder::reassign(PlanCode& code, const Step& step, RandomStream& rando
     const std::vector<NodeId>& nodes = able_[step.task.index()];
     if (nodes.size() < 2) return false;
     // Any but the one it has.
-    const auto own = std::find(nodes.begin(), nodes.end(), step.from) - nodes.begin();
+    const auto own = ranges::find(nodes, step.from) - nodes.begin();
     const std::size_t drawn = random.below(nodes.size() - 1);
     code.node[step.task.index()] = nodes[drawn + (drawn >= static_cast<std::size_t>(own) ? 1 : 0)];
     return true;
 }
 
 void PlanDecoder::reorder(PlanCode& code, TaskId task, RandomStream& random) const {
-    const auto at = std::find(code.order.begin(), code.order.end(), task);
+    const auto at = ranges::find(code.order, task);
     const TaskSpan parents = graph_.predecessors(task);
     const TaskSpan children = graph_.successors(task);
     const auto isOneOf = [](const TaskSpan& span, TaskId other) {
-        return std::find(span.begin(), span.end(), other) != span.end();
+        return ranges::find(span, other) != span.end();
     };
     auto first = at;
     while (first != code.order.begin() && !isOneOf(parents, *std::prev(first))) --first;

@@ -1,5 +1,7 @@
 #include "core/schedule/planning/slot_timeline.h"
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -30,7 +32,7 @@ Time SlotEnds::availableMany(std::uint32_t cores) const {
 }
 
 bool Scarce::any() const {
-    return memory || std::any_of(devices.begin(), devices.end(), [](const auto& count) { return count.has_value(); });
+    return memory || ranges::any_of(devices, [](const auto& count) { return count.has_value(); });
 }
 
 SlotTimeline::SlotTimeline(std::uint32_t cores, Fill fill, const Scarce& scarce) : slots_(emptySlots(cores, fill)) {

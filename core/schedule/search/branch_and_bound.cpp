@@ -13,6 +13,7 @@
 #include <string>
 #include <unordered_set>
 
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/schedule/search/exact_state.h"
 #include "core/schedule/planning/gang_index.h"
@@ -123,7 +124,7 @@ private:
                 child.bound = Time::never();
             state_.undo();
         }
-        std::erase_if(children, [&](const ExactState::Option& child) { return child.bound >= report_.makespan(); });
+        ranges::erase_if(children, [&](const ExactState::Option& child) { return child.bound >= report_.makespan(); });
         const auto level = [&](const ExactState::Option& o) {
             return problem_.shortest[o.task.index()] + problem_.tail[o.task.index()];
         };

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/hash.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -77,7 +78,7 @@ void ExactState::options(std::vector<Option>& out) const {
 
 void ExactState::place(const Option& option) {
     const std::size_t t = option.task.index();
-    const auto at = std::find(ready_.begin(), ready_.end(), option.task);
+    const auto at = ranges::find(ready_, option.task);
     const std::size_t width = problem_.graph.cores(option.task);
     const auto first = slots_.begin() + static_cast<std::ptrdiff_t>(firstSlot_[option.worker]);
     const auto last = slots_.begin() + static_cast<std::ptrdiff_t>(firstSlot_[option.worker + 1]);

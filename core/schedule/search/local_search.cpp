@@ -3,6 +3,7 @@
 #include <cmath>
 #include <map>
 
+#include "core/base/ranges.h"
 #include "core/schedule/planning/priority_order.h"
 #include "core/schedule/schedulers.h"
 #include "core/schedule/search/search_scheduler.h"
@@ -112,7 +113,7 @@ private:
         Ready ready;
         const auto add = [&](TaskId task) {
             const std::pair<double, TaskId> entry(ranks[task.index()], task);
-            ready.insert(std::lower_bound(ready.begin(), ready.end(), entry), entry);
+            ready.insert(ranges::lower_bound(ready, entry), entry);
         };
         for (std::size_t i = 0; i < missing.size(); ++i) {
             missing[i] = graph.predecessors(TaskId(i)).size();
@@ -136,7 +137,7 @@ private:
     TaskId drawTask(Ready& ready, RandomStream& random) const {
         const double high = ready.back().first;
         const double limit = high - alpha_ * (high - ready.front().first);
-        const auto good = std::lower_bound(ready.begin(), ready.end(), std::pair(limit, TaskId(0)));
+        const auto good = ranges::lower_bound(ready, std::pair(limit, TaskId(0)));
         const auto drawn = good + static_cast<std::ptrdiff_t>(random.below(static_cast<std::uint64_t>(ready.end() - good)));
         const TaskId task = drawn->second;
         ready.erase(drawn);

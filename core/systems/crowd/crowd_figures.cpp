@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/money_text.h"
+#include "core/base/ranges.h"
 #include "core/domains/crowd/agreement.h"
 #include "core/domains/durability/durability_text.h"
 #include "core/systems/crowd/crowd_plan.h"
@@ -67,7 +68,7 @@ private:
     }
     [[nodiscard]] double withFee(double pay) const { return pay * (1 + plan_.settings.fee); }
     [[nodiscard]] double decidedBy(DecidedBy by) const {
-        return static_cast<double>(std::ranges::count(ledger_.decisions, by, &CrowdDecision::by));
+        return static_cast<double>(ranges::count(ledger_.decisions, by, &CrowdDecision::by));
     }
     [[nodiscard]] double applied(CrowdRule rule) const { return totals_.timesApplied(rule, rule); }
     [[nodiscard]] bool isByPeople(std::uint32_t item) const {
@@ -114,7 +115,7 @@ private:
         constexpr const char* kNames[] = {"majorityAccuracy", "weightedAccuracy", "dawidSkeneAccuracy"};
         const double judged = sum(&PersonTally::judged);
         addRatio("answerAccuracy", sum(&PersonTally::right), judged, kShareUnit);
-        if (judged > 0 && std::ranges::any_of(kNames, [&](const char* name) { return totals_.wants(name); })) {
+        if (judged > 0 && ranges::any_of(kNames, [&](const char* name) { return totals_.wants(name); })) {
             const LabelSet votes = ledger_.labelSet(plan_.settings.modelVotes);
             for (const Aggregation method : kAggregations)
                 addShare(kNames[static_cast<std::size_t>(method)],
@@ -152,7 +153,7 @@ private:
             spamPay += people_[person].earned;
         }
         add("banned", caught + wronged);
-        if (std::ranges::none_of(plan_.people, &CrowdMember::replays)) {  // a recorded set does not say who is honest
+        if (ranges::none_of(plan_.people, &CrowdMember::replays)) {  // a recorded set does not say who is honest
             add("spammers", spammers);
             add("spammersCaught", caught);
             add("honestBanned", wronged);
@@ -163,8 +164,7 @@ private:
     }
 
     void addLosses() {
-        const auto counted =
-            std::ranges::count_if(ledger_.answers, [&](const CrowdAnswer& each) { return ledger_.counts(each); });
+        const auto counted = ranges::count_if(ledger_.answers, [&](const CrowdAnswer& each) { return ledger_.counts(each); });
         add("struckOut", sum(&PersonTally::answers) - static_cast<double>(counted));
         add("leasesRunOut", applied(CrowdRule::leaseRanOut));
         add("timeLimitsHit", applied(CrowdRule::timeUp));
@@ -220,7 +220,7 @@ Message crowdSummary(const CrowdPlan& plan, std::span<const Figure> figures, dou
 
 std::vector<std::string> crowdKeyFigures(const CrowdPlan& plan) {
     std::vector<std::string> names{"cost", "answersPerItem"};
-    if (std::ranges::any_of(plan.job->items, [](const LabelItem& item) { return item.truth != kNoLabel; }))
+    if (ranges::any_of(plan.job->items, [](const LabelItem& item) { return item.truth != kNoLabel; }))
         names.insert(names.begin(), "accuracy");
     if (!plan.job->models.empty()) names.emplace_back("modelLabelled");
     return names;

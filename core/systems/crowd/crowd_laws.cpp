@@ -9,7 +9,9 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/domains/crowd/crowd_formulas.h"
 #include "core/domains/crowd/person_answer.h"
@@ -57,7 +59,7 @@ constexpr CrowdFormulaText kCrowdFormulaTexts[] = {
 class CrowdLaws {
 public:
     explicit CrowdLaws(const CrowdPlan& plan)
-        : plan_(plan), settings_(plan.settings), isRecorded_(std::ranges::any_of(plan.people, &CrowdMember::replays)) {
+        : plan_(plan), settings_(plan.settings), isRecorded_(ranges::any_of(plan.people, &CrowdMember::replays)) {
         sortItems();
         sortPeople();
         groupItems();
@@ -96,14 +98,14 @@ private:
     [[nodiscard]] const CrowdFormulaText& words() const {
         return kCrowdFormulaTexts[static_cast<std::size_t>(settings_.redundancy)];
     }
-    [[nodiscard]] bool anyAsked(const std::function<bool(const Person&)>& holds) const {
-        return !left_.empty() && std::ranges::any_of(asked_, [&](const CrowdShare& each) { return holds(*each.person); });
+    [[nodiscard]] bool anyAsked(const Function<bool(const Person&)>& holds) const {
+        return !left_.empty() && ranges::any_of(asked_, [&](const CrowdShare& each) { return holds(*each.person); });
     }
     [[nodiscard]] double withKnown(double answers) const {
         return answers / (1 - settings_.gold) + std::min(answers, static_cast<double>(asked_.size())) * settings_.screening;
     }
     // The mean of `of`, weighted by each person's answers.
-    [[nodiscard]] double meanOf(const std::function<double(std::size_t)>& of) const {
+    [[nodiscard]] double meanOf(const Function<double(std::size_t)>& of) const {
         double sum = 0, answers = 0;
         for (std::size_t i = 0; i < asked_.size(); ++i) {
             if (asked_[i].answers == 0) continue;
@@ -202,7 +204,7 @@ private:
                 return true;
             return settings_.gold > 0 && settings_.discards && known >= settings_.banAfter && chance < settings_.banBelow;
         };
-        return !isRecorded_ && !std::ranges::all_of(asked_, isHopeless) && std::erase_if(asked_, isHopeless) > 0;
+        return !isRecorded_ && !ranges::all_of(asked_, isHopeless) && ranges::erase_if(asked_, isHopeless) > 0;
     }
 
     [[nodiscard]] bool isReached(const laws::VoteCounts& votes) const {
@@ -304,7 +306,7 @@ private:
                                     Text("people differ, and the formula gives everybody the mean accuracy")},
                                    {anyAsked([](const Person& person) { return !isOneCoin(person); }),
                                     Text("the formula spreads mistakes evenly over the classes")},
-                                   {!isRecorded_ && std::ranges::any_of(asked_, tires), Text("in the formula nobody tires")},
+                                   {!isRecorded_ && ranges::any_of(asked_, tires), Text("in the formula nobody tires")},
                                    {settings_.join && settings_.join != Aggregation::majority && !left_.empty(),
                                     Text("the formula counts all votes alike")},
                                    {isOverBudget(votes), Text("the budget ends the run earlier")}});

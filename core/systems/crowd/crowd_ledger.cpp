@@ -3,6 +3,7 @@
 #include <cmath>
 #include <limits>
 
+#include "core/base/ranges.h"
 #include "core/systems/crowd/crowd_plan.h"
 
 namespace loom {
@@ -139,7 +140,7 @@ LabelSet CrowdLedger::labelSet(bool withModels) const {
 Verdicts CrowdLedger::verdicts() const {
     LabelSet set = labelSet(plan_.settings.modelVotes);
     // Where a model speaks alone it would seem to be always right.
-    std::erase_if(set.votes, [this](const Vote& vote) { return decisions[vote.item].rule == CrowdRule::byModel; });
+    ranges::erase_if(set.votes, [this](const Vote& vote) { return decisions[vote.item].rule == CrowdRule::byModel; });
     Verdicts joined = aggregate(set, plan_.settings.join.value_or(Aggregation::majority));
     joined.accuracy.resize(plan_.people.size());
     for (std::uint32_t item = 0; item < plan_.items(); ++item) {

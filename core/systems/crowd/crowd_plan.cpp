@@ -6,6 +6,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/statistics.h"
 #include "core/domains/crowd/person_answer.h"
@@ -48,7 +49,7 @@ Status placeCrowd(CrowdPlan& plan, const Platform& platform) {
 void keepExpertsForTies(CrowdPlan& plan) {
     if (plan.settings.ties != TieRule::expert) return;
     const auto isExpert = [](const CrowdMember& member) { return member.traits.kind == PersonKind::expert; };
-    if (std::ranges::any_of(plan.people, isExpert) && !std::ranges::all_of(plan.people, isExpert)) {
+    if (ranges::any_of(plan.people, isExpert) && !ranges::all_of(plan.people, isExpert)) {
         for (CrowdMember& member : plan.people) member.adjudicates = isExpert(member);
         return;
     }
@@ -86,7 +87,7 @@ Status keepYourAnswers(CrowdPlan& plan, std::span<const GivenAnswer> answers) {
         const std::string place = "yourAnswers[" + std::to_string(i) + "]";
         const auto item = items.find(answer.item);
         if (item == items.end()) return failureAt(place, "the job has no item '%1'", {answer.item});
-        const auto named = std::ranges::find(classes, answer.label);
+        const auto named = ranges::find(classes, answer.label);
         if (named == classes.end() && !answer.label.empty()) return failureAt(place, "the job has no class '%1'", {answer.label});
         const Label label = answer.label.empty() ? kNoLabel : static_cast<Label>(named - classes.begin());
         plan.kept[item->second].push_back({plan.you, label, answer.seconds});
@@ -114,8 +115,8 @@ Status keepAnswers(CrowdPlan& plan, const SystemInput& input) {
 
 // Simulated answers are drawn from the truth.
 Status requireTruth(const CrowdPlan& plan, const Platform& platform) {
-    const auto item = std::ranges::find(plan.job->items, kNoLabel, &LabelItem::truth);
-    const auto member = std::ranges::find_if(
+    const auto item = ranges::find(plan.job->items, kNoLabel, &LabelItem::truth);
+    const auto member = ranges::find_if(
         plan.people, [](const CrowdMember& each) { return !each.replays && each.traits.kind != PersonKind::you; });
     if (item == plan.job->items.end() || member == plan.people.end()) return Done{};
     return failure(
@@ -128,8 +129,7 @@ Status requireTruth(const CrowdPlan& plan, const Platform& platform) {
 void askAllRecorded(CrowdPlan& plan) {
     std::size_t most = 0;
     for (const std::vector<KeptAnswer>& answers : plan.kept)
-        most =
-            std::max(most, answers.size() - static_cast<std::size_t>(std::ranges::count(answers, plan.you, &KeptAnswer::person)));
+        most = std::max(most, answers.size() - static_cast<std::size_t>(ranges::count(answers, plan.you, &KeptAnswer::person)));
     if (most == 0) return;
     most += (plan.you != kNoPerson ? 1 : 0) + (plan.settings.modelVotes ? plan.job->models.size() : 0);
     plan.settings.answers = static_cast<std::uint32_t>(std::min<std::size_t>(most, plan.settings.most));
@@ -159,7 +159,7 @@ bool bansMostHonestPeople(const CrowdPlan& plan) {
 // Turns gold items on if the crowd has cheats, unless honest people would fail them too.
 void guardAgainstCheats(CrowdPlan& plan) {
     constexpr double kUsualGold = 0.1;  // an assumed share
-    if (plan.settings.screening == 0 && std::ranges::any_of(plan.people, isSimulatedCheat) && !bansMostHonestPeople(plan))
+    if (plan.settings.screening == 0 && ranges::any_of(plan.people, isSimulatedCheat) && !bansMostHonestPeople(plan))
         plan.settings.gold = kUsualGold;
 }
 
@@ -173,7 +173,7 @@ Status chooseGoldItems(CrowdPlan& plan) {
     for (std::uint32_t item = 0; item < plan.items(); ++item)
         if (plan.truthOf(item) != kNoLabel) withTruth.push_back(item);
     if (withTruth.empty()) return failure("crowd: `gold` and `screening` need items whose truth is known, and the job has none");
-    if (std::ranges::any_of(plan.people, &CrowdMember::replays)) {
+    if (ranges::any_of(plan.people, &CrowdMember::replays)) {
         count = std::min(count, withTruth.size());
         plan.warnings.push_back(
             Message("gold items are items of the recorded set, so people are tested on answers that also count"));
@@ -304,7 +304,7 @@ ModelGuess CrowdPlan::guessOf(std::uint32_t item) const {
 }
 
 const KeptAnswer* CrowdPlan::keptAnswer(std::uint32_t item, std::uint32_t person) const {
-    const auto found = std::ranges::lower_bound(kept[item], person, {}, &KeptAnswer::person);
+    const auto found = ranges::lower_bound(kept[item], person, {}, &KeptAnswer::person);
     return found != kept[item].end() && found->person == person ? &*found : nullptr;
 }
 

@@ -9,6 +9,7 @@
 #include <unordered_set>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/systems/crowd/crowd_messages.h"
 #include "core/systems/crowd/crowd_plan.h"
 
@@ -150,7 +151,7 @@ private:
         earn(settings_.bonus);
         if (plan_.isKnown(task)) return gets(", which is a gold item");
         SeenItem& item = items_[task];
-        const auto given = std::ranges::find(item.answers, person, &SeenAnswer::person);
+        const auto given = ranges::find(item.answers, person, &SeenAnswer::person);
         if (given == item.answers.end()) return gets(" without an answer");
         if (given->hasBonus) gets(" again");
         if (item.decided != given->label) gets(", which is not decided that way");
@@ -182,7 +183,7 @@ private:
 
     void reopen(std::uint32_t person, std::uint32_t task) {
         SeenItem& item = items_[task];
-        if (person == kNoPerson || counts({person}) || std::ranges::count(item.answers, person, &SeenAnswer::person) == 0)
+        if (person == kNoPerson || counts({person}) || ranges::count(item.answers, person, &SeenAnswer::person) == 0)
             blame("decided once", itemName(task) + " is opened again although none of its answers is discarded");
         item.decided.reset();
     }
@@ -215,9 +216,8 @@ private:
     // Whether a person who satisfies `holds` gave the label in an answer that counts.
     template <class Holds>
     [[nodiscard]] bool isNamedBy(std::uint32_t task, Label label, Holds holds) const {
-        return std::ranges::any_of(items_[task].answers, [&](const SeenAnswer& each) {
-            return each.label == label && counts(each) && holds(each.person);
-        });
+        return ranges::any_of(items_[task].answers,
+                              [&](const SeenAnswer& each) { return each.label == label && counts(each) && holds(each.person); });
     }
 
     // A posterior and a streak rest on reputations, so they are taken as they are recorded.

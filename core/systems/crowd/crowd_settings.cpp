@@ -1,9 +1,9 @@
 #include "core/systems/crowd/crowd_settings.h"
 
-#include <algorithm>
 #include <vector>
 
 #include "core/base/param_defs.h"
+#include "core/base/ranges.h"
 #include "core/domains/dataflow/system_job.h"
 
 namespace loom {
@@ -43,7 +43,7 @@ Status settleAsking(const Params& params, CrowdSettings& settings) {
     constexpr std::string_view kOrders[] = {"fifo", "uncertain", "skill"};
     if (namesJobFile(ask))
         settings.script = ask;
-    else if (const auto* order = std::ranges::find(kOrders, ask); order != std::end(kOrders))
+    else if (const auto* order = ranges::find(kOrders, ask); order != std::end(kOrders))
         settings.order = static_cast<AskingOrder>(order - kOrders);
     else
         return failure("crowd: `ask` is fifo, uncertain, skill or a Lua file such as policy.lua, not '%1'", {ask});

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/estimator.h"
 #include "core/schedule/frameworks/dask_groups.h"
@@ -58,7 +59,7 @@ double daskMakespanBound(const DaskPlan& plan, const DaskExtent& extent) {
         busy += seconds * graph.cores(task);
     }
     // Seconds on the fastest node are work only where time is work over speed.
-    bool byWork = std::ranges::none_of(graph.distinctTerms(), hasKernelTerms);
+    bool byWork = ranges::none_of(graph.distinctTerms(), hasKernelTerms);
     for (std::size_t t = 0; t < graph.taskCount(); ++t)
         byWork = byWork && graph.runtimes(TaskId(t)).empty() && graph.accelerator(TaskId(t)).empty();
     const double area = byWork ? busy * plan.platform->node(extent.fastest).speed / extent.speed : busy / extent.threads;

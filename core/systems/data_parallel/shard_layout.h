@@ -1,10 +1,10 @@
 // Where workers and the shards of parameter servers are, and the flows between them.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/model/platform/message_cost.h"
 #include "core/model/platform/platform.h"
 #include "core/systems/data_parallel/data_parallel_settings.h"
@@ -32,7 +32,7 @@ struct ShardLayout {
     std::vector<std::uint32_t> hosts = {};  // by shard: the rank on whose node it is
 
     [[nodiscard]] std::uint32_t shards() const { return static_cast<std::uint32_t>(hosts.size()); }
-    [[nodiscard]] bool holdsShard(std::uint32_t rank) const { return std::find(hosts.begin(), hosts.end(), rank) != hosts.end(); }
+    [[nodiscard]] bool holdsShard(std::uint32_t rank) const { return ranges::find(hosts, rank) != hosts.end(); }
     // One slice per shard. Beyond kMaxWaveFlows in all, a team has fewer and larger ones; each team and each shard still moves
     // its own bytes.
     [[nodiscard]] std::vector<ShardSlice> slicesOf(std::uint32_t team) const;

@@ -4,6 +4,7 @@
 #include <limits>
 #include <string>
 
+#include "core/base/ranges.h"
 #include "core/io/archive/run_schema.h"
 #include "core/io/report/number_formats.h"
 #include "core/model/graph/graph_builder.h"
@@ -127,7 +128,7 @@ Result<std::shared_ptr<SystemPlan>> planFederated(const SystemInput& input) {
     for (const FederatedJob::Site& site : plan->job.sites) plan->inputNodes.push_back(site.node);
     plan->pinnedNodes = plan->inputNodes;
     plan->pinnedNodes.push_back(plan->job.server);
-    if (std::ranges::any_of(plan->pinnedNodes, [&](NodeId node) { return !input.platform.node(node).accelerators.empty(); }))
+    if (ranges::any_of(plan->pinnedNodes, [&](NodeId node) { return !input.platform.node(node).accelerators.empty(); }))
         plan->warnings.push_back(
             Message("federated learning ignores accelerators: it scales the workload's times by each node's 'speed'"));
     if (input.params.isGiven("expansion") && !plan->job.isSecure)
@@ -164,7 +165,7 @@ std::vector<Figure> FederatedPlan::figures(const SystemTotals& totals) const {
                            {"finalLoss", curve.back().loss, ""}});
     if (!job.targetLoss) return all;
     const auto reached =
-        std::ranges::find_if(curve, [&](const FederatedTally::Point& point) { return point.loss <= *job.targetLoss; });
+        ranges::find_if(curve, [&](const FederatedTally::Point& point) { return point.loss <= *job.targetLoss; });
     all.push_back({"missedTarget", reached == curve.end() ? 1.0 : 0.0, ""});
     if (reached != curve.end())
         all.insert(all.end(), {{"timeToTarget", reached->time, "s"}, {"roundsToTarget", reached->round, ""}});

@@ -1,8 +1,9 @@
 #include "core/systems/gang/gang_servers.h"
 
-#include <algorithm>
 #include <map>
 #include <string_view>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -29,7 +30,7 @@ std::vector<NodeId> GangServers::working(std::optional<std::uint32_t> spares) co
 std::uint32_t GangServers::countOf(const std::vector<NodeId>& nodes) const {
     std::vector<bool> used(count());
     for (const NodeId node : nodes) used[of(node)] = true;
-    return static_cast<std::uint32_t>(std::count(used.begin(), used.end(), true));
+    return static_cast<std::uint32_t>(ranges::count(used, true));
 }
 
 }  // namespace loom

@@ -5,6 +5,8 @@
 #include <numeric>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -228,7 +230,7 @@ void GangTally::amend(SystemTotals& totals) const {
                 row->bytes[purpose] += credit.bytes[kind].all[purpose];
                 row->remoteBytes[purpose] += credit.bytes[kind].remote[purpose];
             }
-    const auto reads = std::ranges::count_if(totals_.stops, [](const GangStop& stop) { return stop.saved > 0; });
+    const auto reads = ranges::count_if(totals_.stops, [](const GangStop& stop) { return stop.saved > 0; });
     totals.all.bytes[static_cast<std::size_t>(FlowPurpose::checkpoint)] += totals_.saves * plan_.gang.saveBytes;
     totals.all.bytes[static_cast<std::size_t>(FlowPurpose::restore)] += static_cast<double>(reads) * plan_.gang.saveBytes;
 }

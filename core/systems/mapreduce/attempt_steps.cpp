@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/systems/mapreduce/sorted_runs.h"
 
 namespace loom {
@@ -29,7 +30,7 @@ public:
         write(AttemptPhase::merging, FlowPurpose::spill, bytes);
     }
     std::vector<MapReduceStep> take() {
-        std::erase_if(steps_, [](const MapReduceStep& step) {
+        ranges::erase_if(steps_, [](const MapReduceStep& step) {
             return step.amount <= 0 && step.kind != Kind::fetch && step.kind != Kind::compute;
         });
         return std::move(steps_);

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/dataflow/task_needs.h"
 #include "core/model/graph/graph_builder.h"
 
@@ -152,7 +153,7 @@ private:
 
     void addToCache(std::uint32_t parent) {
         MapReduceJob& job = chain_.jobs.back();
-        if (std::ranges::find(job.parents, parent) != job.parents.end()) return;
+        if (ranges::find(job.parents, parent) != job.parents.end()) return;
         job.parents.push_back(parent);
         const StageRange writers = chain_.jobs[parent].tasks(chain_.jobs[parent].lastSide());
         for (std::uint32_t w = 0; w < writers.count; ++w) {
@@ -175,7 +176,7 @@ private:
     [[nodiscard]] std::vector<NodeId> placesOf(std::uint32_t dataset, std::uint32_t partition) const {
         std::vector<NodeId> nodes;
         for (const std::string& name : flow_.datasets[dataset].placesOf(partition))
-            if (const NodeId node = platform_.find(name); node.valid() && std::ranges::find(nodes, node) == nodes.end())
+            if (const NodeId node = platform_.find(name); node.valid() && ranges::find(nodes, node) == nodes.end())
                 nodes.push_back(node);
         return nodes;
     }

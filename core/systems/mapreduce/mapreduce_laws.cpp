@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/laws/storage.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/systems/mapreduce/attempt_steps.h"
@@ -140,7 +141,7 @@ private:
         std::vector<double> outputs, partitions;
         for (std::uint32_t m = 0; m < job.maps.count; ++m) outputs.push_back(chain_.tasks[job.maps.first + m].output);
         for (std::uint32_t r = 0; r < job.reduces.count; ++r) partitions.push_back(chain_.tasks[job.reduces.first + r].fetched);
-        if (std::ranges::none_of(partitions, [](double bytes) { return bytes > 0; })) return times;
+        if (ranges::none_of(partitions, [](double bytes) { return bytes > 0; })) return times;
         times.bound = shuffleBound(*plan_.platform, evenShuffleLoad(*plan_.platform, outputs, partitions));
         const double remote = *std::ranges::max_element(partitions) * (1 - 1.0 / nodes_);
         times.shuffle = std::max(times.bound.seconds, settings_.fetchRate > 0 ? remote / settings_.fetchRate : 0);

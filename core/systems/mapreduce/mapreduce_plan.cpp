@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/systems/mapreduce/mapreduce_messages.h"
 #include "core/systems/mapreduce/mapreduce_totals.h"
@@ -47,7 +48,7 @@ Result<std::shared_ptr<SystemPlan>> planMapReduce(const SystemInput& input) {
     plan->graph = plan->chain.graph;
     for (const MapReduceJob& job : plan->chain.jobs) plan->jobs.push_back(job.name);
     if (const Status status = countMapReduceSlots(*plan, input.platform); !status) return status.error();
-    if (std::ranges::any_of((*flow)->datasets, &Dataset::isCached))
+    if (ranges::any_of((*flow)->datasets, &Dataset::isCached))
         plan->warnings.push_back(Message("MapReduce caches nothing: every job reads its input from the file system"));
     if (!(*flow)->spec.pools.empty()) plan->warnings.push_back(Message("MapReduce has no pools: its jobs are served in order"));
     return std::shared_ptr<SystemPlan>(std::move(plan));

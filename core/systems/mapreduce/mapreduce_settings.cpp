@@ -5,6 +5,7 @@
 #include <string>
 
 #include "core/base/param_defs.h"
+#include "core/base/ranges.h"
 #include "core/model/platform/computing_nodes.h"
 
 namespace loom {
@@ -229,7 +230,7 @@ constexpr MapReduceAmount kMapReduceAmounts[] = {
 
 // What all versions agree on is the parameter's own default.
 std::string mapReduceDefault(const MapReduceByVersion& preset) {
-    return std::ranges::count(preset, preset.front()) == std::ssize(preset) ? exactNumber(preset.front()) : "";
+    return ranges::count(preset, preset.front()) == std::ssize(preset) ? exactNumber(preset.front()) : "";
 }
 
 MapReduceSpeculation mapReduceSpeculationOf(const std::string& word, MapReduceVersion version) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/training/gpu_memory.h"
 #include "core/systems/gang/gang_tally.h"
 #include "core/systems/megatron/megatron_messages.h"
@@ -110,7 +111,7 @@ Text megatronFormulaOf(const std::string& figure) {
          {"hfu", Text("hardware flop/s / peak")},
          {"bubble", Text("(p − 1) / (v m)")},
          {"exposedSeconds", Text("in passes + borders + gradients")}}};
-    return std::ranges::find_if(kFormulas, [&](const auto& row) { return figure == row.first; })->second;
+    return ranges::find_if(kFormulas, [&](const auto& row) { return figure == row.first; })->second;
 }
 
 void addMegatronSplit(const MegatronPlan& plan, std::vector<Figure>& figures) {

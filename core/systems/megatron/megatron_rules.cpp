@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/systems/gang/gang_rules.h"
 #include "core/systems/megatron/megatron_messages.h"
 #include "core/systems/megatron/megatron_plan.h"
@@ -29,7 +30,7 @@ public:
         const auto is = [&](auto rule) { return record.extra == static_cast<std::uint16_t>(rule); };
         if (is(MegatronRule::forwardPass) || is(MegatronRule::backwardPass))
             pass(index, record.subject, is(MegatronRule::backwardPass));
-        if (is(GangRule::sampleEnds) && std::ranges::any_of(passed_, [this](std::uint32_t each) { return each != 2 * pieces(); }))
+        if (is(GangRule::sampleEnds) && ranges::any_of(passed_, [this](std::uint32_t each) { return each != 2 * pieces(); }))
             breaches.push_back({index, "pipeline", "a step ends before every micro-batch has gone forward and backward"});
         if (!is(GangRule::sampleBegins)) return;
         std::ranges::fill(passed_, 0);

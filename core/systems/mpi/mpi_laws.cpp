@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/domains/collectives/collective_formula.h"
 #include "core/systems/mpi/mpi_plan.h"
 #include "core/systems/mpi/rank_requests.h"
@@ -23,7 +24,7 @@ constexpr std::uint64_t kFollowedSteps = 8;
 constexpr double kMaxFollowedOperations = 1e7;
 
 bool receivesFromAnyRank(const std::vector<RankOperation>& program) {
-    return std::ranges::any_of(program, [](const RankOperation& operation) {
+    return ranges::any_of(program, [](const RankOperation& operation) {
         return operation.kind == RankOperation::Kind::receive && operation.peer == RankOperation::kAny;
     });
 }
@@ -54,7 +55,7 @@ public:
         : plan_(plan),
           settings_(plan.settings),
           followed_(followed),
-          byClock_(std::ranges::any_of(plan.programs->ranks, receivesFromAnyRank)),
+          byClock_(ranges::any_of(plan.programs->ranks, receivesFromAnyRank)),
           sharers_(ranksAtOnePort(plan)),
           requests_(plan.ranks()) {
         for (std::uint32_t rank = 0; rank < plan.ranks(); ++rank) {
@@ -62,7 +63,7 @@ public:
             wake(rank);
             if (!plan.programs->ranks[rank].empty()) ++savers_;
         }
-        const bool talks = std::ranges::any_of(plan.loops.sums, [](const ProgramSums& sums) { return sums.communications > 0; });
+        const bool talks = ranges::any_of(plan.loops.sums, [](const ProgramSums& sums) { return sums.communications > 0; });
         stretch_ = 1 + settings_.noise.greatestOf(talks ? plan.ranks() : 1);
     }
 

@@ -4,6 +4,8 @@
 #include <map>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -103,12 +105,12 @@ private:
             std::uint32_t from = 0;
             for (Shared& each : shared) {
                 const std::vector<std::uint32_t>& equal = children[loopOf(each, 0).count];
-                const auto found = std::ranges::lower_bound(equal, from);
+                const auto found = ranges::lower_bound(equal, from);
                 if (found == equal.end()) continue;
                 each.push_back(*found);
                 from = *found + 1;
             }
-            std::erase_if(shared, [i](const Shared& each) { return each.size() == i; });
+            ranges::erase_if(shared, [i](const Shared& each) { return each.size() == i; });
         }
         return shared;
     }
@@ -170,7 +172,7 @@ RankCursor::Move RankCursor::next() {
     while (at_ < program_->size()) {
         const RankOperation& operation = (*program_)[at_];
         if (operation.kind == OperationKind::repeat) {
-            const RankLoop& loop = *std::ranges::lower_bound(*loops_, at_, {}, &RankLoop::begin);
+            const RankLoop& loop = *ranges::lower_bound(*loops_, at_, {}, &RankLoop::begin);
             const bool enters = loop.role != LoopRole::folded && loop.count > 0;
             at_ = (enters ? loop.begin : loop.end) + 1;
             if (enters) frames_.push_back({&loop, static_cast<std::uint64_t>(loop.count)});

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/systems/gang/gang_servers.h"
 #include "core/systems/mpi/mpi_messages.h"
@@ -52,7 +53,7 @@ std::vector<NodeId> mapMpiRanks(MpiSlots slots, std::uint32_t ranks, bool byNode
             nodes.insert(nodes.end(), taken, node);
             room -= taken;
         }
-        std::erase_if(slots, [](const auto& slot) { return slot.second == 0; });
+        ranges::erase_if(slots, [](const auto& slot) { return slot.second == 0; });
     }
     return nodes;
 }

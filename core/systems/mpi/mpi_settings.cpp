@@ -7,6 +7,7 @@
 
 #include "core/base/param_defs.h"
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/laws/tails.h"
 
 namespace loom {
@@ -80,8 +81,7 @@ double MpiNoise::greatestOf(std::uint32_t count) const {
 
 MessageCost MpiSettings::sized(MessageCost route, double bytes) const {
     if (!hasSizeFactors) return route;
-    const SmpiFactor& factor =
-        *std::ranges::find_if(kSmpiFactors, [&](const SmpiFactor& each) { return bytes >= each.fromBytes; });
+    const SmpiFactor& factor = *ranges::find_if(kSmpiFactors, [&](const SmpiFactor& each) { return bytes >= each.fromBytes; });
     return {route.alpha * factor.latency, route.beta / std::min(factor.bandwidth, 1.0)};  // no flow is faster than its links
 }
 

@@ -4,6 +4,7 @@
 #include <limits>
 #include <string>
 
+#include "core/base/ranges.h"
 #include "core/systems/pregel/pregel_plan.h"
 #include "core/systems/system_figures.h"
 
@@ -15,8 +16,7 @@ constexpr double kNoPregelCell = std::numeric_limits<double>::quiet_NaN();
 
 // How many supersteps have ever been completed.
 std::uint32_t pregelSuperstepsDone(const SystemTotals& totals) {
-    const auto open =
-        std::find_if(totals.stages.begin(), totals.stages.end(), [](const StageTotals& stage) { return stage.commits == 0; });
+    const auto open = ranges::find_if(totals.stages, [](const StageTotals& stage) { return stage.commits == 0; });
     return static_cast<std::uint32_t>(open - totals.stages.begin());
 }
 
@@ -30,8 +30,7 @@ void addPregelAnswer(const PregelPlan& plan, std::vector<Figure>& figures) {
     if (hasLabels(algorithm)) {
         std::vector<std::uint32_t> sizes(values.size());
         for (const double label : values) ++sizes[static_cast<std::size_t>(label)];
-        figures.push_back(
-            {"groups", static_cast<double>(sizes.size()) - static_cast<double>(std::count(sizes.begin(), sizes.end(), 0U)), ""});
+        figures.push_back({"groups", static_cast<double>(sizes.size()) - static_cast<double>(ranges::count(sizes, 0U)), ""});
         figures.push_back({"largestGroup", static_cast<double>(*std::max_element(sizes.begin(), sizes.end())), ""});
         return;
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/laws/queueing.h"
 #include "core/model/cost/estimator.h"
 
@@ -19,13 +20,13 @@ double qpuQueueWait(const QuantumSettings& settings, double turns, double held) 
 
 Message quantumFormulaNote(const QuantumPlan& plan, const Platform& platform, double makespan) {
     Messages omitted;
-    if (std::ranges::any_of(plan.settings.calibrations, [&](const CalibrationWindow& window) {
+    if (ranges::any_of(plan.settings.calibrations, [&](const CalibrationWindow& window) {
             return window.length > Time::zero() && window.every.seconds() < makespan;
         }))
         omitted.push_back(Text("calibration windows"));
     if (plan.settings.tenantLoad > 0) omitted.push_back(Text("the variation of the queue"));
     if (plan.settings.tenantLoad > 0 && plan.qpus.size() > 1) omitted.push_back(Text("the wait for the slowest QPU"));
-    if (std::ranges::any_of(plan.qpus, [&](NodeId qpu) { return platform.node(qpu).speed != platform.node(plan.qpus[0]).speed; }))
+    if (ranges::any_of(plan.qpus, [&](NodeId qpu) { return platform.node(qpu).speed != platform.node(plan.qpus[0]).speed; }))
         omitted.push_back(Text("the different speeds of the QPUs"));
     return omitted.empty() ? Message() : Message("the formula leaves out %1", {joinAsList(omitted)});
 }

@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "core/base/money_text.h"
+#include "core/base/ranges.h"
 #include "core/io/archive/run_schema.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/platform/qpu_label.h"
@@ -84,7 +85,7 @@ Result<std::shared_ptr<SystemPlan>> planQuantum(const SystemInput& input) {
     const auto plan = std::make_shared<QuantumPlan>(**input.job.circuits.get(), input.params);
     for (std::size_t n = 0; n < input.platform.nodeCount(); ++n)
         if (const NodeInfo& node = input.platform.node(NodeId(n)); node.cores > 0)
-            (std::ranges::count(node.labels, kQpuLabel) > 0 ? plan->qpus : plan->hosts).emplace_back(n);
+            (ranges::count(node.labels, kQpuLabel) > 0 ? plan->qpus : plan->hosts).emplace_back(n);
     plan->currency = input.params.text("currency");
     if (const Status checked = checkQuantumInput(*plan, input.params); !checked) return checked.error();
 

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/estimator.h"
@@ -77,7 +78,7 @@ void markRayStored(RayPlan& plan, const Platform& platform) {
     const auto spillsFreely = [&](NodeId node) {
         return bytes > plan.storeBytes[node.index()] && platform.node(node).disks.empty();
     };
-    if (const auto node = std::ranges::find_if(plan.workers, spillsFreely); node != plan.workers.end())
+    if (const auto node = ranges::find_if(plan.workers, spillsFreely); node != plan.workers.end())
         plan.warnings.push_back(
             Message("the objects may not fit into the store of %1, which has no disk: spilling takes no time there",
                     {platform.node(*node).name}));
@@ -91,7 +92,7 @@ Status checkRayCall(const RayPlan& plan, CallId id, const Platform& platform) {
                                  {plan.graph->name(call.firstPart), formatNumber(function.needs.cpus),
                                   formatNumber(function.needs.gpus), formatQuantity(function.needs.memory, Dimension::bytes)});
     if (call.group == kNoRemote) {
-        if (std::ranges::any_of(plan.workers, [&](NodeId node) { return plan.mayRun(id, node, platform, false); })) return Done{};
+        if (ranges::any_of(plan.workers, [&](NodeId node) { return plan.mayRun(id, node, platform, false); })) return Done{};
         return failure("%1, which no node that it may run on has beside its object store", {asks});
     }
     const RemoteGroup& group = job.groupShapes[job.groups[call.group]];
@@ -134,7 +135,7 @@ Result<std::shared_ptr<SystemPlan>> planRay(const SystemInput& input) {
     if (Status calls = checkRayCalls(*plan, input.platform); !calls) return calls.error();
     markRayStored(*plan, input.platform);
     const auto asksForLess = [](const RemoteFunction& each) { return each.needs.cpus > 0 && each.needs.cpus < 1; };
-    if (const auto small = std::ranges::find_if(plan->job->functions, asksForLess); small != plan->job->functions.end())
+    if (const auto small = ranges::find_if(plan->job->functions, asksForLess); small != plan->job->functions.end())
         plan->warnings.push_back(
             Message("'%1' reserves a part of a CPU, but computes on a whole core; calls that mostly wait would end sooner in "
                     "Ray, so give the nodes more cores to model them",
@@ -184,7 +185,7 @@ void addRayBroadcast(const RayPlan& plan, std::vector<ExpectedFigure>& laws) {
         if (!plan.graph->producer(DataId(d)).valid() && plan.graph->consumers(DataId(d)).size() > 1 &&
             (!shared.valid() || plan.graph->dataBytes(DataId(d)) > plan.graph->dataBytes(shared)))
             shared = DataId(d);
-    const auto others = std::ssize(plan.workers) - std::ranges::count(plan.workers, plan.head);
+    const auto others = std::ssize(plan.workers) - ranges::count(plan.workers, plan.head);
     if (!shared.valid() || others == 0 || !plan.job->isMethod(plan.job->callOf[plan.graph->consumers(shared)[0].index()])) return;
     const NodeId other = plan.workers.back() == plan.head ? plan.workers.front() : plan.workers.back();
     const double once = plan.graph->dataBytes(shared) / plan.platform->pathCost(plan.head, other).bandwidth;
@@ -216,7 +217,7 @@ Message RayPlan::nameOf(DataId data) const {
 
 NodeId RayPlan::boundNode(CallId call) const {
     if (job->functionOf(call).strategy != RemoteStrategy::eachNode) return {};
-    const auto next = static_cast<std::size_t>(std::ranges::upper_bound(workers, head) - workers.begin());
+    const auto next = static_cast<std::size_t>(ranges::upper_bound(workers, head) - workers.begin());
     return workers[(next + job->call(call).ordinal) % workers.size()];
 }
 
@@ -228,7 +229,7 @@ bool RayPlan::mayRun(CallId call, NodeId node, const Platform& cluster, bool str
     if (function.soft && !strictly) return true;
     if (function.strategy == RemoteStrategy::eachNode) return node == boundNode(call);
     return function.on.empty() ||
-           std::ranges::any_of(function.on, [&](const std::string& word) { return answersTo(cluster.node(node), word); });
+           ranges::any_of(function.on, [&](const std::string& word) { return answersTo(cluster.node(node), word); });
 }
 
 std::vector<Figure> RayPlan::figures(const SystemTotals& totals) const {

@@ -1,10 +1,10 @@
 // The invariants of a run under Ray, from its records alone.
-#include <algorithm>
 #include <map>
 #include <set>
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/systems/ray/ray_messages.h"
 #include "core/systems/ray/ray_plan.h"
 #include "core/systems/shuffle_rules.h"
@@ -112,8 +112,7 @@ private:
                 blame("arguments", name(task) + " begins without " + ray_.nameOf(data).english());
         if (job_.isConstructor(id)) actors_[job_.call(id).actor].node = call.node;
         if (job_.isMethod(id)) beginMethod(id);
-        if (const std::uint32_t group = job_.call(id).group;
-            group != kNoRemote && std::ranges::count(bundles_[group], call.node) == 0)
+        if (const std::uint32_t group = job_.call(id).group; group != kNoRemote && ranges::count(bundles_[group], call.node) == 0)
             blame("bundles", name(task) + " begins where its placement group has no bundle");
     }
     void beginMethod(CallId id) {

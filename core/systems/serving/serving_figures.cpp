@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/base/statistics.h"
 
 namespace loom {
@@ -30,7 +31,7 @@ LatencyStatistics statisticsOfLatencies(std::vector<LatencySample> samples) {
     }
     const auto percentile = [&](double share) {
         const auto rank = static_cast<double>(nearestRankIndex(static_cast<std::size_t>(std::min(count, 1e15)), share));
-        return std::ranges::upper_bound(samples, rank, {}, &LatencySample::count)->seconds;
+        return ranges::upper_bound(samples, rank, {}, &LatencySample::count)->seconds;
     };
     return {sum / count, percentile(0.5), percentile(0.95), percentile(0.99), samples.back().seconds};
 }

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "core/base/ranges.h"
 #include "core/base/statistics.h"
 
 namespace loom {
@@ -22,7 +23,7 @@ SparkSkewLimits sparkSkewLimits(std::vector<double> sizes, const SparkAdaptive& 
     std::ranges::sort(sizes);
     const double median = std::max(medianOf(sizes), 1.0);
     const double threshold = std::max(settings.skewThreshold, median * settings.skewFactor);
-    const auto end = std::ranges::upper_bound(sizes, threshold);
+    const auto end = ranges::upper_bound(sizes, threshold);
     const double mean = std::accumulate(sizes.begin(), end, 0.0) / std::max(1.0, static_cast<double>(end - sizes.begin()));
     return {threshold, std::max(settings.advisory, mean)};
 }

@@ -3,9 +3,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <span>
 #include <vector>
+
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -29,7 +30,7 @@ struct SparkAdaptive {
 // One shuffle that the stage reads.
 struct SparkShuffleSizes {
     std::vector<double> byReducer;
-    std::function<std::vector<double>(std::uint32_t reducer)> byMap;
+    Function<std::vector<double>(std::uint32_t reducer)> byMap;
 };
 
 // What one task reads.

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/dataflow/stage_graph.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/import/importer.h"
@@ -19,7 +20,7 @@ namespace {
 
 // A stage may adapt if its partitions come from shuffles alone and nothing relies on their number, as a cached dataset does.
 bool sparkMayAdapt(const Dataflow& flow, const DataflowStage& stage) {
-    return !stage.shuffles.empty() && std::ranges::none_of(stage.chain, [&](std::uint32_t each) {
+    return !stage.shuffles.empty() && ranges::none_of(stage.chain, [&](std::uint32_t each) {
         const Dataset& dataset = flow.datasets[each];
         return dataset.source || dataset.isCached() || dataset.fixedPartitions || dataset.recorded;
     });
@@ -42,7 +43,7 @@ std::vector<SparkRead> sparkReadsOf(const SparkPlan& plan, const DataflowStage& 
     settings.splitSkew = settings.splitSkew && stage.shuffles.front().dataset == stage.shuffles.back().dataset;
     std::vector<SparkRead> reads = adaptiveSparkReads(sizes, settings);
     const auto isWhole = [](const SparkRead& read) { return read.reducers.size() == 1 && read.maps.empty(); };
-    if (reads.size() == stage.tasks && std::ranges::all_of(reads, isWhole)) reads.clear();
+    if (reads.size() == stage.tasks && ranges::all_of(reads, isWhole)) reads.clear();
     return reads;
 }
 
@@ -127,7 +128,7 @@ Result<TaskGraph> sparkGraphOf(SparkPlan& plan) {
         }
         for (const std::uint32_t parent : stage.parents) linkRanges(builder, rangeOf(parent), rangeOf(s));
         const auto isOfSameJob = [&](std::uint32_t parent) { return flow.stages[parent].action == stage.action; };
-        if (std::ranges::any_of(stage.parents, isOfSameJob)) continue;
+        if (ranges::any_of(stage.parents, isOfSameJob)) continue;
         for (const std::uint32_t earlier : flow.actions[stage.action].after)
             linkRanges(builder, rangeOf(flow.lastStages[earlier]), rangeOf(s));
     }
@@ -150,7 +151,7 @@ Status adaptLogToCluster(SparkPlan& plan, const Platform& platform) {
     const std::vector<DataflowAction>& actions = plan.flow->spec.actions;
     const double firstEnd = !actions.empty() && actions.front().recorded ? actions.front().recorded->lastTask : 0;
     const auto comesOrGoes = [&](const RecordedExecutor& each) { return std::isfinite(each.removed) || each.added >= firstEnd; };
-    if (std::ranges::none_of(plan.flow->spec.recorded->executors, comesOrGoes)) return Done{};
+    if (ranges::none_of(plan.flow->spec.recorded->executors, comesOrGoes)) return Done{};
     for (const RecordedExecutor& executor : plan.flow->spec.recorded->executors)
         if (const NodeId node = platform.find(executor.node); node.valid())
             plan.stays.push_back({node, Time::fromSeconds(executor.added),
@@ -159,7 +160,7 @@ Status adaptLogToCluster(SparkPlan& plan, const Platform& platform) {
 }
 
 bool changesCache(const SparkPlan& plan) {
-    return !plan.evidence.recorded.empty() && std::ranges::any_of(plan.flow->datasets, [](const Dataset& set) {
+    return !plan.evidence.recorded.empty() && ranges::any_of(plan.flow->datasets, [](const Dataset& set) {
         return set.recorded && set.recorded->causes && set.recorded->causes->cached > 0;
     });
 }
@@ -210,9 +211,7 @@ SparkNeeds SparkPlan::needs(std::uint32_t stage, std::uint32_t index, const Cach
         const SparkPlanStage& parent = stages[shuffle.stage];
         const auto isThis = [&](const StageInput& each) { return each.stage == shuffle.stage; };
         // A join of a dataset with itself may read one shuffle twice: its sides come in the order of the stage's.
-        const std::size_t side = std::ranges::all_of(cut.shuffles, isThis) ? all.fetches.size()
-                                 : isThis(cut.shuffles.front())            ? 0
-                                                                           : 1;
+        const std::size_t side = ranges::all_of(cut.shuffles, isThis) ? all.fetches.size() : isThis(cut.shuffles.front()) ? 0 : 1;
         const auto shares = flow->datasets[shuffle.dataset].shares.begin();
         SparkFetch fetch{shuffle.stage, read.maps.empty() ? SparkRange{0, parent.tasks} : read.maps[side],
                          std::accumulate(shares + read.reducers.first, shares + read.reducers.end, 0.0)};

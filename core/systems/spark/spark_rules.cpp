@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/systems/shuffle_rules.h"
 #include "core/systems/spark/spark_messages.h"
 #include "core/systems/spark/spark_plan.h"
@@ -17,7 +18,7 @@ ShuffleFacts sparkShuffleFacts(const SparkPlan& plan) {
     const auto partitionBytes = [&plan](TaskId task) -> std::optional<double> {
         const std::uint32_t stage = plan.stageOf(task);
         const auto isCached = [&](std::uint32_t dataset) { return plan.flow->datasets[dataset].isCached(); };
-        if (std::ranges::any_of(plan.flow->stages[stage].chain, isCached)) return std::nullopt;
+        if (ranges::any_of(plan.flow->stages[stage].chain, isCached)) return std::nullopt;
         double bytes = 0;
         for (const SparkFetch& fetch : plan.needs(stage, plan.indexOf(task)).fetches) bytes += fetch.bytes;
         return bytes;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/param_defs.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 
 namespace loom {
@@ -36,7 +37,7 @@ public:
     [[nodiscard]] std::string logged(std::string_view key) const {
         if (!flow_.recorded) return {};
         const auto& settings = flow_.recorded->settings;
-        const auto found = std::ranges::find_if(settings, [&](const auto& each) { return each.first == key; });
+        const auto found = ranges::find_if(settings, [&](const auto& each) { return each.first == key; });
         std::string value = found == settings.end() ? "" : found->second;
         for (char& letter : value) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
         return value;
@@ -221,7 +222,7 @@ Result<SparkSettings> sparkSettings(const Params& params, const DataflowSpec& fl
     const std::string mode = params.text("mode") != "auto" ? params.text("mode") : choose.logged("spark.scheduler.mode");
     const auto hasPool = [](const DataflowAction& action) { return !action.pool.empty(); };
     settings.fair =
-        mode == "fair" || (mode.empty() && !flow.recorded && (!flow.pools.empty() || std::ranges::any_of(flow.actions, hasPool)));
+        mode == "fair" || (mode.empty() && !flow.recorded && (!flow.pools.empty() || ranges::any_of(flow.actions, hasPool)));
     settings.cpusPerTask = params.has("cpusPerTask") ? params.count("cpusPerTask") : flow.taskCores;
     settings.taskOverhead = choose.time("taskOverhead");
     settings.overlap = params.number("overlap");

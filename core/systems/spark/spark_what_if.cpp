@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/domains/dataflow/dataflow.h"
@@ -162,7 +163,7 @@ private:
         }
         // What the tasks' times do not explain, such as waits for locality, counts the less the further the cluster is from the
         // log's. Where the log missed the cache, it goes with the misses.
-        const double misses = logged - static_cast<double>(std::ranges::count(causes.missed, 0.0));
+        const double misses = logged - static_cast<double>(ranges::count(causes.missed, 0.0));
         const double kept = causes.missed.empty() || misses == 0 ? 1 : std::min(1.0, missShare * logged / misses);
         set.recorded->delay = portable(causes.driver + kept * causes.idle / (1 + std::abs(std::log2(slots_ / causes.slots))));
         followers_ += followsCluster(set) ? 1 : 0;

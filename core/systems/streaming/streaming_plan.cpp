@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/io/archive/run_schema.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/systems/streaming/stream_traffic.h"
@@ -178,7 +179,7 @@ void warnOfStreamLatency(StreamingPlan& plan, const std::vector<OperatorCapacity
 // Warns of keys that have no effect, and of jobs for which the fluid model is known to be inexact.
 void warnOfStreamOperators(const StreamJob& job, const std::vector<OperatorCapacity>& capacities, Messages& warnings) {
     const std::vector<double> peaks = peakStreamRates(job);
-    const bool hasSeveralSources = std::ranges::count_if(job.operators, &StreamOperator::isSource) > 1;
+    const bool hasSeveralSources = ranges::count_if(job.operators, &StreamOperator::isSource) > 1;
     for (std::size_t o = 0; o < peaks.size(); ++o) {
         const StreamOperator& op = job.operators[o];
         if (op.swing == 0 && op.period != kDefaultStreamPeriod)

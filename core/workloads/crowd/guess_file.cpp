@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/base/typed_text.h"
 #include "core/import/importer.h"
@@ -124,7 +125,7 @@ GuessTable tableOfGuesses(LabelSet set, const StatedConfidences& confidences) {
         model.guesses[vote.item] = {vote.label, std::min(confidences[vote.item].value_or(0), kMaxConfidence)};
     GuessTable table{{.classes = std::move(set.classes), .items = {}}, std::move(set.warnings)};
     set.truth.resize(set.items.size(), kNoLabel);
-    if (const auto drawn = std::ranges::count(set.truth, kNoLabel); drawn > 0)
+    if (const auto drawn = ranges::count(set.truth, kNoLabel); drawn > 0)
         table.warnings.push_back(Message(
             "the truth of %1 of %2 items is not given; it is drawn as if the model were right as often as its confidence says",
             {drawn, set.items.size()}));

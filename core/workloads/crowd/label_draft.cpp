@@ -1,9 +1,9 @@
 #include "core/workloads/crowd/label_draft.h"
 
-#include <algorithm>
 #include <map>
 #include <tuple>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/io/text/lines.h"
@@ -70,7 +70,7 @@ std::vector<Label> LabelDraft::joinSpellings() {
     if (!classes.contains(keyOfClass("+"))) classes.erase(keyOfClass("-"));
     for (const char* unknown : {"?", "-1", "unknown", "none"})
         if (const auto found = classes.find(keyOfClass(unknown));
-            found != classes.end() && std::ranges::none_of(found->second, [&](Label spelling) { return said[spelling]; }))
+            found != classes.end() && ranges::none_of(found->second, [&](Label spelling) { return said[spelling]; }))
             classes.erase(found);
 
     std::vector<Label> classOf(spellings_.size(), kNoLabel);
@@ -102,16 +102,16 @@ void LabelDraft::settleTruths(const std::vector<Label>& classOf) {
 
     std::vector<bool> said(set_.classes.size());
     for (const Vote& vote : set_.votes) said[vote.label] = true;
-    const auto unsaid = std::ranges::find_if(set_.truth, [&](Label truth) { return truth != kNoLabel && !said[truth]; });
+    const auto unsaid = ranges::find_if(set_.truth, [&](Label truth) { return truth != kNoLabel && !said[truth]; });
     if (unsaid != set_.truth.end())
         warn(Message("no worker ever says %1, which is a truth; are both spelt alike?", {shown(set_.classes[*unsaid])}));
-    if (std::ranges::all_of(set_.truth, [](Label truth) { return truth == kNoLabel; })) set_.truth.clear();
+    if (ranges::all_of(set_.truth, [](Label truth) { return truth == kNoLabel; })) set_.truth.clear();
 }
 
 Result<LabelSet> LabelDraft::build() {
     const std::vector<Label> classOf = joinSpellings();
     for (Vote& vote : set_.votes) vote.label = classOf[vote.label];
-    std::erase_if(set_.votes, [](const Vote& vote) { return vote.label == kNoLabel; });
+    ranges::erase_if(set_.votes, [](const Vote& vote) { return vote.label == kNoLabel; });
     if (set_.votes.empty()) return failure("the table has no answers");
     for (std::uint32_t item = 0; item < items_.size(); ++item) set_.items.push_back(items_.text(item));
     settleTruths(classOf);

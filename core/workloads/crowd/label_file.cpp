@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/function.h"
 #include "core/base/nearest.h"
 #include "core/base/typed_text.h"
 #include "core/import/importer.h"
@@ -211,7 +212,7 @@ Result<LabelSet> readLabelSet(const std::string& path, const LabelFileOptions& o
 }
 
 Result<LabelSet> readLabelSet(const std::string& path, const LabelFileOptions& options,
-                              const std::function<Result<std::string>(const std::string& path)>& read) {
+                              const Function<Result<std::string>(const std::string& path)>& read) {
     LabelSetReader reader(options);
     for (const auto& [file, take] :
          {std::pair(&path, &LabelSetReader::readAnswers), std::pair(&options.truthFile, &LabelSetReader::readTruths)}) {

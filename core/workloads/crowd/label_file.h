@@ -1,11 +1,11 @@
 // Tables of who said what about which item. See resources/manual/how-to/analyse-labels.md.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 #include "core/domains/crowd/label_set.h"
 
@@ -31,6 +31,6 @@ struct LabelFileOptions {
 [[nodiscard]] Result<LabelSet> readLabelSet(const std::string& path, const LabelFileOptions& options = {});
 // `read` gives the unpacked content of `path` and of the file of truths.
 [[nodiscard]] Result<LabelSet> readLabelSet(const std::string& path, const LabelFileOptions& options,
-                                            const std::function<Result<std::string>(const std::string& path)>& read);
+                                            const Function<Result<std::string>(const std::string& path)>& read);
 
 }  // namespace loom

@@ -6,6 +6,7 @@
 
 #include "core/base/join.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/import/foreign_kind.h"
 #include "core/import/table/log_table.h"
 #include "core/import/table/text_table.h"
@@ -96,7 +97,7 @@ public:
     // Finds titles such as "rater1", "Annotator B".
     [[nodiscard]] std::vector<std::size_t> numberedWorkers() const {
         std::vector<std::size_t> columns = free();
-        std::erase_if(columns, [&](std::size_t column) {
+        ranges::erase_if(columns, [&](std::size_t column) {
             const std::string& letters = parsed_[column].key();
             const std::size_t word = std::min(letters.find_last_not_of("0123456789") + 1, letters.size() - 1);
             return letters.empty() || letters.ends_with('s') || !isTitleOf(letters.substr(0, word), kWorkerTitles);
@@ -121,18 +122,18 @@ std::size_t takeFormField(LabelTitleRow& row, LabelHeading& heading) {
     if (fields.empty()) fields = row.free("OUTPUT:");
     if (fields.empty() && row.has("_unit_id")) {
         fields = row.free();
-        std::erase_if(fields, [&](std::size_t column) { return heading.titles[column].starts_with('_'); });
+        ranges::erase_if(fields, [&](std::size_t column) { return heading.titles[column].starts_with('_'); });
     }
     if (fields.empty() && row.isOfLabelStudio()) {
         fields = row.free();
-        std::erase_if(fields, [&](std::size_t column) {
+        ranges::erase_if(fields, [&](std::size_t column) {
             return ColumnTitle(heading.titles[column], kLabelTitleSyntax)
                 .match(std::array{kLabelStudioTitles, kItemTitles, kTruthTitles})
                 .has_value();
         });
     }
     if (fields.empty()) return kNoLabelColumn;
-    const auto likely = std::ranges::find_if(fields, [&](std::size_t column) {
+    const auto likely = ranges::find_if(fields, [&](std::size_t column) {
         const std::vector<std::string> parts = wordsOfTitle(heading.titles[column]);
         return row.has(heading.titles[column] + "_gold") || (!parts.empty() && isTitleOf(parts.back(), kLabelTitles));
     });
@@ -268,7 +269,7 @@ Status checkNamedColumns(const LabelTitles& titles, const LabelFileOptions& opti
         if (name->empty()) continue;
         const std::size_t column = row.takeNamed(*name);
         if (column == kNoLabelColumn) return failure(unknownWord(Message("column"), *name, titles));
-        if (std::ranges::count(columns, column) > 0) return failure("the column %1 is named for two things", {shown(*name)});
+        if (ranges::count(columns, column) > 0) return failure("the column %1 is named for two things", {shown(*name)});
         columns.push_back(column);
     }
     return Done{};

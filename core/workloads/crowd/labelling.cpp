@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/domains/crowd/label_job.h"
 #include "core/io/text/lines.h"
@@ -53,7 +54,7 @@ Status drawClassesAndItems(LabelJob& job, const Params& params, std::uint64_t se
         job.items[item].name = std::string("i").append(std::to_string(item + 1));
         job.items[item].truth =
             sums->empty() ? static_cast<Label>(random.below(classes))
-                          : static_cast<Label>(std::ranges::lower_bound(*sums, random.uniform() * sums->back()) - sums->begin());
+                          : static_cast<Label>(ranges::lower_bound(*sums, random.uniform() * sums->back()) - sums->begin());
     }
     return Done{};
 }
@@ -111,7 +112,7 @@ Status drawCountedGuesses(LabelJob& job, std::size_t right, std::uint64_t seed) 
         taken.assign(1, job.items[item].truth);
         for (std::size_t turn = 0; turn < models; ++turn) {
             const Label label = turn < right ? job.items[item].truth : classOtherThan(taken, classes, random);
-            if (turn >= right) taken.insert(std::ranges::upper_bound(taken, label), label);
+            if (turn >= right) taken.insert(ranges::upper_bound(taken, label), label);
             job.models[(first + turn) % models].guesses.push_back({label, confidence});
         }
     }

@@ -7,6 +7,7 @@
 
 #include "core/base/join.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/domains/crowd/person.h"
@@ -66,7 +67,7 @@ struct PeopleHeading {
     }
 
     [[nodiscard]] bool has(std::string_view trait) const {
-        return std::ranges::any_of(traits, [&](const auto& each) { return each.first->name == trait; });
+        return ranges::any_of(traits, [&](const auto& each) { return each.first->name == trait; });
     }
 
     LogTable::Column name, kind;
@@ -129,7 +130,7 @@ private:
     [[nodiscard]] bool isRemark(const std::string& name) const {
         constexpr std::string_view kTotals = "|total|totals|grand total|average|summe|gesamt|合计|总计|平均|";
         if (kTotals.find("|" + lowerCase(name) + "|") != std::string_view::npos) return true;
-        return table_.cells().size() == 1 && (name.empty() || std::ranges::count(name, ' ') > 2);
+        return table_.cells().size() == 1 && (name.empty() || ranges::count(name, ' ') > 2);
     }
 
     Status addRow(PeopleFile& file) {
@@ -231,7 +232,7 @@ Result<PeopleFile> parsePeopleFile(std::string_view content) {
 std::string formatPeople(const std::vector<NamedPerson>& people) {
     std::vector<std::string> columns;
     for (const ParamDef& trait : personTraits())
-        if (std::ranges::any_of(people, [&](const NamedPerson& person) { return person.traits.find(trait.name) != nullptr; }))
+        if (ranges::any_of(people, [&](const NamedPerson& person) { return person.traits.find(trait.name) != nullptr; }))
             columns.push_back(trait.name);
     std::string text = "name,kind";
     for (const std::string& column : columns) text += "," + column;

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/domains/dataflow/dataflow.h"
 #include "core/workloads/generator.h"
 
@@ -114,7 +115,7 @@ Result<DataflowSpec> describeIterate(const Params& params) {
     const std::uint32_t maps = countOrZero(params, "maps");
     const double partitions = maps > 0 ? maps : std::max(1.0, std::ceil(bytes / params.number("split")));
     DatasetSpec points{.name = "points", .from = {{0}}, .workPerByte = params.number("parse-cost")};
-    points.cache = static_cast<CacheLevel>(std::ranges::find(kCacheChoices, params.text("cache")) - kCacheChoices.begin());
+    points.cache = static_cast<CacheLevel>(ranges::find(kCacheChoices, params.text("cache")) - kCacheChoices.begin());
     DataflowSpec spec{.datasets = {storedInput("input", bytes, params, maps), std::move(points)}};
     for (std::uint32_t i = 0; i < params.integer("iterations"); ++i) {
         const auto step = static_cast<std::uint32_t>(spec.datasets.size());

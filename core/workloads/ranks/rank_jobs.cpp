@@ -1,10 +1,10 @@
 // Programs of ranks that are made from a few parameters.
 #include <algorithm>
 #include <array>
-#include <functional>
 #include <numeric>
 #include <utility>
 
+#include "core/base/function.h"
 #include "core/base/rng.h"
 #include "core/domains/collectives/collective_names.h"
 #include "core/domains/ranks/rank_recorder.h"
@@ -20,7 +20,7 @@ ParamDef ranksParam() {
     return integerParam("ranks", "", 1, kMaxProgramRanks, "number of ranks; left out, the system chooses by the platform");
 }
 
-Result<SystemJob> generatedRankJob(const std::string& name, const Params& params, std::function<void(RankRecorder&)> calls) {
+Result<SystemJob> generatedRankJob(const std::string& name, const Params& params, Function<void(RankRecorder&)> calls) {
     const auto ranks = params.has("ranks") ? std::optional(static_cast<std::uint32_t>(params.integer("ranks"))) : std::nullopt;
     return jobOfRanks(std::make_shared<const RankJob>(jobOfProgram(name, ranks, [calls = std::move(calls)](RankRecorder& mpi) {
         calls(mpi);
@@ -28,7 +28,7 @@ Result<SystemJob> generatedRankJob(const std::string& name, const Params& params
     })));
 }
 
-void repeatCalls(RankRecorder& mpi, std::int64_t times, const std::function<void()>& round) {
+void repeatCalls(RankRecorder& mpi, std::int64_t times, const Function<void()>& round) {
     if (times == 1) return round();
     mpi.repeat(static_cast<double>(times), [&] {
         round();
@@ -140,7 +140,7 @@ private:
     bool overlapped_;
     std::int64_t steps_, reduceEvery_, saveEvery_;
     double seconds_ = 0;
-    std::function<void(double)> makeSteps_;
+    Function<void(double)> makeSteps_;
 };
 
 Result<SystemJob> buildCollectiveJob(const std::string& name, const Params& params, const JobSources&) {

@@ -1,10 +1,10 @@
 #include "core/workloads/remote/remote_fields.h"
 
-#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <string_view>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/io/fields/fields.h"
 #include "core/workloads/remote/remote_jobs.h"
 
@@ -75,11 +75,11 @@ void declareRemoteVerb(FieldDef field, RemoteStep::Kind kind, RemoteStep& step) 
 void describeRemoteStep(Fields& f, RemoteStep& step) {
     f.about("one of call, start, put, get, wait, compute, reserve, remove, kill, del and repeat");
     const std::vector<RemoteVerb>& verbs = remoteVerbs();
-    const auto verb = std::ranges::find_if(verbs, [&](const RemoteVerb& each) { return f.has(each.key); });
+    const auto verb = ranges::find_if(verbs, [&](const RemoteVerb& each) { return f.has(each.key); });
     if (verb == verbs.end())
         f.fail(Message("a step needs one of call, start, put, get, wait, compute, reserve, remove, kill, del and repeat"));
     const auto key = [&](std::string_view name, const char* help = "") {
-        if (f.has(name) && name != verb->key && std::ranges::count(verb->others, name) == 0)
+        if (f.has(name) && name != verb->key && ranges::count(verb->others, name) == 0)
             f.fail(name, Message("cannot be combined with '%1'", {verb->key}));
         return f.key(name, help);
     };
@@ -183,7 +183,7 @@ public:
     }
     [[nodiscard]] bool drawsFromSeed() const override {
         const auto varies = [](const RemoteFunction& function) { return function.variation > 0; };
-        return std::ranges::any_of(program_->functions, varies) || std::ranges::any_of(program_->actors, varies);
+        return ranges::any_of(program_->functions, varies) || ranges::any_of(program_->actors, varies);
     }
 
 private:

@@ -2,11 +2,11 @@
 // release/benchmarks).
 #include "core/workloads/remote/remote_jobs.h"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/domains/remote/remote_job.h"
 #include "core/workloads/generator.h"
 
@@ -118,8 +118,7 @@ Result<RemoteDescription> describePuts(const Params& params) {
 Result<RemoteDescription> describePlacementGroups(const Params& params) {
     const std::vector<std::string>& names = bundleStrategyNames();
     const RemoteResources bundle{.cpus = params.number("cpus")};
-    const RemoteGroup group{"group",
-                            static_cast<BundleStrategy>(std::ranges::find(names, params.text("strategy")) - names.begin()),
+    const RemoteGroup group{"group", static_cast<BundleStrategy>(ranges::find(names, params.text("strategy")) - names.begin()),
                             std::vector<RemoteResources>(remoteCount(params, "bundles"), bundle)};
     const std::uint32_t count = remoteCount(params, "count");
     RemoteDescription program{.groups = {group}};

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
@@ -141,7 +142,7 @@ void readEngineSettings(const JsonValue& object, RequestFile& file) {
          {"pipeline_parallel_size", "pp_size", "dp_size", "speculative_config", "speculative_algorithm", "disaggregation_mode"})
         if (const std::string_view value = object[key].written(); !value.empty() && value != "null" && value != "1")
             if (Message warning("the recorded engine's '%1' is not taken over", {key});
-                std::ranges::count(file.warnings, warning) == 0)
+                ranges::count(file.warnings, warning) == 0)
                 file.warnings.push_back(std::move(warning));
 }
 

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/domains/training/transformer.h"
 #include "core/io/text/column_matcher.h"
@@ -81,7 +82,7 @@ RecurrentLayer recurrentLayerOf(const nlohmann::json& keys) {
 // Removes the keys that it has understood, so that only the others are warned of.
 HybridLayers takeHybridLayers(nlohmann::json& keys) {
     const std::string pattern = layerPatternOf(keys);
-    const auto count = [&](char letter) { return static_cast<std::uint32_t>(std::ranges::count(pattern, letter)); };
+    const auto count = [&](char letter) { return static_cast<std::uint32_t>(ranges::count(pattern, letter)); };
     const RecurrentLayer layer = recurrentLayerOf(keys);
     if (count('*') == 0 || count('M') == 0 || count('?') > 0 || layer.values * layer.stateWidth == 0) return {};
     if (count('E') + count('-') > 0) {
@@ -136,8 +137,7 @@ Result<ServedConfig> parseServedConfig(std::string_view text) {
     Result<ModelConfig> plain = parseModelConfig(whole.dump());
     if (!plain) return plain.error();
     if (const Status sound = checkTransformer(plain->shape); !sound) return sound.error();
-    if (nlohmann::json& types = keys["attn_type_list"]; std::count(types.begin(), types.end(), 0) == 0)
-        types = nullptr;  // 0 is linear
+    if (nlohmann::json& types = keys["attn_type_list"]; ranges::count(types, 0) == 0) types = nullptr;  // 0 is linear
     for (const char* name : {"attention_chunk_size", "index_topk", "compress_ratios", "global_head_dim", "num_kv_shared_layers",
                              "hybrid_layer_pattern", "linear_attn_config", "full_attention_interval", "layers_block_type",
                              "attn_type_list", "full_attn_idxs", "cross_attention_layers"})

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/serving/serving_cluster.h"
 #include "core/domains/training/transformer.h"
 #include "core/model/platform/gpu_catalogue.h"
@@ -103,7 +104,8 @@ Result<SystemJob> buildLanguageModelJob(const std::string& /*name*/, const Param
         return set.error();
     findRecordedGpu(params.text("requests"), *load);
     if (!servesRecordedModel(params, load->job))  // other weights leave another amount of memory for the cache
-        std::erase_if(load->job.engine.settings.arguments, [](const auto& setting) { return setting.first == "numGpuBlocks"; });
+        ranges::erase_if(load->job.engine.settings.arguments,
+                         [](const auto& setting) { return setting.first == "numGpuBlocks"; });
     return jobOfRequestLoad(std::move(*load));
 }
 

@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/io/text/json_fault.h"
 #include "core/io/text/json_value.h"
 #include "core/io/text/recognise.h"
@@ -154,9 +155,8 @@ private:
         bool others = json_.contains("hybrid_override_pattern") || json_.contains("mamba_d_state");
         if (json_.contains("layer_types") && json_["layer_types"].is_array()) {
             const nlohmann::json& types = json_["layer_types"];
-            shape_.slidingLayers = static_cast<std::uint32_t>(std::count(types.begin(), types.end(), "sliding_attention"));
-            others =
-                others || std::count(types.begin(), types.end(), "full_attention") + shape_.slidingLayers < std::ssize(types);
+            shape_.slidingLayers = static_cast<std::uint32_t>(ranges::count(types, "sliding_attention"));
+            others = others || ranges::count(types, "full_attention") + shape_.slidingLayers < std::ssize(types);
         }
         if (shape_.slidingWindow == 0 || shape_.slidingLayers == 0) shape_.slidingWindow = shape_.slidingLayers = 0;
         if (others)

@@ -1,12 +1,12 @@
 #include "core/workloads/vertex/vertex_fields.h"
 
-#include <algorithm>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/result.h"
 #include "core/domains/dataflow/dataflow.h"
 #include "core/domains/dataflow/system_job.h"
@@ -100,7 +100,7 @@ void describeVertexParameters(Fields& f, Spec& algorithm) {
     for (const RegistryEntry& entry : vertexJobEntries())
         for (const ParamDef& param : entry.params) {
             if (!declared.insert(param.name).second) continue;
-            const bool takesFlag = param.type == ParamType::boolean || std::ranges::count(param.choices, "true") > 0;
+            const bool takesFlag = param.type == ParamType::boolean || ranges::count(param.choices, "true") > 0;
             const char* schema = takesFlag                         ? R"({"type": ["boolean", "string"]})"
                                  : param.type == ParamType::choice ? R"({"type": "string"})"
                                                                    : R"({"type": ["number", "string"]})";
@@ -122,7 +122,7 @@ void settleVertexAlgorithm(Fields& f, VertexSource& source) {
     if (named == nullptr) return;
     if (f.has("graph")) f.fail("graph", Message("the algorithm names a graph, too"));
     source.graphName = *named;
-    std::erase_if(source.algorithm.arguments, [](const auto& argument) { return argument.first == "graph"; });
+    ranges::erase_if(source.algorithm.arguments, [](const auto& argument) { return argument.first == "graph"; });
 }
 
 void describeVertexSource(Fields& f, VertexSource& source) {

@@ -1,10 +1,10 @@
 // The instance on which one scheduler does worst against another, by simulated annealing.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/progress.h"
 #include "sim/analysis/adversary/instance.h"
 
@@ -35,7 +35,7 @@ struct AdversaryResult {
 };
 
 // Called on this thread with every step and the instance it leads to, under the loser.
-using AdversaryWatcher = std::function<void(const AdversaryStep&, const ScenarioFile& worst)>;
+using AdversaryWatcher = Function<void(const AdversaryStep&, const ScenarioFile& worst)>;
 
 // The bounds are in order, and schedulers and network can be had.
 Status checkAdversary(const AdversaryPlan& plan);

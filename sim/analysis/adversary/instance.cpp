@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 
 namespace loom {
@@ -67,7 +68,7 @@ std::string Instance::changeWeight(const InstanceBounds& bounds, RandomStream& s
 }
 
 bool Instance::hasEdge(std::uint32_t from, std::uint32_t to) const {
-    return std::any_of(edges.begin(), edges.end(), [&](const Edge& edge) { return edge.from == from && edge.to == to; });
+    return ranges::any_of(edges, [&](const Edge& edge) { return edge.from == from && edge.to == to; });
 }
 
 // An edge between two tasks that have none, or one less.
@@ -78,7 +79,7 @@ std::string Instance::changeEdge(const InstanceBounds& bounds, RandomStream& str
     const std::uint32_t from = std::min(a, b), to = std::max(a, b);
     const std::string name = task(from) + " -> " + task(to);
     if (hasEdge(from, to)) {
-        std::erase_if(edges, [&](const Edge& edge) { return edge.from == from && edge.to == to; });
+        ranges::erase_if(edges, [&](const Edge& edge) { return edge.from == from && edge.to == to; });
         return "no edge " + name + " any more";
     }
     edges.push_back({from, to, drawn(bounds.bytes, stream)});
@@ -97,7 +98,7 @@ std::string Instance::changeTasks(const InstanceBounds& bounds, RandomStream& st
     if (work.size() <= bounds.fewestTasks) return {};
     const auto gone = static_cast<std::uint32_t>(anyOf(work.size(), stream));
     work.erase(work.begin() + gone);
-    std::erase_if(edges, [&](const Edge& edge) { return edge.from == gone || edge.to == gone; });
+    ranges::erase_if(edges, [&](const Edge& edge) { return edge.from == gone || edge.to == gone; });
     for (Edge& edge : edges) {
         if (edge.from > gone) --edge.from;
         if (edge.to > gone) --edge.to;

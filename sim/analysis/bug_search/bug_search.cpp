@@ -1,7 +1,6 @@
 #include "sim/analysis/bug_search/bug_search.h"
 
-#include <algorithm>
-
+#include "core/base/ranges.h"
 #include "sim/analysis/bug_search/shrink.h"
 #include "sim/analysis/bug_search/trials.h"
 
@@ -10,7 +9,7 @@ namespace loom {
 namespace {
 
 void keepFaultKinds(std::vector<std::string>& kinds, const std::optional<std::vector<std::string>>& wanted) {
-    if (wanted) std::erase_if(kinds, [&](const std::string& kind) { return std::ranges::count(*wanted, kind) == 0; });
+    if (wanted) ranges::erase_if(kinds, [&](const std::string& kind) { return ranges::count(*wanted, kind) == 0; });
 }
 
 }  // namespace

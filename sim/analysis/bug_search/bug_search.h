@@ -1,11 +1,11 @@
 // Searches seeds and fault plans for a run in which a program breaks a rule, and shrinks that run.
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/results/trace/run.h"
 #include "sim/loop/control.h"
 
@@ -18,7 +18,7 @@ struct BugSearchOptions {
     bool shrinks = true;
     double timeLimit = 0;  // s of wall-clock time after which the search cancels itself; 0: none
     // Runs a trial in place of the simulator. May be empty.
-    std::function<Result<RunPtr>(const ScenarioPtr&, RunControl&)> execute = {};
+    Function<Result<RunPtr>(const ScenarioPtr&, RunControl&)> execute = {};
 };
 
 // The rules of a trial that ends before its checks can be made.

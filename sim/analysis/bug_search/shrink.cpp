@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/function.h"
 #include "sim/analysis/bug_search/random_faults.h"
 #include "sim/analysis/bug_search/smaller_scenarios.h"
 
@@ -68,7 +69,7 @@ private:
     }
 
     // Adopts the first of `count` files that fails like the best under one of the seeds. Returns its index, or else `count`.
-    std::size_t takeFirst(std::size_t count, const std::function<ScenarioFile(std::size_t)>& edited, std::size_t seeds) {
+    std::size_t takeFirst(std::size_t count, const Function<ScenarioFile(std::size_t)>& edited, std::size_t seeds) {
         std::vector<Counterexample> failing(std::min(count * seeds, trialsLeft()));
         const Result<std::size_t> first = runner_.findFirst(failing.size(), [&](std::size_t index) {
             ScenarioFile file = edited(index / seeds);

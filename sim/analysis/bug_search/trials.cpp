@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <mutex>
 
+#include "core/base/function.h"
 #include "core/io/report/number_formats.h"
 #include "sim/analysis/bug_search/random_faults.h"
 #include "sim/loop/clocks.h"
@@ -154,7 +155,7 @@ Result<BugSearchResult> TrialRunner::explore(const Scenario& base, std::uint32_t
     return result;
 }
 
-Result<std::size_t> TrialRunner::findFirst(std::size_t count, const std::function<bool(std::size_t)>& holds) const {
+Result<std::size_t> TrialRunner::findFirst(std::size_t count, const Function<bool(std::size_t)>& holds) const {
     std::atomic<std::size_t> next{0}, first{count};
     const auto work = [&](std::size_t) {
         for (std::size_t index = next++; index < first && !mustStop(); index = next++)

@@ -3,6 +3,7 @@
 
 #include <atomic>
 
+#include "core/base/function.h"
 #include "core/results/trace/checker/program_checks.h"
 #include "sim/analysis/bug_search/bug_search.h"
 
@@ -34,7 +35,7 @@ public:
     [[nodiscard]] Result<BugSearchResult> explore(const Scenario& base, std::uint32_t trials,
                                                   const Counterexample* wanted = nullptr) const;
     // The lowest index below `count` for which `holds` returns true, or else `count`. Higher ones may be called too.
-    [[nodiscard]] Result<std::size_t> findFirst(std::size_t count, const std::function<bool(std::size_t)>& holds) const;
+    [[nodiscard]] Result<std::size_t> findFirst(std::size_t count, const Function<bool(std::size_t)>& holds) const;
 
     // Whether a cancel or the time limit has cut some work short.
     [[nodiscard]] bool wasInterrupted() const { return interrupted_; }

@@ -14,6 +14,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "core/scenario/workload/batch_file.h"
 #include "core/scenario/workload/import_cache.h"
@@ -118,7 +119,7 @@ public:
         std::vector<ModelCandidate> simpler;
         for (const BatchRules& rules : {given, limits})
             if (best_.policy != base_->file.scheduler) add(simpler, {rules, best_.policy, best_.delay});
-        std::erase_if(simpler, [&](const ModelCandidate& each) { return each.rules == best_.rules; });
+        ranges::erase_if(simpler, [&](const ModelCandidate& each) { return each.rules == best_.rules; });
         const double error = best_.error, allowed = error * (1 + kLeastGainOfModel) / (1 - kLeastGainOfModel);
         best_.error = allowed;
         if (Status tried = moveToBestOf(simpler); !tried) return tried;
@@ -141,7 +142,7 @@ public:
 private:
     static void add(std::vector<ModelCandidate>& all, ModelCandidate one) {
         const auto same = [&](const ModelCandidate& each) { return each.rules == one.rules && each.policy == one.policy; };
-        if (std::ranges::none_of(all, same)) all.push_back(std::move(one));
+        if (ranges::none_of(all, same)) all.push_back(std::move(one));
     }
 
     // A batch system takes a moment to notice that a job has ended. That matters only where jobs are short.
@@ -163,7 +164,7 @@ private:
             return base_->graph->estimate(job.task) > 0 && job.recorded.run() > base_->graph->estimate(job.task) + 1e-3;
         };
         Spec easy{"easy-count", {}};
-        if (std::ranges::any_of(jobs_, overran)) easy.set("overrun", "allow");
+        if (ranges::any_of(jobs_, overran)) easy.set("overrun", "allow");
         for (const bool byExpansion : {false, true})
             for (const bool reserves : {true, false}) {
                 Spec& policy = all.emplace_back(easy);
@@ -233,7 +234,7 @@ bool isLogOfWaits(const Scenario& scenario) {
         return false;
     const std::vector<PastJob> jobs = recordedJobs(scenario);
     return jobs.size() >= kFewestJobsToLearn &&
-           std::ranges::any_of(jobs, [](const PastJob& job) { return job.recorded.wait() > 1e-3; });
+           ranges::any_of(jobs, [](const PastJob& job) { return job.recorded.wait() > 1e-3; });
 }
 
 Result<BatchModel> learnBatchModel(const ScenarioPtr& scenario, const BatchModelOptions& options, Progress& progress) {

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -27,7 +28,7 @@ void StepCurve::close() {
 }
 
 double StepCurve::at(double time) const {
-    const auto after = std::ranges::upper_bound(steps_, time, {}, &Step::time);
+    const auto after = ranges::upper_bound(steps_, time, {}, &Step::time);
     return after == steps_.begin() ? 0 : std::prev(after)->value;
 }
 

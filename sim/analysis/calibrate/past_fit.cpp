@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/model/graph/job_cores.h"
 #include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/json_paths.h"
@@ -117,9 +118,7 @@ public:
 
 private:
     [[nodiscard]] Status outcome() const { return progress_.cancelled() ? Status(failure("cancelled")) : status_; }
-    [[nodiscard]] bool isFree(const std::string& path) const {
-        return std::ranges::count(options_.fixed, path, canonicalPath) == 0;
-    }
+    [[nodiscard]] bool isFree(const std::string& path) const { return ranges::count(options_.fixed, path, canonicalPath) == 0; }
     [[nodiscard]] bool goesOn() const { return bestError_ > 1e-5 && status_.ok() && !progress_.cancelled(); }
 
     [[nodiscard]] std::vector<FittedSetting> settingsOf(const FitPoint& point) const {
@@ -236,12 +235,12 @@ private:
             const double estimate = base_->graph->estimate(job.task);
             return estimate > 0 && job.recorded.run() > estimate + 1e-3;
         };
-        const std::string options = std::ranges::any_of(jobs_, overran) ? "[overrun=allow]" : "";
+        const std::string options = ranges::any_of(jobs_, overran) ? "[overrun=allow]" : "";
         for (const std::string policy : kPoliciesToFit) points.emplace_back(point).policy = policy + options;
         points.emplace_back(point).policy = "fifo";
         // The other policies take too long on a large log and cluster.
         if (ofWaits_ && static_cast<double>(jobs_.size()) * cluster_.nodes > kMaxJobsTimesNodes)
-            std::erase_if(points, [&](const FitPoint& each) {
+            ranges::erase_if(points, [&](const FitPoint& each) {
                 return each.policy != point.policy && !each.policy.starts_with("easy") && !each.policy.starts_with("fcfs");
             });
         return points;
@@ -249,7 +248,7 @@ private:
 
     // Far fewer nodes than the log uses, or another speed than its run times show, would only stand in for some other cause.
     [[nodiscard]] std::vector<FitPoint> plausible(std::vector<FitPoint> points, std::size_t knob) const {
-        std::erase_if(points, [&](const FitPoint& point) {
+        ranges::erase_if(points, [&](const FitPoint& point) {
             if (knob == FitKnob::speed) return std::abs(point.values[knob] / guess_.values[knob] - 1) > 0.1;
             return knob == FitKnob::nodes && point.values[knob] < std::min(0.75 * guess_.values[knob], best_.values[knob]);
         });
@@ -303,7 +302,7 @@ bool isClusterOfJobs(std::span<const PastJob> jobs, const Scenario& scenario) {
 }
 
 Result<PastFit> withBatchModel(PastFit fit, const ScenarioPtr& scenario, const PastFitOptions& options, Progress& progress) {
-    const bool keepsPolicy = std::ranges::count(options.fixed, "scheduler") > 0;
+    const bool keepsPolicy = ranges::count(options.fixed, "scheduler") > 0;
     const Result<BatchModel> model = learnBatchModel(scenario, {keepsPolicy, options.share, options.threads}, progress);
     if (!model) return model.error();
     for (const Setting& setting : model->settings)
@@ -328,8 +327,7 @@ Status checkFitOptions(const PastFitOptions& options) {
     std::vector<std::string> paths{"scheduler"};
     for (const FitKnob& knob : kFitKnobs) paths.emplace_back(knob.path);
     for (const std::string& path : options.fixed)
-        if (std::ranges::count(paths, canonicalPath(path)) == 0)
-            return failure(unknownWord(Message("fitted setting"), path, paths));
+        if (ranges::count(paths, canonicalPath(path)) == 0) return failure(unknownWord(Message("fitted setting"), path, paths));
     return Done{};
 }
 

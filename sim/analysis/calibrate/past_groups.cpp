@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "sim/analysis/calibrate/past_jobs.h"
 
@@ -27,9 +28,7 @@ public:
                 for (std::uint64_t most = 1; most < job.cores; most *= 4) ++number;
                 return number;
             case PastAspect::length:
-                return static_cast<std::size_t>(std::ranges::upper_bound(kPastLengths, job.recorded.run()) -
-                                                kPastLengths.begin()) -
-                       1;
+                return static_cast<std::size_t>(ranges::upper_bound(kPastLengths, job.recorded.run()) - kPastLengths.begin()) - 1;
             case PastAspect::queue:
                 return graph_.queue(job.task);
             case PastAspect::user:
@@ -89,7 +88,7 @@ std::vector<PastGroup> pastGroupsOf(std::span<const PastJob> jobs, const TaskGra
             group.share = whole > 0 ? std::min(1.0, summedDifference(group.figures) / whole) : 0;
         }
         if (aspect == queue || aspect == user || aspect == kind) {
-            std::erase_if(groups, [](const PastGroup& group) { return group.name.empty(); });
+            ranges::erase_if(groups, [](const PastGroup& group) { return group.name.empty(); });
             stableSort(groups, {}, [](const PastGroup& group) { return -group.share; });
             groups.resize(std::min(groups.size(), kMaxNamedPastGroups));
         }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/statistics.h"
 
@@ -46,7 +47,7 @@ DelayGuesses delayGuessesOf(std::span<const PastJob> jobs) {
     for (std::size_t i = 0; i < byStart.size(); ++i) {
         const PastTimes& job = byStart[i];
         if (job.start > horizon && afterEnds.size() >= 5) break;
-        const auto next = std::ranges::upper_bound(ends, job.start + 1e-6);
+        const auto next = ranges::upper_bound(ends, job.start + 1e-6);
         if (next != ends.begin() && *(next - 1) > job.ready) afterEnds.push_back(std::max(0.0, job.start - *(next - 1)));
         if (i > 0 && job.ready <= byStart[i - 1].start) betweenStarts.push_back(job.start - byStart[i - 1].start);
     }

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/statistics.h"
 #include "core/model/graph/job_cores.h"
@@ -64,7 +65,7 @@ void takeSimulatedTimes(const Run& run, std::span<PastJob> jobs) {
 double startTolerance(std::span<const PastJob> jobs) {
     const auto whole = [](double seconds) { return std::abs(seconds - std::round(seconds)) < 1e-6; };
     const auto inSeconds = [&](const PastJob& job) { return whole(job.recorded.wait()) && whole(job.recorded.run()); };
-    return std::ranges::all_of(jobs, inSeconds) ? 1 : 0.01;
+    return ranges::all_of(jobs, inSeconds) ? 1 : 0.01;
 }
 
 bool startAgrees(const PastJob& job, double tolerance) {
@@ -137,7 +138,7 @@ RecordedUse recordedUseOf(std::span<const PastJob> jobs, std::uint64_t clusterCo
         if (use.idle.empty() || use.idle.back().to != from) use.idle.push_back({from, to});
         use.idle.back().to = to;
     }
-    std::erase_if(use.idle, [&](const PastStretch& stretch) { return stretch.to - stretch.from < longPause; });
+    ranges::erase_if(use.idle, [&](const PastStretch& stretch) { return stretch.to - stretch.from < longPause; });
     stableSort(use.idle, {}, [](const PastStretch& stretch) { return stretch.from - stretch.to; });
     return use;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/systems/system.h"
 #include "sim/analysis/calibrate/past_jobs.h"
 
@@ -40,7 +41,7 @@ std::optional<PastComparison> compareWithPast(const Run& run) {
     if (run.detail == RecordDetail::none || !statesReleases(graph)) return std::nullopt;
     std::vector<PastJob> jobs = recordedJobs(*run.scenario);
     if (!jobs.empty()) takeSimulatedTimes(run, jobs);
-    std::erase_if(jobs, [](const PastJob& job) { return !job.finished; });
+    ranges::erase_if(jobs, [](const PastJob& job) { return !job.finished; });
     if (jobs.empty()) return std::nullopt;
     const auto utilisation = [&](PastTimes PastJob::*side) {
         double busy = 0, first = (jobs.front().*side).ready, last = 0;
@@ -52,7 +53,7 @@ std::optional<PastComparison> compareWithPast(const Run& run) {
         return last > first ? busy / (last - first) / run.scenario->platform->totalCores() : 0;
     };
     PastComparison comparison{pastFiguresOf(jobs, 0), {}, utilisation(&PastJob::recorded), utilisation(&PastJob::simulated)};
-    std::erase_if(jobs, [&](const PastJob& job) { return graph.accelerator(job.task).empty(); });
+    ranges::erase_if(jobs, [&](const PastJob& job) { return graph.accelerator(job.task).empty(); });
     comparison.onGpus = pastFiguresOf(jobs, 0);
     return comparison;
 }
@@ -81,7 +82,7 @@ PastReplay replayOfRun(const RunPtr& simulated) {
     replay.tolerance = startTolerance(jobs);
     replay.clusterCores = scenario->platform->totalCores();
     replay.use = recordedUseOf(jobs, replay.clusterCores);
-    replay.unfinished = std::erase_if(jobs, [](const PastJob& job) { return !job.finished; });
+    replay.unfinished = ranges::erase_if(jobs, [](const PastJob& job) { return !job.finished; });
     replay.all = pastFiguresOf(jobs, replay.tolerance);
     replay.groups = pastGroupsOf(jobs, *scenario->graph, replay.tolerance);
     replay.firstDifference = firstPastDifference(jobs, *scenario->graph, replay.tolerance);

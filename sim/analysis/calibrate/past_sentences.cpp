@@ -1,9 +1,9 @@
 #include "sim/analysis/calibrate/past_sentences.h"
 
-#include <algorithm>
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 
@@ -74,7 +74,7 @@ void addWhereDifferenceLies(const PastReplay& replay, Messages& findings) {
     stableSort(groups, {}, [&](const PastGroup& group) { return -excess(group); });
     std::vector<PastAspect> told;
     for (const PastGroup& group : groups) {
-        if (excess(group) < 0.15 || told.size() == 3 || std::ranges::count(told, group.aspect) > 0) continue;
+        if (excess(group) < 0.15 || told.size() == 3 || ranges::count(told, group.aspect) > 0) continue;
         told.push_back(group.aspect);
         findings.push_back(
             Message("%1: %2 of the difference in %3 of the jobs",

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/own_schedulers.h"
 #include "sim/session/logged_run.h"
@@ -60,13 +61,12 @@ Result<TaskReasons> explainTask(const Run& run, TaskId task, RunControl& control
     reasons.way = taskHistory(run, task);
     if (run.world == WorldKind::real || run.scenario->system != nullptr) return reasons;  // a system records its reasons
     // A program's own scheduler cannot be asked again.
-    if (std::ranges::any_of(schedulersInUse(run.scenario->file), namesOwnScheduler)) return reasons;
-    const auto known = std::count_if(reasons.steps.begin(), reasons.steps.end(), [](const TaskStep& step) {
-        return step.event == TaskEvent::placed || step.event == TaskEvent::refused;
-    });
+    if (ranges::any_of(schedulersInUse(run.scenario->file), namesOwnScheduler)) return reasons;
+    const auto known = ranges::count_if(
+        reasons.steps, [](const TaskStep& step) { return step.event == TaskEvent::placed || step.event == TaskEvent::refused; });
     const auto placements = static_cast<std::size_t>(std::max<std::ptrdiff_t>(known, 1));
     // Placing a speculative attempt leaves no record to count, so such a run is repeated to its end.
-    const bool doubled = std::ranges::any_of(reasons.way, &TaskMoment::beside);
+    const bool doubled = ranges::any_of(reasons.way, &TaskMoment::beside);
     TaskLog log(task, placements, doubled ? nullptr : &control);
     // A plan that was kept needs no run.
     if (!doubled && !run.plan.empty() && placements <= 1 && run.scenario->members.empty() &&

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/model/platform/computing_nodes.h"
@@ -86,14 +87,13 @@ private:
         for (const SystemRemedy& remedy : scenario_.system->system->remedies) {
             std::vector<Setting> settings;
             for (const auto& [name, value] : remedy.parameters) settings.push_back({std::string("system.") + name, value});
-            if (!std::ranges::all_of(settings, isSet)) add(remedy.what, std::move(settings));
+            if (!ranges::all_of(settings, isSet)) add(remedy.what, std::move(settings));
         }
     }
 
     void addRetries() {
         const auto seen = [this](Reason reason) { return seen_.has(reason); };
-        if (std::ranges::none_of(std::array{Reason::taskError, Reason::attemptsUsedUp, Reason::timedOut, Reason::corrupted},
-                                 seen))
+        if (ranges::none_of(std::array{Reason::taskError, Reason::attemptsUsedUp, Reason::timedOut, Reason::corrupted}, seen))
             return;
         const std::string attempts = std::to_string(std::min(file_.retry.maxAttempts * 3, 1000U));
         add({Text("Allow a task %1 attempts"), {attempts}}, {{"retry.attempts", attempts}});

@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/device_cost.h"
 
 namespace loom {
@@ -180,7 +181,7 @@ void Bookings::withdrawClaims(NodeId node) {
     const auto isThere = [node](const Claim& claim) { return claim.taskSlots.front().node == node; };
     for (const Claim& claim : granted_)
         if (isThere(claim)) had.insert(had.end(), claim.taskSlots.begin(), claim.taskSlots.end());
-    std::erase_if(granted_, isThere);
+    ranges::erase_if(granted_, isThere);
     giveClaimed(had);
 }
 

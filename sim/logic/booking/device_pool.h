@@ -1,12 +1,12 @@
 // The idle devices of one kind on a node, by the kind of task each ran last.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <utility>
 #include <vector>
 
 #include "core/base/id.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -20,7 +20,7 @@ public:
     // Takes an idle device for a task of `kind`: one that ran that kind last, else one that ran nothing yet, else the one
     // that has been idle longest. True when it must be set up first. There must be one.
     bool take(Kind kind) {
-        const auto same = std::find(idle_.begin(), idle_.end(), kind);
+        const auto same = ranges::find(idle_, kind);
         if (same != idle_.end()) {
             idle_.erase(same);
             return false;
@@ -35,7 +35,7 @@ public:
     void giveBack(Kind kind) { idle_.push_back(kind); }
     // Whether an idle device can run the kind without a setup.
     [[nodiscard]] bool isReadyFor(Kind kind) const {
-        return (unused_ > 0 && !startsEmpty_) || std::find(idle_.begin(), idle_.end(), kind) != idle_.end();
+        return (unused_ > 0 && !startsEmpty_) || ranges::find(idle_, kind) != idle_.end();
     }
     // The idle devices return to their state at the start.
     void unload() { unused_ += static_cast<std::uint32_t>(std::exchange(idle_, {}).size()); }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/estimator.h"
 
 namespace loom {
@@ -37,7 +38,7 @@ NodeView Holdings::viewOf(NodeId node) const {
 bool Holdings::isBesideAnother(TaskId task, NodeId node) const {
     if (apartOf(task).empty()) return false;
     const std::vector<std::string_view>& there = apart_[node.index()];
-    return std::find(there.begin(), there.end(), apartOf(task)) != there.end();
+    return ranges::find(there, apartOf(task)) != there.end();
 }
 
 std::uint32_t Holdings::room(TaskId task, NodeId node) const {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/id.h"
+#include "core/base/ranges.h"
 #include "sim/loop/logic.h"
 
 namespace loom {
@@ -28,7 +29,7 @@ inline std::uint32_t laneCount(Slots taskSlots) {
 }
 
 inline bool isOn(Slots taskSlots, NodeId node) {
-    return std::any_of(taskSlots.begin(), taskSlots.end(), [node](const LaneRun& run) { return run.node == node; });
+    return ranges::any_of(taskSlots, [node](const LaneRun& run) { return run.node == node; });
 }
 
 // One record for each run of lanes, or several where Record::extra cannot count them.

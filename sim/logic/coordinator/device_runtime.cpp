@@ -4,6 +4,7 @@
 #include <cassert>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/estimator.h"
 #include "core/model/record/device_records.h"
 #include "core/systems/system_records.h"
@@ -181,7 +182,7 @@ void DeviceRuntime::freeze(ActivityId id) {
 
 void DeviceRuntime::appendPausedOn(NodeId node, std::vector<ActivityId>& attempts) const {
     for (const auto& [id, attempt] : attempts_)
-        if (attempt.paused && std::ranges::count(attempt.pools, node, &PoolKey::first) > 0) attempts.push_back(id);
+        if (attempt.paused && ranges::count(attempt.pools, node, &PoolKey::first) > 0) attempts.push_back(id);
 }
 
 void DeviceRuntime::reset(NodeId node) {

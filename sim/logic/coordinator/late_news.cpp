@@ -1,9 +1,10 @@
 #include "sim/logic/coordinator/late_news.h"
 
-#include <algorithm>
 #include <map>
 #include <utility>
 #include <variant>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -123,7 +124,7 @@ void LateNews::hold(ActivityId id, NodeId node, Reason reason) {
     Activity& activity = activities_[id.index()];
     activity.state = Activity::State::held;
     activity.reason = reason;
-    if (std::ranges::find(activity.nodes, node) == activity.nodes.end()) activity.nodes.push_back(node);
+    if (ranges::find(activity.nodes, node) == activity.nodes.end()) activity.nodes.push_back(node);
     held_.insert(id);
     if (activity.task.valid()) coordinator_->freeze(id);
 }
@@ -138,7 +139,7 @@ void LateNews::cutOff(NodeId node, Context& context) {
     std::set<std::string_view> gangs;
     for (std::size_t id = 0; id < activities_.size(); ++id) {
         const Activity& activity = activities_[id];
-        if (activity.state == Activity::State::idle || std::ranges::find(activity.nodes, node) == activity.nodes.end()) continue;
+        if (activity.state == Activity::State::idle || ranges::find(activity.nodes, node) == activity.nodes.end()) continue;
         if (activity.state == Activity::State::paused) stop(id);
         if (!gangOf(activity.task).empty()) gangs.insert(gangOf(activity.task));
     }
@@ -166,7 +167,7 @@ void LateNews::review(NodeId id, Context& context) {
         recordSuspicion(id, SuspicionCause::falseAlarm, context);
         for (std::size_t i = 0; i < activities_.size(); ++i) {
             const Activity& activity = activities_[i];
-            if (!activity.isOpen() || std::ranges::find(activity.nodes, id) == activity.nodes.end()) continue;
+            if (!activity.isOpen() || ranges::find(activity.nodes, id) == activity.nodes.end()) continue;
             context.request(Cancel{ActivityId(i), Reason::suspected});
             hold(ActivityId(i), id, Reason::suspected);
         }
@@ -192,7 +193,7 @@ void LateNews::giveUp(const NodeChanged& change, Context& context) {
     const auto tellHeld = [&] {
         for (const ActivityId id : std::vector(held_.begin(), held_.end())) {
             const std::vector<NodeId>& nodes = activities_[id.index()].nodes;
-            if (held_.contains(id) && std::ranges::find(nodes, change.node) != nodes.end()) tellFailure(id, context);
+            if (held_.contains(id) && ranges::find(nodes, change.node) != nodes.end()) tellFailure(id, context);
         }
     };
     nodes_[change.node.index()].believedUp = false;
@@ -204,7 +205,7 @@ void LateNews::giveUp(const NodeChanged& change, Context& context) {
 // --- from the coordinator ---
 
 NodeId LateNews::crashedOf(const Activity& activity) const {
-    const auto found = std::ranges::find_if(activity.nodes, [this](NodeId node) { return nodes_[node.index()].crashed; });
+    const auto found = ranges::find_if(activity.nodes, [this](NodeId node) { return nodes_[node.index()].crashed; });
     return found != activity.nodes.end() ? *found : NodeId::none();
 }
 

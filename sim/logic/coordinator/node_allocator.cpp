@@ -4,6 +4,7 @@
 #include <cassert>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/schedule/online/idle_nodes.h"
 #include "core/schedule/part_capacity.h"
 
@@ -35,7 +36,7 @@ NodeAllocator::NodeAllocator(const CoordinatorSetup& setup, Bookings& bookings, 
 // --- nodes ---
 
 bool NodeAllocator::isUp(Slots taskSlots) const {
-    return std::all_of(taskSlots.begin(), taskSlots.end(), [this](const LaneRun& run) { return isUp(run.node); });
+    return ranges::all_of(taskSlots, [this](const LaneRun& run) { return isUp(run.node); });
 }
 
 NodeView NodeAllocator::viewOf(NodeId node) const {
@@ -68,7 +69,7 @@ std::vector<TaskId> NodeAllocator::waitingOn(NodeId node) const {
         lanes_.append(node, tasks);
     else
         bookings_.append(holdings_.owner(), node, tasks);
-    std::erase_if(tasks, [this](TaskId task) { return !tasks_.is(task, TaskStage::placed); });
+    ranges::erase_if(tasks, [this](TaskId task) { return !tasks_.is(task, TaskStage::placed); });
     return tasks;
 }
 
@@ -144,7 +145,7 @@ void NodeAllocator::markRunnable(TaskId task) {
 void NodeAllocator::occupy(TaskId task, Slots taskSlots) {
     const Slots line = slotTable_.of(task);
     assert(setup_.lined && isPrepared(task) && laneCount(taskSlots) == laneCount(line));
-    assert(std::ranges::all_of(taskSlots, [this](const LaneRun& run) { return bookings_.isFree(run); }));
+    assert(ranges::all_of(taskSlots, [this](const LaneRun& run) { return bookings_.isFree(run); }));
     if (taskSlots.data() != line.data()) elsewhere_[task].assign(taskSlots.begin(), taskSlots.end());
     lanes_.pin(line);
     holdings_.takeLanes(task, taskSlots);
@@ -213,7 +214,7 @@ void NodeAllocator::occupyFromQueue(TaskId task, Slots taskSlots) {
 // --- speculative and abandoned attempts ---
 
 void NodeAllocator::takeExtra(TaskId task, Slots taskSlots) {
-    assert(std::ranges::all_of(taskSlots, [this](const LaneRun& run) { return bookings_.isFree(run); }));
+    assert(ranges::all_of(taskSlots, [this](const LaneRun& run) { return bookings_.isFree(run); }));
     holdings_.takeLanes(task, taskSlots);
     holdings_.reserve(task, taskSlots);
     showChange(taskSlots);

@@ -5,6 +5,8 @@
 #include <map>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 void PlanExecutor::placePiece(std::size_t first, Context& context) {
@@ -21,7 +23,7 @@ void PlanExecutor::placePiece(std::size_t first, Context& context) {
     TaskId left(0);
     while (allocator_.planOrder(left) != NodeAllocator::kUnplanned) left = TaskId(left.index() + 1);
     const bool anywhere =
-        std::ranges::any_of(setup_.estimate.workers(), [&](NodeId node) { return setup_.estimate.canRun(left, node); });
+        ranges::any_of(setup_.estimate.workers(), [&](NodeId node) { return setup_.estimate.canRun(left, node); });
     tasks_.fail(Message(
         "task %1%select{ can run on no node of this platform| would not end within the 292 years that simulated time can count}2",
         {setup_.graph.name(left), anywhere}));
@@ -65,7 +67,7 @@ void PlanExecutor::replanTask(TaskId task, Context& context) {
 void PlanExecutor::replanGang(GangId gang, Context& context) {
     std::vector<GroupMember> members = tasks_.waitingMembers(gang);
     const auto backsOff = [this](const GroupMember& member) { return tasks_.is(member.task, TaskStage::backoff); };
-    if (std::ranges::any_of(members, backsOff) || !packGroup(setup_.estimate, allocator_.idleNodes(), members)) return;
+    if (ranges::any_of(members, backsOff) || !packGroup(setup_.estimate, allocator_.idleNodes(), members)) return;
     std::map<NodeId, std::vector<std::uint32_t>> unused;  // lanes, the shortest first
     for (const GroupMember& member : members) {
         std::vector<LaneRun> taskSlots;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 void reserveRoomFor(TaskId task, const CoordinatorSetup& setup, const TaskTable& tasks, const NodeAllocator& allocator,
@@ -29,7 +31,7 @@ void reserveRoomFor(TaskId task, const CoordinatorSetup& setup, const TaskTable&
             return view.freeCores >= allocator.holdings().lanesOfPart(member.task, node) &&
                    view.freeMemory >= graph.memory(member.task) && setup.estimate.canRun(member.task, node);
         };
-        if (view.up && std::ranges::any_of(members, couldUse))
+        if (view.up && ranges::any_of(members, couldUse))
             wants.gathered.push_back({node, lanesAlone ? wants.needed : view.freeCores});
     }
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/schedule/part_capacity.h"
 
 namespace loom {
@@ -37,11 +38,11 @@ Slots SlotFinder::named(TaskId task, std::span<const NodeParts> nodes) {
         return bookings_->isUp(each.node) && bookings_->freeLanes(each.node) >= each.parts * lanesOfPart(each.node) &&
                (!holdings_->anyLimited() || holdings_->room(task, each.node) >= each.parts);
     };
-    return std::ranges::all_of(nodes, hasRoom) ? free(task, nodes) : Slots();
+    return ranges::all_of(nodes, hasRoom) ? free(task, nodes) : Slots();
 }
 
 Slots SlotFinder::freeLike(TaskId task, Slots wanted) {
-    if (std::all_of(wanted.begin(), wanted.end(), [this](const LaneRun& run) { return bookings_->isFree(run); })) return wanted;
+    if (ranges::all_of(wanted, [this](const LaneRun& run) { return bookings_->isFree(run); })) return wanted;
     spread_.clear();
     bool enough = true;
     holdings_->forEachNode(task, wanted, [&](NodeId node, std::uint32_t parts) {

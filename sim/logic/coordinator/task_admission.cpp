@@ -1,8 +1,8 @@
 #include "sim/logic/coordinator/task_admission.h"
 
-#include <algorithm>
 #include <cassert>
 
+#include "core/base/ranges.h"
 #include "sim/logic/storage/storage_service.h"
 
 namespace loom {
@@ -47,7 +47,7 @@ void TaskAdmission::admit(std::size_t tasks, std::size_t objects, Context& conte
     const bool anyLoss = disturbance_.wasEverPending();
     const auto missesInput = [&](TaskId task) {
         const DataSpan inputs = graph.inputs(task);
-        return std::any_of(inputs.begin(), inputs.end(), [this](DataId data) { return mover_.isLost(data); });
+        return ranges::any_of(inputs, [this](DataId data) { return mover_.isLost(data); });
     };
     for (std::size_t t = first; t < tasks; ++t) {
         const TaskId task(t);

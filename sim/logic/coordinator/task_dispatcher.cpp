@@ -4,6 +4,8 @@
 #include <cassert>
 #include <vector>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 void TaskDispatcher::dispatch(Context& context) {
@@ -143,11 +145,10 @@ bool TaskDispatcher::beginQueuedGang(std::span<GroupMember> members, Context& co
         !packGroup(setup_.estimate, allocator_.nodesNow(), members) || !allocator_.mayTake(members))
         return false;
     const auto stays = [](const GroupMember& member) { return member.nodes.front().node == member.wanted; };
-    if (!std::ranges::all_of(members, stays) && !channel_.isSchedulerUp()) return false;
+    if (!ranges::all_of(members, stays) && !channel_.isSchedulerUp()) return false;
     for (const GroupMember& member : members)
         if (!stays(member)) placer_.enqueue(member.task, member.nodes.front().node, context);
-    if (!std::ranges::all_of(members, [this](const GroupMember& member) { return allocator_.isPrepared(member.task); }))
-        return true;
+    if (!ranges::all_of(members, [this](const GroupMember& member) { return allocator_.isPrepared(member.task); })) return true;
     for (const GroupMember& member : members) {
         const Slots taskSlots = allocator_.finder().free(member.task, member.nodes);
         allocator_.occupyFromQueue(member.task, taskSlots);

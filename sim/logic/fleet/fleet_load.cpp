@@ -6,6 +6,7 @@
 #include <numeric>
 #include <optional>
 
+#include "core/base/ranges.h"
 #include "core/results/trace/active_transfers.h"
 #include "core/schedule/part_capacity.h"
 #include "core/systems/system.h"
@@ -223,8 +224,8 @@ void FleetLoad::end(const Record& record) {
     std::size_t pods = 0;
     const auto leave = [&](NodeId id) {
         Node& node = touch(id, record.time);
-        const auto pod = std::ranges::find_if(
-            node.pods, [&](const RunningPod& each) { return each.task == task && each.attempt == record.extra; });
+        const auto pod =
+            ranges::find_if(node.pods, [&](const RunningPod& each) { return each.task == task && each.attempt == record.extra; });
         if (pod == node.pods.end()) return;
         node.busyLanes -= pod->lanes;
         node.tied -= tied;

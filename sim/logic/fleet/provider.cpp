@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/scenario/managed_nodes.h"
 
 namespace loom {
@@ -96,7 +97,7 @@ void Provider::reopen(NodeId node, Context& context) {
 bool Provider::withhold(NodeId node, Context& context) {
     if (state(node) == State::withheld) return true;
     const auto isOpen = [](const Node& each) { return each.computes && each.state == State::on && !each.broken; };
-    if (!isOpen(rowFor(node)) || std::ranges::count_if(nodes_, isOpen) < 2) return false;
+    if (!isOpen(rowFor(node)) || ranges::count_if(nodes_, isOpen) < 2) return false;
     set(node, State::withheld);
     noteAll(context, RecordKind::nodeCordoned, node, static_cast<std::uint32_t>(Reason::alerted), 0);
     switchAll({node, SwitchNode::To::cordoned, Reason::alerted}, context);

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/scenario/scenario.h"
 #include "sim/loop/logic.h"
 
@@ -25,7 +26,7 @@ public:
         away,      // taken back, or a managed node that is broken
     };
     // Called when the state of a managed node changes.
-    using Changed = std::function<void(NodeId, State from, State to)>;
+    using Changed = Function<void(NodeId, State from, State to)>;
 
     // The scenario's names have been checked.
     Provider(const Scenario& scenario, Changed changed);

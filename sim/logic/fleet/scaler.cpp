@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "sim/logic/fleet/fleet_load.h"
 
 namespace loom {
@@ -70,7 +71,7 @@ Scaler::Scaler(const Scenario& scenario, ManagedNodes managed, Bookings& booking
       kinds_(sortIntoKinds(scenario, managed_)),
       load_(scenario, kinds_, bookings, managed_.setup.rule->needsUse() ? managed_.setup.limits.period : Time::never()),
       provider_(&provider),
-      mayDrain_(std::ranges::all_of(scenario.graph->distinctTerms(), [](const TaskTerms& terms) { return terms.near.empty(); })),
+      mayDrain_(ranges::all_of(scenario.graph->distinctTerms(), [](const TaskTerms& terms) { return terms.near.empty(); })),
       stocks_(kinds_.kinds.size()),
       pools_(managed_.pools.size()),
       inAnyKind_(kinds_.ofNode.size()) {
@@ -253,7 +254,7 @@ std::uint32_t Scaler::addAny(std::uint32_t count, Context& context) {
         for (std::size_t k = 0; k < stocks_.size() && added < count; ++k) {
             if (isBarred(view_, k) && managed_.setup.rule->followsLoad() && size() >= managed_.least) continue;
             const auto waitsForIt = [k](const PodGroup* group) { return group->waiting > 0 && group->perNode[k] > 0; };
-            if (!choosy || std::ranges::any_of(view_.unbegun, waitsForIt)) added += addOfKind(k, count - added, context);
+            if (!choosy || ranges::any_of(view_.unbegun, waitsForIt)) added += addOfKind(k, count - added, context);
         }
     return added;
 }
@@ -345,7 +346,7 @@ void Scaler::look(Context& context) {
         remove(order, context);
         return order.reason;
     });
-    if (std::ranges::any_of(wide, [](std::uint32_t nodes) { return nodes > 0; })) serveWideTasks(context);
+    if (ranges::any_of(wide, [](std::uint32_t nodes) { return nodes > 0; })) serveWideTasks(context);
     lookAfter(order.lookAgain);
 }
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 
+#include "core/base/function.h"
 #include "core/model/record/recovery_records.h"
 #include "sim/logic/hosting/scheduler_link.h"
 
@@ -12,7 +12,7 @@ namespace loom {
 // The options must outlive it. `timer` is the number of the timers it asks for.
 class Failover {
 public:
-    using Choice = std::function<NodeId()>;  // returns who would take over now, or none()
+    using Choice = Function<NodeId()>;  // returns who would take over now, or none()
 
     Failover(const HostOptions& options, std::uint32_t timer) : options_(&options), timer_(timer), host_(options.node) {}
 

@@ -7,6 +7,7 @@
 #include <span>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -35,7 +36,7 @@ public:
     void keepOnly(IsReady isReady) {
         tasks_.erase(tasks_.begin(), tasks_.begin() + static_cast<std::ptrdiff_t>(front_));
         front_ = 0;
-        std::erase_if(tasks_, std::not_fn(isReady));
+        ranges::erase_if(tasks_, std::not_fn(isReady));
     }
 
 private:

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
+
 namespace loom {
 
 SchedulerView::SchedulerView(const TaskGraph& graph, std::size_t nodes, Truth truth, Time delay, bool byReports, bool wantsNews)
@@ -60,10 +63,10 @@ void SchedulerView::showReady(TaskId task) {
     ready_.add(task);
 }
 
-void SchedulerView::dropReady(const std::function<bool(TaskId)>& stale) {
+void SchedulerView::dropReady(const Function<bool(TaskId)>& stale) {
     ready_.keepOnly(std::not_fn(stale));
-    std::erase_if(lateNotices_, [&](const LateNotice& notice) { return notice.ready.valid() && stale(notice.ready); });
-    std::erase_if(reportedReady_, stale);
+    ranges::erase_if(lateNotices_, [&](const LateNotice& notice) { return notice.ready.valid() && stale(notice.ready); });
+    ranges::erase_if(reportedReady_, stale);
     if (unreported_) unreported_->forgetReady(stale);
 }
 

@@ -3,12 +3,12 @@
 
 #include <cstdint>
 #include <deque>
-#include <functional>
 #include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/schedule/online/view_totals.h"
 #include "core/schedule/scheduler.h"
 #include "sim/logic/hosting/ready_line.h"
@@ -18,7 +18,7 @@ namespace loom {
 
 class SchedulerView {
 public:
-    using Truth = std::function<NodeView(NodeId)>;  // a node as it is now
+    using Truth = Function<NodeView(NodeId)>;  // a node as it is now
 
     // `byReports` excludes a delay. The graph must outlive the view.
     SchedulerView(const TaskGraph& graph, std::size_t nodes, Truth truth, Time delay, bool byReports, bool wantsNews);
@@ -38,7 +38,7 @@ public:
         open_.set(node, up && freeCores > 0);
     }
     void addReady(TaskId task, Time now) { late_ ? addReadyLate(task, now) : ready_.add(task); }
-    void dropReady(const std::function<bool(TaskId)>& stale);
+    void dropReady(const Function<bool(TaskId)>& stale);
     void tell(const TaskNews& news, Time now);
     void refuse(const Placement& placement);
 

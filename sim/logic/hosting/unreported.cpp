@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
+
 namespace loom {
 
 NodeReport& Unreported::draft(NodeId node) {
@@ -51,8 +54,8 @@ bool Unreported::await(Waiting waiting) {
     return true;
 }
 
-void Unreported::forgetReady(const std::function<bool(TaskId)>& stale) {
-    std::erase_if(waiting_, [&](const auto& each) { return stale(each.second.task); });
+void Unreported::forgetReady(const Function<bool(TaskId)>& stale) {
+    ranges::erase_if(waiting_, [&](const auto& each) { return stale(each.second.task); });
 }
 
 std::vector<NodeReport> Unreported::takeReports() {

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -29,7 +29,7 @@ public:
     // The task is ready. Returns true if the scheduler knows; else a later hear() names it.
     bool isKnownReady(TaskId task) { return !await({task, 0}); }
     [[nodiscard]] std::size_t unknownReady() const { return waiting_.size(); }
-    void forgetReady(const std::function<bool(TaskId)>& stale);
+    void forgetReady(const Function<bool(TaskId)>& stale);
 
     // One for each node on which something happened since the last call.
     std::vector<NodeReport> takeReports();

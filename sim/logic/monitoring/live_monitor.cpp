@@ -4,6 +4,8 @@
 #include <set>
 #include <variant>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 
 namespace loom {
@@ -25,7 +27,7 @@ Time patienceForActions(const AlertPlan& plan) {
 
 }  // namespace
 
-LiveMonitor::LiveMonitor(const Run& run, Fleet* fleet, std::function<void(NodeId)> declareDead)
+LiveMonitor::LiveMonitor(const Run& run, Fleet* fleet, Function<void(NodeId)> declareDead)
     : scenario_(*run.scenario),
       trace_(*run.trace),
       fleet_(fleet),
@@ -156,7 +158,7 @@ void LiveMonitor::endDrains(Context& context) {
     std::set<NodeId> freed;
     for (const auto& [alert, drain] : drains_)
         if (drain.until <= context.now()) freed.insert(drain.node);
-    std::erase_if(drains_, [&](const auto& drain) { return drain.second.until <= context.now(); });
+    ranges::erase_if(drains_, [&](const auto& drain) { return drain.second.until <= context.now(); });
     for (const auto& [alert, drain] : drains_) freed.erase(drain.node);
     for (const NodeId node : freed) fleet_->provider().release(node, context);
 }

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/results/monitoring/monitor.h"
 #include "sim/logic/fleet/fleet.h"
 #include "sim/loop/logic.h"
@@ -20,7 +20,7 @@ class LiveMonitor final : public Logic, public RecordReader, private AlertListen
 public:
     // The run's scenario has monitoring. `fleet` may be null unless actions move nodes. `declareDead` ends the schedulers' wait
     // for news of a node that is down.
-    LiveMonitor(const Run& run, Fleet* fleet, std::function<void(NodeId)> declareDead);
+    LiveMonitor(const Run& run, Fleet* fleet, Function<void(NodeId)> declareDead);
 
     [[nodiscard]] bool acts() const { return acts_; }
     void read(const Record& record) override;
@@ -59,7 +59,7 @@ private:
     const Scenario& scenario_;
     Trace& trace_;
     Fleet* fleet_;
-    std::function<void(NodeId)> declareDead_;
+    Function<void(NodeId)> declareDead_;
     bool acts_;
     Monitor monitor_;
     std::map<std::uint32_t, std::pair<AlertAbout, std::uint32_t>> subjects_;  // by alert

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -21,9 +23,10 @@ Time partedForGoodFrom(const Scenario& scenario) {
         last = std::max(last, fault.at);
         return end.isNever() && fault.moment == FaultMoment{};
     };
-    std::erase_if(others.partitions, [&](const Partition& each) { return staysForGood(each, each.duration) && each.every == 0; });
-    std::erase_if(others.cuts, [&](const LinkCut& each) { return staysForGood(each, each.repair); });
-    std::erase_if(others.crashes, [&](const NodeCrash& each) { return staysForGood(each, each.repair); });
+    ranges::erase_if(others.partitions,
+                     [&](const Partition& each) { return staysForGood(each, each.duration) && each.every == 0; });
+    ranges::erase_if(others.cuts, [&](const LinkCut& each) { return staysForGood(each, each.repair); });
+    ranges::erase_if(others.crashes, [&](const NodeCrash& each) { return staysForGood(each, each.repair); });
     for (const ScheduledInput& input : scenario.population->inputs) last = std::max(last, input.at);
     return others.empty() ? last : Time::never();
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/maelstrom/services.h"
 #include "core/scenario/managed_nodes.h"
 #include "sim/logic/programs/process_names.h"
@@ -234,8 +235,8 @@ void ProgramHost::cancel(Resident& here, WaitId wait) {
         return;
     }
     // The wait has elapsed already, and is queued behind some work.
-    std::erase_if(here.inbox,
-                  [&](const Waiting& waiting) { return waiting.kind == Waiting::Kind::elapsed && waiting.wait == wait; });
+    ranges::erase_if(here.inbox,
+                     [&](const Waiting& waiting) { return waiting.kind == Waiting::Kind::elapsed && waiting.wait == wait; });
 }
 
 void ProgramHost::hear(const TimerFired& timer, Context& context) {

@@ -1,12 +1,12 @@
 // One Lua expression, evaluated in the sandbox over names that the caller supplies.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <span>
 #include <string>
 #include <variant>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 
 namespace loom {
@@ -16,8 +16,8 @@ using ExpressionValue = std::variant<std::monostate, bool, double, std::string, 
 
 // Something with members, or a function; either may be null. The cause of an error ends the evaluation.
 struct ExpressionObject {
-    std::function<Result<ExpressionValue>(const std::string& name)> member{};
-    std::function<Result<ExpressionValue>(std::span<const ExpressionValue> arguments)> call{};
+    Function<Result<ExpressionValue>(const std::string& name)> member{};
+    Function<Result<ExpressionValue>(std::span<const ExpressionValue> arguments)> call{};
 };
 
 // The expression sees `math` and the members of `globals`. An object, a table or nil comes back as monostate. It is stopped

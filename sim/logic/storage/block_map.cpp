@@ -1,9 +1,10 @@
 #include "sim/logic/storage/block_map.h"
 
-#include <algorithm>
 #include <cassert>
 #include <cmath>
 #include <utility>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -135,12 +136,12 @@ NodeId BlockMap::surplusUnit(std::uint32_t block) const {
     std::pair<std::ptrdiff_t, double> most{0, 0};
     for (const BlockReplica& copy : all) {
         if (!counts(copy)) continue;
-        if (std::ranges::count_if(all, [&](const BlockReplica& other) { return counts(other) && other.unit == copy.unit; }) < 2)
+        if (ranges::count_if(all, [&](const BlockReplica& other) { return counts(other) && other.unit == copy.unit; }) < 2)
             continue;
         const auto beside = [&](const BlockReplica& other) {
             return counts(other) && layout_.distance(other.node, copy.node) < 2;
         };
-        if (const std::pair crowd(std::ranges::count_if(all, beside), nodes_[copy.node].used); crowd > most) {
+        if (const std::pair crowd(ranges::count_if(all, beside), nodes_[copy.node].used); crowd > most) {
             most = crowd;
             worst = copy.node;
         }

@@ -5,6 +5,8 @@
 #include <cassert>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -153,7 +155,7 @@ std::vector<BlockReplica> BlockRepairs::repairSources(std::uint32_t block) const
     std::vector<BlockReplica> sources;
     for (const BlockReplica& copy : copies_.of(block))
         if (!copy.gone && nodes_.isLive(copy.node) &&
-            (!settings_.coded() || std::ranges::count(sources, copy.unit, &BlockReplica::unit) == 0))
+            (!settings_.coded() || ranges::count(sources, copy.unit, &BlockReplica::unit) == 0))
             sources.push_back(copy);
     std::ranges::stable_sort(sources, {}, [this](const BlockReplica& copy) { return transfers_.repairsFrom(copy.node); });
     if (sources.size() > settings_.needed) sources.resize(settings_.needed);
@@ -184,7 +186,7 @@ BlockRepairs::Ordered BlockRepairs::orderRepair(std::uint32_t block, std::uint8_
     const BlockPlacer::Usable usable = [&](std::uint32_t place) {
         const NodeId node = layout_.dataNodes[place];
         return blocks_.takes(node, block) && (priority != kBadlySpread || layout_.distance(node, first) == 2) &&
-               std::ranges::all_of(sources, [&](const BlockReplica& source) { return nodes_.reach().leads(source.node, node); });
+               ranges::all_of(sources, [&](const BlockReplica& source) { return nodes_.reach().leads(source.node, node); });
     };
     const std::uint32_t place = placer_.replacement(places_, usable, placing_);
     if (place == BlockPlacer::kNoNode) return Ordered::impossible;

@@ -4,6 +4,8 @@
 #include <cassert>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 void BlockTransfers::beginFlow(ActivityId id, Time delay, Context& context) {
@@ -90,7 +92,7 @@ void BlockTransfers::dropOrders(std::uint32_t block, NodeId node, Context& conte
     for (auto [at, end] = ordersOf_.equal_range(block); at != end;) {
         const std::uint32_t order = (at++)->second;
         const auto readsThere = [&](ActivityId flow) { return flows_[flow.value].from == node; };
-        if (node.valid() && std::ranges::none_of(orders_[order].flows, readsThere)) continue;
+        if (node.valid() && ranges::none_of(orders_[order].flows, readsThere)) continue;
         if (closeOrder(order, context).moves) agenda_.needsBalancing = true;
     }
 }

@@ -5,6 +5,8 @@
 #include <numeric>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 DataNodes::DataNodes(const StorageLayout& layout, const std::vector<Partition>& partitions, const ReplicaTable& copies,
@@ -39,15 +41,14 @@ void DataNodes::setLiveness(NodeId node, DataNode::Liveness liveness) {
 }
 
 bool DataNodes::namesAreGone() const {
-    return nameServer_.valid() &&
-           std::ranges::all_of(layout_.nameServers, [this](NodeId node) { return rows_[node.index()].gone; });
+    return nameServer_.valid() && ranges::all_of(layout_.nameServers, [this](NodeId node) { return rows_[node.index()].gone; });
 }
 
 bool DataNodes::reviewNameServer(Context& context) {
     if (!nameServer_.valid() || (namesServed_ && canServeNames(nameServer_))) return false;
     if (std::exchange(namesServed_, false))
         context.note(RecordKind::storeChanged, nameServer_.value, static_cast<std::uint32_t>(StoreChange::nameServerDown));
-    const auto successor = std::ranges::find_if(layout_.nameServers, [this](NodeId node) { return canServeNames(node); });
+    const auto successor = ranges::find_if(layout_.nameServers, [this](NodeId node) { return canServeNames(node); });
     if (successor == layout_.nameServers.end()) {
         failoverAt_.reset();
         return false;
@@ -79,12 +80,11 @@ std::optional<Time> DataNodes::askNameServer(NodeId client) const {
 // A name server outside the cluster hears the nodes that the majority hears. If the cluster is split in half, it hears both
 // halves.
 bool DataNodes::isWithMajority(NodeId node) const {
-    const auto joined = std::ranges::count_if(witnesses_, [&](NodeId witness) { return reach_.joins(node, witness); });
+    const auto joined = ranges::count_if(witnesses_, [&](NodeId witness) { return reach_.joins(node, witness); });
     const auto largestOther = [&] {
         std::ptrdiff_t most = 0;
         for (const NodeId other : witnesses_)
-            most =
-                std::max(most, std::ranges::count_if(witnesses_, [&](NodeId witness) { return reach_.joins(other, witness); }));
+            most = std::max(most, ranges::count_if(witnesses_, [&](NodeId witness) { return reach_.joins(other, witness); }));
         return most;
     };
     return 2 * static_cast<std::size_t>(joined) > witnesses_.size() || joined >= largestOther();

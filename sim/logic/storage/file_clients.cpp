@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/hash.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -88,8 +89,8 @@ void FileClients::stepRead(std::uint32_t request, Context& context) {
         read.opened = true;
         delay = *answer;
     }
-    if (read.legs.size() == settings_.needed && std::ranges::all_of(read.legs, &Leg::arrived)) {
-        const bool degraded = std::ranges::any_of(read.legs, [this](const Leg& leg) { return leg.unit >= settings_.needed; });
+    if (read.legs.size() == settings_.needed && ranges::all_of(read.legs, &Leg::arrived)) {
+        const bool degraded = ranges::any_of(read.legs, [this](const Leg& leg) { return leg.unit >= settings_.needed; });
         if (degraded && !read.decoded) {
             const Time decoding = Time::fromSeconds(layout_.blockBytes(blockOf(read)) / settings_.decode);
             read.decoded = context.now() + decoding;
@@ -124,7 +125,7 @@ bool FileClients::fetchUnit(std::uint32_t request, Time delay, Context& context)
                           mix64(mix64(std::uint64_t{block} << 32U | copy.node.value) ^ read.client.value));
     };
     const auto helps = [&](const BlockReplica& copy) {
-        return std::ranges::count(read.legs, copy.unit, &Leg::unit) == 0 && std::ranges::count(read.shunned, copy.node) == 0;
+        return ranges::count(read.legs, copy.unit, &Leg::unit) == 0 && ranges::count(read.shunned, copy.node) == 0;
     };
     const BlockReplica* best = nullptr;
     for (const BlockReplica& copy : copies_.of(block))
@@ -146,7 +147,7 @@ bool FileClients::fetchUnit(std::uint32_t request, Time delay, Context& context)
 
 void FileClients::readEnded(const BlockTransfer& flow, Reason broken, Context& context) {
     Access& read = accesses_[flow.owner];
-    const auto leg = std::ranges::find(read.legs, flow.unit, &Leg::unit);
+    const auto leg = ranges::find(read.legs, flow.unit, &Leg::unit);
     const bool found = broken == Reason::none && flow.rotten && settings_.checksums;
     if (broken == Reason::none && !found) {
         *leg = {flow.from, flow.unit, ActivityId::none(), true};
@@ -163,12 +164,12 @@ void FileClients::stepWrite(std::uint32_t request, Context& context) {
     Access& write = accesses_[request];
     const std::uint32_t block = blockOf(write);
     // A node that failed is left out, and the block goes on with the rest.
-    std::erase_if(write.legs, [&](const Leg& leg) {
+    ranges::erase_if(write.legs, [&](const Leg& leg) {
         if (leg.arrived || leg.flow.valid() || (nodes_.isLive(leg.node) && !nodes_[leg.node].disks.empty())) return false;
         nodes_[leg.node].used -= layout_.copyBytes(block);
         return true;
     });
-    if (!std::ranges::all_of(write.legs, &Leg::arrived)) return feedLegs(request, Time::zero(), context);
+    if (!ranges::all_of(write.legs, &Leg::arrived)) return feedLegs(request, Time::zero(), context);
     write.legs.clear();
     if (copies_.units(block, [](const BlockReplica& copy) { return !copy.gone; }) >= settings_.needed) {
         write.setbacks = 0;
@@ -187,8 +188,8 @@ void FileClients::beginBlock(std::uint32_t request, Context& context) {
         return nodes_.namesAreGone() ? giveUp(request, Message("the name server is permanently down"), context) : wait(request);
     chooseTargets(write);
     if (places_.size() < settings_.needed) {
-        const auto left = std::ranges::count_if(layout_.dataNodes, [this](NodeId node) { return !nodes_[node].gone; });
-        const auto withRoom = std::ranges::count_if(layout_.dataNodes, [&](NodeId node) {
+        const auto left = ranges::count_if(layout_.dataNodes, [this](NodeId node) { return !nodes_[node].gone; });
+        const auto withRoom = ranges::count_if(layout_.dataNodes, [&](NodeId node) {
             return !nodes_[node].gone && nodes_[node].used + bytes <= settings_.capacity;
         });
         if (withRoom >= settings_.needed) return wait(request);
@@ -221,7 +222,7 @@ void FileClients::chooseTargets(const Access& write) {
     placer_.place(layout_.placeOf[write.client.index()], usable, placing_, places_);
     const auto besideFirst = [this](std::uint32_t place) { return placer_.rackOf(place) == placer_.rackOf(places_.front()); };
     if (maxLoad == unlimited ||
-        (places_.size() == settings_.width && !(layout_.spansRacks() && std::ranges::all_of(places_, besideFirst))))
+        (places_.size() == settings_.width && !(layout_.spansRacks() && ranges::all_of(places_, besideFirst))))
         return;
     maxLoad = unlimited;
     places_.clear();
@@ -264,7 +265,7 @@ void FileClients::feedLegs(std::uint32_t request, Time delay, Context& context) 
 
 void FileClients::writeEnded(const BlockTransfer& flow, Reason broken, Context& context) {
     Access& write = accesses_[flow.owner];
-    const auto leg = std::ranges::find(write.legs, flow.to, &Leg::node);
+    const auto leg = ranges::find(write.legs, flow.to, &Leg::node);
     leg->flow = ActivityId::none();
     if (broken == Reason::none) {
         leg->arrived = true;

@@ -1,11 +1,11 @@
 // Which nodes can reach each other now, given the link and partition events that a logic has heard.
 #pragma once
 
-#include <algorithm>
 #include <optional>
 #include <set>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "sim/loop/event.h"
 #include "sim/world/virtual/partitions.h"
 
@@ -30,7 +30,7 @@ public:
         route_.clear();
         return !partitions_.part(from, to) &&
                (time ? platform_->routeAt(from, to, *time, route_) : platform_->route(from, to, route_)) &&
-               std::ranges::none_of(route_, [this](LinkId link) { return cut_.contains(link); });
+               ranges::none_of(route_, [this](LinkId link) { return cut_.contains(link); });
     }
     [[nodiscard]] bool joins(NodeId a, NodeId b) const { return leads(a, b) && leads(b, a); }
 

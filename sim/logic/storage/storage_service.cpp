@@ -1,8 +1,8 @@
 #include "sim/logic/storage/storage_service.h"
 
-#include <algorithm>
 #include <variant>
 
+#include "core/base/ranges.h"
 #include "core/scenario/failures/failures_file.h"
 #include "sim/logic/storage/file_system.h"
 #include "sim/logic/storage/object_store.h"
@@ -46,7 +46,7 @@ void StorePort::write(DataId data, NodeId node) {
 std::vector<NodeId> StorePort::holders(DataId data) const { return service_->store_->holders(fileOf(data)); }
 
 void StorePort::cancelRead(DataId data, NodeId node) {
-    std::erase_if(news_, [&](const StoreNews& news) { return news.data == data && news.node == node; });
+    ranges::erase_if(news_, [&](const StoreNews& news) { return news.data == data && news.node == node; });
     if (const auto read = service_->readers_.extract({fileOf(data), node})) service_->cancel(read.mapped());
 }
 
@@ -59,8 +59,7 @@ bool StorePort::writesResults() const {
         const DataId data = layout().files[write.first].data;
         return data.valid() && &service_->ports_[service_->portOf(data)] == this && layout().graph->consumers(data).empty();
     };
-    return std::ranges::any_of(service_->writers_, isResult) ||
-           std::ranges::count(news_, StoreNews::What::unwritten, &StoreNews::what) > 0;
+    return ranges::any_of(service_->writers_, isResult) || ranges::count(news_, StoreNews::What::unwritten, &StoreNews::what) > 0;
 }
 
 Message StorePort::trouble() const { return service_->store_->trouble(); }
@@ -125,7 +124,7 @@ void StorageService::settle(Context& context) {
         store_->settle(context);
     } while (!asked_.empty() && failure_.empty());
     requests_.recycle();
-    if (std::ranges::any_of(ports_, &StorePort::hasNews) && !std::exchange(wakes_, true))
+    if (ranges::any_of(ports_, &StorePort::hasNews) && !std::exchange(wakes_, true))
         context.request(Timer{kStoreNewsTimer, Time::zero()});
 }
 
@@ -219,7 +218,7 @@ void StorageService::end(std::uint32_t request, bool success, Context& context) 
 }
 
 std::size_t StorageService::portOf(DataId data) const {
-    return std::ranges::upper_bound(ports_, data.value, {}, &StorePort::firstData_) - ports_.begin() - 1;
+    return ranges::upper_bound(ports_, data.value, {}, &StorePort::firstData_) - ports_.begin() - 1;
 }
 
 void StorageService::tell(std::uint32_t file, StoreNews::What what, NodeId node, bool wrong) {

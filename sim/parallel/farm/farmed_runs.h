@@ -3,10 +3,10 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <string>
 #include <string_view>
 
+#include "core/base/function.h"
 #include "sim/parallel/farm/threads.h"
 
 namespace loom {
@@ -34,11 +34,11 @@ void listFields(Fields& fields, PackedRun& run) {
 // once; all but `simulator` only where results are kept or sent.
 struct FarmedRuns {
     std::size_t count = 0;
-    std::function<RunSimulator()> simulator = {};
-    std::function<RunName(std::size_t)> name = {};
-    std::function<PackedRun(std::size_t)> pack = {};
+    Function<RunSimulator()> simulator = {};
+    Function<RunName(std::size_t)> name = {};
+    Function<PackedRun(std::size_t)> pack = {};
     // False for bytes that are no result; the run then has none.
-    std::function<bool(std::size_t, std::string_view)> unpack = {};
+    Function<bool(std::size_t, std::string_view)> unpack = {};
     // What follows depends on all results, as in a search: every shard and rank needs them.
     bool neededByAll = false;
 };

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/base/function.h"
 #include "core/base/hash.h"
 #include "core/base/packed_fields.h"
 
@@ -32,7 +33,7 @@ Result<std::int64_t> singleInteger(SqliteFile& file, const std::string& sql) {
     return query->integerAt(0).value_or(0);
 }
 
-Status forEachResultsRow(SqliteStatement& query, const std::function<void()>& take) {
+Status forEachResultsRow(SqliteStatement& query, const Function<void()>& take) {
     for (;;) {
         const Result<bool> row = query.next();
         if (!row) return row.error();
@@ -101,7 +102,7 @@ Status ResultsFile::insert(const FarmStudy& study, std::span<const KeptRun> runs
     return Done{};
 }
 
-Status ResultsFile::read(const std::string& studyKey, std::int64_t& last, const std::function<void(KeptRun)>& take) {
+Status ResultsFile::read(const std::string& studyKey, std::int64_t& last, const Function<void(KeptRun)>& take) {
     const Result<bool> made = hasTables();
     if (!made) return made.error();
     if (!*made) return Done{};

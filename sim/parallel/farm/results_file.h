@@ -2,11 +2,11 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <span>
 #include <string>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/io/archive/sqlite_file.h"
 #include "sim/parallel/farm/farmed_runs.h"
 #include "sim/parallel/farm/study.h"
@@ -30,7 +30,7 @@ public:
     // Adds the runs atomically, even if the process is killed.
     Status add(const FarmStudy& study, std::span<const KeptRun> runs);
     // Reads the study's runs after row `last`, and advances `last`. Rows that fail their checksum are skipped.
-    Status read(const std::string& studyKey, std::int64_t& last, const std::function<void(KeptRun)>& take);
+    Status read(const std::string& studyKey, std::int64_t& last, const Function<void(KeptRun)>& take);
     // Each study comes with its most recent command.
     Result<std::vector<FarmStudy>> studies();
 

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "sim/loop/clocks.h"
 #include "sim/parallel/farm/rank_dispatch.h"
 #include "sim/parallel/farm/results_folder.h"
@@ -52,7 +53,7 @@ private:
             if (Status noted = terms_.results->add(*farm_.study_, {}); !noted) return noted;
         const FarmShard shard = terms_.results != nullptr ? terms_.results->shard() : FarmShard{};
         std::vector<std::size_t> own = missing_;
-        std::erase_if(own, [&](std::size_t run) { return !shard.has(run); });
+        ranges::erase_if(own, [&](std::size_t run) { return !shard.has(run); });
         const double begun = steadySeconds();
         if (Status status = simulate(own); !status || !runs_.neededByAll || shard.count == 1) return status;
         awaitOtherShards(std::max(kLeastShardPatience, 2 * (steadySeconds() - begun)));
@@ -64,7 +65,7 @@ private:
     bool takeKept() {
         const std::size_t reused = farm_.tally_.reused;
         if (terms_.results != nullptr) terms_.results->refresh(*farm_.study_);
-        std::erase_if(missing_, [&](std::size_t run) {
+        ranges::erase_if(missing_, [&](std::size_t run) {
             if (known_[run] || terms_.results == nullptr) return static_cast<bool>(known_[run]);
             const std::string* result = terms_.results->find(runs_.name(run));
             if (result == nullptr || !runs_.unpack(run, *result)) return false;

@@ -7,6 +7,8 @@
 #include <thread>
 #include <vector>
 
+#include "core/base/function.h"
+
 namespace loom {
 
 std::size_t threadsFor(unsigned threads, std::size_t runs) {
@@ -15,7 +17,7 @@ std::size_t threadsFor(unsigned threads, std::size_t runs) {
     return std::min<std::size_t>({wanted, kMaxThreads, runs});
 }
 
-Status runOnThreads(unsigned threads, std::size_t runs, const std::function<void()>& work) {
+Status runOnThreads(unsigned threads, std::size_t runs, const Function<void()>& work) {
     std::vector<std::jthread> pool;
     for (const std::size_t wanted = threadsFor(threads, runs); pool.size() < wanted;) {
         try {
@@ -28,7 +30,7 @@ Status runOnThreads(unsigned threads, std::size_t runs, const std::function<void
     return Done{};
 }
 
-Status simulateOnThreads(unsigned threads, std::size_t runs, const std::function<RunSimulator()>& simulator, Progress& progress) {
+Status simulateOnThreads(unsigned threads, std::size_t runs, const Function<RunSimulator()>& simulator, Progress& progress) {
     std::atomic<std::size_t> next{0};
     std::mutex failing;
     Status status = Done{};

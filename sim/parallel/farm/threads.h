@@ -3,8 +3,8 @@
 
 #include <cstddef>
 #include <exception>
-#include <functional>
 
+#include "core/base/function.h"
 #include "core/base/progress.h"
 #include "core/base/result.h"
 
@@ -14,14 +14,14 @@ namespace loom {
 std::size_t threadsFor(unsigned threads, std::size_t runs);
 
 // Calls `work` once on each of threadsFor() threads and waits for all.
-Status runOnThreads(unsigned threads, std::size_t runs, const std::function<void()>& work);
+Status runOnThreads(unsigned threads, std::size_t runs, const Function<void()>& work);
 
 // Simulates one run after another on one thread. False: the run was cut short, and has no result.
-using RunSimulator = std::function<bool(std::size_t)>;
+using RunSimulator = Function<bool(std::size_t)>;
 
 // Each thread makes a simulator and takes runs from the front, until none is left or `progress` is cancelled, to which it adds
 // those with a result. An Error only when memory or threads run out.
-Status simulateOnThreads(unsigned threads, std::size_t runs, const std::function<RunSimulator()>& simulator, Progress& progress);
+Status simulateOnThreads(unsigned threads, std::size_t runs, const Function<RunSimulator()>& simulator, Progress& progress);
 
 Error outOfResources(const std::exception& problem);
 

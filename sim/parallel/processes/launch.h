@@ -2,10 +2,11 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
+
+#include "core/base/function.h"
 
 namespace loom {
 
@@ -18,7 +19,7 @@ struct MpiLaunch {
 };
 
 // The value of a variable, or null.
-using EnvironmentReader = std::function<const char*(const char* name)>;
+using EnvironmentReader = Function<const char*(const char* name)>;
 
 // None without mpirun or mpiexec: srun, a Slurm array and GNU parallel start processes that know nothing of each other. The
 // variable CLUSTERLOOM_MPI is `off` to ignore the launcher, or the path of its library.

@@ -9,6 +9,8 @@
 #include <thread>
 #include <utility>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "sim/loop/slot_list.h"
 
 namespace loom {
@@ -107,11 +109,11 @@ private:
     }
 
     std::deque<ThreadTransferPtr>::iterator findUnexpected(const Postmark& wanted) {
-        return std::ranges::find_if(unexpected_, [&](const auto& send) { return postmarkMatches(wanted, send->postmark); });
+        return ranges::find_if(unexpected_, [&](const auto& send) { return postmarkMatches(wanted, send->postmark); });
     }
 
     [[nodiscard]] bool mayLeaveBuffers() const {
-        return abandoned() && std::ranges::none_of(post_.inboxes, [](const ThreadInbox& inbox) { return inbox.copying.load(); });
+        return abandoned() && ranges::none_of(post_.inboxes, [](const ThreadInbox& inbox) { return inbox.copying.load(); });
     }
 
     void advance() {
@@ -138,7 +140,7 @@ private:
         }
         for (ThreadTransferPtr& send : arrivals_) {
             const auto receive =
-                std::ranges::find_if(posted_, [&](const auto& each) { return postmarkMatches(each->postmark, send->postmark); });
+                ranges::find_if(posted_, [&](const auto& each) { return postmarkMatches(each->postmark, send->postmark); });
             if (receive == posted_.end()) {
                 unexpected_.push_back(std::move(send));
                 continue;
@@ -159,7 +161,7 @@ private:
 
 }  // namespace
 
-Status runThreadGroup(std::uint32_t ranks, const std::function<void(ProcessGroup&)>& work) {
+Status runThreadGroup(std::uint32_t ranks, const Function<void(ProcessGroup&)>& work) {
     ThreadPost post(ranks);
     std::deque<ThreadGroup> groups;  // they hold what a rank has sent until all have ended
     for (std::uint32_t rank = 0; rank < ranks; ++rank) groups.emplace_back(post, rank);

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 #include "sim/parallel/processes/process_group.h"
 
@@ -11,6 +11,6 @@ namespace loom {
 
 // Calls `work` for each rank, for rank 0 on the calling thread, and returns when all have. The error is why the group was
 // abandoned, which an exception also does.
-Status runThreadGroup(std::uint32_t ranks, const std::function<void(ProcessGroup&)>& work);
+Status runThreadGroup(std::uint32_t ranks, const Function<void(ProcessGroup&)>& work);
 
 }  // namespace loom

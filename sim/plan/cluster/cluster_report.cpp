@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/io/report/report.h"
 #include "core/io/text/shell_text.h"
 #include "sim/analysis/calibrate/past_fit.h"
@@ -185,7 +186,7 @@ Report answerOfStudy(const ClusterStudy& study, const PlanResult& result) {
     data = planHeadData(result, planSentence(result));
     data["notes"] = notes;
     if (!study.evidence.sentences().empty()) data["evidence"] = planEvidenceData(study.evidence);
-    data["answer"] = gridCellData(study, result, result.chosen, std::ranges::count(result.frontier(), result.chosen) > 0);
+    data["answer"] = gridCellData(study, result, result.chosen, ranges::count(result.frontier(), result.chosen) > 0);
     if (study.limit) data["limit"] = limitSentence(result, *study.limit);
     return report;
 }
@@ -198,7 +199,7 @@ std::vector<std::size_t> cellsToShow(const PlanResult& result, bool all) {
     const std::vector<Axis>& axes = result.question.axes;
     for (std::size_t axis = 0; axis < axes.size(); ++axis) {
         const std::vector<std::string>& values = axes[axis].values;
-        const auto own = std::ranges::find(values, result.varied(result.chosen)[axis].value) - values.begin();
+        const auto own = ranges::find(values, result.varied(result.chosen)[axis].value) - values.begin();
         for (auto value = std::max<std::ptrdiff_t>(0, own - 6); value < std::min(std::ssize(values), own + 7); ++value)
             shown.insert(result.along(result.chosen, axis, static_cast<std::size_t>(value)));
     }
@@ -221,7 +222,7 @@ ReportSection gridSection(const ClusterStudy& study, const PlanResult& result, b
     }
     if (result.outcomes.size() > 1) section.table(planFrontierTable(result));
     section.data["cells"] = ReportValue::listOnDemand(result.outcomes.size(), [&study, &result, frontier](std::size_t index) {
-        return gridCellData(study, result, index, std::ranges::count(frontier, index) > 0);
+        return gridCellData(study, result, index, ranges::count(frontier, index) > 0);
     });
     section.data["frontier"] = frontier;
     return section;

@@ -4,6 +4,8 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "sim/plan/cluster/remarks.h"
 #include "sim/plan/round_values.h"
 
@@ -14,7 +16,7 @@ namespace {
 // A column of the configurations that have run.
 struct OutcomeColumn {
     ReportColumn column;
-    std::function<ReportCell(const PlanOutcome& cell, std::size_t index)> cell;
+    Function<ReportCell(const PlanOutcome& cell, std::size_t index)> cell;
 };
 
 ReportColumn columnOfMeasure(const PlanMeasure& measure) {
@@ -26,8 +28,7 @@ ReportColumn columnOfMeasure(const PlanMeasure& measure) {
 std::vector<OutcomeColumn> timeColumnsOf(const PlanResult& result, double longest) {
     const PlanQuestion& question = result.question;
     const PlanMeasure time = question.timeMeasure();
-    const auto goal =
-        static_cast<std::size_t>(std::ranges::find(question.goals, time, &PlanGoal::measure) - question.goals.begin());
+    const auto goal = static_cast<std::size_t>(ranges::find(question.goals, time, &PlanGoal::measure) - question.goals.begin());
     const auto timeCell = [&question, longest](double seconds) { return planTimeCell(question, seconds, longest); };
     std::vector<OutcomeColumn> all{{planTimeColumn(question, !result.steady()),
                                     [=](const PlanOutcome& cell, std::size_t) { return timeCell(cell.median()); }}};

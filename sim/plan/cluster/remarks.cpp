@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/model/platform/edge_devices.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/scheduler_choice.h"
@@ -46,8 +47,8 @@ Message todayAndMoreSentence(const PlanResult& result) {
     const PlanSubject& subject = *result.question.subject;
     if (!subject.p95Wait || !variesOnlyNodes(result.question)) return {};
     const auto ofSize = [&](double nodes) {
-        return std::ranges::find_if(result.outcomes,
-                                    [&](const PlanOutcome& each) { return each.nodes == nodes && hasUsualRun(each); });
+        return ranges::find_if(result.outcomes,
+                               [&](const PlanOutcome& each) { return each.nodes == nodes && hasUsualRun(each); });
     };
     const auto today = ofSize(subject.cluster.nodes), more = ofSize(tenNodesMore(subject));
     if (today == result.outcomes.end() || more == result.outcomes.end()) return {};
@@ -81,11 +82,11 @@ Message planningOnceSentence(const PlanResult& result) {
     const PlanSubject& subject = *result.question.subject;
     const PlanPoint& point = result.answer().point;
     const auto choosesScheduler = [](const Axis& axis) { return axis.path == kPlanScheduler && axis.values.size() > 1; };
-    if (subject.file->system || std::ranges::any_of(result.question.axes, choosesScheduler) ||
+    if (subject.file->system || ranges::any_of(result.question.axes, choosesScheduler) ||
         quantityAt(point, kClusterMttf, Dimension::time, subject.cluster.mttf) == 0)
         return {};
     std::vector<Spec> used = schedulersInUse(*subject.file);
-    if (const auto set = std::ranges::find(point, kPlanScheduler, &Setting::path); set != point.end())
+    if (const auto set = ranges::find(point, kPlanScheduler, &Setting::path); set != point.end())
         if (const Result<Spec> spec = parseSpec(set->value)) used = {*spec};
     for (const Spec& spec : used)
         if (const Result<std::unique_ptr<Scheduler>> scheduler = makeScheduler(spec); scheduler && (*scheduler)->isStatic())
@@ -102,8 +103,7 @@ bool mayOverlookDroppedTasks(const PlanQuestion& question) {
         return goal.measure.name == "dropped" || goal.measure.name == "missedDeadlines";
     };
     const EdgeDevices* devices = scenario.platform->edgeDevices();
-    return devices != nullptr && std::ranges::any_of(devices->all(), mayGoDown) &&
-           std::ranges::none_of(question.goals, countsThem);
+    return devices != nullptr && ranges::any_of(devices->all(), mayGoDown) && ranges::none_of(question.goals, countsThem);
 }
 
 }  // namespace
@@ -113,17 +113,17 @@ Messages notesOnAnswer(const PlanResult& result) {
     const PlanSubject& subject = *question.subject;
     const PlanOutcome& answer = result.answer();
     Messages notes;
-    if (const auto cores = std::ranges::find(question.settings, kClusterCores, &Setting::path); cores != question.settings.end())
+    if (const auto cores = ranges::find(question.settings, kClusterCores, &Setting::path); cores != question.settings.end())
         notes.push_back(Message("A node has %1 %plural{core|cores}1%select{.|, which the widest task needs.}2",
                                 {cores->value, settingNumber(cores->value) == subject.leastCores}));
     const auto namesExample = [](const Setting& each) { return each.path == "prices" && each.value.starts_with("example:"); };
-    if (question.byPrices && (usesExamples(*subject.scenario) || std::ranges::any_of(answer.point, namesExample)))
+    if (question.byPrices && (usesExamples(*subject.scenario) || ranges::any_of(answer.point, namesExample)))
         notes.push_back(Message("The prices are examples."));
-    if (!question.byPrices && std::ranges::count(question.axes, kDeploymentPath, &Axis::path) > 0)
+    if (!question.byPrices && ranges::count(question.axes, kDeploymentPath, &Axis::path) > 0)
         notes.push_back(
             Message("Without prices, all nodes cost the same and traffic is free; try the prices example:multi-cloud."));
     if (subject.isMixed && std::holds_alternative<SitePlatform>(subject.file->platform) && !question.choosesKinds() &&
-        std::ranges::count(question.axes, kClusterNodes, &Axis::path) > 0)
+        ranges::count(question.axes, kClusterNodes, &Axis::path) > 0)
         notes.push_back(
             Message("Nodes are added and removed in the order of the platform, whatever their site; to size one site, vary its "
                     "nodes, as in platform.sites.0.nodes."));
@@ -195,7 +195,7 @@ Messages caveatsOnAnswer(const PlanResult& result) {
         all.push_back(Message("Durations in a file count for cores of 1 Gflop/s; these have %1.",
                               {formatQuantity(speed, Dimension::speed)}));
     if (subject.taskMemory > 0 && quantityAt(point, kClusterMemory, Dimension::memory, subject.cluster.memory) == 0 &&
-        std::ranges::none_of(point, setsMemory))
+        ranges::none_of(point, setsMemory))
         all.push_back(Message("Memory is taken to be unlimited; a task needs up to %1.",
                               {formatQuantity(subject.taskMemory, Dimension::memory)}));
     if (Message once = planningOnceSentence(result); !once.empty()) all.push_back(std::move(once));

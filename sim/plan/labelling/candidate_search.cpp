@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -36,7 +37,7 @@ struct GoalStanding {
 GoalStanding standingOf(const PlanQuestion& question, const PlanOutcome& outcome, std::size_t index) {
     const PlanGoal& goal = question.goals[index];
     const double scale = goal.limit > 0 ? goal.limit : 1;
-    const auto observed = std::ranges::find(question.observed, goal.measure.name, &PlanMeasure::name);
+    const auto observed = ranges::find(question.observed, goal.measure.name, &PlanMeasure::name);
     if (outcome.unfinished == outcome.runs) return {PlanOutcome::kNone};
     if (observed == question.observed.end() || outcome.fixed || outcome.unfinished > 0) {
         if (reachesShare(outcome.goals[index].met, outcome.runs, question.share)) return {};
@@ -238,7 +239,7 @@ std::vector<LabellingConfig> CandidateSearch::movesFrom(const TriedConfig& from)
     const auto add = [&](auto LabellingConfig::*choice, auto value) {
         LabellingConfig move = from.way;
         move.*choice = value;
-        if (move != from.way && std::ranges::count(moves, move) == 0) moves.push_back(move);
+        if (move != from.way && ranges::count(moves, move) == 0) moves.push_back(move);
     };
     const auto addPeople = [&](double factor) {
         const double most = std::min(kMaxPeopleTried, std::max(space_->items, space_->people));
@@ -265,7 +266,7 @@ double CandidateSearch::boundBy(const TriedConfig& best, double factor) const {
 // Of the sketches that gain on that of `best`, the first two are tuned with more runs.
 bool CandidateSearch::improve(TriedConfig& best, std::vector<TriedConfig> sketches) {
     const std::optional<TriedConfig> own = space_->thresholds.size() == 1 ? best : sketch(best.way, PlanOutcome::kNone);
-    std::erase_if(sketches, [&](const TriedConfig& each) { return !own || !gainsOn(each, *own); });
+    ranges::erase_if(sketches, [&](const TriedConfig& each) { return !own || !gainsOn(each, *own); });
     stableSort(sketches, ranksBefore);
     for (std::size_t i = 0; i < std::min<std::size_t>(2, sketches.size()); ++i) {
         const std::optional<TriedConfig> found = tuneAndNote(sketches[i].way, {kMaxCandidateRuns, boundBy(best, 1)});

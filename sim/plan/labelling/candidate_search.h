@@ -2,12 +2,12 @@
 // explains the method.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/plan/labelling/config_space.h"
 #include "sim/plan/labelling/labelling_question.h"
 
@@ -35,7 +35,7 @@ public:
         double bound = PlanOutcome::kNone;  // cost above which configurations are not pursued
     };
 
-    using Listener = std::function<void(const TriedConfig&)>;
+    using Listener = Function<void(const TriedConfig&)>;
 
     // Keeps a reference to the runner. Simulates ConfigSpace::probe(). `onTuned` hears of each candidate that explore() tunes.
     CandidateSearch(std::shared_ptr<const ConfigSpace> space, PlanRunner& runner, Listener onTuned = {});

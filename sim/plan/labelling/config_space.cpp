@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/domains/crowd/crowd_formulas.h"
 #include "core/scenario/json_paths.h"
@@ -45,7 +46,7 @@ std::vector<ThresholdStep> thresholdSteps(const CrowdPlan& crowd, bool given) {
     for (std::uint32_t item = 0; item < crowd.items(); ++item) {
         const ModelGuess guess = crowd.guessOf(item);
         const auto first = static_cast<std::size_t>(
-            guess.label == kNoLabel ? 0 : std::ranges::upper_bound(values, guess.confidence) - values.begin());
+            guess.label == kNoLabel ? 0 : ranges::upper_bound(values, guess.confidence) - values.begin());
         const double isWrong = crowd.truthOf(item) != kNoLabel && crowd.truthOf(item) != guess.label ? 1 : 0;
         asked[first] += 1;
         wrong[first] += isWrong;
@@ -68,7 +69,7 @@ std::vector<ThresholdStep> thresholdSteps(const CrowdPlan& crowd, bool given) {
 std::vector<RuleLadder> laddersToSearch(const CrowdPlan& crowd, bool ruleIsGiven, bool numberIsGiven) {
     if (numberIsGiven) return {{crowd.settings.redundancy, "", "", {1}}};
     std::vector<RuleLadder> rules = ruleLadders();
-    std::erase_if(rules, [&](const RuleLadder& rule) {
+    ranges::erase_if(rules, [&](const RuleLadder& rule) {
         if (ruleIsGiven) return rule.redundancy != crowd.settings.redundancy;
         return rule.redundancy == CrowdRedundancy::points && crowd.job->models.empty();
     });
@@ -79,7 +80,7 @@ std::vector<RuleLadder> laddersToSearch(const CrowdPlan& crowd, bool ruleIsGiven
 
 bool isSearchedParameter(std::string_view name) {
     const auto isIt = [name](const char* each) { return sameParameter(name, each); };
-    return std::ranges::any_of(kNumbersOfRules, isIt) || std::ranges::any_of(kOtherSearched, isIt);
+    return ranges::any_of(kNumbersOfRules, isIt) || ranges::any_of(kOtherSearched, isIt);
 }
 
 Result<ConfigSpace> ConfigSpace::of(const PlanQuestion& question, const PlanPoint& given) {
@@ -93,22 +94,23 @@ Result<ConfigSpace> ConfigSpace::of(const PlanQuestion& question, const PlanPoin
     const std::optional<Spec>& system = (*scenario)->file.system;
     if (crowd == nullptr || !system) return failure("the scenario has no people who label items");
     const auto isGiven = [&](const std::string& name) {
-        return std::ranges::any_of(given, [&](const Setting& each) {
+        return ranges::any_of(given, [&](const Setting& each) {
             return each.path == "system" || sameWord(canonicalPath(each.path), "system." + releasedName(name));
         });
     };
-    const bool numberIsGiven = std::ranges::any_of(kNumbersOfRules, isGiven);
+    const bool numberIsGiven = ranges::any_of(kNumbersOfRules, isGiven);
     space.system = *system;
-    std::erase_if(space.system.arguments, [&](const auto& argument) {
+    ranges::erase_if(space.system.arguments, [&](const auto& argument) {
         return isSearchedParameter(argument.first) && !isGiven(argument.first) &&
                !(numberIsGiven && argument.first == "redundancy");
     });
-    std::erase_if(space.settings, [](const Setting& each) { return each.path == "system" || each.path.starts_with("system."); });
+    ranges::erase_if(space.settings,
+                     [](const Setting& each) { return each.path == "system" || each.path.starts_with("system."); });
     space.items = crowd->items();
     space.classes = static_cast<std::uint32_t>(crowd->job->classes.size());
     space.people = static_cast<std::uint32_t>(crowd->people.size());
     space.hasModel = !crowd->job->models.empty();
-    space.recorded = std::ranges::any_of(crowd->people, &CrowdMember::replays);
+    space.recorded = ranges::any_of(crowd->people, &CrowdMember::replays);
     const Spec* platform = std::get_if<Spec>(&(*scenario)->file.platform);
     // A number of people would put drawn ones in the place of the recorded workers.
     space.drawsPeople = !space.recorded && platform != nullptr && ScenarioVariation((*scenario)->file).valueAt(kPlanPeople).ok();
@@ -162,7 +164,7 @@ PlanPoint ConfigSpace::probe() const {
 
 std::size_t ConfigSpace::rungsFor(const LabellingConfig& way) const {
     const std::vector<double>& rungs = rules[way.rule].rungs;
-    return std::max<std::size_t>(1, static_cast<std::size_t>(std::ranges::upper_bound(rungs, way.people) - rungs.begin()));
+    return std::max<std::size_t>(1, static_cast<std::size_t>(ranges::upper_bound(rungs, way.people) - rungs.begin()));
 }
 
 double ConfigSpace::leastAnswers(const LabellingConfig& way) const {

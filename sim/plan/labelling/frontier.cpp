@@ -6,6 +6,7 @@
 
 #include "core/base/join.h"
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/base/statistics.h"
 #include "core/systems/crowd/crowd_plan.h"
 #include "sim/sweep/sweep.h"
@@ -38,7 +39,7 @@ std::vector<std::string> spreadThresholds(const CrowdPlan& crowd, std::size_t po
         const double step = static_cast<double>(point) / static_cast<double>(points - 1);
         const auto rank = static_cast<std::size_t>(step * std::sqrt(step) * static_cast<double>(sure.size()));
         const double threshold = roundestBetween(sure[rank - std::min(rank, slack + 1)], sure[rank]);
-        const std::ptrdiff_t asked = std::ranges::lower_bound(sure, threshold) - sure.begin();
+        const std::ptrdiff_t asked = ranges::lower_bound(sure, threshold) - sure.begin();
         if (asked <= askedBefore) continue;
         askedBefore = asked;
         values.push_back(exactNumber(threshold));
@@ -49,7 +50,7 @@ std::vector<std::string> spreadThresholds(const CrowdPlan& crowd, std::size_t po
 
 std::size_t maxAnswersToAnItem(const CrowdPlan& crowd) {
     if (crowd.job->recorded == nullptr)
-        return static_cast<std::size_t>(std::ranges::count(crowd.people, false, &CrowdMember::adjudicates));
+        return static_cast<std::size_t>(ranges::count(crowd.people, false, &CrowdMember::adjudicates));
     std::size_t most = 0;
     for (const std::vector<KeptAnswer>& answers : crowd.kept) most = std::max(most, answers.size());
     return most;
@@ -89,7 +90,7 @@ const RedundancyParameter& redundancyParameterOf(const CrowdPlan& crowd) {
 Status checkFrontierParameter(const CrowdPlan& crowd, const std::string& parameter) {
     std::vector<std::string> names;
     for (const ParamDef& each : crowdEntry().params) names.push_back(each.name);
-    if (std::ranges::none_of(names, [&parameter](const std::string& name) { return sameParameter(name, parameter); })) {
+    if (ranges::none_of(names, [&parameter](const std::string& name) { return sameParameter(name, parameter); })) {
         const std::string near = nearestWord(parameter, names);
         return failure("the system 'crowd' has no parameter '%1'; %2",
                        {parameter, near.empty() ? Message("'sweep' varies the people and the workload")

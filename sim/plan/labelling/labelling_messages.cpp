@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/money_text.h"
+#include "core/base/ranges.h"
 #include "core/domains/crowd/crowd_formulas.h"
 #include "core/systems/crowd/crowd_plan.h"
 #include "sim/plan/round_values.h"
@@ -77,7 +78,7 @@ std::vector<ChoiceDescription> choicesOfConfig(const TriedConfig& tried) {
     if (settings.modelVotes && settings.redundancy != CrowdRedundancy::points) choices.push_back({&kModelVotesChoice});
     if (settings.gold > 0) choices.push_back({&kGoldChoice, {wholeOrExactPercent(settings.gold)}});
     if (settings.join) choices.push_back({&kAggregationChoices[static_cast<std::size_t>(*settings.join)]});
-    if (tried.way.people != space.people || std::ranges::count(space.given, kPlanPeople, &Setting::path) > 0)
+    if (tried.way.people != space.people || ranges::count(space.given, kPlanPeople, &Setting::path) > 0)
         choices.push_back({&kPeopleChoice, {std::to_string(tried.way.people)}});
     for (const Setting& given : space.given)
         if (given.path != kPlanPeople && !(given.path.starts_with("system.") && isSearchedParameter(given.path.substr(7))))
@@ -127,7 +128,7 @@ Message LabellingMessages::name(const TriedConfig& way) const { return saidChoic
 
 Message LabellingMessages::instructions(const TriedConfig& way) const {
     std::vector<ChoiceDescription> choices = choicesOfConfig(way);
-    std::erase_if(choices, [](const ChoiceDescription& each) { return each.words == &kPeopleChoice; });
+    ranges::erase_if(choices, [](const ChoiceDescription& each) { return each.words == &kPeopleChoice; });
     return saidChoices(choices, &ChoiceTexts::instruction);
 }
 
@@ -155,8 +156,8 @@ Message LabellingMessages::goals() const {
         parts.push_back(goal->clock.empty() ? Message("within %1", {durationPhrase(goal->limit)})
                                             : Message("by %1", {clockAt(goal->limit)}));
     for (const PlanGoal& goal : question.goals)
-        if (std::ranges::none_of(std::array{ConfigMetric::accuracy, ConfigMetric::cost, ConfigMetric::end},
-                                 [&](ConfigMetric figure) { return goalFor(question, figure) == &goal; })) {
+        if (ranges::none_of(std::array{ConfigMetric::accuracy, ConfigMetric::cost, ConfigMetric::end},
+                            [&](ConfigMetric figure) { return goalFor(question, figure) == &goal; })) {
             constexpr const char* kSignsOfGoals[]{" < ", " ≤ ", " = ", " ≥ ", " > "};
             parts.push_back(
                 Message("with %1", {Message("%1%2", {goal.measure.name + kSignsOfGoals[static_cast<std::size_t>(goal.relation)],

@@ -5,6 +5,8 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/systems/crowd/crowd_plan.h"
 #include "sim/plan/assumed_people.h"
@@ -62,7 +64,7 @@ void listConfigs(LabellingPlan& plan, SearchedCandidates searched) {
     std::vector<TriedConfig>& raced = searched.finalists;
     for (std::size_t cell = 0; cell < raced.size(); ++cell) raced[cell].outcome = plan.race.outcomes[cell];
     plan.ways = {raced[plan.race.chosen]};
-    std::erase_if(raced, [](const TriedConfig& each) { return each.outcome.runs == 0; });
+    ranges::erase_if(raced, [](const TriedConfig& each) { return each.outcome.runs == 0; });
     stableSort(raced, {}, [](const TriedConfig& each) { return each.outcome.objective; });
     const auto choiceOf = [](const TriedConfig& each) {
         const RuleLadder& rule = each.space->rules[each.way.rule];
@@ -152,7 +154,7 @@ bool appliesTo(const LeverChange& change, const LabellingPlan& plan) {
     if (change.lever == LabellingLever::slower) return goalFor(plan.question(), ConfigMetric::end) != nullptr;
     if (plan.answer().space->recorded) return false;  // their answers are what they were
     const CrowdPlan* crowd = crowdPlanOf(plan.question().subject->scenario->system.get());
-    return change.lever != LabellingLever::noSpammers || std::ranges::any_of(crowd->people, [](const CrowdMember& member) {
+    return change.lever != LabellingLever::noSpammers || ranges::any_of(crowd->people, [](const CrowdMember& member) {
                return member.traits.kind == PersonKind::spammer || member.traits.kind == PersonKind::adversary;
            });
 }
@@ -180,7 +182,7 @@ std::optional<LabellingCase> caseOfLever(const LeverChange& change, const TriedC
 }  // namespace
 
 Result<LabellingPlan> planLabelling(const PlanQuestion& question, RunCache& cache, Progress& progress,
-                                    const std::function<void(const LabellingPlan&)>& publish) {
+                                    const Function<void(const LabellingPlan&)>& publish) {
     cache.openFor(question);
     const std::size_t before = cache.simulated();
     PlanRunner runner(question, cache, progress);

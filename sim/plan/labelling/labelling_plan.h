@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/plan/labelling/candidate_search.h"
 #include "sim/plan/search.h"
 
@@ -55,7 +55,7 @@ struct LabellingPlan {
 // Answers a labellingQuestionOf(). Blocks. After a cancel it is the best so far and not settled, or an Error if nothing was tried
 // yet. While it simulates, `publish` gets plans that are not settled and hold only the best configuration so far.
 Result<LabellingPlan> planLabelling(const PlanQuestion& question, RunCache& cache, Progress& progress,
-                                    const std::function<void(const LabellingPlan&)>& publish);
+                                    const Function<void(const LabellingPlan&)>& publish);
 // What other people or other pay would make of the answer. Empty where the goals are not met or nobody is asked, and after a
 // cancel.
 Result<std::vector<LabellingCase>> weighLabelling(const LabellingPlan& plan, RunCache& cache, Progress& progress);

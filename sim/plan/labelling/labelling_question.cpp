@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/systems/crowd/crowd_plan.h"
 
 namespace loom {
@@ -76,13 +77,13 @@ Result<PlanQuestion> labellingQuestionOf(const PlanKeys& keys, const PlanSubject
 }
 
 PlanQuestion forBestAccuracy(PlanQuestion question) {
-    std::erase_if(question.goals, [](const PlanGoal& goal) { return goal.measure.name == kPlanAccuracy; });
+    ranges::erase_if(question.goals, [](const PlanGoal& goal) { return goal.measure.name == kPlanAccuracy; });
     question.objective = shareOfWrongLabels();
     return question;
 }
 
 const PlanGoal* goalFor(const PlanQuestion& question, ConfigMetric figure) {
-    const auto found = std::ranges::find_if(question.goals, [figure](const PlanGoal& goal) {
+    const auto found = ranges::find_if(question.goals, [figure](const PlanGoal& goal) {
         if (figure == ConfigMetric::accuracy) return goal.measure.name == kPlanAccuracy && !goal.wantsLess();
         return figure == ConfigMetric::end ? goal.isDeadline() : goal.measure.isCost() && goal.relation <= GoalRelation::atMost;
     });

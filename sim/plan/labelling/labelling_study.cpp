@@ -1,9 +1,9 @@
 #include "sim/plan/labelling/labelling_study.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/io/text/shell_text.h"
 #include "core/scenario/json_paths.h"
 #include "sim/plan/labelling/frontier.h"
@@ -31,7 +31,7 @@ void fixGivenParameters(const Overrides& overrides, PlanKeys& keys) {
         const auto varies = [&](const std::string& axis) {
             return canonicalPath(axis.substr(0, axis.find('='))) == canonicalPath(path);
         };
-        if (path.starts_with("system.") && isSearchedParameter(path.substr(7)) && std::ranges::none_of(axes, varies))
+        if (path.starts_with("system.") && isSearchedParameter(path.substr(7)) && ranges::none_of(axes, varies))
             axes.push_back(setting);
     }
     keys["vary"] = joinTexts(axes, "; ");
@@ -91,8 +91,8 @@ std::string commandOfConfig(const LabellingStudy& study, const TriedConfig& trie
     words.insert(words.end(), {"--system", tried.space->systemOf(tried.way).text()});
     PlanInput others = study.input;
     others.overrides.system.clear();
-    std::erase_if(others.overrides.settings,
-                  [](const std::string& each) { return each.starts_with("system.") || each.starts_with("system="); });
+    ranges::erase_if(others.overrides.settings,
+                     [](const std::string& each) { return each.starts_with("system.") || each.starts_with("system="); });
     for (const Setting& setting : tried.outcome.point)
         if (setting.path != "system") others.overrides.settings.push_back(setting.path + "=" + setting.value);
     for (std::string& word : others.optionWords()) words.push_back(std::move(word));

@@ -1,8 +1,8 @@
 #include "sim/plan/serving/gpu_offers.h"
 
-#include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/model/platform/gpu_cluster.h"
@@ -30,7 +30,7 @@ Status readGpuPrices(const std::string& text, GpuOffers& stated) {
         if (!price) return price.error();
         if (currency.empty()) currency = price->currency;
         if (price->amount <= 0 || (!price->currency.empty() && price->currency != currency) ||
-            (gpu.empty() && !stated.offers.empty()) || std::ranges::count(stated.offers, gpu, &GpuOffer::gpu) > 0)
+            (gpu.empty() && !stated.offers.empty()) || ranges::count(stated.offers, gpu, &GpuOffer::gpu) > 0)
             return failure("give each GPU one price above 0, all in one currency, as in 'h100=2.5 USD, l4=0.8 USD'");
         stated.offers.push_back({gpu, price->amount});
     }
@@ -66,13 +66,13 @@ Result<GpuOffers> gpuOffersOf(std::vector<std::string> gpus, const PlanKeys& key
     }
     if (gpus.empty())
         for (const GpuOffer& offer : stated.offers)
-            if (!offer.gpu.empty() && std::ranges::count(gpus, offer.gpu) == 0) gpus.push_back(offer.gpu);
+            if (!offer.gpu.empty() && ranges::count(gpus, offer.gpu) == 0) gpus.push_back(offer.gpu);
     if (gpus.empty())
         for (std::size_t i = 0; i < kUsualGpuCount; ++i) gpus.emplace_back(kAssumedGpuPrices[i].first);
     const std::vector<GpuOffer> prices = std::exchange(stated.offers, {});
     for (const std::string& gpu : gpus) {
-        auto found = std::ranges::find(prices, gpu, &GpuOffer::gpu);
-        if (found == prices.end()) found = std::ranges::find(prices, "", &GpuOffer::gpu);
+        auto found = ranges::find(prices, gpu, &GpuOffer::gpu);
+        if (found == prices.end()) found = ranges::find(prices, "", &GpuOffer::gpu);
         if (found == prices.end()) return failure("the GPU %1 needs a price for an hour%hint{; --price gives one}", {gpu});
         stated.offers.push_back({gpu, found->price});
     }

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/serving/serving_formulas.h"
 #include "core/systems/serving/serving_plan.h"
 #include "sim/plan/round_values.h"
@@ -30,7 +31,7 @@ constexpr LoadColumn kLoadColumns[]{
 std::vector<double> loadFactorsOf(double headroom) {
     std::vector<double> factors{1};
     const auto add = [&](double factor) {
-        if (factor > 0 && std::ranges::none_of(factors, [&](double other) { return std::abs(factor / other - 1) < 0.04; }))
+        if (factor > 0 && ranges::none_of(factors, [&](double other) { return std::abs(factor / other - 1) < 0.04; }))
             factors.push_back(factor);
     };
     for (const double share : {0.15, 0.3, 0.45, 0.6, 0.7, 0.8, 0.9, 1.0, 1.15}) add(share * headroom);
@@ -106,7 +107,7 @@ LoadCurve loadCurveOf(const PlanPoint& point, double capacity, PlanRunner& runne
     if (rate == 0 && users == 0) return curve;
     const double load = quantityAt({{"load", *subject.variation->valueAt("workload.load")}}, "load", Dimension::number, 1);
     std::vector<double> factors = loadFactorsOf(rate > 0 ? curve.capacity / rate : 0);
-    if (rate == 0) std::erase_if(factors, [&](double factor) { return users < 4 && std::fmod(factor * users, 1) > 0; });
+    if (rate == 0) ranges::erase_if(factors, [&](double factor) { return users < 4 && std::fmod(factor * users, 1) > 0; });
     std::vector<RunRequest> requests;
     for (const double factor : factors) {
         const Setting change = rate > 0 ? Setting{"workload.load", settingText(load * factor)}

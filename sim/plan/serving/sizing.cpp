@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/domains/serving/serving_job.h"
 #include "sim/analysis/calibrate/serving_fit.h"
@@ -180,7 +181,7 @@ Result<Sizing> sizeServing(SizingQuestion question, RunCache& cache, Progress& p
     if (!runner.status()) return runner.status().error();
     if (!runner.stopped()) return sizing;
     sizing.interrupted = true;
-    std::erase_if(sizing.options, [](const SizingOption& option) { return option.verdict == SizingVerdict::dearer; });
+    ranges::erase_if(sizing.options, [](const SizingOption& option) { return option.verdict == SizingVerdict::dearer; });
     if (sizing.options.empty() || sizing.answer().replicas == 0)
         return failure("interrupted before the first configuration was simulated");
     return sizing;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/domains/serving/serving_job.h"
 #include "core/model/platform/gpu_cluster.h"
 #include "sim/analysis/calibrate/serving_fit.h"
@@ -205,7 +206,7 @@ ReportTable sizingOptionsTable(const Sizing& sizing) {
     std::vector<std::size_t> goals;  // the first of each metric
     for (std::size_t i = 0; i < question.plan.goals.size(); ++i)
         if (const std::string& name = question.plan.goals[i].measure.name;
-            std::ranges::count(table.columns, name, &ReportColumn::key) == 0) {
+            ranges::count(table.columns, name, &ReportColumn::key) == 0) {
             table.columns.push_back({name});
             goals.push_back(i);
         }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/scenario/own_system.h"
 #include "core/systems/serving/serving_plan.h"
@@ -21,12 +22,12 @@ namespace {
 using ArgumentNames = std::initializer_list<std::string_view>;
 
 bool statesAnyOf(const Spec& spec, ArgumentNames names) {
-    return std::ranges::any_of(names, [&](std::string_view name) { return spec.find(name) != nullptr; });
+    return ranges::any_of(names, [&](std::string_view name) { return spec.find(name) != nullptr; });
 }
 
 void dropArgumentsOf(Spec& spec, ArgumentNames names) {
     for (const std::string_view name : names)
-        std::erase_if(spec.arguments, [&](const auto& argument) { return sameParameter(argument.first, name); });
+        ranges::erase_if(spec.arguments, [&](const auto& argument) { return sameParameter(argument.first, name); });
 }
 
 // The scenario on more GPUs than a replica needs, with room for any model.
@@ -134,12 +135,12 @@ private:
         }
         const auto* model = std::get_if<LanguageModel>(&question_.job->model);
         const bool isOpen = model != nullptr && !isMeasured();
-        if (std::ranges::count(paths, kSizingTensorPath) == 0)
+        if (ranges::count(paths, kSizingTensorPath) == 0)
             axes.push_back(axisText(kSizingTensorPath, {!isOpen || statesAnyOf(*file_.system, {"tensorParallelSize"})
                                                             ? std::to_string(serving().setup.tensor)
                                                         : model->weightBytes() > kWeightsBeyondOneServer ? "4,8,16,32"
                                                                                                          : "1,2,4,8"}));
-        if (isOpen && model->shape.experts > 1 && std::ranges::count(paths, kSizingExpertPath) == 0 &&
+        if (isOpen && model->shape.experts > 1 && ranges::count(paths, kSizingExpertPath) == 0 &&
             !statesAnyOf(*file_.system, {"enableExpertParallel"}))
             axes.push_back(axisText(kSizingExpertPath, {"false", "true"}));
         PlanKeys terms{{"vary", joinTexts(axes, ";")}, {"nights", "3"}};
@@ -169,7 +170,7 @@ private:
                 if (std::isfinite(limit)) goals.push_back({{name, MeasureUnit::seconds}, GoalRelation::below, limit});
         // Answers of one token have no time between tokens.
         if (std::ranges::max(question_.job->requests, {}, &ServingRequest::outputTokens).outputTokens == 1)
-            std::erase_if(goals, [](const PlanGoal& goal) {
+            ranges::erase_if(goals, [](const PlanGoal& goal) {
                 return goal.measure.name.ends_with("Tpot") || goal.measure.name.ends_with("Itl");
             });
         if (goals.empty()) goals.push_back({{"system.p99Latency", MeasureUnit::seconds}, GoalRelation::below, kUsualLatencyGoal});
@@ -177,7 +178,7 @@ private:
         const auto countsFailures = [](const PlanGoal& goal) {
             return goal.measure.name == kFailedRequestsMeasure || goal.measure.name == kSloAttainmentMeasure;
         };
-        if (!file_.failures.empty() && std::ranges::none_of(goals, countsFailures))
+        if (!file_.failures.empty() && ranges::none_of(goals, countsFailures))
             goals.push_back({{kFailedRequestsMeasure, MeasureUnit::count}, GoalRelation::atMost, 0});
         return Done{};
     }
@@ -199,7 +200,7 @@ private:
         const ServingPlan& plan = servingPlanIn(measured);
         const Spec& recorded = plan.job->engine.settings;
         for (const Message& warning : measured.job->warnings)
-            if (std::ranges::count(question_.warnings, warning) == 0)
+            if (ranges::count(question_.warnings, warning) == 0)
                 question_.warnings.push_back(Message("the benchmark: %1", {warning}));
         if (plan.setup.step.roofline && !statesAnyOf(recorded, {"tensorParallelSize"}) &&
             !statesAnyOf(*file_.system, {"tensorParallelSize"}))
@@ -255,7 +256,7 @@ private:
         std::vector<Axis>& axes = question_.plan.axes;
         std::vector<std::string> gpus;
         const bool isFixed = question_.hasDataSheet || isMeasured();
-        if (const auto varied = std::ranges::find(axes, "platform.gpu", &Axis::path); varied != axes.end()) {
+        if (const auto varied = ranges::find(axes, "platform.gpu", &Axis::path); varied != axes.end()) {
             if (isFixed) return failureAt("vary", "a data sheet or a measured step or cache holds for one GPU only");
             for (const std::string& gpu : varied->values) gpus.push_back(lowerCase(gpu));
             axes.erase(varied);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -63,7 +64,7 @@ std::vector<TrainingShare> trainingSharesOf(const TrainingOption& option) {
     shares.insert(
         shares.end(),
         {{repeated, goodput.repeated}, {saving, goodput.saving}, {restarting, goodput.restarting}, {waiting, goodput.waiting}});
-    std::erase_if(shares, [](const TrainingShare& each) { return each.share <= 0; });
+    ranges::erase_if(shares, [](const TrainingShare& each) { return each.share <= 0; });
     stableSort(shares, std::greater{}, &TrainingShare::share);
     return shares;
 }

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <string>
 
+#include "core/base/ranges.h"
 #include "sim/plan/sentence.h"
 #include "sim/plan/training/training_levers.h"
 
@@ -158,8 +159,7 @@ Message decidingTermSentence(const TrainingOption& option) {
     const auto said = [](const Text& pattern, const TrainingShare& each) {
         return Message(pattern, {wordsOf(each.term).title, trainingShareText(each.share)});
     };
-    const auto loss =
-        std::ranges::find_if(shares, [](const TrainingShare& each) { return each.term >= TrainingTerm::recomputed; });
+    const auto loss = ranges::find_if(shares, [](const TrainingShare& each) { return each.term >= TrainingTerm::recomputed; });
     return joinSentences(
         {said(Text("The largest term: %1 (%2 of the time)."), shares.front()),
          loss != shares.end() && loss != shares.begin() ? said(Text("The largest loss: %1 (%2)."), *loss) : Message()});

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/training/split_search.h"
 
 namespace loom {
@@ -72,7 +73,7 @@ ScenarioFile scenarioOfTraining(const TrainingQuestion& question, const Training
     std::get<Spec>(file.workload).set("batch", std::to_string(option.setup.split.batch));
     std::get<Spec>(file.platform).set("servers", std::to_string(option.servers + option.spares));
     writeSplit(option.setup.split, *file.system);
-    std::erase_if(file.system->arguments, [](const auto& argument) { return argument.first == "gpus"; });
+    ranges::erase_if(file.system->arguments, [](const auto& argument) { return argument.first == "gpus"; });
     file.system->set("spares", std::to_string(option.spares));
     return file;
 }

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "sim/plan/training/published_errors.h"
 #include "sim/plan/training/training_levers.h"
@@ -34,7 +35,7 @@ public:
     // The option on the fewest servers that suits; null if none on the ladder does.
     template <class Suits>
     const TrainingOption* smallest(Suits suits) {
-        const auto rung = std::ranges::find_if(ladder_, [&](std::uint32_t servers) { return holds(servers, suits); });
+        const auto rung = ranges::find_if(ladder_, [&](std::uint32_t servers) { return holds(servers, suits); });
         if (rung == ladder_.end()) return nullptr;
         // More servers can be slower, as another split is chosen for them. So the gap is scanned before it is bisected.
         std::uint32_t bad = rung == ladder_.begin() ? 0 : *std::prev(rung);
@@ -61,7 +62,7 @@ public:
     template <class Suits>
     const TrainingOption* smallestAbove(const TrainingOption& tooSmall, Suits suits) {
         scanAbove(tooSmall);
-        const auto first = std::ranges::find_if(options_, [&](const auto& size) { return holds(size.first, suits); });
+        const auto first = ranges::find_if(options_, [&](const auto& size) { return holds(size.first, suits); });
         if (first == options_.end()) return nullptr;
         return &*on(bisect(first->first, first == options_.begin() ? 0 : std::prev(first)->first, suits));
     }
@@ -111,7 +112,7 @@ private:
 
     // Computes sizes from the option's up to the next rung that takes more servers.
     void scanAbove(const TrainingOption& option) {
-        const auto rung = std::ranges::find_if(ladder_, [&](std::uint32_t servers) {
+        const auto rung = ranges::find_if(ladder_, [&](std::uint32_t servers) {
             return servers > option.servers && (!on(servers) || on(servers)->servers > option.servers);
         });
         if (rung == ladder_.end()) return;

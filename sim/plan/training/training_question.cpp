@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/scenario/scheduler_choice.h"
@@ -104,7 +105,7 @@ private:
                 "megatron[tensor=1,pipeline=1], with zero=3 for FSDP");
         const RegistryEntry& entry = **findEntry(systemEntries(), kTrainingSystem, Message("system"));
         if (member("interval") != nullptr || savesBySteps(*file.system))
-            std::erase_if(file.system->arguments, [](const auto& argument) {
+            ranges::erase_if(file.system->arguments, [](const auto& argument) {
                 return sameWord(argument.first, "checkpointEvery") || sameWord(argument.first, "checkpointRule");
             });
         for (const auto& [key, parameter] : kAssumedOfStops) {

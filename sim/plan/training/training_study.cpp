@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/io/text/shell_text.h"
 
 namespace loom {
@@ -54,7 +55,7 @@ std::string commandOfTraining(const PlanInput& input, const TrainingPlan& plan) 
     PlanInput others = input;
     others.overrides.platform.clear();
     others.overrides.system.clear();
-    std::erase_if(others.overrides.settings, [](const std::string& setting) {
+    ranges::erase_if(others.overrides.settings, [](const std::string& setting) {
         Overrides alone;
         alone.settings = {setting};
         return alone.sets("platform") || alone.sets("system") || alone.sets("workload");

@@ -5,6 +5,7 @@
 #include <mutex>
 
 #include "core/base/packed_fields.h"
+#include "core/base/ranges.h"
 #include "sim/real/kernels/image_feed.h"
 #include "sim/loop/clocks.h"
 
@@ -174,7 +175,7 @@ Result<ImageTimes> timeImages(const InferenceParts& parts, const Progress& progr
 
 Calibration calibrationOf(const InferenceParts& parts, const ImageTimes& times) {
     Calibration found{Calibration::Sample::images, times.sampleSize, times.load + times.classify};
-    const bool preloaded = std::ranges::count(parts.plan.tasks, InferenceRole::load, &InferenceTask::role) > 0;
+    const bool preloaded = ranges::count(parts.plan.tasks, InferenceRole::load, &InferenceTask::role) > 0;
     const auto takenBelow = [&](std::uint64_t item) { return (item + parts.oneIn - 1) / parts.oneIn; };
     for (const InferenceTask& task : parts.plan.tasks) {
         const std::uint64_t images = takenBelow(task.first + task.count) - takenBelow(task.first);

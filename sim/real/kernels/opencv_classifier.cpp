@@ -5,6 +5,7 @@
 #include <mutex>
 #include <opencv2/core/utils/logger.hpp>
 
+#include "core/base/ranges.h"
 #include "sim/real/kernels/onnx_probe.h"
 #include "sim/real/kernels/xnnpack_convolution.h"
 
@@ -132,7 +133,7 @@ Result<NeuralNetworkPtr> onnxNetwork(std::string bytes) {
 
 TopClass topClass(const std::vector<float>& scores) {
     TopClass top;
-    if (scores.empty() || !std::all_of(scores.begin(), scores.end(), [](float s) { return std::isfinite(s); })) return top;
+    if (scores.empty() || !ranges::all_of(scores, [](float s) { return std::isfinite(s); })) return top;
     const auto best = std::max_element(scores.begin(), scores.end());
     double sum = 0;
     for (const float s : scores) sum += std::exp(static_cast<double>(s) - *best);

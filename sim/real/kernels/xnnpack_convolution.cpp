@@ -10,6 +10,7 @@
 #include <opencv2/dnn.hpp>
 #include <opencv2/dnn/all_layers.hpp>
 
+#include "core/base/ranges.h"
 #include "sim/real/kernels/transpose.h"
 
 namespace loom {
@@ -136,7 +137,7 @@ bool suitsXnnpack(const cv::dnn::LayerParams& params) {
     const bool depthwise = groupOutputs == 1 && params.blobs[0].size[1] == 1;
     // XNNPACK's clamping would turn NaN into a number, and a broken network would seem to give labels.
     const auto finite = [](const cv::Mat& blob) { return blob.type() == CV_32F && std::isfinite(cv::sum(blob)[0]); };
-    return (depthwise || groupOutputs >= kMinGroupOutputs) && std::ranges::all_of(params.blobs, finite);
+    return (depthwise || groupOutputs >= kMinGroupOutputs) && ranges::all_of(params.blobs, finite);
 }
 
 cv::Ptr<cv::dnn::Layer> makeConvolutionLayer(cv::dnn::LayerParams& params) {

@@ -4,6 +4,8 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -29,7 +31,7 @@ bool touchesAnother(const ScriptMessage& receive, const CollectiveScript::Step& 
     const auto touches = [&](const ScriptMessage& other) {
         return !other.staged && other.at < receive.at + receive.count && receive.at < other.at + other.count;
     };
-    return std::ranges::any_of(step.sends, touches) || std::ranges::any_of(step.receives, touches);
+    return ranges::any_of(step.sends, touches) || ranges::any_of(step.receives, touches);
 }
 
 }  // namespace

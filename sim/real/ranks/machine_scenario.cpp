@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/domains/learning/learner.h"
 #include "core/systems/data_parallel/data_parallel_plan.h"
@@ -31,7 +32,7 @@ std::string measuredRate(double secondsPerByte) {
 Spec obeyedPartOf(const Spec& system, std::string_view size, Messages& leftOut) {
     Spec obeyed{system.name, {}};
     for (const auto& [key, value] : system.arguments) {
-        if (std::ranges::find(kObeyedSystemParams, key) != kObeyedSystemParams.end() || parseCollectiveKind(key))
+        if (ranges::find(kObeyedSystemParams, key) != kObeyedSystemParams.end() || parseCollectiveKind(key))
             obeyed.set(key, value);
         else if (key != size)
             leftOut.push_back(Message::verbatim(key + "=" + value));
@@ -84,7 +85,7 @@ Result<std::uint32_t> fitTraining(const Scenario& scenario, const DataParallelPl
     if (plan.settings.stragglers.slowWorkers > workers) file.system->set("slowWorkers", std::to_string(workers));
 
     Spec& job = std::get<Spec>(file.workload);
-    std::erase_if(job.arguments, [](const auto& argument) { return argument.first == "throughput"; });
+    ranges::erase_if(job.arguments, [](const auto& argument) { return argument.first == "throughput"; });
     const auto keptSteps = (plan.steps - 1) / oneIn + 1;
     for (const auto& [key, value] : {std::pair("steps", static_cast<double>(keptSteps)),
                                      {"batch", static_cast<double>(plan.batch())},

@@ -1,11 +1,11 @@
 #include "sim/real/ranks/program_part.h"
 
-#include <algorithm>
 #include <cmath>
 #include <deque>
 #include <map>
 #include <optional>
 
+#include "core/base/ranges.h"
 #include "sim/real/ranks/buffer_collective.h"
 #include "sim/real/ranks/collective_proof.h"
 
@@ -42,7 +42,7 @@ private:
     void prove(std::uint32_t call) {
         const Collective& collective = survey_.collectives[call].choice.collective;
         const std::vector<std::uint32_t>& members = plan_.programs->groups[survey_.collectives[call].group];
-        const auto place = static_cast<std::uint32_t>(std::ranges::find(members, me_) - members.begin());
+        const auto place = static_cast<std::uint32_t>(ranges::find(members, me_) - members.begin());
         if (place == members.size()) return;
         const CollectiveScript& script = scripts_[call].emplace(collective, members, place);
         Table* table = freeTable(script);
@@ -139,7 +139,7 @@ private:
 
     // Null when the run is given up.
     Table* freeTable(const CollectiveScript& script) {
-        const auto free = std::ranges::find_if(tables_, [](const Table& each) { return !each.run; });
+        const auto free = ranges::find_if(tables_, [](const Table& each) { return !each.run; });
         Table& table = free != tables_.end() ? *free : tables_.emplace_back();
         for (const auto& [space, needed] : {std::pair(&table.buffer, script.elements), {&table.staging, script.staging}}) {
             if (space->size() >= needed) continue;
@@ -173,7 +173,7 @@ private:
     }
 
     void advance() {
-        std::erase_if(messages_, [this](std::uint32_t message) { return rank_.isDone(message); });
+        ranges::erase_if(messages_, [this](std::uint32_t message) { return rank_.isDone(message); });
         for (Table& table : tables_)
             if (table.run && table.run->advance()) table.run.reset();
     }

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/systems/mpi/mpi_messages.h"
 #include "sim/real/ranks/matched_logs.h"
@@ -53,12 +54,12 @@ public:
     void judge(const std::vector<std::string>& outcomes, const Run&, const Run&, RankFindings& findings) const override {
         for (std::size_t call = 0; call < survey_.collectives.size(); ++call) {
             const std::string text = callText(survey_.collectives[call]).english();
-            if (const auto rank = std::ranges::find(outcomes, std::to_string(call)); rank != outcomes.end()) {
+            if (const auto rank = ranges::find(outcomes, std::to_string(call)); rank != outcomes.end()) {
                 findings.wrong = Message("the %1 has left wrong numbers on rank %2",
                                          {callText(survey_.collectives[call]), rank - outcomes.begin()});
                 return;
             }
-            if (std::ranges::find(findings.verified, text) == findings.verified.end()) findings.verified.push_back(text);
+            if (ranges::find(findings.verified, text) == findings.verified.end()) findings.verified.push_back(text);
         }
     }
 

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <cstdint>
 #include <cstdlib>
-#include <functional>
 #include <string>
 #include <thread>
 
+#include "core/base/function.h"
 #include "core/base/packed_fields.h"
 #include "core/systems/data_parallel/data_parallel_plan.h"
 #include "core/systems/mpi/mpi_plan.h"
@@ -35,7 +35,7 @@ public:
     [[nodiscard]] bool leads() const { return processes_ == nullptr || processes_->rank() == 0; }
 
     // Calls `work` for each rank of this process.
-    Status together(const std::function<void(ProcessGroup&)>& work) const {
+    Status together(const Function<void(ProcessGroup&)>& work) const {
         if (processes_ == nullptr) return runThreadGroup(size_, work);
         work(*processes_);
         return Done{};

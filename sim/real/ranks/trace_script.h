@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/results/trace/run.h"
 #include "sim/systems/gang/gang.h"
 #include "sim/systems/system_runtime.h"
@@ -14,7 +14,7 @@ namespace loom {
 // Times are ns. What is told of one instant keeps its order.
 class TraceScript {
 public:
-    using Act = std::function<void(SystemRuntime&, Gang&)>;
+    using Act = Function<void(SystemRuntime&, Gang&)>;
     struct Flow {
         std::uint32_t from = 0, to = 0;  // numbers of ranks
         FlowPurpose purpose = FlowPurpose::messages;

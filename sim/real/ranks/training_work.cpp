@@ -8,6 +8,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/packed_fields.h"
+#include "core/base/ranges.h"
 #include "core/base/statistics.h"
 #include "core/domains/collectives/collective_schedule.h"
 #include "core/systems/data_parallel/data_parallel_messages.h"
@@ -175,7 +176,7 @@ public:
         const auto [loss, accuracy] = learner_->assess(weights);
         const bool exact = plan_.settings.isSynchronous();
         findings.learnt = {plan_.steps, plan_.batch(), loss, finalLossOf(simulated), accuracy, hasher.value(), exact};
-        if (allReduce_ && std::ranges::count(outcomes, outcomes.back()) != std::ssize(outcomes))
+        if (allReduce_ && ranges::count(outcomes, outcomes.back()) != std::ssize(outcomes))
             findings.wrong = Message("the workers end with different weights");
         else if (exact && loss != findings.learnt->simulatedLoss)
             findings.wrong = Message("the loss differs from that of the simulation");

@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/io/report/number_formats.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/systems/serving/serving_messages.h"
@@ -132,7 +133,7 @@ Result<RealScenario> servingOnThreads(const Scenario& scenario, const ProcessGro
     file.deployment.clear();
     file.billing = {};
     assert(file.system);
-    std::erase_if(file.system->arguments, [](const auto& argument) { return argument.first == "slowdown"; });
+    ranges::erase_if(file.system->arguments, [](const auto& argument) { return argument.first == "slowdown"; });
     file.system->set("replicas", std::to_string(*workers));
     if (file.real.kernel.name != "inference") {
         notes.push_back(Message("Requests need the kernel inference, which takes the place of %1.", {file.real.kernel.name}));

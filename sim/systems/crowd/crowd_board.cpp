@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/domains/crowd/crowd_formulas.h"
 
 namespace loom {
@@ -62,7 +63,7 @@ void CrowdBoard::credit(std::uint32_t person, int found, int before) {
 void CrowdBoard::compareVotes(std::uint32_t item) {
     const std::vector<ClassScore> ranked = tally(item, 0);
     for (BoardVote& vote : items[item].votes) {
-        const std::uint32_t allies = std::ranges::find(ranked, vote.label, &ClassScore::label)->people - 1;
+        const std::uint32_t allies = ranges::find(ranked, vote.label, &ClassScore::label)->people - 1;
         const std::uint32_t rivals = vote.label != ranked[0].label ? ranked[0].people : ranked.size() > 1 ? ranked[1].people : 0;
         const auto found = static_cast<std::int8_t>(allies > rivals ? 1 : allies < rivals ? -1 : 0);
         credit(vote.person, found, std::exchange(vote.agreement, found));
@@ -92,7 +93,7 @@ ItemBelief CrowdBoard::belief(std::uint32_t item, bool withModels) const {
     if (!unnamedLeads)
         return {named[0].label, 1 / sum, named.size() > 1 && named[1].score == top && named[1].people == named[0].people};
     Label label = 0;
-    while (std::ranges::find(named, label, &ClassScore::label) != named.end()) ++label;
+    while (ranges::find(named, label, &ClassScore::label) != named.end()) ++label;
     return {label, 1 / sum, classes - named.size() > 1};
 }
 

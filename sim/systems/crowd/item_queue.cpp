@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 ItemQueue::ItemQueue(const CrowdPlan& plan) : plan_(plan), rows_(plan.items()), readers_(plan.people.size()) {
@@ -74,7 +76,7 @@ bool ItemQueue::hasTaken(std::uint32_t item, std::uint32_t person) const {
 
 void ItemQueue::take(std::uint32_t item, std::uint32_t person) {
     Row& row = rows_[item];
-    row.takers.insert(std::ranges::lower_bound(row.takers, person), person);
+    row.takers.insert(ranges::lower_bound(row.takers, person), person);
     --row.untaken[plan_.people[person].adjudicates];
 }
 

@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
 
 std::uint32_t votesFor(const BoardItem& item, Label label) {
-    return static_cast<std::uint32_t>(std::ranges::count(item.votes, label, &BoardVote::label));
+    return static_cast<std::uint32_t>(ranges::count(item.votes, label, &BoardVote::label));
 }
 
 }  // namespace
@@ -209,7 +211,7 @@ void ItemTracker::strike(std::uint32_t person) {
     if (voted_.empty()) return;
     for (const std::uint32_t item : std::exchange(voted_[person], {})) {
         std::vector<BoardVote>& votes = board_.items[item].votes;
-        const auto vote = std::ranges::find(votes, person, &BoardVote::person);
+        const auto vote = ranges::find(votes, person, &BoardVote::person);
         if (!vote->settled) board_.pledged -= board_.withFee(settings_.bonus);
         board_.credit(person, 0, vote->agreement);
         votes.erase(vote);

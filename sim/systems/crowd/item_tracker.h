@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/crowd/asking_policy.h"
 #include "sim/systems/crowd/crowd_board.h"
 #include "sim/systems/crowd/item_queue.h"
@@ -18,7 +18,7 @@ namespace loom {
 class ItemTracker {
 public:
     // Ends an attempt whose answer is no longer needed, for that reason.
-    using Withdraw = std::function<void(AttemptId, Reason)>;
+    using Withdraw = Function<void(AttemptId, Reason)>;
 
     ItemTracker(SystemRuntime& runtime, CrowdBoard& board, ItemQueue& queue, AskingPolicy& policy, Withdraw withdraw);
 

@@ -6,6 +6,7 @@
 #include <span>
 #include <string>
 
+#include "core/base/ranges.h"
 #include "sim/logic/script/script_values.h"
 
 namespace loom {
@@ -76,7 +77,7 @@ int answerOfItem(const BoardCall& call) {
 
 int votesOfItem(const BoardCall& call) {
     const std::vector<BoardVote>& votes = call.votes();
-    return call.give(std::ranges::count(votes, static_cast<Label>(call.label(2)), &BoardVote::label));
+    return call.give(ranges::count(votes, static_cast<Label>(call.label(2)), &BoardVote::label));
 }
 
 int guessOfItem(const BoardCall& call) {

@@ -1,10 +1,10 @@
 #include "sim/systems/crowd/lua_policy.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/io/lua/lua_sandbox.h"
 #include "sim/systems/crowd/lua_board.h"
 
@@ -90,7 +90,7 @@ int askChoice(lua_State* state) {
     lua_call(state, 2, 1);
     if (lua_toboolean(state, -1) == 0) return 0;
     const lua_Integer reply = lua_tointeger(state, -1);
-    const auto found = std::ranges::find_if(talk.offered, [reply](std::uint32_t item) { return lua_Integer{item} + 1 == reply; });
+    const auto found = ranges::find_if(talk.offered, [reply](std::uint32_t item) { return lua_Integer{item} + 1 == reply; });
     if (found == talk.offered.end()) return refuseReply(state, "choose", "one of the items it was offered, or nil");
     talk.chosen = static_cast<std::size_t>(found - talk.offered.begin());
     return 0;

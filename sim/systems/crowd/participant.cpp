@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/scenario/inline_form.h"
 #include "core/systems/crowd/crowd_ledger.h"
@@ -89,7 +90,7 @@ Result<ScenarioFile> withYou(const Scenario& scenario) {
     }
     std::vector<InlineNode> nodes = inlineNodes(*scenario.platform);
     std::string name = kYou;
-    while (std::ranges::count(nodes, name, &InlineNode::id) > 0) name += '_';
+    while (ranges::count(nodes, name, &InlineNode::id) > 0) name += '_';
     nodes.push_back({.id = name, .accelerators = {}, .group = "people", .person = Spec{kYou, {}}});
     file.platform = platformOfPeople(std::move(nodes));
     return file;
@@ -104,7 +105,7 @@ ScenarioFile withoutYou(const Scenario& scenario) {
         return file;
     }
     std::vector<InlineNode> nodes = inlineNodes(*scenario.platform);
-    std::erase_if(nodes, [](const InlineNode& node) { return isYourKind(node.person); });
+    ranges::erase_if(nodes, [](const InlineNode& node) { return isYourKind(node.person); });
     file.platform = platformOfPeople(std::move(nodes));
     return file;
 }
@@ -136,7 +137,7 @@ void keepAnswers(ScenarioFile& file, const LabelJob& job, const ParticipantState
     std::set<std::string_view> kept;
     for (std::size_t index = 0; index < std::min(count, participant.given.size()); ++index)
         kept.insert(job.items[participant.given[index].turn.item].name);
-    std::erase_if(file.yourAnswers, [&kept](const GivenAnswer& answer) { return !kept.contains(answer.item); });
+    ranges::erase_if(file.yourAnswers, [&kept](const GivenAnswer& answer) { return !kept.contains(answer.item); });
 }
 
 }  // namespace loom

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/systems/crowd/crowd_messages.h"
 
 namespace loom {
@@ -71,7 +72,7 @@ void Roster::retire(std::uint32_t person) {
 std::vector<std::uint32_t> Roster::takeNewlyIdle(std::vector<std::uint32_t> others) {
     others.insert(others.end(), newlyIdle_.begin(), newlyIdle_.end());
     newlyIdle_.clear();
-    std::erase_if(others, [this](std::uint32_t person) { return !isIdle(person); });
+    ranges::erase_if(others, [this](std::uint32_t person) { return !isIdle(person); });
     std::ranges::sort(others, {}, [this](std::uint32_t person) { return rows_[person].place; });
     others.erase(std::unique(others.begin(), others.end()), others.end());
     return others;

@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/schedule/online/online_scheduler.h"
 
 namespace loom {
@@ -93,7 +94,7 @@ void DaskBalancer::answer(const DaskTheft& theft, bool given) {
 void DaskBalancer::forget(NodeId node) {
     for (const TaskId task : moving_)
         if (dispatch_.workerOf(task) == node || dispatch_.bookedOn(task) == node) dispatch_.book(task, dispatch_.workerOf(task));
-    std::erase_if(moving_, [&](TaskId task) { return dispatch_.bookedOn(task) == dispatch_.workerOf(task); });
+    ranges::erase_if(moving_, [&](TaskId task) { return dispatch_.bookedOn(task) == dispatch_.workerOf(task); });
 }
 
 }  // namespace loom

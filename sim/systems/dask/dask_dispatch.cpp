@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/places.h"
 
 namespace loom {
@@ -125,7 +126,7 @@ NodeId DaskDispatch::chooseNearInputs(TaskId task) {
         for (const ObjectTable::Copy& copy : cluster_.objects.copies(data)) holders.push_back(copy.node);
     std::sort(holders.begin(), holders.end());
     holders.erase(std::unique(holders.begin(), holders.end()), holders.end());
-    std::erase_if(holders, [&](NodeId node) {
+    ranges::erase_if(holders, [&](NodeId node) {
         return !workers.isLive(node) || !cluster_.canRun(task, node) ||
                !(named.empty() || std::ranges::binary_search(named, node));
     });

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/model/record/recovery_records.h"
 #include "sim/systems/dask/dask_balancer.h"
@@ -171,7 +172,7 @@ private:
     std::vector<TaskId> takeUnbegun(NodeId node) {
         balancer_.forget(node);
         std::vector<TaskId> tasks = cluster_.workers().tasksOf(node);
-        std::erase_if(tasks, [&](TaskId task) { return threads_.hasBegun(task); });
+        ranges::erase_if(tasks, [&](TaskId task) { return threads_.hasBegun(task); });
         for (const TaskId task : tasks) {
             runtime_.because(DaskRule::takenBack, task, node);
             dispatch_.withdraw(task);
@@ -217,7 +218,7 @@ private:
         // An adaptive cluster saves final results before it closes a worker.
         if (reason == Reason::scaledIn) std::ranges::for_each(lost, [&](DataId data) { lineage_.gathered(data); });
         const auto gone =
-            std::ranges::count_if(lost, [&](DataId data) { return !cluster_.objects.exists(data) && lineage_.isNeeded(data); });
+            ranges::count_if(lost, [&](DataId data) { return !cluster_.objects.exists(data) && lineage_.isNeeded(data); });
         runtime_.because(isAnnounced(reason) ? DaskRule::workerLeft : DaskRule::workerLost, {}, node,
                          {static_cast<double>(tasks.size()), static_cast<double>(gone)});
         for (const TaskId task : tasks) orphan(task, node, reason);

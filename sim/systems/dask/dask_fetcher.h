@@ -3,12 +3,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/dask/dask_cluster.h"
 #include "sim/systems/dask/dask_heartbeats.h"
 #include "sim/systems/dask/dask_memory.h"
@@ -20,8 +20,8 @@ namespace loom {
 class DaskFetcher {
 public:
     struct Listener {
-        std::function<void(DataId, NodeId)> arrived;  // it must keep the object or give it up
-        std::function<void(TaskId)> supplied;         // once for each want()
+        Function<void(DataId, NodeId)> arrived;  // it must keep the object or give it up
+        Function<void(TaskId)> supplied;         // once for each want()
     };
 
     DaskFetcher(DaskCluster& cluster, DaskMemory& memory, DaskHeartbeats& heartbeats, Listener listener);

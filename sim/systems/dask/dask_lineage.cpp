@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -74,7 +76,7 @@ void DaskLineage::releaseSpent(TaskId task, NodeId node) {
     for (const DataId data : graph_.inputs(task))
         if (graph_.producer(data).valid() && --objects_[data.index()].waiters == 0) spent.push_back(data);
     for (const DataId data : graph_.outputs(task)) spent.push_back(data);
-    std::erase_if(spent, [&](DataId data) { return isNeeded(data) || !cluster_.objects.exists(data); });
+    ranges::erase_if(spent, [&](DataId data) { return isNeeded(data) || !cluster_.objects.exists(data); });
     if (spent.empty()) return;
     double bytes = 0;
     for (const DataId data : spent) bytes += graph_.dataBytes(data);

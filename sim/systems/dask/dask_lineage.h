@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/dask/dask_cluster.h"
 #include "sim/systems/dask/dask_memory.h"
 
@@ -13,8 +13,8 @@ namespace loom {
 class DaskLineage {
 public:
     struct Listener {
-        std::function<void(TaskId)> fed;              // the task, which is not done, has all that it needs
-        std::function<void(TaskId, DataId)> starved;  // the task had all its inputs, and has lost this one
+        Function<void(TaskId)> fed;              // the task, which is not done, has all that it needs
+        Function<void(TaskId, DataId)> starved;  // the task had all its inputs, and has lost this one
     };
 
     DaskLineage(DaskCluster& cluster, DaskMemory& memory, Listener listener);

@@ -3,11 +3,12 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/function.h"
 #include "core/schedule/online/online_scheduler.h"
 
 namespace loom {
 
-DaskMemory::DaskMemory(DaskCluster& cluster, std::function<void(NodeId)> terminate)
+DaskMemory::DaskMemory(DaskCluster& cluster, Function<void(NodeId)> terminate)
     : cluster_(cluster),
       settings_(cluster.settings.memory),
       terminate_(std::move(terminate)),

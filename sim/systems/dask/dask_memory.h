@@ -2,11 +2,11 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/dask/dask_cluster.h"
 
 namespace loom {
@@ -16,7 +16,7 @@ namespace loom {
 class DaskMemory {
 public:
     // `terminate` is the nanny, which must wipe() the worker.
-    DaskMemory(DaskCluster& cluster, std::function<void(NodeId)> terminate);
+    DaskMemory(DaskCluster& cluster, Function<void(NodeId)> terminate);
 
     // Returns false if the worker has it already.
     bool keep(DataId data, NodeId node);
@@ -78,7 +78,7 @@ private:
 
     DaskCluster& cluster_;
     const DaskMemorySettings& settings_;
-    std::function<void(NodeId)> terminate_;
+    Function<void(NodeId)> terminate_;
     std::vector<Row> rows_;
     std::uint64_t clock_ = 0;  // counts uses, for the LRU order
     double stored_ = 0;        // B on all workers, in memory and on disk

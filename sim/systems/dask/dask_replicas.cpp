@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/schedule/online/online_scheduler.h"
 
 namespace loom {
@@ -22,7 +23,7 @@ void DaskReplicas::review() {
         armed_ = grown_ = false;
         seen_ = dispatch_.changes();
         for (const DataId data : replicated_) reduce(data);
-        std::erase_if(replicated_, [this](DataId data) { return cluster_.objects.copies(data).size() < 2; });
+        ranges::erase_if(replicated_, [this](DataId data) { return cluster_.objects.copies(data).size() < 2; });
     });
 }
 
@@ -69,7 +70,7 @@ NodeId DaskReplicas::dropper(DataId data, const std::set<NodeId>& inUse) const {
 void DaskReplicas::rescue(DataId data) {
     const std::vector<NodeId>& live = cluster_.workers().live();
     const auto stays = [&](const ObjectTable::Copy& copy) { return cluster_.status(copy.node) != DaskStatus::retiring; };
-    if (!live.empty() && lineage_.isInMemory(data) && std::ranges::none_of(cluster_.objects.copies(data), stays))
+    if (!live.empty() && lineage_.isInMemory(data) && ranges::none_of(cluster_.objects.copies(data), stays))
         fetcher_.want(data, live[turn_++ % live.size()], {});
 }
 

@@ -4,11 +4,11 @@
 
 #include <array>
 #include <cstdint>
-#include <functional>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/dask/dask_cluster.h"
 #include "sim/systems/dask/dask_fetcher.h"
 #include "sim/systems/dask/dask_heartbeats.h"
@@ -21,8 +21,8 @@ class DaskThreads {
 public:
     // Called when a worker's report reaches the scheduler.
     struct Listener {
-        std::function<void(TaskId, NodeId, double seconds)> finished;
-        std::function<void(TaskId, NodeId, Reason)> erred;
+        Function<void(TaskId, NodeId, double seconds)> finished;
+        Function<void(TaskId, NodeId, Reason)> erred;
     };
 
     DaskThreads(DaskCluster& cluster, DaskMemory& memory, DaskFetcher& fetcher, DaskHeartbeats& heartbeats, Listener listener);

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <memory>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/systems/data_parallel/data_parallel_plan.h"
 #include "sim/systems/data_parallel/step_run.h"
 
@@ -16,8 +16,8 @@ namespace loom {
 // gang must outlive it.
 class ShardClients {
 public:
-    using Load = std::function<double(std::uint32_t rank)>;     // asked when the weights have arrived
-    using Delivered = std::function<void(std::uint32_t team)>;  // its whole gradient is at the servers, and its workers wait
+    using Load = Function<double(std::uint32_t rank)>;     // asked when the weights have arrived
+    using Delivered = Function<void(std::uint32_t team)>;  // its whole gradient is at the servers, and its workers wait
 
     ShardClients(SystemRuntime& runtime, Gang& gang, Load load, Delivered delivered);
 

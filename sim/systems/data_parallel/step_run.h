@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/systems/data_parallel/step_program.h"
 #include "sim/systems/collective_run.h"
 #include "sim/systems/gang/gang.h"
@@ -26,8 +26,8 @@ public:
     struct Hooks {
         AttemptPhase afterwards = AttemptPhase::waiting;  // the phase of a worker that has finished
         bool notesExchanges = false;
-        std::function<void(const StepExchange&)> firstLeft = {};  // the first worker has left it
-        SystemRuntime::Then done = {};                            // all are through; never called from begin()
+        Function<void(const StepExchange&)> firstLeft = {};  // the first worker has left it
+        SystemRuntime::Then done = {};                       // all are through; never called from begin()
     };
 
     TrainingStepRun(SystemRuntime& runtime, StepWorkers stepWorkers, std::shared_ptr<const StepProgram> program, Hooks hooks);

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/systems/federated/federated_plan.h"
 #include "sim/systems/drivers.h"
 #include "sim/systems/system_runtime.h"
@@ -113,7 +114,7 @@ private:
             else
                 unstarted_.push_back(task);
         }
-        if (hasQuorum() && std::ranges::all_of(awaited_, [this](TaskId task) { return runtime_.nodes().isLost(nodeOf(task)); }))
+        if (hasQuorum() && ranges::all_of(awaited_, [this](TaskId task) { return runtime_.nodes().isLost(nodeOf(task)); }))
             closeRound();
     }
 

@@ -6,10 +6,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <optional>
 
+#include "core/base/function.h"
 #include "core/systems/gang/gang_plan.h"
 #include "sim/systems/system_driver.h"
 
@@ -29,7 +29,7 @@ struct GangStretch {
 // a stop.
 class Gang {
 public:
-    using Then = std::function<void()>;
+    using Then = Function<void()>;
     virtual ~Gang() = default;
 
     // A rank may be missing in an elastic gang, or after GangWork::lost().
@@ -63,7 +63,7 @@ public:
     [[nodiscard]] virtual bool canRepeat() = 0;
     // All ranks are idle, and canRepeat(). `then` is told the position reached: the end, or less where something has changed. The
     // checkpoint of that position has been written, if one is due and it is not GangPlan::steps.
-    virtual void repeat(const GangStretch& stretch, std::function<void(std::uint64_t)> then) = 0;
+    virtual void repeat(const GangStretch& stretch, Function<void(std::uint64_t)> then) = 0;
 };
 
 // Acts through the SystemRuntime, with the attempts of the ranks: enter(), spend(), pause(), move(). It begins and ends no
@@ -101,7 +101,6 @@ public:
 };
 
 // The runtime's plan is a GangPlan. `maker` is called once, at once; the work may keep the gang, but not use it before resume().
-std::unique_ptr<SystemDriver> makeGangDriver(SystemRuntime& runtime,
-                                             const std::function<std::unique_ptr<GangWork>(Gang&)>& maker);
+std::unique_ptr<SystemDriver> makeGangDriver(SystemRuntime& runtime, const Function<std::unique_ptr<GangWork>(Gang&)>& maker);
 
 }  // namespace loom

@@ -4,6 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/systems/gang/gang_messages.h"
 #include "sim/systems/gang/gang.h"
 #include "sim/systems/gang/gang_faults.h"
@@ -18,7 +20,7 @@ constexpr std::uint32_t kMaxRanksMarked = 1024;
 
 class GangDriver final : public SystemDriver, public Gang {
 public:
-    GangDriver(SystemRuntime& runtime, const std::function<std::unique_ptr<GangWork>(Gang&)>& maker)
+    GangDriver(SystemRuntime& runtime, const Function<std::unique_ptr<GangWork>(Gang&)>& maker)
         : runtime_(runtime),
           plan_(static_cast<const GangPlan&>(runtime.plan())),
           placement_(runtime, plan_),
@@ -87,7 +89,7 @@ public:
     void beginSample(std::uint64_t position) override { steps_.beginSample(position); }
     void endSample() override { steps_.endSample(); }
     [[nodiscard]] bool canRepeat() override { return steps_.canRepeat(); }
-    void repeat(const GangStretch& stretch, std::function<void(std::uint64_t)> then) override {
+    void repeat(const GangStretch& stretch, Function<void(std::uint64_t)> then) override {
         steps_.repeat(stretch, std::move(then));
     }
 
@@ -150,7 +152,7 @@ private:
         if (!platform.route(flow.from, flow.to, route))
             return runtime_.fail(
                 Message("there is no route from %1 to %2", {platform.node(flow.from).name, platform.node(flow.to).name}));
-        const auto cut = std::ranges::find_if(route, [this](LinkId link) { return runtime_.links().rate(link) == 0; });
+        const auto cut = ranges::find_if(route, [this](LinkId link) { return runtime_.links().rate(link) == 0; });
         const NodeId node = cut != route.end() && cut - route.begin() >= route.end() - cut ? flow.to : flow.from;
         placement_.shun(node, cut != route.end() ? *cut : LinkId::none());
         for (const AttemptId attempt : std::vector(runtime_.runningOn(node)))
@@ -202,12 +204,11 @@ private:
 
     [[nodiscard]] bool hasEnoughRanks() const {
         if (plan_.minRanks > 0) return placed() >= plan_.minRanks;
-        return std::ranges::all_of(placement_.vacant(),
-                                   [this](std::uint32_t rank) { return anySurvived_ && work_->survives(rank); });
+        return ranges::all_of(placement_.vacant(), [this](std::uint32_t rank) { return anySurvived_ && work_->survives(rank); });
     }
 
     void relocate() {
-        std::erase_if(unnoticed_, [this](AttemptId attempt) { return !runtime_.isRunning(attempt); });
+        ranges::erase_if(unnoticed_, [this](AttemptId attempt) { return !runtime_.isRunning(attempt); });
         if (state_ == State::noticing && !unnoticed_.empty()) return;
         const std::vector<std::uint32_t> fresh = placement_.fill(state_ != State::running && unnoticed_.empty());
         placedAt_ = changes();
@@ -311,8 +312,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<SystemDriver> makeGangDriver(SystemRuntime& runtime,
-                                             const std::function<std::unique_ptr<GangWork>(Gang&)>& maker) {
+std::unique_ptr<SystemDriver> makeGangDriver(SystemRuntime& runtime, const Function<std::unique_ptr<GangWork>(Gang&)>& maker) {
     return std::make_unique<GangDriver>(runtime, maker);
 }
 

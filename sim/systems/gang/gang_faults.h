@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/results/faults/attempt_faults.h"
 #include "sim/systems/gang/gang_placement.h"
 
@@ -14,7 +14,7 @@ namespace loom {
 // Its arguments must outlive it.
 class GangFaults {
 public:
-    using ErrorHandler = std::function<void(std::uint32_t rank, Reason reason)>;
+    using ErrorHandler = Function<void(std::uint32_t rank, Reason reason)>;
     GangFaults(SystemRuntime& runtime, const GangPlan& plan, const GangPlacement& placement, ErrorHandler errs);
 
     // Servers fail only between resume() and halt().

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/systems/gang/gang_messages.h"
 
 namespace loom {
@@ -67,7 +68,7 @@ bool GangPlacement::canReplace(std::uint32_t spare, std::uint32_t server) const 
 }
 
 void GangPlacement::moveServer(std::uint32_t server, bool takesAlong) {
-    const auto spare = std::ranges::find_if(allowed_, [&](std::uint32_t each) { return canReplace(each, server); });
+    const auto spare = ranges::find_if(allowed_, [&](std::uint32_t each) { return canReplace(each, server); });
     if (spare == allowed_.end()) return;
     const std::vector<NodeId>& ours = servers_.nodes(server);
     for (const NodeId node : ours)
@@ -76,7 +77,7 @@ void GangPlacement::moveServer(std::uint32_t server, bool takesAlong) {
     for (const std::uint32_t rank : std::vector(vacant_.begin(), vacant_.end())) {
         if (servers_.of(nodes_[rank]) != server) continue;
         const NodeId node =
-            servers_.nodes(*spare)[static_cast<std::size_t>(std::ranges::lower_bound(ours, nodes_[rank]) - ours.begin())];
+            servers_.nodes(*spare)[static_cast<std::size_t>(ranges::lower_bound(ours, nodes_[rank]) - ours.begin())];
         if (takes(node, rank)) place(rank, node);
     }
 }
@@ -85,7 +86,7 @@ void GangPlacement::fillFreeRoom() {
     if (keepsServersWhole_) {
         for (const std::uint32_t rank : std::vector(vacant_.begin(), vacant_.end())) {
             const std::vector<NodeId>& near = servers_.nodes(servers_.of(nodes_[rank]));
-            const auto room = std::ranges::find_if(near, [&](NodeId node) { return takes(node, rank); });
+            const auto room = ranges::find_if(near, [&](NodeId node) { return takes(node, rank); });
             if (room != near.end()) place(rank, *room);
         }
         return;
@@ -107,7 +108,7 @@ std::vector<std::uint32_t> GangPlacement::fill(bool takesAlong) {
     fillFreeRoom();
     std::ranges::sort(placed_);
     placed_.erase(std::unique(placed_.begin(), placed_.end()), placed_.end());
-    std::erase_if(placed_, [this](std::uint32_t rank) { return !attempts_[rank].valid(); });
+    ranges::erase_if(placed_, [this](std::uint32_t rank) { return !attempts_[rank].valid(); });
     return std::exchange(placed_, {});
 }
 

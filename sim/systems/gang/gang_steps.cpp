@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/function.h"
 #include "core/systems/gang/gang_messages.h"
 
 namespace loom {
@@ -73,7 +74,7 @@ bool GangSteps::canRepeat() {
     return repeatable_;
 }
 
-void GangSteps::repeat(const GangStretch& stretch, std::function<void(std::uint64_t)> then) {
+void GangSteps::repeat(const GangStretch& stretch, Function<void(std::uint64_t)> then) {
     stretch_ = stretch;
     then_ = std::move(then);
     position_ = stretch.position;

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/gang/gang.h"
 #include "sim/systems/gang/gang_checkpoints.h"
 
@@ -21,7 +21,7 @@ public:
     void beginSample(std::uint64_t position);
     void endSample();
     [[nodiscard]] bool canRepeat();
-    void repeat(const GangStretch& stretch, std::function<void(std::uint64_t)> then);
+    void repeat(const GangStretch& stretch, Function<void(std::uint64_t)> then);
 
     [[nodiscard]] std::uint64_t position() const { return position_; }
     [[nodiscard]] std::uint64_t samples() const { return samples_; }
@@ -89,7 +89,7 @@ private:
     bool repeatable_ = false;
 
     GangStretch stretch_;
-    std::function<void(std::uint64_t)> then_;
+    Function<void(std::uint64_t)> then_;
     Time legBegun_;
     std::uint64_t legSteps_ = 0;  // 0: no leg is under way
     std::optional<Rest> rest_;

@@ -5,6 +5,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/systems/mapreduce/mapreduce_messages.h"
 
 namespace loom {
@@ -102,7 +103,7 @@ void MapReduceAssigner::offer(const std::vector<NodeId>& nodes, Quota quota) {
                (board_.queued[kReduceSide] > 0 && slots_.isFree(node, kReduceSide));
     };
     for (const std::uint32_t job : board_.active) {
-        if (std::ranges::none_of(nodes, usable)) return;
+        if (ranges::none_of(nodes, usable)) return;
         // Reduces go before maps as far as their limit lets them, which is 0 until a map runs.
         const bool held = reduceLimit(job) == 0 && board_.jobs[job].sides[kReduceSide].queued > 0;
         if (held && board_.jobs[job].sides[kMapSide].running.empty()) fill(job, kMapSide, nodes, quota, 1);
@@ -178,12 +179,12 @@ bool MapReduceAssigner::mayRun(TaskId task, NodeId node) const {
     const std::vector<NodeId>& failedOn = board_.tasks[task.index()].failedOn;
     const std::vector<NodeId>& blacklist = board_.jobs[board_.jobOf(task)].blacklist;
     const bool heeded = static_cast<double>(blacklist.size()) < kMaxBlacklisted * slots_.openNodes();
-    const auto lists = [node](const std::vector<NodeId>& nodes) { return std::ranges::find(nodes, node) != nodes.end(); };
+    const auto lists = [node](const std::vector<NodeId>& nodes) { return ranges::find(nodes, node) != nodes.end(); };
     if (heeded && lists(blacklist)) return false;
     if (!lists(failedOn)) return true;
     std::set<NodeId> shunned(failedOn.begin(), failedOn.end());
     if (heeded) shunned.insert(blacklist.begin(), blacklist.end());
-    return std::ranges::count_if(shunned, [this](NodeId each) { return slots_.isOpen(each); }) == slots_.openNodes();
+    return ranges::count_if(shunned, [this](NodeId each) { return slots_.isOpen(each); }) == slots_.openNodes();
 }
 
 // While no map of the job runs, a reduce could take the only core that its maps would get.
@@ -198,7 +199,7 @@ std::uint64_t MapReduceAssigner::reduceLimit(std::uint32_t job) const {
 
 bool MapReduceAssigner::hasRoom(std::uint32_t job, MapReduceSide side) const {
     const PendingTasks& queue = board_.jobs[job].sides[side].queue.value();
-    return std::ranges::any_of(slots_.freeNodes(side), [&](NodeId node) {
+    return ranges::any_of(slots_.freeNodes(side), [&](NodeId node) {
         return queue.oldest(width_, [&](TaskId task) { return mayRun(task, node); }).valid();
     });
 }

@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <set>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/mapreduce/mapreduce_board.h"
 #include "sim/systems/mapreduce/mapreduce_files.h"
 #include "sim/systems/mapreduce/mapreduce_slots.h"
@@ -18,7 +18,7 @@ namespace loom {
 // cores, reduces ramp up as in RMContainerAllocator. Its arguments must outlive it.
 class MapReduceAssigner {
 public:
-    using Launch = std::function<void(TaskId, NodeId)>;
+    using Launch = Function<void(TaskId, NodeId)>;
 
     MapReduceAssigner(MapReduceBoard& board, MapReduceSlots& slots, const MapReduceFiles& files, Launch launch);
 

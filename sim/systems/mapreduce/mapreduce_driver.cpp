@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/systems/mapreduce/mapreduce_messages.h"
 #include "sim/systems/drivers.h"
 #include "sim/systems/mapreduce/mapreduce_assigner.h"
@@ -93,7 +94,7 @@ private:
         board_.active.push_back(job);
         for (std::uint32_t s = 0; s < row.mapStages() && row.reduces.count > 0; ++s)
             shuffles.emplace_back(runtime_, chain_.stages[row.stages.first + s].tasks.count, row.reduces.count);
-        if (std::ranges::any_of(shuffles, &Shuffle::isBundled))
+        if (ranges::any_of(shuffles, &Shuffle::isBundled))
             runtime_.because(MapReduceRule::bundled, TaskId(row.reduces.first), {},
                              {static_cast<double>(row.maps.count) * row.reduces.count});
         release(job, kMapSide);

@@ -1,8 +1,8 @@
 #include "sim/systems/mapreduce/mapreduce_files.h"
 
-#include <algorithm>
 #include <set>
 
+#include "core/base/ranges.h"
 #include "core/systems/mapreduce/mapreduce_messages.h"
 #include "sim/logic/storage/storage_service.h"
 
@@ -106,14 +106,14 @@ void MapReduceFiles::readCache(AttemptId attempt, CacheKey key, std::size_t next
 void MapReduceFiles::copyCache(CacheKey key, std::size_t tries) {
     const MapReduceJob& job = board_.chain.jobs[key.second];
     const auto alive = [this](const Waiter& waiter) { return board_.runtime.isAlive(waiter.attempt); };
-    if (std::ranges::none_of(caches_[key].waiters, alive) || tries == kMaxCacheTries || files_.isLost(JobFileId(job.cacheFile)))
+    if (ranges::none_of(caches_[key].waiters, alive) || tries == kMaxCacheTries || files_.isLost(JobFileId(job.cacheFile)))
         return endCopy(key, Reason::outputLost);
     const auto again = [this, key, tries] {
         board_.runtime.after(Time::fromSeconds(kCacheRetrySeconds), [this, key, tries] { copyCache(key, tries + 1); });
     };
     const std::vector<NodeId> holders = files_.holders(JobFileId(job.cacheFile));
     if (holders.empty()) return again();
-    const bool local = std::ranges::find(holders, key.first) != holders.end();
+    const bool local = ranges::find(holders, key.first) != holders.end();
     const NodeId from = local ? key.first : holders[(key.first.index() + tries) % holders.size()];
     board_.runtime.move({FlowPurpose::broadcast, from, key.first, job.cacheBytes, FlowDisks::both},
                         [this, key, again](Reason reason) { reason == Reason::none ? endCopy(key, reason) : again(); });

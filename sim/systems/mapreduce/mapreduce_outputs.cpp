@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -15,7 +18,7 @@ constexpr double kMapReduceTaskTimeout = 600;
 
 }  // namespace
 
-MapReduceOutputs::MapReduceOutputs(MapReduceBoard& board, const MapReduceWorkers& workers, std::function<void(TaskId)> redo)
+MapReduceOutputs::MapReduceOutputs(MapReduceBoard& board, const MapReduceWorkers& workers, Function<void(TaskId)> redo)
     : board_(board), runtime_(board.runtime), workers_(workers), redo_(std::move(redo)) {}
 
 void MapReduceOutputs::add(TaskId map, NodeId node) {
@@ -34,7 +37,7 @@ void MapReduceOutputs::lose(std::uint32_t job, NodeId node, MapReduceRule rule, 
     const MapReduceSideState& reduces = state.sides[kReduceSide];
     reports_.erase({job, node});
     const bool allNeeded = !reduces.queue || reduces.queued > 0 ||
-                           std::ranges::any_of(reduces.running, [this](AttemptId each) { return workers_.hasYetToFetch(each); });
+                           ranges::any_of(reduces.running, [this](AttemptId each) { return workers_.hasYetToFetch(each); });
     for (std::uint32_t s = 0; s < state.shuffles.size(); ++s) {
         for (const std::uint32_t number : state.shuffles[s].unregisterOn(node)) {
             const TaskId map(board_.chain.stages[board_.chain.jobs[job].stages.first + s].tasks.first + number);

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <initializer_list>
 #include <map>
 #include <utility>
 
+#include "core/base/function.h"
 #include "core/systems/mapreduce/mapreduce_messages.h"
 #include "sim/systems/mapreduce/mapreduce_board.h"
 #include "sim/systems/mapreduce/mapreduce_workers.h"
@@ -17,7 +17,7 @@ namespace loom {
 class MapReduceOutputs {
 public:
     // `redo` queues a map that had committed.
-    MapReduceOutputs(MapReduceBoard& board, const MapReduceWorkers& workers, std::function<void(TaskId)> redo);
+    MapReduceOutputs(MapReduceBoard& board, const MapReduceWorkers& workers, Function<void(TaskId)> redo);
 
     // The map has committed there.
     void add(TaskId map, NodeId node);
@@ -42,7 +42,7 @@ private:
     MapReduceBoard& board_;
     SystemRuntime& runtime_;
     const MapReduceWorkers& workers_;
-    std::function<void(TaskId)> redo_;
+    Function<void(TaskId)> redo_;
     std::map<AttemptId, Trouble> troubles_;
     std::map<std::pair<std::uint32_t, NodeId>, std::uint32_t> reports_;  // reports of failed fetches, by job and holder
 };

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/function.h"
 #include "core/systems/mapreduce/mapreduce_messages.h"
 
 namespace loom {
@@ -27,7 +28,7 @@ constexpr double kQuietScanShare = 1e-3;
 
 }  // namespace
 
-MapReduceSpeculator::MapReduceSpeculator(MapReduceBoard& board, MapReduceWorkers& workers, std::function<void(TaskId)> backUp)
+MapReduceSpeculator::MapReduceSpeculator(MapReduceBoard& board, MapReduceWorkers& workers, Function<void(TaskId)> backUp)
     : board_(board), runtime_(board.runtime), workers_(workers), backUp_(std::move(backUp)) {}
 
 bool MapReduceSpeculator::applies(std::uint32_t job, MapReduceSide side) const {

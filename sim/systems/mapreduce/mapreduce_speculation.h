@@ -2,8 +2,8 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 
+#include "core/base/function.h"
 #include "sim/systems/mapreduce/mapreduce_board.h"
 #include "sim/systems/mapreduce/mapreduce_workers.h"
 
@@ -12,7 +12,7 @@ namespace loom {
 // No rule acts while a task of the same side and job still waits for its first slot. The board and the workers must outlive it.
 class MapReduceSpeculator {
 public:
-    MapReduceSpeculator(MapReduceBoard& board, MapReduceWorkers& workers, std::function<void(TaskId)> backUp);
+    MapReduceSpeculator(MapReduceBoard& board, MapReduceWorkers& workers, Function<void(TaskId)> backUp);
 
     // The job's tasks begin.
     void watch(std::uint32_t job);
@@ -31,7 +31,7 @@ private:
     MapReduceBoard& board_;
     SystemRuntime& runtime_;
     MapReduceWorkers& workers_;
-    std::function<void(TaskId)> backUp_;
+    Function<void(TaskId)> backUp_;
     Time lastChange_;
 };
 

@@ -3,10 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/function.h"
+
 namespace loom {
 
-MapReduceSubmitter::MapReduceSubmitter(SystemRuntime& runtime, const MapReduceChain& chain,
-                                       std::function<void(std::uint32_t)> submit)
+MapReduceSubmitter::MapReduceSubmitter(SystemRuntime& runtime, const MapReduceChain& chain, Function<void(std::uint32_t)> submit)
     : runtime_(runtime),
       chain_(chain),
       submit_(std::move(submit)),

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/systems/mapreduce/job_chain.h"
 #include "sim/systems/system_runtime.h"
 
@@ -13,7 +13,7 @@ namespace loom {
 // It finishes the run with the last job. The runtime and the chain must outlive it.
 class MapReduceSubmitter {
 public:
-    MapReduceSubmitter(SystemRuntime& runtime, const MapReduceChain& chain, std::function<void(std::uint32_t job)> submit);
+    MapReduceSubmitter(SystemRuntime& runtime, const MapReduceChain& chain, Function<void(std::uint32_t job)> submit);
 
     void start();
     void complete(std::uint32_t job);
@@ -36,7 +36,7 @@ private:
 
     SystemRuntime& runtime_;
     const MapReduceChain& chain_;
-    std::function<void(std::uint32_t)> submit_;
+    Function<void(std::uint32_t)> submit_;
     std::vector<Job> jobs_;
     std::vector<Action> actions_;
     std::size_t jobsLeft_;

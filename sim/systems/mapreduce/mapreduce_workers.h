@@ -3,10 +3,10 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/systems/mapreduce/attempt_steps.h"
 #include "core/systems/mapreduce/mapreduce_messages.h"
 #include "sim/systems/mapreduce/mapreduce_board.h"
@@ -19,9 +19,9 @@ class MapReduceWorkers {
 public:
     // What the workers tell the master.
     struct Reports {
-        std::function<void(AttemptId, double spilledBytes)> done;
-        std::function<void(AttemptId, MapReduceRule, Reason)> failed;  // the attempt is still running
-        std::function<void(AttemptId, std::uint32_t shuffle, const FetchFailure&)> fetchFailed;
+        Function<void(AttemptId, double spilledBytes)> done;
+        Function<void(AttemptId, MapReduceRule, Reason)> failed;  // the attempt is still running
+        Function<void(AttemptId, std::uint32_t shuffle, const FetchFailure&)> fetchFailed;
     };
 
     MapReduceWorkers(MapReduceBoard& board, MapReduceFiles& files, Reports reports);

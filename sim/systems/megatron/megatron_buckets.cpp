@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/domains/collectives/collective_choice.h"
 
 namespace loom {
@@ -16,7 +18,7 @@ FlowPurpose bucketPurposeOf(CollectiveKind kind) {
 }  // namespace
 
 MegatronBuckets::MegatronBuckets(SystemRuntime& runtime, const MegatronPlan& plan, const Gang& gang,
-                                 const MegatronConditions& conditions, std::function<void(std::uint32_t)> arrived)
+                                 const MegatronConditions& conditions, Function<void(std::uint32_t)> arrived)
     : runtime_(runtime),
       plan_(plan),
       gang_(gang),
@@ -113,7 +115,7 @@ void MegatronBuckets::join(std::uint32_t rank, bool ofExperts) {
                                     .foldAbove = 0};
         run = std::make_unique<CollectiveRun>(runtime_, members, order, [](std::uint32_t, std::uint32_t, Reason) {});
     }
-    const auto place = static_cast<std::uint32_t>(std::ranges::lower_bound(copies, rank) - copies.begin());
+    const auto place = static_cast<std::uint32_t>(ranges::lower_bound(copies, rank) - copies.begin());
     run->enter(place, gang_.attempt(rank), [this, rank, ofExperts, key] {
         if (const auto found = runs_.find(key); found != runs_.end() && found->second->isOver()) runs_.erase(found);
         if (!ofExperts && plan_.step.messages.expertGradientBytes > 0) return join(rank, true);

@@ -4,12 +4,12 @@
 
 #include <cstdint>
 #include <deque>
-#include <functional>
 #include <map>
 #include <memory>
 #include <tuple>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/collective_run.h"
 #include "sim/systems/megatron/megatron_conditions.h"
 
@@ -21,7 +21,7 @@ class MegatronBuckets {
 public:
     // `arrived` is told the rank of every bucket that is through.
     MegatronBuckets(SystemRuntime& runtime, const MegatronPlan& plan, const Gang& gang, const MegatronConditions& conditions,
-                    std::function<void(std::uint32_t)> arrived);
+                    Function<void(std::uint32_t)> arrived);
 
     // An all-reduce or a reduce-scatter of gradients, or an all-gather of weights. Returns asked().
     std::uint64_t ask(std::uint32_t rank, CollectiveKind kind);
@@ -48,7 +48,7 @@ private:
     const MegatronPlan& plan_;
     const Gang& gang_;
     const MegatronConditions& conditions_;
-    std::function<void(std::uint32_t)> arrived_;
+    Function<void(std::uint32_t)> arrived_;
     std::vector<Queue> queues_;
     // By the first rank of the group and whether it is one of experts; then by the number of the bucket.
     std::map<std::tuple<std::uint32_t, bool>, std::shared_ptr<const CollectiveMembers>> members_;

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 
+#include "core/base/ranges.h"
 #include "core/systems/mpi/mpi_messages.h"
 #include "sim/systems/mpi/mpi_messages.h"
 #include "sim/systems/mpi/mpi_mistakes.h"
@@ -112,7 +113,7 @@ void MpiCollectives::leave(Key key, std::uint32_t place, std::uint32_t request) 
 }
 
 bool MpiCollectives::isAnyUnderWay() const {
-    return broken_ || gathered_ > 0 || std::ranges::any_of(open_, [](const auto& each) { return each.second.run->isMoving(); });
+    return broken_ || gathered_ > 0 || ranges::any_of(open_, [](const auto& each) { return each.second.run->isMoving(); });
 }
 
 std::optional<MissedCollective> MpiCollectives::missed(std::optional<std::uint32_t> group) const {

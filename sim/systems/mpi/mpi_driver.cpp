@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "sim/systems/drivers.h"
 #include "sim/systems/mpi/mpi_mistakes.h"
 #include "sim/systems/mpi/mpi_ranks.h"
@@ -27,7 +28,7 @@ public:
           ranks_(runtime, gang, plan_, state_,
                  [this](StepBorder& border, std::uint64_t step, LoopRole role) { decide(border, step, role); }),
           working_(static_cast<std::uint32_t>(
-              std::ranges::count_if(plan_.programs->ranks, [](const auto& program) { return !program.empty(); }))) {}
+              ranges::count_if(plan_.programs->ranks, [](const auto& program) { return !program.empty(); }))) {}
 
     void resume(std::uint64_t position) override {
         restore(position);
@@ -139,7 +140,7 @@ private:
     }
 
     [[nodiscard]] std::uint32_t countOf(RankActivity activity) const {
-        return static_cast<std::uint32_t>(std::ranges::count(state_.ranks, activity, &MpiRank::activity));
+        return static_cast<std::uint32_t>(ranges::count(state_.ranks, activity, &MpiRank::activity));
     }
 
     // Call this when nothing is under way.

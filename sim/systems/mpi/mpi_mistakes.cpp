@@ -1,9 +1,9 @@
 #include "sim/systems/mpi/mpi_mistakes.h"
 
-#include <algorithm>
 #include <map>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -71,7 +71,7 @@ private:
 
     template <class Is>
     [[nodiscard]] std::optional<std::uint32_t> firstRankThat(Is is) const {
-        const auto found = std::ranges::find_if(state_.ranks, is, &MpiRank::activity);
+        const auto found = ranges::find_if(state_.ranks, is, &MpiRank::activity);
         if (found == state_.ranks.end()) return std::nullopt;
         return static_cast<std::uint32_t>(found - state_.ranks.begin());
     }
@@ -81,8 +81,7 @@ private:
         if (stage == RequestStage::done)
             return {rank, nullptr, firstRankThat([](RankActivity activity) { return activity == RankActivity::free; })};
         const std::vector<std::uint32_t>& awaited = state_.requests.awaitedBy(rank);
-        const auto request =
-            std::ranges::find_if(awaited, [&](std::uint32_t each) { return state_.requests[each].stage == stage; });
+        const auto request = ranges::find_if(awaited, [&](std::uint32_t each) { return state_.requests[each].stage == stage; });
         const RankOperation& call = *state_.requests[*request].operation;
         if (call.kind != RankOperation::Kind::collective)
             return {rank, &call, call.peer == RankOperation::kAny ? std::nullopt : std::optional(call.peer)};
@@ -130,7 +129,7 @@ private:
         const auto isLargeSend = [](const Wait& wait) {
             return wait.call != nullptr && wait.call->kind == RankOperation::Kind::send && wait.call->mode == SendMode::standard;
         };
-        if (!isCircle || std::ranges::none_of(chain, isLargeSend)) return {};
+        if (!isCircle || ranges::none_of(chain, isLargeSend)) return {};
         return Message(
             " A send above the eager limit waits for its receive, so this program works only with smaller messages or a larger "
             "eagerLimit. Let one rank receive first, or use non-blocking sends.");

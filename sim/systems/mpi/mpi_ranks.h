@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/systems/mpi/mpi_messages.h"
 #include "sim/systems/mpi/mpi_collectives.h"
 #include "sim/systems/mpi/mpi_messages.h"
@@ -15,7 +15,7 @@ namespace loom {
 class MpiRanks {
 public:
     // Tells the first rank at the end of a step, from 0, what happens there.
-    using Decide = std::function<void(StepBorder& border, std::uint64_t step, LoopRole role)>;
+    using Decide = Function<void(StepBorder& border, std::uint64_t step, LoopRole role)>;
 
     MpiRanks(SystemRuntime& runtime, const Gang& gang, const MpiPlan& plan, MpiState& state, Decide decide);
 

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/systems/pregel/pregel_messages.h"
 #include "sim/systems/drivers.h"
 #include "sim/systems/pregel/pregel_superstep.h"
@@ -207,9 +208,9 @@ private:
                 "a worker was lost in superstep %1 and there is no checkpoint; give checkpointEvery, or restart=true", {step_}));
         const PregelRule toSave = confined ? PregelRule::confinedRecovery : PregelRule::basicRecovery;
         const PregelRule toInput = confined ? PregelRule::confinedRestart : PregelRule::restarted;
-        runtime_.because(back > 0 ? toSave : toInput, {}, {},
-                         {static_cast<double>(target_), static_cast<double>(back),
-                          static_cast<double>(std::count(behind_.begin(), behind_.end(), true))});
+        runtime_.because(
+            back > 0 ? toSave : toInput, {}, {},
+            {static_cast<double>(target_), static_cast<double>(back), static_cast<double>(ranges::count(behind_, true))});
         step_ = back;
         if (confined) return;
         target_ = back;
@@ -218,7 +219,7 @@ private:
 
     // Returns whether only the lost partitions roll back.
     bool chooseWhoGoesBack() {
-        bool confined = plan_.settings.confined && std::find(behind_.begin(), behind_.end(), false) != behind_.end();
+        bool confined = plan_.settings.confined && ranges::find(behind_, false) != behind_.end();
         if (confined && !logsWhole_) runtime_.because(PregelRule::logsLost, {}, {}, {static_cast<double>(states_.superstep())});
         confined = confined && logsWhole_;
         if (!confined) behind_.assign(behind_.size(), true);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/systems/pregel/pregel_messages.h"
 
@@ -28,9 +29,7 @@ void PregelPost::tryToSend(AttemptId attempt, const PregelParcel& parcel, FlowPu
                            double paused) {
     exchange_.send(attempt, parcel.from, parcel.row, purpose, [this, attempt, &parcel, purpose, arrived, paused](Reason reason) {
         if (reason == Reason::none) return arrived();
-        if (std::any_of(parcel.row.begin(), parcel.row.end(),
-                        [&](const ExchangeCell& cell) { return runtime_.nodes().isDown(cell.to); }))
-            return;
+        if (ranges::any_of(parcel.row, [&](const ExchangeCell& cell) { return runtime_.nodes().isDown(cell.to); })) return;
         if (paused >= kMaxResendPauses)
             return runtime_.fail(
                 Message("%1 has not reached the other workers for ten minutes", {runtime_.platform().node(parcel.from).name}));

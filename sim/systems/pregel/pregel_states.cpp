@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/laws/checkpoint.h"
 #include "core/scenario/failures/crash_rates.h"
 #include "core/scenario/failures/failures_file.h"
@@ -40,7 +41,7 @@ bool PregelStates::canRestore(const PartitionChoice& partitions) const {
     std::set<JobFileId> needed;
     for (std::size_t partition = 0; partition < kept_.fileOf.size(); ++partition)
         if (partitions[partition]) needed.insert(kept_.fileOf[partition]);
-    return std::none_of(needed.begin(), needed.end(), [&](JobFileId file) { return files_.holders(file).empty(); });
+    return ranges::none_of(needed, [&](JobFileId file) { return files_.holders(file).empty(); });
 }
 
 void PregelStates::forgetCheckpoint() {

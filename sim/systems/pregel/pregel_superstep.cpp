@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/systems/pregel/pregel_messages.h"
 
 namespace loom {
@@ -287,8 +288,7 @@ void PregelSuperstep::meet() {
 void PregelSuperstep::commit() {
     const std::vector<std::uint32_t>& workers = pool_.placed();
     // One has been paused since it answered, and cannot hear that all have.
-    if (std::any_of(workers.begin(), workers.end(),
-                    [this](std::uint32_t worker) { return runtime_.nodes().isSilent(nodeOf(worker)); }))
+    if (ranges::any_of(workers, [this](std::uint32_t worker) { return runtime_.nodes().isSilent(nodeOf(worker)); }))
         return meet();
     times_.working += lap();
     part_ = Part::none;

@@ -3,6 +3,7 @@
 #include <cassert>
 #include <deque>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/estimator.h"
 #include "core/systems/quantum/quantum_messages.h"
 #include "core/systems/quantum/quantum_plan.h"
@@ -87,7 +88,7 @@ private:
     }
 
     Qpu* qpuOf(NodeId node) {
-        const auto found = std::ranges::find(plan_.qpus, node);
+        const auto found = ranges::find(plan_.qpus, node);
         return found == plan_.qpus.end() ? nullptr : &qpus_[static_cast<std::size_t>(found - plan_.qpus.begin())];
     }
 

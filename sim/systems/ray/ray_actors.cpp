@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "sim/systems/ray/ray_executor.h"
 #include "sim/systems/ray/ray_memory_monitor.h"
 #include "sim/systems/ray/ray_raylets.h"
@@ -99,7 +100,7 @@ void RayActors::arrived(CallId call, bool whole) {
 
 void RayActors::vacate(CallId call) {
     std::vector<Active>& active = rows_[actorOf(call)].active;
-    const auto found = std::ranges::find_if(active, [call](const Active& each) { return each.of.call == call; });
+    const auto found = ranges::find_if(active, [call](const Active& each) { return each.of.call == call; });
     if (found == active.end()) return;
     ray_.pulls->end(found->fetch);
     active.erase(found);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "sim/systems/ray/ray_actors.h"
 #include "sim/systems/ray/ray_executor.h"
 #include "sim/systems/ray/ray_references.h"
@@ -271,7 +272,7 @@ void RayCalls::ownerDied(RayWorkerId owner) {
 
 bool RayCalls::ownsAny(RayWorkerId owner) const {
     const auto mine = owned_.find(owner);
-    return mine != owned_.end() && std::ranges::any_of(mine->second, [&](CallId call) { return isUnderWay(call); });
+    return mine != owned_.end() && ranges::any_of(mine->second, [&](CallId call) { return isUnderWay(call); });
 }
 
 std::vector<DataId> RayCalls::storedArguments(CallId call) const {
@@ -290,7 +291,7 @@ double RayCalls::inlineBytes(DataSpan objects) const {
 
 Message RayCalls::waitsFor() const {
     for (const State state : {State::handedOn, State::running, State::waiting}) {
-        const auto found = std::ranges::find(rows_, state, &Row::state);
+        const auto found = ranges::find(rows_, state, &Row::state);
         if (found == rows_.end()) continue;
         const CallId call(static_cast<std::size_t>(found - rows_.begin()));
         const std::string name(ray_.graph.name(ray_.job.call(call).firstPart));

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/domains/remote/remote_description.h"
 #include "core/schedule/frameworks/ray_policy.h"
@@ -106,7 +107,7 @@ void RayGroups::placeNext() {
         queue_.pop_front();
         Row& row = rows_[group];
         row.queued = false;
-        const auto open = std::ranges::count(row.bundles, NodeId::none(), &Bundle::node);
+        const auto open = ranges::count(row.bundles, NodeId::none(), &Bundle::node);
         if (!row.exists || open == 0) continue;
         const bool isWhole = open == std::ssize(row.bundles);
         if ((isWhole && tooLarge.contains(ray_.job.groups[group])) || !place(group)) {
@@ -150,7 +151,7 @@ bool RayGroups::place(std::uint32_t group) {
 
 void RayGroups::commit(std::uint32_t group) {
     Row& row = rows_[group];
-    if (!row.exists || std::ranges::count(row.bundles, NodeId::none(), &Bundle::node) > 0) return;
+    if (!row.exists || ranges::count(row.bundles, NodeId::none(), &Bundle::node) > 0) return;
     for (Bundle& bundle : row.bundles) bundle.committed = true;
     ray_.because(RayRule::groupPlaced, {}, {}, {static_cast<double>(row.bundles.size())}, group);
     row.wasReady = true;

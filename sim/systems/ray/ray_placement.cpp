@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/schedule/online/policies.h"
 
 namespace loom {
@@ -62,7 +63,7 @@ RaySeen RayPlacement::seen(NodeId raylet, NodeId node, CallId call) const {
 // Soft affinity holds while one of its nodes lives.
 bool RayPlacement::isStrict(CallId call) const {
     if (!ray_.job.functionOf(call).soft) return true;
-    return std::ranges::any_of(ray_.plan.workers, [&](NodeId node) {
+    return ranges::any_of(ray_.plan.workers, [&](NodeId node) {
         return ray_.isUsable(node) && ray_.plan.mayRun(call, node, ray_.runtime.platform(), true);
     });
 }
@@ -108,7 +109,7 @@ RayPlacement::Choice RayPlacement::pick(CallId call, NodeId raylet) {
     const RemoteFunction& function = ray_.job.functionOf(call);
     const RayUse& needs = ray_.plan.needsOf(call);
     const auto from = [&](NodeId node, RayRule rule) {
-        auto found = std::ranges::lower_bound(candidates_, node, {}, &RayCandidate::node);
+        auto found = ranges::lower_bound(candidates_, node, {}, &RayCandidate::node);
         if (found == candidates_.end()) found = candidates_.begin();
         return Choice{found->node, found->seen, rule};
     };

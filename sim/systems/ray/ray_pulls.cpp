@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -68,7 +70,7 @@ void RayPulls::report(RayFetchId id) {
 }
 
 bool RayPulls::holds(RayFetchId id) const {
-    return std::ranges::all_of(fetches_.at(id).objects, [&](DataId data) { return ray_.store->exists(data); });
+    return ranges::all_of(fetches_.at(id).objects, [&](DataId data) { return ray_.store->exists(data); });
 }
 
 void RayPulls::end(RayFetchId id) {

@@ -3,12 +3,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/ray/ray_store.h"
 
 namespace loom {
@@ -19,7 +19,7 @@ using RayFetchId = Id<struct RayFetchTag>;
 // their chunks.
 class RayPulls {
 public:
-    using Then = std::function<void(bool arrived)>;  // false: one of them has no copy any more
+    using Then = Function<void(bool arrived)>;  // false: one of them has no copy any more
 
     explicit RayPulls(RayCluster& ray) : ray_(ray), nodes_(ray.nodes), draw_(ray.runtime.stream(1)) {}
 

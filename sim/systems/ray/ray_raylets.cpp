@@ -5,6 +5,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "sim/systems/ray/ray_actors.h"
 #include "sim/systems/ray/ray_calls.h"
 #include "sim/systems/ray/ray_groups.h"
@@ -24,7 +25,7 @@ constexpr std::uint32_t kMaxRayRejections = 8;
 RayRaylets::RayRaylets(RayCluster& ray)
     : ray_(ray),
       raylets_(ray.nodes),
-      anyCpuless_(!ray.job.isGraph && std::ranges::any_of(ray.plan.needs, [](const RayUse& use) { return use.cores == 0; })) {}
+      anyCpuless_(!ray.job.isGraph && ranges::any_of(ray.plan.needs, [](const RayUse& use) { return use.cores == 0; })) {}
 
 RayRaylets::Class& RayRaylets::classOf(const Lease& lease) {
     const RemoteCall& call = ray_.job.call(lease.call);

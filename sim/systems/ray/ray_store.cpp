@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "sim/systems/ray/ray_memory_monitor.h"
 #include "sim/systems/ray/ray_pulls.h"
 #include "sim/systems/ray/ray_references.h"
@@ -114,7 +115,7 @@ void RayStore::afterLoss(DataId data) {
     const auto isKept = [&](const ObjectTable::Copy& copy) {
         return stores_[copy.node.index()].copies.at(data).role != Role::secondary;
     };
-    if (std::ranges::any_of(copies(data), isKept)) return;
+    if (ranges::any_of(copies(data), isKept)) return;
     ray_.because(RayRule::copyPromoted, {}, copies(data).front().node, {}, data.value);
     setRole(data, copies(data).front().node, Role::primary);
 }

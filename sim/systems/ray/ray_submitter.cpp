@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "sim/systems/ray/ray_executor.h"
 #include "sim/systems/ray/ray_raylets.h"
 #include "sim/systems/ray/ray_references.h"
@@ -67,8 +68,7 @@ CallId RaySubmitter::takeNext(Queue& queue) {
             queue.tasks.clear();
             queue.front = 0;
         }
-        if (std::ranges::all_of(ray_.job.arguments(call), [&](DataId data) { return ray_.references->isReady(data); }))
-            return call;
+        if (ranges::all_of(ray_.job.arguments(call), [&](DataId data) { return ray_.references->isReady(data); })) return call;
         ray_.calls->resolveSoon(call);
     }
     return {};

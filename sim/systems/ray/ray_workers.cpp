@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "sim/systems/ray/ray_actors.h"
 #include "sim/systems/ray/ray_executor.h"
 #include "sim/systems/ray/ray_memory_monitor.h"
@@ -113,7 +114,7 @@ void RayWorkers::markDead(RayWorkerId worker) {
     row.alive = false;
     if (row.lease.valid()) ray_.countHeld(row.node, -1);
     pool.living.erase(worker);
-    if (const auto idle = row.lease.valid() ? pool.idle.end() : std::ranges::find(pool.idle, worker); idle != pool.idle.end())
+    if (const auto idle = row.lease.valid() ? pool.idle.end() : ranges::find(pool.idle, worker); idle != pool.idle.end())
         pool.idle.erase(idle);
     showCount(row.node);
 }

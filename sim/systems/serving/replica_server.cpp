@@ -1,9 +1,10 @@
 #include "sim/systems/serving/replica_server.h"
 
-#include <algorithm>
 #include <cassert>
 #include <cmath>
 #include <utility>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -31,7 +32,7 @@ bool ReplicaServer::isResponsive() const {
 }
 
 bool ReplicaServer::review(bool warm) {
-    isDraining_ = std::ranges::any_of(nodes_, [this](NodeId each) { return runtime_.nodes().isCordoned(each); });
+    isDraining_ = ranges::any_of(nodes_, [this](NodeId each) { return runtime_.nodes().isCordoned(each); });
     owner_.wake(*this);
     if (state_ != State::off) return false;
     for (std::size_t gpu = 0; gpu < nodes_.size(); ++gpu)

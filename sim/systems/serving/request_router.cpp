@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 ReplicaServer* RequestRouter::choose(const ReplicaRequest& request, Time now) {
@@ -11,7 +13,7 @@ ReplicaServer* RequestRouter::choose(const ReplicaRequest& request, Time now) {
     if (candidates_.empty()) return nullptr;
     if (settings_.router == RoutingPolicy::random) return &servers_[candidates_[draws_.below(candidates_.size())]];
     if (settings_.router == RoutingPolicy::roundRobin) {
-        const auto next = std::ranges::lower_bound(candidates_, nextInTurn_);
+        const auto next = ranges::lower_bound(candidates_, nextInTurn_);
         nextInTurn_ = (next != candidates_.end() ? *next : candidates_.front()) + 1;
         return &servers_[nextInTurn_ - 1];
     }

@@ -4,6 +4,7 @@
 #include <deque>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "sim/systems/drivers.h"
 #include "sim/systems/serving/request_router.h"
 
@@ -116,7 +117,7 @@ private:
         RequestState& state = requests_[request];
         if (state.retries++ == settings_.retries) return end(ServingRule::abandoned, request, failed.node());
         runtime_.because(ServingRule::retried, {}, failed.node(), {static_cast<double>(state.generated)}, request);
-        unrouted_.insert(std::ranges::lower_bound(unrouted_, request), request);
+        unrouted_.insert(ranges::lower_bound(unrouted_, request), request);
     }
 
     void send() {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/systems/spark/spark_messages.h"
 
 namespace loom {
@@ -99,7 +100,7 @@ void SparkDag::submit(std::uint32_t stage, std::uint32_t action) {
         if (stages_[next].state != State::idle || stages_[next].users == 0) continue;
         stages_[next].action = action;
         std::vector<std::uint32_t> missing = lineage_.neededParents(next);
-        std::erase_if(missing, [this](std::uint32_t parent) { return isAvailable(parent); });
+        ranges::erase_if(missing, [this](std::uint32_t parent) { return isAvailable(parent); });
         if (missing.empty() || isAvailable(next)) {
             submitTasks(next);
             continue;
@@ -254,7 +255,7 @@ void SparkDag::abort(std::uint32_t stage, const Message& why) {
 }
 
 Message SparkDag::waitsFor() const {
-    const auto running = std::ranges::find(stages_, State::running, &Stage::state);
+    const auto running = ranges::find(stages_, State::running, &Stage::state);
     if (running == stages_.end()) return Message("no stage runs");
     const auto stage = static_cast<std::uint32_t>(running - stages_.begin());
     return Message("stage %1 lacks %2 of its %3 partitions",

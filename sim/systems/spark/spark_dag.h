@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <set>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/spark/spark_lineage.h"
 
 namespace loom {
@@ -15,9 +15,9 @@ class SparkDag {
 public:
     struct Calls {
         // An attempt of the stage is to run those tasks for the action, which was submitted as the job of that number.
-        std::function<void(SparkSetName name, std::uint32_t action, std::vector<TaskId> tasks)> submit;
+        Function<void(SparkSetName name, std::uint32_t action, std::vector<TaskId> tasks)> submit;
         // The stage launches nothing more. With `kill`, its running tasks are not needed either.
-        std::function<void(std::uint32_t stage, bool kill)> close;
+        Function<void(std::uint32_t stage, bool kill)> close;
     };
 
     SparkDag(SystemRuntime& runtime, const SparkPlan& plan, SparkMemory& memory, SparkShuffles& shuffles,

@@ -1,8 +1,9 @@
 #include "sim/systems/spark/spark_lineage.h"
 
-#include <algorithm>
 #include <set>
 #include <string>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -70,8 +71,7 @@ std::vector<NodeId> SparkLineage::reducerPlaces(std::uint32_t stage, std::uint32
     const DataflowStage& cut = plan_.flow->stages[stage];
     std::vector<NodeId> nodes;
     if (!plan_.settings.reducerLocality || plan_.recorded(stage) != nullptr || cut.tasks >= kSparkPreferringTasks) return nodes;
-    if (std::ranges::count(plan_.flow->datasets[dataset].from, DependencyKind::narrow, &DatasetDependency::kind) > 0)
-        return nodes;
+    if (ranges::count(plan_.flow->datasets[dataset].from, DependencyKind::narrow, &DatasetDependency::kind) > 0) return nodes;
     for (const StageInput& shuffle : cut.shuffles) {
         const MapOutputs& outputs = shuffles_.registered(shuffle.stage);
         if (shuffle.dataset != dataset || !nodes.empty() || outputs.maps() >= kSparkPreferringTasks || !outputs.complete())

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/systems/spark/spark_messages.h"
 
 namespace loom {
@@ -44,7 +45,7 @@ void SparkMemory::add(std::uint32_t dataset, std::uint32_t p, NodeId node, bool 
 // Of a copy on disk, the caller empties the shelf.
 void SparkMemory::remove(std::uint32_t dataset, std::uint32_t p, NodeId node) {
     std::vector<Copy>& copies = cached_[dataset].copies[p];
-    const auto at = std::ranges::find(copies, node, &Copy::node);
+    const auto at = ranges::find(copies, node, &Copy::node);
     const Copy copy = *at;
     copies.erase(at);
     if (copies.empty()) --cached_[dataset].present;
@@ -55,7 +56,7 @@ void SparkMemory::remove(std::uint32_t dataset, std::uint32_t p, NodeId node) {
 }
 
 void SparkMemory::touch(std::uint32_t dataset, std::uint32_t p, NodeId node) {
-    Copy& copy = *std::ranges::find(cached_[dataset].copies[p], node, &Copy::node);
+    Copy& copy = *ranges::find(cached_[dataset].copies[p], node, &Copy::node);
     if (copy.onDisk) return;
     std::map<std::uint64_t, std::uint32_t>& order = nodes_[node.index()].cachedDatasets[dataset].inMemory;
     order.erase(std::exchange(copy.used, ++uses_));
@@ -92,7 +93,7 @@ double SparkMemory::evict(TaskId task, NodeId node, double downTo, std::uint32_t
 double SparkMemory::store(TaskId task, NodeId node, std::uint32_t dataset, std::uint32_t p) {
     Cached& cached = cached_[dataset];
     cached.made[p] = true;
-    if (cached.ended || std::ranges::count(cached.copies[p], node, &Copy::node) > 0) return 0;
+    if (cached.ended || ranges::count(cached.copies[p], node, &Copy::node) > 0) return 0;
     Executor& executor = nodes_[node.index()];
     const CacheLevel level = plan_.flow->datasets[dataset].cache;
     const std::uint32_t block = plan_.block(dataset, p).value;

@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/shuffle.h"
 
 namespace loom {
 
 std::optional<std::uint32_t> SparkStageAttempt::find(TaskId task) const {
-    const auto at = std::ranges::lower_bound(tasks, task);
+    const auto at = ranges::lower_bound(tasks, task);
     if (at == tasks.end() || *at != task) return std::nullopt;
     return static_cast<std::uint32_t>(at - tasks.begin());
 }
@@ -49,11 +50,11 @@ void SparkOffers::settle() {
 }
 
 void SparkOffers::offerAll() {
-    std::erase_if(idle_, [this](NodeId node) { return !executors_.hasFreeSlot(node); });
+    ranges::erase_if(idle_, [this](NodeId node) { return !executors_.hasFreeSlot(node); });
     std::vector<NodeId> nodes(idle_.begin(), idle_.end());
     randomShuffle(nodes, random_);
     const bool launched = round(std::move(nodes), true);
-    std::erase_if(idle_, [this](NodeId node) { return !executors_.hasFreeSlot(node); });
+    ranges::erase_if(idle_, [this](NodeId node) { return !executors_.hasFreeSlot(node); });
     if (idle_.empty() || pools_.empty()) return;
 
     // Rounds are skipped until one could have a different result.
@@ -122,7 +123,7 @@ bool SparkOffers::offerToSet(const SparkTurn& turn, std::vector<NodeId>& nodes, 
         for (bool launched = set.ladder().uses(level); launched;) {
             launched = false;
             for (std::size_t i = 0; i < nodes.size() && set.hasPending(); ++i) launched = offerSlot(nodes[i], level) || launched;
-            std::erase_if(nodes, [this](NodeId node) { return !executors_.hasFreeSlot(node); });
+            ranges::erase_if(nodes, [this](NodeId node) { return !executors_.hasFreeSlot(node); });
         }
     set.roundEnded(nearest, rejected, allFreeSlots, now);
     return nearest.has_value();

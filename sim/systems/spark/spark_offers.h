@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <set>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/spark/spark_executors.h"
 #include "sim/systems/spark/spark_pools.h"
 
@@ -30,8 +30,8 @@ Time nextSparkTick(Time after, Time interval);
 class SparkOffers {
 public:
     struct Calls {
-        std::function<void(SparkStageAttempt&, const SparkTaskSet::Launch&, NodeId)> launch;
-        std::function<void(SparkStageAttempt&, std::uint32_t index)> unschedulable;
+        Function<void(SparkStageAttempt&, const SparkTaskSet::Launch&, NodeId)> launch;
+        Function<void(SparkStageAttempt&, std::uint32_t index)> unschedulable;
     };
 
     SparkOffers(SystemRuntime& runtime, const SparkPlan& plan, const SparkExecutors& executors, SparkPools& pools, Calls calls);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -75,7 +77,7 @@ std::uint32_t SparkPools::poolOf(const std::string& name) {
     if (!fair_) return 0;
     const std::string wanted = name.empty() ? "default" : name;
     const auto number = static_cast<std::size_t>(
-        std::ranges::find_if(pools_, [&](const Pool& pool) { return pool.spec.name == wanted; }) - pools_.begin());
+        ranges::find_if(pools_, [&](const Pool& pool) { return pool.spec.name == wanted; }) - pools_.begin());
     if (number == pools_.size()) pools_.push_back({{wanted}});
     return static_cast<std::uint32_t>(number);
 }
@@ -89,7 +91,7 @@ void SparkPools::review(SparkTaskSet& set) {
         ++waiting_;
 }
 
-void SparkPools::inOrder(const std::function<bool(const SparkTurn&)>& visit) const {
+void SparkPools::inOrder(const Function<bool(const SparkTurn&)>& visit) const {
     std::vector<SparkClaim> claims;
     for (std::size_t p = 0; p < pools_.size(); ++p)
         if (const Pool& pool = pools_[p]; !pool.sets.empty())

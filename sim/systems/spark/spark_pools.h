@@ -3,12 +3,12 @@
 
 #include <array>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <string>
 #include <tuple>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/domains/dataflow/dataflow_spec.h"
 #include "core/systems/spark/spark_messages.h"
 #include "sim/systems/spark/spark_task_set.h"
@@ -39,7 +39,7 @@ public:
 
     // Visits the sets in the order that holds at the call, until `visit` returns false. `visit` may start tasks, and may not call
     // review().
-    void inOrder(const std::function<bool(const SparkTurn&)>& visit) const;
+    void inOrder(const Function<bool(const SparkTurn&)>& visit) const;
 
 private:
     using Key = std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>;  // job, stage, attempt

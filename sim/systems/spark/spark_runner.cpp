@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/systems/spark/spark_messages.h"
 
 namespace loom {
@@ -102,7 +103,7 @@ void SparkRunner::start(AttemptId attempt) {
 const SparkMemory::Copy* SparkRunner::copyFor(const Work& work, std::uint32_t dataset) const {
     const SparkMemory::Copy* found = nullptr;
     for (const SparkMemory::Copy& copy : memory_.copies(dataset, work.index)) {
-        if (runtime_.nodes().hasCrashed(copy.node) || std::ranges::count(work.unreachable, copy.node) > 0) continue;
+        if (runtime_.nodes().hasCrashed(copy.node) || ranges::count(work.unreachable, copy.node) > 0) continue;
         if (found == nullptr || copy.node == work.node) found = &copy;
     }
     return found;
@@ -136,8 +137,8 @@ void SparkRunner::walkLineage(AttemptId attempt) {
             runtime_.because(memory_.wasMade(dataset, work.index) ? SparkRule::cacheRecomputed : SparkRule::cacheMiss, work.task,
                              work.node, {}, plan_.block(dataset, work.index).value);
     if (!work.cacheReads.empty() || !work.needs.lineage.splits.empty() ||
-        std::ranges::any_of(work.needs.lineage.broadcasts,
-                            [&](const StageInput& each) { return !broadcasts_.has(each.stage, work.node); }))
+        ranges::any_of(work.needs.lineage.broadcasts,
+                       [&](const StageInput& each) { return !broadcasts_.has(each.stage, work.node); }))
         runtime_.enter(attempt, AttemptPhase::reading);
     read(attempt);
 }
@@ -147,7 +148,7 @@ void SparkRunner::read(AttemptId attempt) {
     Work& work = works_.at(attempt);
     TaskNeeds& needs = work.needs.lineage;
     const auto goOn = [this, attempt] { read(attempt); };
-    std::erase_if(needs.broadcasts, [&](const StageInput& each) { return broadcasts_.has(each.stage, work.node); });
+    ranges::erase_if(needs.broadcasts, [&](const StageInput& each) { return broadcasts_.has(each.stage, work.node); });
     if (!needs.broadcasts.empty()) return broadcasts_.fetch(attempt, needs.broadcasts.back().stage, orFail(attempt, goOn));
     if (!work.cacheReads.empty()) {
         const FlowOrder order = work.cacheReads.back();

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/spark/spark_broadcasts.h"
 #include "sim/systems/spark/spark_lineage.h"
 
@@ -16,9 +16,9 @@ namespace loom {
 class SparkRunner {
 public:
     struct Calls {
-        std::function<void(AttemptId, double inputBytes)> succeeded;
-        std::function<void(AttemptId, Reason)> failed;
-        std::function<void(AttemptId, const SparkFetchFailure&)> fetchFailed;
+        Function<void(AttemptId, double inputBytes)> succeeded;
+        Function<void(AttemptId, Reason)> failed;
+        Function<void(AttemptId, const SparkFetchFailure&)> fetchFailed;
     };
 
     SparkRunner(SystemRuntime& runtime, const SparkPlan& plan, SparkMemory& memory, SparkShuffles& shuffles,

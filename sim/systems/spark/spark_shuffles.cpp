@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/systems/spark/spark_messages.h"
 
 namespace loom {
@@ -58,7 +59,7 @@ void SparkShuffles::destroyOn(NodeId node) {
         if (maps.empty()) continue;
         for (const auto& each : fetching_) {
             if (each.second.left.back().stage != s) continue;
-            const auto lacked = std::ranges::find_if(maps, [&](std::uint32_t map) { return stage.files.lacks(each.first, map); });
+            const auto lacked = ranges::find_if(maps, [&](std::uint32_t map) { return stage.files.lacks(each.first, map); });
             if (lacked != maps.end()) cutOff.emplace_back(each.first, *lacked);
         }
         for (const std::uint32_t map : stage.files.unregisterOn(node))
@@ -109,7 +110,7 @@ void SparkShuffles::fetchNext(AttemptId attempt) {
 // A task keeps to the places that it was told: a new output elsewhere is of no use to it.
 void SparkShuffles::goOn(AttemptId attempt) {
     Fetching& fetching = fetching_.at(attempt);
-    if (!fetching.arrived || std::ranges::any_of(fetching.troubles, [](const auto& each) { return each.second.waiting; })) return;
+    if (!fetching.arrived || ranges::any_of(fetching.troubles, [](const auto& each) { return each.second.waiting; })) return;
     fetching.left.pop_back();
     fetchNext(attempt);
 }

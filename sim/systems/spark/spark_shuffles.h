@@ -3,12 +3,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <memory>
 #include <set>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/shuffle.h"
 #include "sim/systems/spark/spark_executors.h"
 
@@ -25,7 +25,7 @@ class SparkShuffles {
 public:
     struct Calls {
         SystemRuntime::Then done;
-        std::function<void(const SparkFetchFailure&)> failed;
+        Function<void(const SparkFetchFailure&)> failed;
     };
 
     SparkShuffles(SystemRuntime& runtime, const SparkPlan& plan, SparkExecutors& executors);

@@ -7,6 +7,7 @@
 #include <queue>
 #include <vector>
 
+#include "core/base/function.h"
 #include "sim/systems/spark/spark_offers.h"
 
 namespace loom {
@@ -15,8 +16,8 @@ namespace loom {
 class SparkSpeculation {
 public:
     struct Calls {
-        std::function<double(AttemptId)> inputRate;  // B/s of a running attempt
-        std::function<void(SparkStageAttempt&)> marked;
+        Function<double(AttemptId)> inputRate;  // B/s of a running attempt
+        Function<void(SparkStageAttempt&)> marked;
     };
 
     SparkSpeculation(SystemRuntime& runtime, const SparkPlan& plan, Calls calls);

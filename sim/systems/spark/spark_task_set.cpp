@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 SparkTaskSet::SparkTaskSet(SparkSetName name, std::vector<SparkPlaces> places, const SparkSites& sites, const Rules& rules,
@@ -47,7 +49,7 @@ void SparkTaskSet::reviewLevels() {
             if (level == SparkLevel::rack) return sites_.aliveInRack[stack.first] > 0;
             return level > SparkLevel::node || sites_.alive[stack.first];
         };
-        levels[LocalityLadder::index(level)] = std::ranges::any_of(regular_[LocalityLadder::index(level)], isReachable);
+        levels[LocalityLadder::index(level)] = ranges::any_of(regular_[LocalityLadder::index(level)], isReachable);
     }
     ladder_.useOnly(levels, rules_.backToNewLevels);
 }
@@ -82,7 +84,7 @@ std::optional<std::uint32_t> SparkTaskSet::take(Stack& stack, NodeId node, bool 
         const std::uint32_t index = stack[at];
         const Row& row = rows_[index];
         const bool wanted = speculative ? row.speculatable : isPending(index);
-        const bool hasRunHere = speculative && std::ranges::find(row.ranOn, node) != row.ranOn.end();
+        const bool hasRunHere = speculative && ranges::find(row.ranOn, node) != row.ranOn.end();
         if (wanted && (hasRunHere || isExcluded(index, node) || (mayRun && !mayRun(index)))) continue;
         stack.erase(stack.begin() + static_cast<std::ptrdiff_t>(at));
         if (wanted) return index;

@@ -3,13 +3,13 @@
 
 #include <array>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/id.h"
 #include "core/schedule/frameworks/locality_ladder.h"
 
@@ -59,7 +59,7 @@ public:
         bool rejected = false;                         // tasks are pending, and none took the slot at any level
         std::optional<std::uint32_t> declinedBy = {};  // the first of them, the first time that it waits for locality
     };
-    using MayRun = std::function<bool(std::uint32_t index)>;
+    using MayRun = Function<bool(std::uint32_t index)>;
 
     SparkTaskSet(SparkSetName name, std::vector<SparkPlaces> places, const SparkSites& sites, const Rules& rules, Time now);
 

@@ -3,6 +3,7 @@
 #include <cassert>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/scenario/cluster/network_factors.h"
 #include "core/systems/streaming/streaming_messages.h"
 
@@ -32,11 +33,11 @@ StreamParallelism StreamSubtasks::feasible() const {
 bool StreamSubtasks::needsRescaling() const {
     const StreamParallelism next = feasible();
     const auto isDrained = [this](AttemptId each) { return runtime_.nodes().isCordoned(runtime_.facts(each).node); };
-    return std::ranges::any_of(attempts_, isDrained) || (!next.empty() && next != parallelism_);
+    return ranges::any_of(attempts_, isDrained) || (!next.empty() && next != parallelism_);
 }
 
 bool StreamSubtasks::areResponsive() const {
-    return std::ranges::all_of(attempts_, [this](AttemptId each) {
+    return ranges::all_of(attempts_, [this](AttemptId each) {
         return runtime_.isAlive(each) && !runtime_.nodes().isSilent(runtime_.facts(each).node);
     });
 }

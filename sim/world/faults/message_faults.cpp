@@ -2,12 +2,13 @@
 
 #include <algorithm>
 
+#include "core/base/function.h"
 #include "core/base/rng.h"
 
 namespace loom {
 
 MessageFaults::MessageFaults(const std::vector<MessageFault>& rules, std::uint64_t seed,
-                             const std::function<Ends(const std::string&)>& called)
+                             const Function<Ends(const std::string&)>& called)
     : seed_(seed) {
     const auto ends = [&](const std::string& name) { return name == "*" ? Ends{0, ~std::uint32_t{0}} : called(name); };
     for (const MessageFault& fault : rules) {

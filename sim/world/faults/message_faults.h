@@ -2,11 +2,11 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <string>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/scenario/failures/failure_plan.h"
 
 namespace loom {
@@ -27,8 +27,7 @@ public:
     };
 
     // called(name) gives the ends of every name but "*".
-    MessageFaults(const std::vector<MessageFault>& rules, std::uint64_t seed,
-                  const std::function<Ends(const std::string&)>& called);
+    MessageFaults(const std::vector<MessageFault>& rules, std::uint64_t seed, const Function<Ends(const std::string&)>& called);
     [[nodiscard]] bool none() const { return rules_.empty(); }
     [[nodiscard]] bool keepsOrder() const { return keepsOrder_; }
     // Draws are keyed by the sender's `key` and its `count` of messages so far, and every rule draws the same number of them, so

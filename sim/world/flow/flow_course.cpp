@@ -1,6 +1,6 @@
 #include "sim/world/flow/flow_course.h"
 
-#include <algorithm>
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -36,7 +36,7 @@ void FlowCourse::end(const ActiveTransfer& transfer, Time now) {
     if (!slots_[slot].flowing) return;
     slots_[slot].flowing = false;
     traced_.remove(FlowId(slot), slots_[slot].transfer, now);
-    if (slots_[slot].share > 0) onLink_.erase(std::find(onLink_.begin(), onLink_.end(), slot));
+    if (slots_[slot].share > 0) onLink_.erase(ranges::find(onLink_, slot));
 }
 
 void FlowCourse::startUntil(Time now) {

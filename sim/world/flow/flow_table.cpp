@@ -4,6 +4,8 @@
 #include <bit>
 #include <cmath>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -24,7 +26,7 @@ Gauge gaugeOf(double capacity) {
 FlowTable::FlowTable(std::vector<Capacity> capacities)
     : capacities_(std::move(capacities)), resources_(capacities_.size()), freeBlocks_(32), seen_(capacities_.size()) {
     for (std::size_t r = 0; r < capacities_.size(); ++r) setCapacity(r, capacities_[r].amount);
-    anyFatpipe_ = std::any_of(capacities_.begin(), capacities_.end(), [](const Capacity& c) { return c.sharing == Sharing::fatpipe; });
+    anyFatpipe_ = ranges::any_of(capacities_, [](const Capacity& c) { return c.sharing == Sharing::fatpipe; });
 }
 
 // Blocks are powers of two. A row keeps its block for the flows that come after, unless one of them needs more.

@@ -4,6 +4,8 @@
 #include <bit>
 #include <tuple>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -67,7 +69,7 @@ void Network::keep(std::size_t slot, NodeId from, NodeId to, const Demand& deman
 void Network::addUses(std::vector<Use>& uses, double share) const {
     for (const LinkId link : route_) {
         const ResourceId resource(link.value);
-        const auto known = std::find_if(uses.begin(), uses.end(), [&](const Use& use) { return use.resource == resource; });
+        const auto known = ranges::find_if(uses, [&](const Use& use) { return use.resource == resource; });
         if (known == uses.end()) {
             uses.push_back({resource, share});
         } else if (platform_->link(link).sharing != Sharing::fatpipe) {

@@ -1,7 +1,6 @@
 #include "sim/world/flow/network_snapshot.h"
 
-#include <algorithm>
-
+#include "core/base/ranges.h"
 #include "sim/world/flow/link_conditions.h"
 #include "sim/world/flow/traced_network.h"
 
@@ -9,7 +8,7 @@ namespace loom {
 
 Result<NetworkSnapshot> networkSnapshot(const Spec& spec, const Platform& platform, std::span<const ActiveTransfer> transfers,
                                         Time at, std::span<const LinkStatus> links) {
-    Result<TracedNetwork> traced = TracedNetwork::make(spec, platform, std::ranges::any_of(transfers, &ActiveTransfer::isFlow));
+    Result<TracedNetwork> traced = TracedNetwork::make(spec, platform, ranges::any_of(transfers, &ActiveTransfer::isFlow));
     if (!traced) return traced.error();
     NetworkModel* const model = &traced->model();
     NetworkSnapshot snapshot;

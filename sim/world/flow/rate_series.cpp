@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/results/trace/metrics/metrics_series.h"
 #include "core/results/trace/record_fits.h"
 #include "sim/world/flow/flow_course.h"
@@ -60,7 +61,7 @@ public:
     [[nodiscard]] const std::vector<ActiveTransfer>& transfers() const { return all_; }
     [[nodiscard]] const std::vector<LinkStatus>& links() const { return links_; }
     [[nodiscard]] const LinkStatus& of(LinkId link) const {
-        return *std::lower_bound(links_.begin(), links_.end(), link, [](const LinkStatus& s, LinkId id) { return s.link < id; });
+        return *ranges::lower_bound(links_, link, [](const LinkStatus& s, LinkId id) { return s.link < id; });
     }
 
 private:
@@ -192,7 +193,7 @@ Result<RateSeries> transferRateSeries(const Run& run, const TransferSpan& transf
         run, LinkId::none(), {transfer.begin, transfer.end}, progress, limits,
         [&](FlowCourse& course) { return course.rate({transfer.data, transfer.from, transfer.to, transfer.begin, {transfer.flow}}); },
         [&](const NetworkSnapshot& snapshot) {
-            const auto flow = std::find_if(snapshot.flows.begin(), snapshot.flows.end(), same);
+            const auto flow = ranges::find_if(snapshot.flows, same);
             return flow == snapshot.flows.end() ? 0 : flow->rate;
         });
 }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -17,7 +19,7 @@ SingleBottleneck::SingleBottleneck(FlowTable& flows, FlowGroups& groups)
 bool SingleBottleneck::holdsAll(std::uint32_t resource, std::span<const std::uint32_t> waiting) const {
     for (const std::uint32_t row : waiting) {
         const auto uses = flows_.sharedUses(row);
-        if (std::none_of(uses.begin(), uses.end(), [&](const FlowUse& use) { return use.resource == resource; })) return false;
+        if (ranges::none_of(uses, [&](const FlowUse& use) { return use.resource == resource; })) return false;
     }
     return flows_.users(resource).size() == groups_.held(resource).size() + waiting.size();
 }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 void UnsharedFlows::add(const FlowSpec& spec, Time now) {
@@ -35,7 +37,7 @@ void UnsharedFlows::setCapacity(ResourceId resource, double amount, Time now) {
         if (!paces_[row].active) continue;
         const auto here = [&](const FlowUse& use) { return use.resource == resource.value; };
         const auto uses = flows_.uses(row);
-        if (std::any_of(uses.begin(), uses.end(), here)) settle(row, now);
+        if (ranges::any_of(uses, here)) settle(row, now);
     }
 }
 

@@ -2,10 +2,10 @@
 // all of them pass at full speed, or none.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/model/platform/platform.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "sim/world/flow/flow_model.h"
@@ -32,12 +32,11 @@ public:
         active_ += begins ? std::size_t{1} : static_cast<std::size_t>(-1);
     }
     [[nodiscard]] bool part(NodeId from, NodeId to) const {
-        return active_ > 0 &&
-               std::any_of(rows_.begin(), rows_.end(), [&](const Row& row) { return row.active && row.parts(from, to); });
+        return active_ > 0 && ranges::any_of(rows_, [&](const Row& row) { return row.active && row.parts(from, to); });
     }
     [[nodiscard]] bool partForGood(NodeId from, NodeId to) const {
-        return active_ > 0 && std::any_of(rows_.begin(), rows_.end(),
-                                          [&](const Row& row) { return row.active && row.forGood && row.parts(from, to); });
+        return active_ > 0 &&
+               ranges::any_of(rows_, [&](const Row& row) { return row.active && row.forGood && row.parts(from, to); });
     }
     // Adds the gates on the way, active or not; `first` is that of the first partition.
     void addGates(NodeId from, NodeId to, std::size_t first, std::vector<Use>& uses) const {

@@ -7,6 +7,8 @@
 #include <limits>
 #include <variant>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 void SimComputes::begin(LogicId from, const Compute& compute) {
@@ -125,7 +127,7 @@ std::vector<ActivityId> SimComputes::computingOn(NodeId node) {
     std::vector<ActivityId>& listed = begunOn_[node.index()];
     std::ranges::sort(listed);
     listed.erase(std::unique(listed.begin(), listed.end()), listed.end());
-    std::erase_if(listed, [&](ActivityId id) {
+    ranges::erase_if(listed, [&](ActivityId id) {
         return !runsThere(id, SimActivity::Kind::compute) && !runsThere(id, SimActivity::Kind::computeShared);
     });
     std::ranges::copy_if(listed, std::back_inserter(found),

@@ -6,6 +6,7 @@
 #include <span>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "sim/loop/world.h"
 #include "sim/world/virtual/calendar.h"
 
@@ -20,7 +21,7 @@ struct SimActivity {
     [[nodiscard]] bool computes() const { return kind == Kind::compute || kind == Kind::computeShared; }
     [[nodiscard]] bool isOn(NodeId asked) const {
         if (kind != Kind::compute || nodes == nullptr) return node == asked;
-        return std::ranges::find(*nodes, asked, &ComputeNode::node) != nodes->end();
+        return ranges::find(*nodes, asked, &ComputeNode::node) != nodes->end();
     }
     [[nodiscard]] bool streamsFromDisk() const {
         return disk >= DiskAccess::streamRead ? disk != DiskAccess::streamWrite : disk == DiskAccess::byModel;
@@ -95,8 +96,8 @@ public:
     void announce(const Event& event) { deliver(LogicId(0), event); }
     // Drops the end of an activity, if that has not been delivered yet.
     void withdrawEnd(ActivityId id) {
-        std::erase_if(pending_,
-                      [id](Delivery each) { return activityOf(each.event) != nullptr && *activityOf(each.event) == id; });
+        ranges::erase_if(pending_,
+                         [id](Delivery each) { return activityOf(each.event) != nullptr && *activityOf(each.event) == id; });
     }
     [[nodiscard]] bool hasDeliveries() const { return !pending_.empty(); }
     // The result is valid until the next call.

@@ -5,12 +5,14 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
 
 bool usesLink(const Demand& demand, LinkId link) {
-    return std::any_of(demand.uses.begin(), demand.uses.end(), [&](const Use& use) { return use.resource.value == link.value; });
+    return ranges::any_of(demand.uses, [&](const Use& use) { return use.resource.value == link.value; });
 }
 
 }  // namespace

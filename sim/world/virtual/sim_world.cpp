@@ -4,6 +4,8 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -22,7 +24,7 @@ SimWorld::SimWorld(const Platform& platform, NetworkModel network, const Failure
       status_(platform.nodeCount(), !failures.pauses.empty()),
       computes_(
           events_, status_, attempts_.get(), std::move(shared),
-          status_.mayPause() || std::ranges::any_of(failures.slowdowns, [](const Slowdown& each) { return each.every > 0; })),
+          status_.mayPause() || ranges::any_of(failures.slowdowns, [](const Slowdown& each) { return each.every > 0; })),
       transfers_(events_, status_, attempts_.get(), platform, std::move(network), std::move(disks), failures,
                  timetable_.changesLinks()) {
     for (const Fault& fault : timetable_.initial()) scheduleFault(fault);

@@ -1,7 +1,5 @@
 #include "app/features/crowd/labels/label_set_study.h"
 
-#include <algorithm>
-
 #include <QFileInfo>
 #include <QRegularExpression>
 
@@ -9,6 +7,7 @@
 #include "app/session/studio/recent_files.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/systems/crowd/crowd_plan.h"
 #include "core/workloads/crowd/label_file.h"
 
@@ -129,7 +128,7 @@ LabelResults LabelSetStudy::results() const {
 std::optional<std::uint32_t> LabelSetStudy::worker() const {
     if (!labels_ || !options_.contains(kWorker)) return std::nullopt;
     const std::vector<Labeller>& workers = labels_->set.workers;
-    const auto found = std::ranges::find(workers, options_[kWorker].toStdString(), &Labeller::name);
+    const auto found = ranges::find(workers, options_[kWorker].toStdString(), &Labeller::name);
     return found == workers.end() ? std::nullopt : std::optional(static_cast<std::uint32_t>(found - workers.begin()));
 }
 

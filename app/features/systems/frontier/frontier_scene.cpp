@@ -8,6 +8,7 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/canvas/task_groups.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -133,7 +134,7 @@ QList<VertexLegendEntry> FrontierScene::legend() const {
         for (std::uint32_t partition = 0; partition < std::min<std::uint32_t>(plan.partitions(), kGroupColors); ++partition)
             entries.push_back({vertexGroupColor(partition), QString::number(partition)});
     }
-    if (std::find(failedWorkers.begin(), failedWorkers.end(), true) != failedWorkers.end())
+    if (ranges::find(failedWorkers, true) != failedWorkers.end())
         entries.push_back({vertexStateColor(VertexState::lost), stateText(VertexState::lost)});
     return entries;
 }

@@ -12,6 +12,7 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/canvas/box_painting.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -91,7 +92,7 @@ FrontierScene FrontierView::scene() const {
         if (trace[read_].kind == RecordKind::stageChanged && trace[read_].subject < plan_->supersteps())
             changes_.push_back(read_);
     FrontierScene scene{*plan_, *picture_, colouring_};
-    if (const auto next = std::lower_bound(changes_.begin(), changes_.end(), replay.position()); next != changes_.begin()) {
+    if (const auto next = ranges::lower_bound(changes_, replay.position()); next != changes_.begin()) {
         const Record& change = trace[*(next - 1)];
         scene.superstep = change.subject;
         scene.over = change.extra == static_cast<std::uint16_t>(StageChange::completed);
@@ -227,7 +228,7 @@ int FrontierView::selectedTwinRow() const {
     const TaskId task = state()->selection().task();
     if (!isReady() || !task.valid()) return -1;
     if (state()->selection() == pickedThing_ && picked_ >= 0) return picked_;
-    const auto first = std::find_if(picture_->vertices.begin(), picture_->vertices.end(), [&](std::uint32_t vertex) {
+    const auto first = ranges::find_if(picture_->vertices, [&](std::uint32_t vertex) {
         return plan_->profile.partitionOf[vertex] % plan_->workers() == plan_->workerOf(task);
     });
     return first != picture_->vertices.end() ? static_cast<int>(first - picture_->vertices.begin()) : -1;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/domains/programs/checkers/checkers.h"
 #include "core/domains/programs/latencies.h"
 #include "core/io/text/canonical_json.h"
@@ -16,7 +17,7 @@ bool isJsonInteger(std::string_view json) { return parseExactly<std::int64_t>(js
 bool isJsonCount(std::string_view json) { return isJsonInteger(json) && !json.starts_with('-'); }
 bool isJsonList(std::string_view json) { return json.starts_with('[') || json == "null"; }  // Go writes an empty slice as null
 bool isJsonPair(std::string_view json) { return json.starts_with('[') && jsonElements(json).size() == 2; }
-bool isPairOfLists(std::string_view json) { return isJsonPair(json) && std::ranges::all_of(jsonElements(json), isJsonList); }
+bool isPairOfLists(std::string_view json) { return isJsonPair(json) && ranges::all_of(jsonElements(json), isJsonList); }
 bool isCommitRequest(std::string_view json) { return isJsonPair(json) && isJsonList(jsonElements(json)[1]); }
 bool isCommitOutcome(std::string_view json) { return json == "\"commit\"" || json == "\"abort\""; }
 // A Lua list cannot end in nil, so a read may lack its value.
@@ -25,9 +26,7 @@ bool isTransactionStep(std::string_view json) {
     if (parts.size() != 3) return parts.size() == 2 && parts[0] == "\"r\"";
     return parts[0] == "\"append\"" || (parts[0] == "\"r\"" && isJsonList(parts[2]));
 }
-bool isTransaction(std::string_view json) {
-    return isJsonList(json) && std::ranges::all_of(jsonElements(json), isTransactionStep);
-}
+bool isTransaction(std::string_view json) { return isJsonList(json) && ranges::all_of(jsonElements(json), isTransactionStep); }
 
 constexpr RpcForm kCounterRead{"read", {}, {{"value"}, isJsonInteger}};
 
@@ -90,7 +89,7 @@ HistoryCheck checkHistoryProgress(const ClientWorkload& workload, const ClientHi
                     each.call};
     if (!workload.hasFinalReads) return {};
     const std::size_t last = history.operations.back().call;
-    if (std::ranges::none_of(history.operations, &ClientOperation::isFinal))
+    if (ranges::none_of(history.operations, &ClientOperation::isFinal))
         return {Validity::undecided, "progress", Text("the history ends before the final reads"), last};
     for (const std::string& node : history.nodes)
         if (!finallyRead.contains(node))

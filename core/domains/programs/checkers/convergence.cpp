@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/checkers/checkers.h"
 #include "core/io/text/canonical_json.h"
 #include "core/io/text/lines.h"
@@ -76,7 +77,7 @@ Validity isSubsetSum(const std::vector<CounterSum>& deltas, CounterSum target) {
         }
     }
     const auto holdsTarget = [&](const auto& range) { return range.first <= target && target <= range.second; };
-    return std::ranges::any_of(ranges, holdsTarget) ? Validity::valid : Validity::invalid;
+    return ranges::any_of(ranges, holdsTarget) ? Validity::valid : Validity::invalid;
 }
 
 // An addition with an unknown outcome may count or not, but alike on all nodes. Maelstrom's checker does not demand this.

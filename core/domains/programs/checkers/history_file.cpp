@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/checkers/checkers.h"
 #include "core/io/text/canonical_json.h"
 #include "core/io/text/lines.h"
@@ -68,7 +69,7 @@ private:
     Status add(std::string_view event, std::string_view place) {
         const std::string process(jsonUnquoted(jsonMember(event, "process")));
         const std::string_view type = jsonUnquoted(jsonMember(event, "type"));
-        const auto* const completion = std::ranges::find(kCompletionTypes, type);
+        const auto* const completion = ranges::find(kCompletionTypes, type);
         if (process == "nemesis") return Done{};
         if (process.empty() || (type != "invoke" && completion == std::end(kCompletionTypes)))
             return failure("an event needs a 'process', and a 'type' that is invoke, ok, fail or info");

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/checkers/checkers.h"
 #include "core/domains/programs/checkers/linearizable.h"
 #include "core/io/text/canonical_json.h"
@@ -15,7 +16,7 @@ class RegisterHistory {
 public:
     RegisterHistory(const std::vector<const ClientOperation*>& sources, std::string_view initial)
         : sources_(sources),
-          hasAppends_(std::ranges::any_of(sources, [](const ClientOperation* each) { return each->function == "append"; })),
+          hasAppends_(ranges::any_of(sources, [](const ClientOperation* each) { return each->function == "append"; })),
           initial_(numberOf(initial)) {
         for (const ClientOperation* source : sources) {
             const Operation& added = operations_.emplace_back(convert(*source));
@@ -28,7 +29,7 @@ public:
     // search slow, so two checks without them come first: one can refute the history, and the other can confirm it.
     [[nodiscard]] HistoryCheck check() const {
         HistoryCheck relaxed = search(false, false);
-        if (relaxed.validity != Validity::valid || std::ranges::none_of(sources_, &ClientOperation::isMismatch)) return relaxed;
+        if (relaxed.validity != Validity::valid || ranges::none_of(sources_, &ClientOperation::isMismatch)) return relaxed;
         return search(true, false).validity == Validity::valid ? HistoryCheck{} : search(true, true);
     }
 
@@ -44,7 +45,7 @@ public:
         }
         std::uint64_t latest = 0;
         for (auto& [end, call] : lastCall) call = latest = std::max(latest, call);
-        return static_cast<std::size_t>(std::ranges::count_if(operations_, [&](const Operation& each) {
+        return static_cast<std::size_t>(ranges::count_if(operations_, [&](const Operation& each) {
             return each.kind == Kind::read && lastEnd[each.value] < std::prev(lastCall.upper_bound(each.call))->second;
         }));
     }

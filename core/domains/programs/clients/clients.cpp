@@ -1,8 +1,7 @@
 #include "core/domains/programs/clients/clients.h"
 
-#include <algorithm>
-
 #include "core/base/param_defs.h"
+#include "core/base/ranges.h"
 #include "core/domains/programs/clients/history_recorder.h"
 #include "core/domains/programs/json_body.h"
 
@@ -80,8 +79,8 @@ std::vector<ExpectedFigure> formulasOfServers(const Population& population, cons
     const ProgramInstance& servers = *serversOfClients(population, clients);
     if (servers.program->laws == nullptr) return {};
     std::vector<ExpectedFigure> formulas = servers.program->laws(population, servers, platform);
-    std::erase_if(formulas, [&](const ExpectedFigure& each) {
-        return std::ranges::count(clients.program->words.figures, each.figure.name) == 0;
+    ranges::erase_if(formulas, [&](const ExpectedFigure& each) {
+        return ranges::count(clients.program->words.figures, each.figure.name) == 0;
     });
     return formulas;
 }

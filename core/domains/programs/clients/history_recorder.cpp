@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/checkers/checkers.h"
 #include "core/domains/programs/json_body.h"
 #include "core/io/text/canonical_json.h"
@@ -63,7 +64,7 @@ void HistoryRecorder::complete(std::size_t index, const Record& record) {
     if (type == "error") {
         operation.error = parseExactly<int>(jsonMember(body, "code")).value_or(0);
         // An error says nothing about the other attempts of a request that was sent again.
-        if (std::ranges::count(kDefiniteErrors, operation.error) > 0 && !entry.mapped().isResent)
+        if (ranges::count(kDefiniteErrors, operation.error) > 0 && !entry.mapped().isResent)
             operation.type = ClientOperation::Type::fail;
         if (readsKey && operation.error == kErrorMissingKey) operation.type = ClientOperation::Type::ok;
         return;
@@ -98,7 +99,7 @@ HistoryCheck HistoryRecorder::check(Time end) const {
     const auto isWaiting = [&](const auto& entry) {
         return history_.operations[entry.second.operation].called + patience_ > end;
     };
-    const bool endsEarly = end < plan_.lastOperation || std::ranges::any_of(pending_, isWaiting);
+    const bool endsEarly = end < plan_.lastOperation || ranges::any_of(pending_, isWaiting);
     if (endsEarly && std::string_view(check.rule) == "progress")
         return {Validity::undecided, check.rule, Text("the run ended before the clients had finished"), check.position};
     if (!strayReply_.empty() && std::string_view(check.rule) == "progress")

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/gossip/gossip.h"
 
 namespace loom::gossip {
@@ -225,8 +226,7 @@ std::unique_ptr<Process> makeMember(const Population& population, const ProgramI
     if (instance.params.has("start"))
         return std::make_unique<GossipSpreader>(instance, instance.params.number("start") == static_cast<double>(member));
     const auto told = [&] {
-        return std::any_of(population.inputs.begin(), population.inputs.end(),
-                           [&](const ScheduledInput& input) { return instance.has(input.to); });
+        return ranges::any_of(population.inputs, [&](const ScheduledInput& input) { return instance.has(input.to); });
     };
     return std::make_unique<GossipSpreader>(instance, member == 0 && !told());
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/gossip/gossip.h"
 
 namespace loom::gossip {
@@ -30,7 +31,7 @@ void predictSpread(const Params& params, double delivered, Spread& spread) {
 }  // namespace
 
 std::size_t Spread::informedAt(Time time) const {
-    return static_cast<std::size_t>(std::upper_bound(informed.begin(), informed.end(), time) - informed.begin());
+    return static_cast<std::size_t>(ranges::upper_bound(informed, time) - informed.begin());
 }
 
 Spread spreadOf(const Population& population, const ProcessHistory& history) {

@@ -1,5 +1,7 @@
 #include "core/domains/programs/membership/swim_member.h"
 
+#include "core/base/ranges.h"
+
 namespace loom::membership {
 
 void SwimMember::start(ProcessContext& context) {
@@ -23,7 +25,7 @@ void SwimMember::elapsed(WaitId wait, ProcessContext& context) {
     if (wait == reconnectWait_) return reconnect(context);
     if (const std::optional<std::uint32_t> member = suspicions_.memberOf(wait))
         return hearDead({Verdict::dead, *member, members_.incarnationOf(*member), self_}, context);
-    const auto relay = std::find_if(relays_.begin(), relays_.end(), [&](const Relay& each) { return each.wait == wait; });
+    const auto relay = ranges::find_if(relays_, [&](const Relay& each) { return each.wait == wait; });
     if (relay == relays_.end()) return;
     const Relay late = *relay;
     relays_.erase(relay);
@@ -135,7 +137,7 @@ void SwimMember::hearAnswer(std::uint64_t number, ProcessContext& context) {
         probeWait_ = context.after(std::max(Time::zero(), began_ + settings_.probe - context.now()));
         return;
     }
-    const auto relay = std::find_if(relays_.begin(), relays_.end(), [&](const Relay& each) { return each.mine == number; });
+    const auto relay = ranges::find_if(relays_, [&](const Relay& each) { return each.mine == number; });
     if (relay == relays_.end()) return;
     const Relay answered = *relay;
     relays_.erase(relay);

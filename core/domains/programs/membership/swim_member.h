@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/membership/news_queue.h"
 #include "core/domains/programs/membership/outlook.h"
 #include "core/domains/programs/membership/probe_order.h"
@@ -61,8 +62,7 @@ private:
         chosen_.clear();
         for (std::uint64_t i = 0; i < std::uint64_t{3} * count_ && chosen_.size() < most; ++i) {
             const auto drawn = static_cast<std::uint32_t>(context.rng().below(count_));
-            if (drawn != self_ && suits(drawn) && std::find(chosen_.begin(), chosen_.end(), drawn) == chosen_.end())
-                chosen_.push_back(drawn);
+            if (drawn != self_ && suits(drawn) && ranges::find(chosen_, drawn) == chosen_.end()) chosen_.push_back(drawn);
         }
     }
 

@@ -4,6 +4,8 @@
 #include <cassert>
 #include <utility>
 
+#include "core/base/ranges.h"
+
 namespace loom::membership {
 
 std::vector<std::uint32_t> MemberTable::listed() const {
@@ -52,7 +54,7 @@ bool Suspicions::confirm(const News& news, ProcessContext& context) {
     assert(suspicions_.find(news.member) != nullptr);
     Suspicion& suspicion = suspicions_[news.member];
     if (static_cast<int>(suspicion.accusers.size()) > suspicion.timer.confirmations ||
-        std::find(suspicion.accusers.begin(), suspicion.accusers.end(), news.from) != suspicion.accusers.end())
+        ranges::find(suspicion.accusers, news.from) != suspicion.accusers.end())
         return false;
     suspicion.accusers.push_back(news.from);
     context.cancel(suspicion.wait);

@@ -2,13 +2,15 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom::raft {
 
 void Registers::apply(const Entry& entry) {
     if (kindOf(entry.command) != CommandKind::write || registerOf(entry.command) >= kRegisters) return;
     if (entry.serial != 0) {
         const std::uint64_t session = std::uint64_t{entry.client} << 32;
-        const auto at = std::lower_bound(sessions_.begin(), sessions_.end(), session);
+        const auto at = ranges::lower_bound(sessions_, session);
         if (at == sessions_.end() || *at >> 32 != entry.client) {
             sessions_.insert(at, entry.tail());
         } else if (*at >= entry.tail()) {
@@ -21,7 +23,7 @@ void Registers::apply(const Entry& entry) {
 }
 
 bool Registers::carriedOut(std::uint32_t client, std::uint32_t serial) const {
-    const auto at = std::lower_bound(sessions_.begin(), sessions_.end(), std::uint64_t{client} << 32 | serial);
+    const auto at = ranges::lower_bound(sessions_, std::uint64_t{client} << 32 | serial);
     return serial != 0 && at != sessions_.end() && *at >> 32 == client;
 }
 
@@ -37,7 +39,7 @@ void Registers::write(std::vector<std::uint64_t>& words) const {
 bool Registers::read(Words words) {
     if (words.empty() || words[0] > kRegisters || words[0] >= words.size()) return false;
     const Words values = words.subspan(1, words[0]), sessions = words.subspan(1 + words[0]);
-    if (std::any_of(values.begin(), values.end(), [](std::uint64_t word) { return word >> 32 >= kRegisters; })) return false;
+    if (ranges::any_of(values, [](std::uint64_t word) { return word >> 32 >= kRegisters; })) return false;
     if (!std::is_sorted(sessions.begin(), sessions.end())) return false;
     values_.fill(0);
     for (const std::uint64_t word : values) values_[word >> 32] = static_cast<std::uint32_t>(word);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/script/program_script.h"
 #include "core/io/lua/lua_json.h"
 
@@ -213,8 +214,7 @@ void addNodeGlobals(lua_State* state, LuaNodeState* shared, std::string_view con
 bool isNodeGlobal(std::string_view name) {
     for (const char* other : {"me", "index", "nodes", "peers", "params", "message_loss", "disk", "hash", "exponential", "on"})
         if (name == other) return true;
-    return std::ranges::any_of(kLuaNodeFunctions,
-                               [&](const LuaNodeFunction& each) { return !each.isOfDisk && name == each.name; });
+    return ranges::any_of(kLuaNodeFunctions, [&](const LuaNodeFunction& each) { return !each.isOfDisk && name == each.name; });
 }
 
 void pushNodeCallback(lua_State* state, ScriptNode::Callback callback, bool forgets) {

@@ -1,8 +1,8 @@
 #include "core/domains/programs/script/lua_program.h"
 
-#include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/domains/programs/json_body.h"
 #include "core/domains/programs/script/lua_api.h"
@@ -141,7 +141,7 @@ private:
 Result<std::vector<ExpectedFigure>> luaPredictions(const Population& population, const ProgramInstance& instance) {
     const std::vector<ScriptMetric>& metrics = instance.program->script->metrics;
     std::vector<ExpectedFigure> laws;
-    if (std::ranges::all_of(metrics, [](const ScriptMetric& each) { return each.formula.empty(); })) return laws;
+    if (ranges::all_of(metrics, [](const ScriptMetric& each) { return each.formula.empty(); })) return laws;
     const Result<std::unique_ptr<LuaSandbox>> sandbox = openLuaDeclaration(population, instance);
     if (!sandbox) return sandbox.error();
     std::vector<double> values(metrics.size(), std::nan(""));
@@ -167,7 +167,7 @@ Result<std::vector<ExpectedFigure>> luaPredictions(const Population& population,
 
 std::string withoutCommentAndSpaces(std::string_view line) {
     std::string code(line.substr(0, line.find("--")));
-    std::erase_if(code, [](char c) { return c == ' ' || c == '\t'; });
+    ranges::erase_if(code, [](char c) { return c == ' ' || c == '\t'; });
     return code;
 }
 

@@ -1,8 +1,8 @@
 // The keys of a script's program{} declaration.
-#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
 #include "core/domains/programs/script/program_script.h"
 #include "core/domains/programs/script/script_node.h"
 #include "core/io/fields/json_values.h"
@@ -14,7 +14,7 @@ namespace {
 // The name must work in name[key=value] and as a key of JSON reports.
 void declareScriptName(Fields& f, std::string& name) {
     f.key("name").required().notEmpty().text(name);
-    if (!std::ranges::all_of(name, [](unsigned char c) { return c < 0x80 && (std::isalnum(c) != 0 || c == '_'); }))
+    if (!ranges::all_of(name, [](unsigned char c) { return c < 0x80 && (std::isalnum(c) != 0 || c == '_'); }))
         f.fail("name", Message("'%1' may contain only English letters, digits and underscores", {name}));
 }
 
@@ -67,14 +67,14 @@ Status checkScriptNames(const Program& program, const ProgramScript& script) {
     for (const ScriptMetric& metric : script.metrics) metrics.push_back(metric.name);
     for (const std::vector<std::string>* names : {&params, &metrics})
         for (const std::string& name : *names)
-            if (std::ranges::count(*names, name) > 1) return failure("'%1' is declared twice", {name});
+            if (ranges::count(*names, name) > 1) return failure("'%1' is declared twice", {name});
     for (const ScriptMetric& metric : script.metrics)
-        if (!metric.per.empty() && std::ranges::count(metrics, metric.per) == 0)
+        if (!metric.per.empty() && ranges::count(metrics, metric.per) == 0)
             return failure(unknownWord(Message("metric"), metric.per, metrics));
     for (const Program& each : programRegistry())
         if (each.isService) services.push_back(each.entry.name);
     for (const std::string& name : program.defaults.services)
-        if (std::ranges::count(services, name) == 0) return failure(unknownWord(Message("service"), name, services));
+        if (ranges::count(services, name) == 0) return failure(unknownWord(Message("service"), name, services));
     const Result<Params> defaults = checkParams({}, program.entry);
     return defaults ? Status(Done{}) : defaults.error();
 }
@@ -99,7 +99,7 @@ Status readScriptDeclaration(std::string_view json, Program& program, ProgramScr
         declareLuaOnly(f.key("invariants"));
     });
     if (!read) return read;
-    if (std::ranges::count(script.metrics, "messages", &ScriptMetric::name) == 0) {
+    if (ranges::count(script.metrics, "messages", &ScriptMetric::name) == 0) {
         script.metrics.emplace_back().name = "messages";
         script.metrics.back().of = ScriptMetric::Of::messages;
     }

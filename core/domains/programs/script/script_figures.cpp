@@ -3,6 +3,7 @@
 #include <cmath>
 #include <map>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/json_body.h"
 #include "core/domains/programs/script/program_script.h"
 #include "core/io/text/lines.h"
@@ -34,7 +35,7 @@ public:
     [[nodiscard]] std::vector<Figure> figures(Time) const override {
         std::vector<Figure> all;
         for (const ScriptMetric& metric : metrics_) {
-            const auto per = std::ranges::find(metrics_, metric.per, &ScriptMetric::name);
+            const auto per = ranges::find(metrics_, metric.per, &ScriptMetric::name);
             const double divisor = per == metrics_.end() ? 1 : total(*per);
             if (divisor == 0) continue;
             if (const double value = total(metric) / divisor; std::isfinite(value))
@@ -62,7 +63,7 @@ private:
             const std::vector<ProgramLabel>& types = labelsOf(*instance_.program, log_).messages;
             double sum = 0;
             for (const auto& [kind, count] : sent_)
-                if (metric.types.empty() || (kind < types.size() && std::ranges::count(metric.types, types[kind].name) > 0))
+                if (metric.types.empty() || (kind < types.size() && ranges::count(metric.types, types[kind].name) > 0))
                     sum += count;
             return sum;
         }

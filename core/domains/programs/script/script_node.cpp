@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/hash.h"
+#include "core/base/ranges.h"
 #include "core/domains/programs/json_body.h"
 #include "core/domains/programs/script/program_script.h"
 #include "core/io/text/lines.h"
@@ -253,7 +254,7 @@ void ScriptNode::role(std::string_view name) {
 
 void ScriptNode::measure(std::string_view name, double sample) {
     const std::vector<ScriptMetric>& metrics = instance_.program->script->metrics;
-    const auto metric = std::ranges::find(metrics, name, &ScriptMetric::name);
+    const auto metric = ranges::find(metrics, name, &ScriptMetric::name);
     if (metric == metrics.end() || metric->of == ScriptMetric::Of::messages)
         mistake = Message("the program declares no metric '%1' that takes samples", {name});
     else if (!std::isfinite(sample))

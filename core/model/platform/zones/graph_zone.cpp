@@ -7,6 +7,7 @@
 #include <queue>
 #include <shared_mutex>
 
+#include "core/base/ranges.h"
 #include "core/model/graph/strong_components.h"
 #include "core/model/platform/zones/zones.h"
 
@@ -160,7 +161,7 @@ public:
     GraphZone(std::uint32_t points, std::vector<DeclaredRoute> routes, LinkId loopback, const GraphOptions& options)
         : points_(points),
           loopback_(loopback),
-          hasChildZones_(std::any_of(routes.begin(), routes.end(),
+          hasChildZones_(ranges::any_of(routes,
                                      [](const DeclaredRoute& route) { return route.gateways.from != kNoPoint; })),
           trees_(points, orderOfMention(points, routes), options.trees),
           edges_(points, std::move(routes), options.weights) {

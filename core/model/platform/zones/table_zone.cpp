@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/model/platform/heaviest_group.h"
 #include "core/model/platform/zones/zones.h"
@@ -26,7 +27,7 @@ public:
     }
 
     bool route(std::uint32_t from, std::uint32_t to, RouteWriter& writer, Gateways& gateways) const override {
-        const auto it = std::lower_bound(keys_.begin(), keys_.end(), keyOf(from, to));
+        const auto it = ranges::lower_bound(keys_, keyOf(from, to));
         if (it == keys_.end() || *it != keyOf(from, to)) {
             if (from == to && loopback_.valid()) writer.links.push_back(loopback_);
             return from == to;

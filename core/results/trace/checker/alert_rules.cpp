@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/results/trace/alert_records.h"
 #include "core/scenario/managed_nodes.h"
 
@@ -79,7 +80,7 @@ private:
     const char* act(const AlertMark& mark, const PlannedRule& rule, const Facts& facts) {
         std::vector<NodeId> nodes{NodeId(mark.entity)};  // an action on a node of a replica applies to all its nodes
         for (const std::vector<NodeId>& replica : replicasOf(scenario_))
-            if (std::ranges::count(replica, NodeId(mark.entity)) > 0) nodes = replica;
+            if (ranges::count(replica, NodeId(mark.entity)) > 0) nodes = replica;
         for (const NodeId node : nodes) {
             acted_.emplace(mark.action, node.value);
             if (mark.action == AlertAction::drain) drained_.insert(node.value);

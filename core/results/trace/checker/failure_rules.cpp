@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/domains/storage/storage_records.h"
 #include "core/scenario/failures/failures_file.h"
 
@@ -76,7 +77,7 @@ void FailureRules::requireMoving(NodeId node, const char* what) {
 }
 
 void FailureRules::requirePlanned(Corruption::Of what, const char* noun) {
-    if (std::ranges::count(scenario_.file.failures.corruption, what, &Corruption::what) == 0)
+    if (ranges::count(scenario_.file.failures.corruption, what, &Corruption::what) == 0)
         breaches.push_back({index_, "corruption", std::string(noun) + " becomes corrupt although the plan corrupts none"});
 }
 
@@ -100,7 +101,7 @@ void FailureRules::endInstant() {
     std::set<NodeId> unexplained(fellWithPlace_.begin(), fellWithPlace_.end());
     const auto wasDown = [&](NodeId node) { return !nodes_[node.index()].up || cameUp_.contains(node); };
     for (const FaultTarget& place : places_)
-        if (std::ranges::all_of(place.nodes, wasDown))
+        if (ranges::all_of(place.nodes, wasDown))
             for (const NodeId node : place.nodes) unexplained.erase(node);
     if (!unexplained.empty())
         blame("shared fate", *unexplained.begin(), "goes down with its rack or region, but others of that stay up");

@@ -1,7 +1,6 @@
 #include "core/results/trace/checker/process_rules.h"
 
-#include <algorithm>
-
+#include "core/base/ranges.h"
 #include "core/domains/programs/waivable_rules.h"
 
 namespace loom {
@@ -89,8 +88,7 @@ void ProcessRules::send(const Record& record) {
     }
     requireUp(ProcessId(record.a), "sends a message");
     const auto& faults = failures_.messages;
-    if (std::any_of(faults.begin(), faults.end(), [&](const MessageFault& fault) { return duplicates(fault, record); }))
-        sent.copies = 2;
+    if (ranges::any_of(faults, [&](const MessageFault& fault) { return duplicates(fault, record); })) sent.copies = 2;
 }
 
 bool ProcessRules::covers(const std::string& name, std::uint32_t process) const {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/domains/programs/clients/clients.h"
 #include "core/domains/programs/clients/history_recorder.h"
 
@@ -39,7 +40,7 @@ std::vector<ProgramCheck> checkPrograms(const Run& run) {
         const auto comesLater = [&](const ProgramCheck& other) {
             return std::pair(other.validity, check.record) < std::pair(check.validity, other.record);
         };
-        checks.insert(std::ranges::find_if(checks, comesLater), check);
+        checks.insert(ranges::find_if(checks, comesLater), check);
     }
     return checks;
 }

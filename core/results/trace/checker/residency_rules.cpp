@@ -1,8 +1,7 @@
 #include "core/results/trace/checker/residency_rules.h"
 
-#include <algorithm>
-
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/domains/storage/object_event.h"
 #include "core/domains/storage/storage_layout.h"
 #include "core/domains/storage/storage_records.h"
@@ -17,7 +16,7 @@ namespace {
 // An external store, which is on no node, lies in no region.
 bool liesInAnyOf(const std::vector<std::string>& words, const Platform& platform, NodeId node) {
     const auto names = [&](const std::string& word) { return answersTo(platform.node(node), word); };
-    return words.empty() || (node.valid() && std::ranges::any_of(words, names));
+    return words.empty() || (node.valid() && ranges::any_of(words, names));
 }
 
 }  // namespace
@@ -41,10 +40,10 @@ void ResidencyRules::follow(std::uint32_t rule) {
         return isNew;
     };
     const auto isAmong = [this](TaskId task, const std::vector<std::string>& patterns) {
-        return std::ranges::any_of(patterns, [&](const std::string& each) { return matchesTaskPattern(graph_, task, each); });
+        return ranges::any_of(patterns, [&](const std::string& each) { return matchesTaskPattern(graph_, task, each); });
     };
     const auto isListed = [&](std::string_view name) {
-        return std::ranges::any_of(stated.data, [&](const std::string& each) { return matchesNamePattern(name, each); });
+        return ranges::any_of(stated.data, [&](const std::string& each) { return matchesNamePattern(name, each); });
     };
     std::vector<TaskId> open;
     const auto reach = [&](DataId data) {

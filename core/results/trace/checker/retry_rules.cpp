@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/base/portable.h"
+#include "core/base/ranges.h"
 #include "core/results/trace/task_fates.h"
 #include "core/results/trace/words.h"
 #include "core/scenario/task_workload.h"
@@ -169,7 +170,7 @@ bool RetryRules::mayDrop(const Record& record) const {
         case Reason::permanentError:
             return row.failures > 0;
         case Reason::parentDropped:
-            if (std::ranges::any_of(graph.predecessors(task), dropped)) return true;
+            if (ranges::any_of(graph.predecessors(task), dropped)) return true;
             return anyDropped_ && (graph.additionOf(task) != nullptr || !graph.terms(task).together.empty());
         case Reason::notTogether:
             return anyDropped_ && !graph.terms(task).together.empty();

@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/results/trace/explain/task_surroundings.h"
 #include "core/results/trace/record_fits.h"
 #include "core/scenario/task_workload.h"
@@ -140,7 +141,7 @@ private:
         if (graph_.terms(task_).parts == 1 || steps_.empty() || around_.lastDown.kind != RecordKind::nodeDown) return;
         TaskStep& step = steps_.back();
         const bool ranThere =
-            step.event == TaskEvent::attemptLost && std::ranges::find(nodes_, around_.lastDown.node()) != nodes_.end();
+            step.event == TaskEvent::attemptLost && ranges::find(nodes_, around_.lastDown.node()) != nodes_.end();
         if (step.at == around_.lastDown.time && (ranThere || step.event == TaskEvent::takenOff))
             step.node = around_.lastDown.node();
     }
@@ -170,7 +171,7 @@ private:
     }
 
     void endAttempt(const Record& record) {
-        std::erase_if(running_, [&](const Record& each) { return each.extra == record.extra; });
+        ranges::erase_if(running_, [&](const Record& each) { return each.extra == record.extra; });
         if (record.kind == RecordKind::computeStopped) {
             // It has voted, or another has committed.
             if (done_) add(record.time, TaskEvent::stopped, record.node()).from = node_;
@@ -346,7 +347,7 @@ private:
                 accounts_[task - first_].hear(record);
         } else if (record.kind == RecordKind::nodeDown) {
             std::vector<Account*>& there = placed_[record.node()];
-            std::erase_if(there, [&](const Account* account) { return !account->waitsOn(record.node()); });
+            ranges::erase_if(there, [&](const Account* account) { return !account->waitsOn(record.node()); });
             for (Account* account : there) account->hear(record);
             for (Account* account : retried_) account->hear(record);
         } else if (record.kind == RecordKind::orderLost) {

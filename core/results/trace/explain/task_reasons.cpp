@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {
@@ -58,7 +59,7 @@ const TaskStep* TaskReasons::lastLoss(Time now) const {
 
 Time TaskReasons::heldFor(std::size_t hold) const {
     if (!holds[hold].lasts()) return Time::zero();
-    const auto placed = std::ranges::upper_bound(decisions, holds[hold].at, {}, &MadeDecision::at);
+    const auto placed = ranges::upper_bound(decisions, holds[hold].at, {}, &MadeDecision::at);
     const Time end = placed == decisions.end() ? Time::never() : placed->at;
     return (hold + 1 < holds.size() ? std::min(end, holds[hold + 1].at) : end) - holds[hold].at;
 }
@@ -66,7 +67,7 @@ Time TaskReasons::heldFor(std::size_t hold) const {
 std::vector<std::size_t> TaskReasons::mainHolds(std::size_t most) const {
     std::vector<std::size_t> numbers(holds.size());
     std::iota(numbers.begin(), numbers.end(), 0);
-    std::erase_if(numbers, [&](std::size_t i) { return holds[i].lasts() && heldFor(i) == Time::zero(); });
+    ranges::erase_if(numbers, [&](std::size_t i) { return holds[i].lasts() && heldFor(i) == Time::zero(); });
     stableSort(numbers, std::greater(), [&](std::size_t i) { return holds[i].lasts() ? heldFor(i) : Time::never(); });
     numbers.resize(std::min(most, numbers.size()));
     std::ranges::sort(numbers);

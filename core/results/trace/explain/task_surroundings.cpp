@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "core/base/ranges.h"
 #include "core/scenario/task_workload.h"
 
 namespace loom {
@@ -150,7 +151,7 @@ TaskId TaskSurroundings::remadeFor(TaskId task, Time now) const {
 TaskId TaskSurroundings::failedBeside(TaskId task, Time now) const {
     const auto group = failures_.find(graph_.terms(task).together);
     if (group == failures_.end() || group->second.front().time != now) return {};
-    const auto other = std::ranges::find_if(group->second, [task](const Record& each) { return each.task() != task; });
+    const auto other = ranges::find_if(group->second, [task](const Record& each) { return each.task() != task; });
     return other == group->second.end() ? TaskId::none() : other->task();
 }
 

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/estimator.h"
 #include "core/model/cost/places.h"
@@ -77,7 +78,7 @@ private:
         std::set<DeviceNode> seen;
         for (const NodeId node : byFallingSpeed_) {
             const NodeInfo& info = platform_.node(node);
-            const auto device = std::find_if(info.accelerators.begin(), info.accelerators.end(),
+            const auto device = ranges::find_if(info.accelerators,
                                              [&](const AcceleratorInfo& one) { return one.kind == accelerator; });
             if (device != info.accelerators.end() &&
                 seen.insert({device->speed, device->bandwidth, factors_[node.index()], info.cores, info.memory, device->count}).second)
@@ -148,7 +149,7 @@ bool fasterIsBetter(const TaskGraph& graph) {
     for (std::size_t i = 0; i < graph.taskCount(); ++i) {
         if (!graph.runtimes(TaskId(i)).empty() || !graph.accelerator(TaskId(i)).empty()) return false;
     }
-    return std::ranges::none_of(graph.distinctTerms(), hasKernelTerms);
+    return ranges::none_of(graph.distinctTerms(), hasKernelTerms);
 }
 
 // The fewest cores that all parts of the task take together: a whole node is the narrowest that has enough.

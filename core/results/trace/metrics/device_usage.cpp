@@ -1,7 +1,6 @@
 #include "core/results/trace/metrics/device_usage.h"
 
-#include <algorithm>
-
+#include "core/base/ranges.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/record/device_records.h"
 #include "core/results/trace/record_fits.h"
@@ -70,7 +69,7 @@ void DeviceTally::take(const Record& record) {
     const DeviceKey key{record.node(), record.b};
     Attempt& attempt = attempts_[{record.task(), record.extra}];
     if (number.position >= platform.node(record.node()).accelerators.size() || number.unit >= infoOf(key).count ||
-        std::ranges::count(attempt.devices, key) > 0 ||
+        ranges::count(attempt.devices, key) > 0 ||
         !processorCost(*scenario_->graph, platform, record.task(), record.node(), number.position).isPossible()) {
         violation_ = "an attempt takes a device that it cannot use";
         return;

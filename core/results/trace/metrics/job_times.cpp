@@ -4,6 +4,7 @@
 #include <span>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/model/record/record_scan.h"
 #include "core/results/trace/held_parts.h"
 #include "core/results/trace/record_fits.h"
@@ -23,7 +24,7 @@ std::vector<JobTime> jobTimes(const Run& run) {
         const auto since = [release](Time time) { return std::max(0.0, (time - release).seconds()); };
         jobs[record.subject] = {since(begins.of(record)), since(record.time)};
     }
-    std::erase_if(jobs, [](const JobTime& job) { return job.response < 0; });
+    ranges::erase_if(jobs, [](const JobTime& job) { return job.response < 0; });
     return jobs;
 }
 

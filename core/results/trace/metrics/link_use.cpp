@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 
+#include "core/base/ranges.h"
 #include "core/domains/storage/storage_layout.h"
 #include "core/domains/storage/storage_records.h"
 #include "core/systems/system_flows.h"
@@ -98,7 +99,7 @@ std::vector<LinkCourse> busiestLinks(const Run& run, std::size_t most) {
     std::vector<StepBuilder> steps(links.size());
     std::vector<std::uint32_t> open(links.size(), 0);
     eachCrossing(run, [&](LinkId link, const Record& record, double) {
-        const auto row = static_cast<std::size_t>(std::find(links.begin(), links.end(), link) - links.begin());
+        const auto row = static_cast<std::size_t>(ranges::find(links, link) - links.begin());
         const bool begins = record.kind == RecordKind::transferBegin;
         if (row == links.size() || (!begins && open[row] == 0)) return;
         open[row] += begins ? 1 : -1u;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 // Who has any of the lanes from `lane` to before `end`.
@@ -33,7 +35,7 @@ void NodeUse::release(LaneHolder who, std::uint32_t lane) {
 
 std::size_t NodeUse::deviceIndex(std::string_view kind) const {
     const auto same = [kind](const AcceleratorInfo& device) { return device.kind == kind; };
-    return static_cast<std::size_t>(std::find_if(node_->accelerators.begin(), node_->accelerators.end(), same) -
+    return static_cast<std::size_t>(ranges::find_if(node_->accelerators, same) -
                                     node_->accelerators.begin());
 }
 

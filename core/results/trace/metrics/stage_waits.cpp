@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 StageWaits::StageWaits(const TaskGraph& graph, const Trace& trace, const std::vector<Bar>& bars)
@@ -40,7 +42,7 @@ std::optional<std::uint32_t> StageWaits::lastFeeder(const Bar& own, Time by) con
     for (const TaskId parent : graph_.predecessors(own.task)) {
         if (graph_.kind(parent) == kind) continue;
         const auto& commits = commits_[graph_.kind(parent).index()];
-        const auto later = std::upper_bound(commits.begin(), commits.end(), std::pair(by, Record::kNone));
+        const auto later = ranges::upper_bound(commits, std::pair(by, Record::kNone));
         if (later != commits.begin() && (!last || std::prev(later)->first > bars_[*last].end)) last = std::prev(later)->second;
     }
     return last;
@@ -63,8 +65,8 @@ std::uint32_t StageWaits::awaited(std::uint32_t bar) const {
     const Bar& own = bars_[bar];
     if (own.kind != BarKind::compute || busyUntil(own) == own.end) return bar;
     const auto& commits = commits_[graph_.kind(own.task).index()];
-    for (auto each = std::lower_bound(commits.begin(), commits.end(), std::pair(own.end, 0U));
-         each != commits.end() && each->first == own.end; ++each)
+    for (auto each = ranges::lower_bound(commits, std::pair(own.end, 0U)); each != commits.end() && each->first == own.end;
+         ++each)
         if (busyUntil(bars_[each->second]) > busyUntil(bars_[bar])) bar = each->second;
     return bar;
 }

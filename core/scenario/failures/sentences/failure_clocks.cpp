@@ -4,6 +4,7 @@
 #include <cmath>
 #include <optional>
 
+#include "core/base/ranges.h"
 #include "core/scenario/failures/sentences/typed_phrases.h"
 
 namespace loom {
@@ -88,7 +89,7 @@ bool joinDaysToClocks(MentionedFailure& said, WallTime begins) {
         joined.push_back(clock.day->begin);
     }
     for (const std::size_t begin : joined)
-        std::erase_if(said.mentions, [begin](const FailureMention& each) { return each.begin == begin; });
+        ranges::erase_if(said.mentions, [begin](const FailureMention& each) { return each.begin == begin; });
     return weekly;
 }
 

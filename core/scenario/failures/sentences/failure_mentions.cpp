@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/base/wall_time.h"
@@ -59,7 +60,7 @@ private:
     void offer(const std::string& name, MentionRole role, std::initializer_list<const char*> nouns = {}) {
         if (name.empty()) return;
         const auto add = [&](const std::string& typed) {
-            if (text_.find(typed) != text_.npos && std::ranges::count(names_, typed, &KnownName::typed) == 0)
+            if (text_.find(typed) != text_.npos && ranges::count(names_, typed, &KnownName::typed) == 0)
                 names_.push_back({typed, name, role});
         };
         add(name);
@@ -125,7 +126,7 @@ private:
     // Reads "1 h 30 min", "1 hour and 30 minutes", "0:01:30".
     [[nodiscard]] Found span() const {
         std::size_t end = past(at_, "0123456789:");
-        if (std::ranges::count(text_.substr(at_, end - at_), ':') != 2) end = at_;
+        if (ranges::count(text_.substr(at_, end - at_), ':') != 2) end = at_;
         const auto secondsIn = [this](std::size_t from, std::size_t to) {
             const Result<double> seconds = parseQuantity(text_.substr(from, to - from), Dimension::time);
             return seconds ? *seconds : -1;
@@ -327,7 +328,7 @@ MentionedFailure findMentions(std::string_view typed, const Scenario& scenario) 
     const bool weekly = joinDaysToClocks(found, scenario.begins().value_or(WallTime()));
     assignRoles(found);
     constexpr double kWeek = 7 * kSecondsInDay;
-    const auto every = std::ranges::find(found.mentions, MentionRole::every, &FailureMention::role);
+    const auto every = ranges::find(found.mentions, MentionRole::every, &FailureMention::role);
     if (weekly && (every == found.mentions.end() || std::fmod(every->value, kWeek) != 0))
         found.mentions.push_back({MentionRole::every, "every week", kWeek});
     return found;

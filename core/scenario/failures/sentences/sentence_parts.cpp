@@ -5,6 +5,7 @@
 #include <iterator>
 #include <sstream>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/sentences/typed_phrases.h"
@@ -47,12 +48,12 @@ bool SentenceParts::accept(std::string_view phrases) {
 }
 
 const FailureMention* SentenceParts::peek(Role role) const {
-    const auto found = std::ranges::find(said_.mentions, role, &FailureMention::role);
+    const auto found = ranges::find(said_.mentions, role, &FailureMention::role);
     return found == said_.mentions.end() ? nullptr : &*found;
 }
 
 std::optional<FailureMention> SentenceParts::take(Role role) {
-    const auto found = std::ranges::find(said_.mentions, role, &FailureMention::role);
+    const auto found = ranges::find(said_.mentions, role, &FailureMention::role);
     if (found == said_.mentions.end()) return std::nullopt;
     FailureMention mention = *found;
     said_.mentions.erase(found);
@@ -70,10 +71,10 @@ std::optional<double> SentenceParts::number(Role role, const Range& range) {
 }
 
 std::vector<FailureMention> SentenceParts::takeAll(std::initializer_list<Role> roles) {
-    const auto wanted = [&](const FailureMention& mention) { return std::ranges::count(roles, mention.role) > 0; };
+    const auto wanted = [&](const FailureMention& mention) { return ranges::count(roles, mention.role) > 0; };
     std::vector<FailureMention> taken;
     std::ranges::copy_if(said_.mentions, std::back_inserter(taken), wanted);
-    std::erase_if(said_.mentions, wanted);
+    ranges::erase_if(said_.mentions, wanted);
     return taken;
 }
 
@@ -139,7 +140,7 @@ Time SentenceParts::lengthFrom(Time at, const FaultMoment& moment) {
 }
 
 std::optional<Spec> SentenceParts::distribution() {
-    const auto named = std::ranges::find(said_.mentions, Role::distribution, &FailureMention::role);
+    const auto named = ranges::find(said_.mentions, Role::distribution, &FailureMention::role);
     if (named == said_.mentions.end()) return std::nullopt;
     Spec spec{named->meaning, {}};
     const bool hasShape = named + 1 != said_.mentions.end() && named[1].role == Role::shape;
@@ -153,7 +154,7 @@ std::optional<Spec> SentenceParts::distribution() {
 FaultDistributions SentenceParts::distributions() {
     FaultDistributions both;
     while (const FailureMention* named = peek(Role::distribution)) {
-        const auto length = std::ranges::find(said_.mentions, Role::length, &FailureMention::role);
+        const auto length = ranges::find(said_.mentions, Role::length, &FailureMention::role);
         const bool followsRepair = length != said_.mentions.end() && length->begin < named->begin && named->meaning != "weibull";
         const bool down = !saysPhrase(named->before, "uptime|until it|故障间隔") &&
                           (followsRepair || saysPhrase(named->before, "repair*|downtime|back|over|for|修复|持续") ||

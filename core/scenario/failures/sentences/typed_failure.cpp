@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/scenario/failures/failure_keys_readable.h"
 #include "core/scenario/failures/failure_lists.h"
 #include "core/scenario/failures/fault_distribution.h"
@@ -82,8 +83,7 @@ private:
         return count != nullptr && (beginsInPhrase(count->after, "attempt*|tries|次尝试") || endsInPhrase(count->before, "尝试"));
     }
     [[nodiscard]] bool hasBar() const {
-        return std::ranges::any_of(said_.left(),
-                                   [](const FailureMention& each) { return each.before.find('|') != each.before.npos; });
+        return ranges::any_of(said_.left(), [](const FailureMention& each) { return each.before.find('|') != each.before.npos; });
     }
     // A sentence with "every" is about a random process unless it tells the time of day.
     [[nodiscard]] bool byTheClock() const { return said_.has(Role::at) && !said_.peek(Role::at)->meaning.empty(); }
@@ -245,7 +245,7 @@ private:
     void partition() {
         Partition& split = plan().partitions.emplace_back();
         for (FailureMention& name : said_.takeAll({Role::node, Role::nodes, Role::rack, Role::region})) {
-            std::erase_if(name.before, [](char c) { return c == ' ' || c == ',' || c == '"'; });
+            ranges::erase_if(name.before, [](char c) { return c == ' ' || c == ',' || c == '"'; });
             const bool joins = name.before.empty() || phraseAt(name.before, 0, "and|or|和|、") == name.before.size();
             if (split.groups.empty() || !joins) split.groups.emplace_back();
             split.groups.back().push_back(name.meaning);

@@ -4,6 +4,8 @@
 #include <cassert>
 #include <vector>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 AttemptLimits::AttemptLimits(const CoordinatorPart& shared, const Checkpointer& checkpointer, TaskDropper& dropper,
@@ -118,7 +120,7 @@ void AttemptLimits::releaseHeld(Context& context) {
         retries_.endBackoff(probe);
         return held_.pop_front();
     }
-    std::erase_if(held_, [&](TaskId task) {
+    ranges::erase_if(held_, [&](TaskId task) {
         const bool goes = gate.isClosed() || setup_.gangs.leader(task) == probe;
         if (goes) retries_.endBackoff(task);
         return goes;

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "sim/logic/coordinator/timer_ids.h"
 
@@ -256,7 +257,7 @@ void Checkpointer::drop(ActivityId id, Context& context) {
 }
 
 void Checkpointer::loseStatesOn(NodeId node) {
-    std::erase_if(states_, [node](const auto& each) { return each.second.keeper == node; });
+    ranges::erase_if(states_, [node](const auto& each) { return each.second.keeper == node; });
 }
 
 void Checkpointer::forgetAll(Context& context) {

@@ -1,13 +1,13 @@
 // What checksums cost and notice, and which inputs arrived wrong without being noticed.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/base/time.h"
 #include "core/model/graph/task_graph.h"
@@ -42,7 +42,7 @@ public:
     // A checksum has refused the object on arrival. Returns how often in a row.
     std::uint32_t refuse(DataId data, NodeId node) { return ++refused_[{data, node}]; }
     [[nodiscard]] bool readsWrongCopy(TaskId task, NodeId node) const {
-        return std::ranges::any_of(graph_->inputs(task), [&](DataId data) { return wrongCopies_.contains({data, node}); });
+        return ranges::any_of(graph_->inputs(task), [&](DataId data) { return wrongCopies_.contains({data, node}); });
     }
 
 private:

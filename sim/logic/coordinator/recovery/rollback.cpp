@@ -1,7 +1,8 @@
 #include "sim/logic/coordinator/recovery/rollback.h"
 
-#include <algorithm>
 #include <cassert>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -71,12 +72,12 @@ void Rollback::restartGraph(Reason reason, Context& context) {
 void Rollback::advanceCheckpoints(Context& context) {
     if (checkpointer_.isCoordinated()) {
         const auto isLostForGood = [this](TaskId task) { return tasks_.waits(task); };
-        if (std::ranges::any_of(checkpointer_.takeCutOff(disturbance_.nodes(), context.now()), isLostForGood))
+        if (ranges::any_of(checkpointer_.takeCutOff(disturbance_.nodes(), context.now()), isLostForGood))
             restoreCheckpoint(context);
         if (checkpointer_.isGathered()) checkpointer_.saveTogether(saveOutputs(context), context);
         if (checkpointer_.isWritten()) {
             const auto any = [this](DataTable::Presence presence) {
-                return std::ranges::any_of(checkpointer_.outputs(), [&](DataId data) {
+                return ranges::any_of(checkpointer_.outputs(), [&](DataId data) {
                     return mover_.locations().presence(data, checkpointer_.commonKeeper()) == presence;
                 });
             };
@@ -98,7 +99,7 @@ std::vector<DataId> Rollback::saveOutputs(Context& context) {
     for (const TaskId task : checkpointer_.throughSinceSaving()) {
         if (!tasks_.is(task, TaskStage::committed)) continue;
         for (const DataId data : setup_.graph.outputs(task)) {
-            if (!locations.exists(data) || std::ranges::none_of(setup_.graph.consumers(data), isToCome)) continue;
+            if (!locations.exists(data) || ranges::none_of(setup_.graph.consumers(data), isToCome)) continue;
             kept.push_back(data);
             if (allocator_.bookings().isAlive(keeper) && locations.presence(data, keeper) == DataTable::Presence::absent)
                 mover_.fetch(data, keeper, context);

@@ -1,10 +1,11 @@
 #include "sim/logic/coordinator/recovery/task_dropper.h"
 
-#include <algorithm>
 #include <cassert>
 #include <functional>
 #include <set>
 #include <utility>
+
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -94,8 +95,7 @@ void TaskDropper::dropUnadded(Context& context) {
 
 bool TaskDropper::dependsOnDropped(TaskId task) const {
     const auto isDropped = [this](TaskId other) { return tasks_.is(other, TaskStage::dropped); };
-    return std::ranges::any_of(setup_.graph.predecessors(task), isDropped) ||
-           std::ranges::any_of(setup_.gangs.with(task), isDropped);
+    return ranges::any_of(setup_.graph.predecessors(task), isDropped) || ranges::any_of(setup_.gangs.with(task), isDropped);
 }
 
 void TaskDropper::screenAdded(std::size_t first, Context& context) {
@@ -106,7 +106,7 @@ void TaskDropper::screenAdded(std::size_t first, Context& context) {
 
 void TaskDropper::dropSpared(Context& context) {
     std::vector<std::pair<TaskId, Reason>> waiting;
-    std::erase_if(spared_, [&](const auto& each) {
+    ranges::erase_if(spared_, [&](const auto& each) {
         if (tasks_.waits(each.first)) waiting.emplace_back(each);
         return tasks_.waits(each.first);
     });

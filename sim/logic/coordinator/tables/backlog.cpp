@@ -4,6 +4,8 @@
 #include <bit>
 #include <tuple>
 
+#include "core/base/ranges.h"
+
 namespace loom {
 
 namespace {
@@ -77,7 +79,7 @@ void Backlog::renew(NodeId node) {
 }
 
 bool Backlog::isFull() const {
-    return std::any_of(rows_.begin(), rows_.end(), [](const Row& row) { return row.sum.isNever(); });
+    return ranges::any_of(rows_, [](const Row& row) { return row.sum.isNever(); });
 }
 
 Time Backlog::queue(NodeId node) const {

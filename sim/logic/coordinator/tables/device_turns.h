@@ -2,12 +2,12 @@
 // inputs come early would take the device before the one it was planned for, and all that was planned behind it.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <set>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/model/cost/estimator.h"
 #include "sim/logic/booking/lane_run.h"
 
@@ -28,7 +28,7 @@ public:
     // No task with a key below `key` waits for the devices that this one waits for.
     [[nodiscard]] bool isNext(TaskId task, Slots taskSlots, std::uint64_t key) const {
         const auto isFirst = [&](const LaneRun& run) { return waiting_.at(deviceOf(task, run.node)).begin()->first >= key; };
-        return !needsDevice(task) || std::all_of(taskSlots.begin(), taskSlots.end(), isFirst);
+        return !needsDevice(task) || ranges::all_of(taskSlots, isFirst);
     }
     // The task has its devices, or waits for them no more. Calls next(task) for those whose turn it is then.
     template <class Next>

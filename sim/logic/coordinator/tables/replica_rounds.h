@@ -1,12 +1,12 @@
 // How many attempts a try may run side by side, and what those that have ended came to: errors, or votes.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <vector>
 
 #include "core/base/id.h"
+#include "core/base/ranges.h"
 #include "core/scenario/failures/attempts.h"
 
 namespace loom {
@@ -27,7 +27,7 @@ public:
     }
     // An attempt has ended there with an error or a vote.
     void spend(TaskId task, NodeId node) { rounds_[task].spent.push_back(node); }
-    [[nodiscard]] bool wasSpentOn(TaskId task, NodeId node) const { return std::ranges::count(of(task).spent, node) > 0; }
+    [[nodiscard]] bool wasSpentOn(TaskId task, NodeId node) const { return ranges::count(of(task).spent, node) > 0; }
     // Returns how many results agree with this one, itself included.
     std::uint32_t vote(TaskId task, bool wrong) {
         Round& round = rounds_[task];

@@ -8,6 +8,7 @@
 #include <span>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/schedule/group_rule.h"
 #include "sim/logic/coordinator/coordinator_setup.h"
 #include "sim/logic/coordinator/disturbance.h"
@@ -89,7 +90,7 @@ public:
     }
     template <class IsStale>
     void forgetNewlyReady(IsStale isStale) {
-        std::erase_if(newlyReady_, isStale);
+        ranges::erase_if(newlyReady_, isStale);
     }
     // A disturbance can make a task ready twice in one instant.
     void forgetRepeatedlyReady() { sortUnique(newlyReady_); }
