@@ -4,6 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/stable_sort.h"
+
 namespace loom::laws {
 
 namespace {
@@ -18,7 +20,7 @@ double oneIngressLink(std::span<const double> compute, std::span<const double> t
         if (transfer[i] == 0) lastEmpty = std::max(lastEmpty, compute[i]);
         else messages.emplace_back(compute[i], transfer[i]);
     }
-    std::stable_sort(messages.begin(), messages.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+    stableSort(messages, [](const auto& a, const auto& b) { return a.first < b.first; });
     double end = 0;
     for (const auto& [sent, takes] : messages) end = std::max(end, sent) + takes;
     return std::max(end, lastEmpty);

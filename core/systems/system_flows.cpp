@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -75,7 +76,7 @@ std::vector<SystemFlow> flowsBetweenNodes(const Trace& trace, std::size_t record
     ranges::erase_if(flows, [nodes](const SystemFlow& flow) {
         return flow.from == flow.to || flow.from.index() >= nodes || flow.to.index() >= nodes;
     });
-    std::stable_sort(flows.begin(), flows.end(), [](const SystemFlow& a, const SystemFlow& b) { return a.begin < b.begin; });
+    stableSort(flows, [](const SystemFlow& a, const SystemFlow& b) { return a.begin < b.begin; });
     return flows;
 }
 
@@ -101,7 +102,7 @@ std::vector<PhaseStretch> phaseStretches(const Trace& trace) {
             open[{record.subject, record.extra}] = {record.task(), record.extra, phase, record.time};
     }
     for (const auto& [key, stretch] : open) close(stretch, trace[count - 1].time);
-    std::stable_sort(stretches.begin(), stretches.end(), [](const PhaseStretch& a, const PhaseStretch& b) {
+    stableSort(stretches, [](const PhaseStretch& a, const PhaseStretch& b) {
         return std::pair(a.task, a.attempt) < std::pair(b.task, b.attempt);
     });
     return stretches;

@@ -57,6 +57,7 @@ loom_unit(scenario core/io/fields core/workloads/*/*_fields core/workloads/job_d
   core/domains/programs/script/*_fields
   core/schedule/batch/*_fields core/scenario core/files/tournament core/files/runfile/load_scenario)  # they share templates
 loom_unit(import core/import core/workloads/crowd/{*_file,label_draft,label_heading} core/workloads/training/model_config
+  core/workloads/serving/served_config
   core/results/monitoring/recorded_series core/files/runfile/restore_platform)
 loom_unit(systems core/model/platform core/{schedule,systems})
 loom_unit(results core/results/{bill,measures,sections,trace} core/files/{export,runfile} core/io/lua

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/function.h"
+#include "core/base/stable_sort.h"
 #include "sim/plan/added_nodes.h"
 #include "sim/plan/round_values.h"
 
@@ -158,7 +159,7 @@ private:
             // A cluster is full when it first misses the goals, although more demand may meet them again by chance.
             if (moreTakesLonger_ && question().variesOnlyDemand() && cells_[cell].runs > 0 && !cells_[cell].enough) break;
         }
-        std::ranges::sort(order, {}, [&](std::size_t cell) { return preference(cell); });
+        stableSort(order, {}, [&](std::size_t cell) { return preference(cell); });
         leader_.reset();
         for (const std::size_t cell : order) {
             if (!cells_[cell].enough || rejected(cell)) continue;

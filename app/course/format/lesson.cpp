@@ -1,6 +1,5 @@
 #include "app/course/format/lesson.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <set>
 #include <system_error>
@@ -62,7 +61,7 @@ std::vector<std::string> lessonFilesIn(const std::string& folder, const std::str
         if (text) text = plainText(std::move(*text));
         if (!text || trim(*text).starts_with("---") || text->find("\n```ask ") != std::string::npos) files.push_back(path);
     }
-    std::sort(files.begin(), files.end());
+    stableSort(files);
     return files;
 }
 

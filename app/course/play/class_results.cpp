@@ -1,6 +1,5 @@
 #include "app/course/play/class_results.h"
 
-#include <algorithm>
 #include <cmath>
 #include <filesystem>
 #include <map>
@@ -42,7 +41,7 @@ Result<std::vector<std::filesystem::path>> handedInFiles(const std::string& fold
     }
     if (failed) return Error{folder, "", Message("the folder cannot be read: %1", {failed.message()})};
     // "ann.json" before "ann (1).json", so that the second is called the copy.
-    std::sort(files.begin(), files.end(), [](fs::path a, fs::path b) {
+    stableSort(files, [](fs::path a, fs::path b) {
         const bool whole = a < b;
         return a.replace_extension() == b.replace_extension() ? whole : a < b;
     });
@@ -85,7 +84,7 @@ std::string choiceText(const PlayedLesson& played, const AskBlock& ask, double c
 
 // Finds the largest group of guesses within the tolerance of one number, and reports its median.
 void findCommonest(const PlayedLesson& played, const AskBlock& ask, std::vector<double> guesses, QuestionResult& result) {
-    std::sort(guesses.begin(), guesses.end());
+    stableSort(guesses);
     const double tolerance = ask.number ? ask.number->tolerance : 0;
     std::size_t first = 0;
     for (std::size_t low = 0, high = 0; high < guesses.size(); ++high) {

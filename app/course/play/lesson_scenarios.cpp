@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/io/text/json_value.h"
 #include "core/io/text/lines.h"
@@ -52,7 +53,7 @@ std::string comparableText(ScenarioFile file) {
     for (ProgramSpec& program : file.programs) specs.push_back(&program.run);
     for (WorkloadSpec& workload : file.workloads) specs.push_back(std::get_if<Spec>(&workload.workload));
     for (Spec* spec : specs)
-        if (spec != nullptr) std::sort(spec->arguments.begin(), spec->arguments.end());
+        if (spec != nullptr) stableSort(spec->arguments);
     file.name = file.description = "";
     file.translations.clear();
     file.question.reset();

@@ -13,6 +13,7 @@
 #include "app/text/text.h"
 #include "app/views/canvas/time_range.h"
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -94,7 +95,7 @@ void AlertChart::setPlot(std::shared_ptr<const AlertPlot> plot) {
     top = top - bottom > 1e-300 ? roundedAxisEnd(top) : 1;
     values_ = {bottom, top};
     for (const double value : {bottom, (bottom + top) / 2, top}) values_.ticks.push_back({value, plottedFigure(value)});
-    std::ranges::sort(times_);
+    stableSort(times_);
     times_.erase(std::unique(times_.begin(), times_.end()), times_.end());
     setNotice(plot_->leftOut > 0 ? tr("Series left out: %1. Labels in braces choose among them.").arg(countText(plot_->leftOut))
                                  : QString());

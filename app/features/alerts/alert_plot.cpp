@@ -7,6 +7,7 @@
 
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -30,7 +31,7 @@ void addAlertBands(const AlertPlotRequest& request, std::size_t rule, AlertPlot&
     }
     for (const Incident& incident : analysis.rules[rule].incidents)
         add(Band::Kind::incident, incident.labels, incident.begin, incident.end);
-    std::ranges::sort(all, {}, [](const Band& band) { return std::tuple(band.kind, band.begin, band.end); });
+    stableSort(all, {}, [](const Band& band) { return std::tuple(band.kind, band.begin, band.end); });
     for (const Band& band : all) {
         if (!plot.bands.empty() && plot.bands.back().kind == band.kind && plot.bands.back().end >= band.begin)
             plot.bands.back().end = std::max(plot.bands.back().end, band.end);

@@ -14,6 +14,7 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -164,7 +165,7 @@ void PropertyTable::markItems(const ItemList& items) {
     std::vector<int> rows;
     for (const std::uint32_t item : items)
         if (item < model_->draft()->tableRows) rows.push_back(static_cast<int>(item));
-    std::ranges::sort(rows);
+    stableSort(rows);
     QItemSelection marks;
     for (std::size_t first = 0, last = 0; first < rows.size(); first = ++last) {
         while (last + 1 < rows.size() && rows[last + 1] == rows[last] + 1) ++last;

@@ -7,6 +7,7 @@
 #include "app/course/format/lesson_units.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -16,7 +17,7 @@ constexpr std::size_t kMaxHands = 10'000;
 
 std::optional<double> guessOfClass(std::vector<double> hands, bool numbers) {
     if (hands.empty()) return std::nullopt;
-    std::ranges::sort(hands);
+    stableSort(hands);
     if (numbers) return hands[(hands.size() - 1) / 2];
     return std::ranges::max(hands, {},
                             [&](double hand) { return ranges::upper_bound(hands, hand) - ranges::lower_bound(hands, hand); });

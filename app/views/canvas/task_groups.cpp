@@ -124,7 +124,7 @@ void TaskGroups::groupNodes() {
     if (block > 1 && racks.size() > 1 && racks.size() <= kGroupColors) {
         for (const std::size_t n : computing) group_[n] = racks[platform_->node(NodeId(n)).group];
         for (const auto& [rack, group] : racks) legend_.push_back({group, toQString(rack)});
-        std::sort(legend_.begin(), legend_.end(), [](const Entry& a, const Entry& b) { return a.group < b.group; });
+        stableSort(legend_, [](const Entry& a, const Entry& b) { return a.group < b.group; });
         return;
     }
     for (std::size_t i = 0; i < count; ++i) {

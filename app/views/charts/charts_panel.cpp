@@ -12,6 +12,7 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/results/bill/bill_text.h"
 
 namespace loom {
@@ -110,7 +111,7 @@ void ChartsPanel::followDigest() {
     const DigestPtr digest = studio_->digest();
     for (int plot = 0; plot < plots_.size(); ++plot)
         for (const double seconds : plottedSeries(digest, plot).time) steps_.push_back(Time::fromSeconds(seconds));
-    std::ranges::sort(steps_);
+    stableSort(steps_);
     steps_.erase(std::unique(steps_.begin(), steps_.end()), steps_.end());
     contentChanged();
 }

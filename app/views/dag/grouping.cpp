@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -55,7 +56,7 @@ Grouping groupTasks(const TaskGraph& graph, std::span<const TaskBlock> blocks, G
     grouping.by = by;
     grouping.order.reserve(keys.size());
     for (std::size_t task = 0; task < keys.size(); ++task) grouping.order.emplace_back(task);
-    std::ranges::stable_sort(grouping.order, [&](TaskId a, TaskId b) { return keys[a.index()] < keys[b.index()]; });
+    stableSort(grouping.order, [&](TaskId a, TaskId b) { return keys[a.index()] < keys[b.index()]; });
     grouping.place.resize(keys.size());
     std::vector<std::uint32_t> groupOf(keys.size());
     for (std::uint32_t at = 0; at < keys.size(); ++at) {

@@ -8,6 +8,7 @@
 
 #include "app/views/canvas/paint_helpers.h"
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -87,7 +88,7 @@ QPointF Diagram::freePlace(QRectF wanted) const {
     std::vector<QRectF> taken;
     taken.reserve(boxes.size());
     for (const DiagramBox& box : boxes) taken.push_back(box.rect);
-    std::ranges::sort(taken, {}, &QRectF::left);
+    stableSort(taken, {}, &QRectF::left);
     for (const QRectF& rect : taken)
         if (rect.intersects(wanted)) wanted.moveLeft(rect.right() + 4 * kDiagramGrid);
     return wanted.topLeft();

@@ -16,6 +16,7 @@
 #include "app/views/canvas/task_groups.h"
 #include "app/views/study/chart_board.h"
 #include "app/views/study/plot_frame.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -53,7 +54,7 @@ public:
         const QRectF bar = takeTop(line_ + 4);
         takeTop(5);
         const auto lines = std::min<std::size_t>(kGroupColors, static_cast<std::size_t>(std::max(1.0, box_.height() / line_)));
-        std::ranges::sort(sizes, std::greater());
+        stableSort(sizes, std::greater());
         const std::size_t named = sizes.size() <= lines || lines <= 2 ? lines : lines - 1;  // one is left for "others"
         const double least = sizes.empty() ? 0 : sizes[std::min(named, sizes.size()) - 1];
         std::vector<BoardMark> marks;

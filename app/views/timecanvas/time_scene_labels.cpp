@@ -6,6 +6,7 @@
 
 #include "app/views/timecanvas/time_scene.h"
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -22,7 +23,7 @@ std::vector<double> flagShifts(const std::vector<QRectF>& flags, double width) {
     std::vector<std::size_t> order;
     for (std::size_t i = 0; i < flags.size(); ++i)
         if (!flags[i].isEmpty()) order.push_back(i);
-    std::ranges::sort(order, {}, [&](std::size_t i) { return flags[i].center().x(); });
+    stableSort(order, {}, [&](std::size_t i) { return flags[i].center().x(); });
     std::vector<double> shifts(flags.size());
     double edge = kGap;
     for (const std::size_t i : order) {  // first push all flags to the left

@@ -8,6 +8,7 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/canvas/pixels.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -119,7 +120,7 @@ std::optional<TimeClaim> JobRows::claim(const TaskReasons& reasons, Time now, co
             claim.rows.push_back(rows.rowOfNode[node.index()]);
     // A reservation that names no nodes may be met on any of them.
     for (std::uint32_t row = 0; hold.nodes.empty() && row < rows.nodeOfRow.size(); ++row) claim.rows.push_back(row);
-    std::ranges::sort(claim.rows);
+    stableSort(claim.rows);
     return claim;
 }
 

@@ -14,6 +14,7 @@
 #include "app/views/timeline/stage_rows.h"
 #include "app/views/timeline/trouble_rows.h"
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -146,7 +147,7 @@ std::vector<TimeBar> ScheduleSource::barsOf(const Selection& thing) const {
     };
     add(thing.task(), TimeTrack::main);
     if (runs_.thin()) add(runs_.counterpart(thing.task(), TimeTrack::main), TimeTrack::thin);
-    std::ranges::stable_sort(found, {}, [](const TimeBar& bar) { return std::pair(bar.place.row, bar.place.lane); });
+    stableSort(found, {}, [](const TimeBar& bar) { return std::pair(bar.place.row, bar.place.lane); });
     return found;
 }
 

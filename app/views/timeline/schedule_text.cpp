@@ -15,6 +15,7 @@
 #include "app/views/canvas/trouble_text.h"
 #include "app/views/timeline/job_rows.h"
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/domains/programs/program.h"
 
@@ -262,7 +263,7 @@ TimeCallout ScheduleText::calloutOf(std::span<const NodeOutage> outages) const {
     const auto follow = [&](std::vector<std::uint32_t>& lost) {
         QStringList names;
         if (outages.size() > 1) return names;
-        std::ranges::sort(lost);
+        stableSort(lost);
         for (const std::uint32_t attempt : lost) {
             const Bar* repeat = runs_.main()->lost().repeatOf(attempt);
             allRepeated = allRepeated && repeat != nullptr;

@@ -9,6 +9,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/domains/storage/storage_registry.h"
 #include "core/results/prediction/save_outlook.h"
 #include "core/scenario/failures/failure_keys_readable.h"
@@ -46,7 +47,7 @@ std::vector<double> stopsAround(std::optional<double> origin, const NumberRange&
     }
     for (double& stop : stops) stop = std::clamp(range.whole ? std::round(stop) : stop, range.low, range.high);
     stops.push_back(origin.value_or(kUnsetNumber));
-    std::ranges::sort(stops);
+    stableSort(stops);
     stops.erase(std::unique(stops.begin(), stops.end()), stops.end());
     return stops;
 }
@@ -57,7 +58,7 @@ void extendStops(SliderState& state, double value) {
                  high = state.stops.back();
     for (const double stop : stopsAround(value, state.range, 0))
         if (stop == value || stop < low || stop > high) state.stops.push_back(stop);
-    std::ranges::sort(state.stops);
+    stableSort(state.stops);
     state.stops.erase(std::unique(state.stops.begin(), state.stops.end()), state.stops.end());
 }
 
@@ -67,7 +68,7 @@ void spanQuestionValues(SliderState& state, const ScenarioQuestion& question) {
     for (const std::string& text : question.values)
         if (const Result<double> value = parseQuantity(text, state.range.dimension))
             extendStops(state, values.emplace_back(std::clamp(*value, state.range.low, state.range.high)));
-    std::ranges::sort(values);
+    stableSort(values);
     if (values.size() > 1)
         ranges::erase_if(state.stops, [&](double stop) { return stop < values.front() || stop > values.back(); });
 }

@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/domains/crowd/class_tally.h"
 
 namespace loom {
@@ -15,7 +16,7 @@ constexpr double kRoundingOfTies = 1e-12;
 
 // Adds up the cells that have the same pair of classes.
 Confusion mergedConfusion(std::vector<Confusion::Cell> cells) {
-    std::ranges::stable_sort(cells, {}, [](const Confusion::Cell& cell) { return std::pair(cell.truth, cell.said); });
+    stableSort(cells, {}, [](const Confusion::Cell& cell) { return std::pair(cell.truth, cell.said); });
     Confusion merged;
     for (const Confusion::Cell& cell : cells) {
         if (merged.cells.empty() || merged.cells.back().truth != cell.truth || merged.cells.back().said != cell.said)

@@ -1,10 +1,10 @@
 #include "core/domains/ranks/communicators.h"
 
-#include <algorithm>
 #include <numeric>
 #include <tuple>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -32,7 +32,7 @@ std::optional<Communicators::Membership> Communicators::split(const SplitCall& c
 // Orders the ranks of a colour by key, then by their rank in the parent (MPI 4.1, section 7.4.2).
 void Communicators::answer(Split& split) {
     std::vector<SplitCall> calls = std::exchange(split.calls, {});
-    std::ranges::sort(calls, {}, [](const SplitCall& call) { return std::tuple(call.color, call.key, call.place); });
+    stableSort(calls, {}, [](const SplitCall& call) { return std::tuple(call.color, call.key, call.place); });
     split.answers.resize(calls.size());
     for (std::size_t i = 0; i < calls.size(); ++i) {
         if (calls[i].color < 0) continue;

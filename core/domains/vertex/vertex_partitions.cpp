@@ -1,6 +1,5 @@
 #include "core/domains/vertex/vertex_partitions.h"
 
-#include <algorithm>
 #include <functional>
 #include <numeric>
 #include <queue>
@@ -8,6 +7,7 @@
 #include <utility>
 
 #include "core/base/hash.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -34,8 +34,7 @@ VertexHomes balancedHomes(const Adjacency& routes, std::uint32_t partitions) {
     const std::vector<std::uint32_t> vertexLoads = loadsOfVertices(routes);
     std::vector<std::uint32_t> order(vertexLoads.size());
     std::iota(order.begin(), order.end(), 0U);
-    std::stable_sort(order.begin(), order.end(),
-                     [&](std::uint32_t a, std::uint32_t b) { return vertexLoads[a] > vertexLoads[b]; });
+    stableSort(order, [&](std::uint32_t a, std::uint32_t b) { return vertexLoads[a] > vertexLoads[b]; });
     using Loaded = std::pair<std::uint64_t, std::uint32_t>;
     std::priority_queue<Loaded, std::vector<Loaded>, std::greater<>> lightest;
     for (std::uint32_t partition = 0; partition < partitions; ++partition) lightest.emplace(0, partition);

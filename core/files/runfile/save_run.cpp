@@ -3,6 +3,7 @@
 #include <variant>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/domains/crowd/crowd_platform.h"
 #include "core/io/archive/run_file_seal.h"
 #include "core/io/archive/run_schema.h"
@@ -344,7 +345,7 @@ Status saveRun(const Run& run, const std::string& path, const std::string& versi
     Result<RunParts> parts = partsOf(run, path, inputs);
     if (!parts) return parts.error().in(path);
     if (!version.empty()) parts->meta.emplace_back("version", version);
-    std::sort(parts->meta.begin(), parts->meta.end());
+    stableSort(parts->meta);
     Result<ReplacementFile> file = ReplacementFile::beside(path);
     if (!file) return file.error();
     Status written = writeRun(file->path(), *parts, inputs, run);

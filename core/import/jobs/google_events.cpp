@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/stable_sort.h"
 #include "core/import/formats.h"
 #include "core/import/jobs/job_log.h"
 #include "core/io/text/lines.h"
@@ -51,9 +52,9 @@ public:
     Status read() {
         if (Status collected = collect(); !collected) return collected;
         // Parts of the table may have been joined in any order.
-        std::ranges::stable_sort(events_, {}, &Event::time);
+        stableSort(events_, {}, &Event::time);
         for (const Event& event : events_) follow(event);
-        std::ranges::stable_sort(finished_, {}, &Attempt::submitted);
+        stableSort(finished_, {}, &Attempt::submitted);
         for (const Attempt& attempt : finished_) add(attempt);
         if (Status done = log_.finish(); !done) return done;
         for (const auto& [id, attempt] : open_) (attempt.ended ? abandoned_ : unfinished_).add(nameOf(*attempt.last));

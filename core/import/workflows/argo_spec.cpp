@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/import/workflows/argo_workflow.h"
 #include "core/io/text/lines.h"
@@ -28,7 +29,7 @@ std::vector<std::string_view> operandsOfDepends(std::string_view expression) {
 }
 
 void keepEachOnce(ArgoTasks& tasks) {
-    std::ranges::sort(tasks);
+    stableSort(tasks);
     tasks.erase(std::unique(tasks.begin(), tasks.end()), tasks.end());
 }
 

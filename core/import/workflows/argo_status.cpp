@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/import/table/log_clock.h"
 #include "core/import/workflows/argo_workflow.h"
 #include "core/io/text/lines.h"
@@ -76,7 +77,7 @@ private:
         for (std::size_t next = 0; next < ready.size() && !draft_.failed(); ++next) {
             Node& node = nodes_[ready[next]];
             std::vector<std::uint32_t> tasks = std::move(node.before);
-            std::ranges::sort(tasks);
+            stableSort(tasks);
             tasks.erase(std::unique(tasks.begin(), tasks.end()), tasks.end());
             if (const std::optional<std::uint32_t> task = addPod(node)) {
                 for (const std::uint32_t before : tasks) {

@@ -3,6 +3,7 @@
 #include <cctype>
 #include <cmath>
 
+#include "core/base/stable_sort.h"
 #include "core/import/workflows/dot_lexer.h"
 #include "core/import/workflows/dot_parser.h"
 #include "core/import/formats.h"
@@ -17,7 +18,7 @@ namespace {
 // Between two nodes there is one dependency. Under `strict` an edge that is written again is the first one, which only a size of
 // its own changes, not a later default; else several edges carry the sum.
 void mergeRepeated(DotGraph& graph, WorkloadDraft& draft) {
-    std::stable_sort(graph.edges.begin(), graph.edges.end(), [](const DotEdge& a, const DotEdge& b) {
+    stableSort(graph.edges, [](const DotEdge& a, const DotEdge& b) {
         return std::pair(a.from, a.to) < std::pair(b.from, b.to);
     });
     CaseTally repeated;

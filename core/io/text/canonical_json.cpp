@@ -5,6 +5,7 @@
 
 #include "core/base/join.h"
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/text_escape.h"
 
@@ -52,7 +53,7 @@ Result<std::string> CanonicalReader::collection(char close, bool isMap, unsigned
         }
         items.push_back(std::move(*item));
     }
-    if (close == '}') std::sort(items.begin(), items.end());
+    if (close == '}') stableSort(items);
     return (isMap ? '{' : '[') + joinTexts(items, ",") + (isMap ? '}' : ']');
 }
 

@@ -1,15 +1,14 @@
 #include "core/model/platform/link_names.h"
 
-#include <algorithm>
-
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 
 namespace loom {
 
 LinkNames::LinkNames(const Platform& platform) : platform_(&platform) {
     byName_.reserve(platform.linkCount());
     for (std::size_t l = 0; l < platform.linkCount(); ++l) byName_.emplace_back(l);
-    std::stable_sort(byName_.begin(), byName_.end(),
+    stableSort(byName_,
                      [&](LinkId a, LinkId b) { return platform.link(a).name < platform.link(b).name; });
 }
 

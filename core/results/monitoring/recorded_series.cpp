@@ -138,7 +138,7 @@ Status readRecordedResult(const Json& result, const std::string& path, SampleRec
         for (const auto& item : metric->items())
             if (!item.value().is_null() && item.value() != "")
                 labels.emplace_back(item.key(), item.value().is_string() ? item.value().get<std::string>() : item.value().dump());
-        std::ranges::sort(labels);
+        stableSort(labels);
     }
     SampleRecording::Line& line = recording.line(std::move(labels));
     if (!result.contains("values")) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/stable_sort.h"
 #include "core/domains/programs/happens_before.h"
 #include "core/domains/programs/message_paths.h"
 
@@ -92,7 +93,7 @@ void addCauses(const Run& run, std::size_t record, ReportSection& section) {
                 shown.push_back(rank.back());
     std::size_t total = shown.size();
     for (const std::vector<CauseEvent>& rank : causes) total += rank.size();
-    std::sort(shown.begin(), shown.end(), [](const CauseEvent& a, const CauseEvent& b) { return a.record < b.record; });
+    stableSort(shown, [](const CauseEvent& a, const CauseEvent& b) { return a.record < b.record; });
 
     MessagePaths paths(*run.scenario->population, *run.trace);
     paths.update(record + 1);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/base/typed_text.h"
 #include "core/model/cost/places.h"
 #include "core/model/graph/graph_builder.h"
@@ -116,7 +117,7 @@ Pseudonyms::Pseudonyms(const TaskGraph& graph, const BatchRules& rules) {
         while (kept.contains(numberedUser(next))) ++next;
         add(user, numberedUser(next++));
     }
-    for (std::vector<std::size_t>& lengths : lengths_) std::ranges::sort(lengths, std::greater<>());
+    for (std::vector<std::size_t>& lengths : lengths_) stableSort(lengths, std::greater<>());
 }
 
 void Pseudonyms::add(std::string_view user, const std::string& pseudonym) {

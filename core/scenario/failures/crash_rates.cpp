@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/base/stable_sort.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "core/scenario/managed_nodes.h"
 
@@ -39,7 +40,7 @@ void CrashRates::add(const CrashCause& cause, std::span<const NodeId> nodes) {
 CrashCause CrashRates::of(std::span<const NodeId> nodes) const {
     std::vector<std::uint32_t> causes;
     for (const NodeId node : nodes) causes.insert(causes.end(), causesOf_[node.index()].begin(), causesOf_[node.index()].end());
-    std::ranges::sort(causes);
+    stableSort(causes);
     causes.erase(std::unique(causes.begin(), causes.end()), causes.end());
     if (causes.size() == 1) return causes_[causes.front()];
     CrashCause sum;

@@ -8,6 +8,7 @@
 #include <numeric>
 #include <set>
 
+#include "core/base/stable_sort.h"
 #include "core/schedule/heuristics/dominant_sequence.h"
 #include "core/schedule/heuristics/last_message.h"
 #include "core/schedule/schedulers.h"
@@ -102,7 +103,7 @@ std::vector<NodeId> longestFirst(const Estimator& estimate, const Clustering& cl
             std::accumulate(cluster.begin(), cluster.end(), 0.0, [&](double sum, TaskId t) { return sum + mean[t.index()]; }));
     std::vector<std::size_t> order(work.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
-    std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return work[a] > work[b]; });
+    stableSort(order, [&](std::size_t a, std::size_t b) { return work[a] > work[b]; });
     std::vector<NodeId> nodeOf(work.size());
     std::vector<Time> load(estimate.platform().nodeCount());
     for (const std::size_t cluster : order) {

@@ -58,7 +58,7 @@ private:
     void sortEqual(std::size_t first, std::size_t last) {
         std::vector<std::pair<std::vector<double>, TaskId>> lists;
         for (std::size_t i = first; i < last; ++i) lists.emplace_back(descendants(order_[i]), order_[i]);
-        std::sort(lists.begin(), lists.end());
+        stableSort(lists);
         for (std::size_t i = first; i < last; ++i) order_[i] = lists[i - first].second;
     }
 

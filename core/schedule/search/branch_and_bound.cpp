@@ -15,6 +15,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/rng.h"
+#include "core/base/stable_sort.h"
 #include "core/schedule/search/exact_state.h"
 #include "core/schedule/planning/gang_index.h"
 #include "core/schedule/rehearsal.h"
@@ -203,7 +204,7 @@ private:
             best = std::move(rehearsal.placements);
             heuristic_ = std::move(heuristic);
         }
-        std::stable_sort(best.begin(), best.end(), [](const Placement& a, const Placement& b) { return a.start < b.start; });
+        stableSort(best, [](const Placement& a, const Placement& b) { return a.start < b.start; });
         std::vector<std::pair<TaskId, NodeId>> order;
         for (const Placement& placement : best)  // one for each part of a task
             if (order.empty() || order.back().first != placement.task) order.emplace_back(placement.task, placement.node);

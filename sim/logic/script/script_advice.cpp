@@ -1,12 +1,12 @@
 #include "sim/logic/script/script_advice.h"
 
-#include <algorithm>
 #include <charconv>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "core/base/nearest.h"
+#include "core/base/stable_sort.h"
 #include "sim/logic/script/script_values.h"
 
 namespace loom::script {
@@ -84,7 +84,7 @@ std::vector<std::string> functionsOf(const std::string& table) {
     lua_getglobal(state.get(), table.c_str());
     for (lua_pushnil(state.get()); lua_next(state.get(), -2) != 0; lua_pop(state.get(), 1))
         names.emplace_back(lua_tostring(state.get(), -2));
-    std::ranges::sort(names);
+    stableSort(names);
     return names;
 }
 

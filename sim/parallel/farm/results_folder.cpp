@@ -1,10 +1,10 @@
 #include "sim/parallel/farm/results_folder.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <system_error>
 
 #include "core/base/hash.h"
+#include "core/base/stable_sort.h"
 #include "core/base/trim.h"
 #include "core/io/text/lines.h"
 
@@ -41,7 +41,7 @@ std::vector<std::string> resultsFilesAt(const std::string& path) {
     for (std::filesystem::directory_iterator each(path, failed), end; !failed && each != end; each.increment(failed))
         if (std::error_code gone; each->path().extension() == kResultsEnding && each->is_regular_file(gone))
             files.push_back(each->path().string());
-    std::sort(files.begin(), files.end());
+    stableSort(files);
     return files;
 }
 

@@ -1,12 +1,12 @@
 #include "sim/parallel/farm/study.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <string_view>
 #include <system_error>
 
 #include "core/base/hash.h"
+#include "core/base/stable_sort.h"
 #include "core/scenario/workload/named_files.h"
 
 namespace loom {
@@ -29,7 +29,7 @@ void hashInputContent(const std::string& path, Hasher& hasher) {
     std::error_code failed;
     for (std::filesystem::directory_iterator each(path, failed), end; !failed && each != end; each.increment(failed))
         files.push_back(each->path());
-    std::sort(files.begin(), files.end());
+    stableSort(files);
     for (const std::filesystem::path& file : files) hashFileContent(file, hasher);
 }
 

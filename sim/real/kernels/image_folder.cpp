@@ -1,8 +1,8 @@
 // Image files of a folder, decoded with stb_image.
-#include <algorithm>
 #include <filesystem>
 
 #include "core/base/file.h"
+#include "core/base/stable_sort.h"
 #include "core/scenario/workload/named_files.h"
 #include "sim/real/kernels/image_set.h"
 
@@ -89,7 +89,7 @@ Result<std::vector<std::string>> listImages(const std::string& path) {
     }
     if (error) return Error{path, {}, Message("cannot list the folder: %1", {error.message()})};
     if (files.empty()) return Error{path, {}, Message("no PNG, JPEG, BMP, GIF, PPM or PGM file in this folder")};
-    std::sort(files.begin(), files.end());
+    stableSort(files);
     return files;
 }
 

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "sim/real/kernels/onnx_tensor.h"
 #include "sim/real/kernels/protobuf_wire.h"
 
@@ -96,7 +97,7 @@ Result<OnnxSummary> probeOnnx(std::string_view bytes) {
         }
     });
     if (!outer || !sound) return failure("the ONNX model's graph is damaged");
-    std::sort(weights.begin(), weights.end());
+    stableSort(weights);
     ranges::erase_if(inputs, [&](const Input& i) { return std::binary_search(weights.begin(), weights.end(), i.name); });
     if (summary.nodes == 0) return failure("the ONNX model has no operators");
     if (inputs.size() != 1)

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "sim/logic/script/script_values.h"
 
 namespace loom {
@@ -57,7 +58,7 @@ int leaderOfItem(const BoardCall& call) {
     labels.clear();
     for (const BoardVote& vote : call.votes()) labels.push_back(vote.label);
     if (labels.empty()) return 0;
-    std::ranges::sort(labels);
+    stableSort(labels);
     Label leader = 0;
     std::ptrdiff_t most = 0, next = 0;
     for (auto from = labels.begin(); from != labels.end();) {

@@ -83,8 +83,8 @@ std::vector<std::uint32_t> LabelFigures::sortedWorkers(const StudiedLabels& labe
     if (order == "worst") greatestFirst([](const WorkerResult& worker) { return -worker.accuracy.high; });
     if (order == "answers") greatestFirst([](const WorkerResult& worker) { return worker.answers; });
     if (order == "name")
-        std::ranges::sort(workers, namedBefore,
-                          [&](std::uint32_t worker) -> std::string_view { return labels.set.workers[worker].name; });
+        stableSort(workers, namedBefore,
+                   [&](std::uint32_t worker) -> std::string_view { return labels.set.workers[worker].name; });
     if (const auto label = static_cast<Label>(order.section('-', 1).toUInt() - 1); label < labels.set.classes.size())
         greatestFirst([label](const WorkerResult& worker) { return worker.confusion.chance(label, label); });
     workers.resize(std::min(workers.size(), kMaxWorkerRows));

@@ -1,7 +1,6 @@
 #include "core/domains/programs/script/lua_invariants.h"
 
-#include <algorithm>
-
+#include "core/base/stable_sort.h"
 #include "core/domains/programs/json_body.h"
 #include "core/domains/programs/script/lua_api.h"
 #include "core/domains/programs/script/lua_program.h"
@@ -37,7 +36,7 @@ public:
         if (!opened) return opened.error();
         sandbox_ = std::move(*opened);
         if (Status ran = run(collect); !ran) return ran;
-        std::sort(names_.begin(), names_.end());
+        stableSort(names_);
         if (isWellFormed_ && (isDeclared || !names_.empty())) return Done{};
         return failure("%select{the file must return|'invariants' must be}1 a table of functions by name", {isDeclared}).in(file);
     }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/estimator.h"
 #include "core/model/cost/places.h"
@@ -38,7 +39,7 @@ public:
             factors_.push_back(pace == Pace::highest ? highestFactor(platform.node(node).speedProfile) : 1);
             if (platform.computes(node)) byFallingSpeed_.push_back(node);
         }
-        std::stable_sort(byFallingSpeed_.begin(), byFallingSpeed_.end(), [&](NodeId a, NodeId b) { return speedOf(a) > speedOf(b); });
+        stableSort(byFallingSpeed_, [&](NodeId a, NodeId b) { return speedOf(a) > speedOf(b); });
         if (!hasDeviceModel_) return;
         std::ranges::unique_copy(byFallingSpeed_, std::back_inserter(unlike_), [&](NodeId a, NodeId b) {
             return factors_[a.index()] == factors_[b.index()] && computeAlike(platform.node(a), platform.node(b));

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/domains/storage/storage_layout.h"
 #include "core/domains/storage/storage_records.h"
 #include "core/systems/system_flows.h"
@@ -93,7 +94,7 @@ std::vector<LinkCourse> busiestLinks(const Run& run, std::size_t most) {
     std::vector<LinkId> links;
     for (std::size_t l = 0; l < uses.size(); ++l)
         if (uses[l].peak > 0) links.emplace_back(l);
-    std::stable_sort(links.begin(), links.end(),
+    stableSort(links,
                      [&](LinkId a, LinkId b) { return uses[a.index()].busySeconds > uses[b.index()].busySeconds; });
     links.resize(std::min(links.size(), most));
     std::vector<StepBuilder> steps(links.size());
