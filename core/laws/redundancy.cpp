@@ -32,7 +32,7 @@ void addNextAnswer(const Voters& voters, const VoteCounts& votes, double chance,
         VoteCounts after = votes;
         ++after.answers;
         change(after);
-        stableSort(after.wrong, std::greater<>());
+        std::ranges::sort(after.wrong, std::greater<>());
         next[std::move(after)] += chance * share;
     };
     add(voters.accuracy, [](VoteCounts& after) { ++after.right; });

@@ -154,6 +154,8 @@ const std::vector<Ban>& generalBans() {
         {Pattern("\\b(TODO|FIXME|XXX)\\b"), "unfinished business", {"tests/tidy/"}},
         {Pattern("using namespace std\\b"), "using namespace std", {"tests/tidy/"}},
         {Pattern("/(work|root|tmp|home)/[a-z]"), "a path of some machine", {"tests/tidy/"}},
+        {Pattern("std::function<"), "std::function, which compiles slowly; use Function",
+         {"core/base/function.h", "core/include/", "sim/api/", "tests/"}},
         // The exceptions of the following rules may only shrink.
         {Pattern("_cast<(const )?(Crowd|Dask|DataParallel|Gang|MapReduce|Megatron|Mpi|Pregel|Ray|Spark)Plan\\b"),
          "a cast to the plan of one system; ask the traits of SystemPlan", {"core/systems/", "sim/systems/", "sim/real/ranks/machine_scenario.cpp", "tests/"}},

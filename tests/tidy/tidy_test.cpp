@@ -208,6 +208,7 @@ INSTANTIATE_TEST_SUITE_P(All, TidyRules,
                                          RuleCase{"core/a.cpp", "app/a.cpp", "int x = rand();"},
                                          RuleCase{"core/a.cpp", "app/a.cpp", "std::uniform_int_distribution<int> d;"},
                                          RuleCase{"core/a.cpp", "app/a.cpp", "std::unordered_map<int, int> m;\nfor (auto& x : m) use(x);"},
+                                         RuleCase{"app/a.cpp", "core/include/a.h", "std::function<void()> work;"},
                                          RuleCase{"app/a.cpp", "tests/tidy/a.cpp", "// TODO later"}));
 
 TEST(Tidy, LongFilesAreFound) {

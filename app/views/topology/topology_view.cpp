@@ -14,7 +14,6 @@
 #include "app/views/canvas/trouble_text.h"
 #include "app/views/topology/heat_scale.h"
 #include "core/base/ranges.h"
-#include "core/base/stable_sort.h"
 
 namespace loom {
 
@@ -132,7 +131,7 @@ std::vector<LinkId> TopologyView::repairLinks() const {
     const FailureHistory& history = state()->failures();
     if (history.blocksAfter(state()->replay()->position()) == nullptr) return links;
     for (const auto& [ends, streams] : history.repairs()) platform_->route(ends.first, ends.second, links);
-    stableSort(links);
+    std::ranges::sort(links);
     links.erase(std::unique(links.begin(), links.end()), links.end());
     return links;
 }

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/base/stable_sort.h"
 #include "core/io/text/lines.h"
 
 namespace loom {
@@ -31,7 +30,7 @@ void AccountingLog::addHost(LoggedJob& job, std::string_view host) {
 void AccountingLog::add(LoggedJob job) {
     if (std::isnan(job.start)) return unstarted_.add(job.name);
     if (job.finish < job.start) return draft_.fail(job.name, Message("the job ends before it starts"));
-    stableSort(job.hosts);
+    std::ranges::sort(job.hosts);
     job.hosts.erase(std::unique(job.hosts.begin(), job.hosts.end()), job.hosts.end());
     if (!job.hosts.empty()) job.nodes = static_cast<double>(job.hosts.size());
     job.kind = !job.kind.empty() ? kindOfName(job.kind) : !job.queue.empty() ? "queue " + job.queue : "job";

@@ -163,7 +163,7 @@ private:
             }
         for (const auto& [label, weight] : weights)
             (label == plan_.truthOf(item) ? votes.right : votes.wrong.emplace_back()) = weight;
-        stableSort(votes.wrong, std::greater<>());
+        std::ranges::sort(votes.wrong, std::greater<>());
         return votes;
     }
 

@@ -7,7 +7,6 @@
 #include <string>
 
 #include "core/base/ranges.h"
-#include "core/base/stable_sort.h"
 #include "sim/logic/script/script_values.h"
 
 namespace loom {
@@ -58,7 +57,7 @@ int leaderOfItem(const BoardCall& call) {
     labels.clear();
     for (const BoardVote& vote : call.votes()) labels.push_back(vote.label);
     if (labels.empty()) return 0;
-    stableSort(labels);
+    std::ranges::sort(labels);
     Label leader = 0;
     std::ptrdiff_t most = 0, next = 0;
     for (auto from = labels.begin(); from != labels.end();) {
