@@ -65,7 +65,7 @@ Episode::Episode(Layout layout, Recording recording)
         serve();
         return std::move(fibers_->caller);
     };
-    fibers_->enter([&] {
+    fibers_->enter([&] {  // Boost visits the new stack once while it creates a fiber
         fibers_->own =
             boost::context::fiber(std::allocator_arg, boost::context::protected_fixedsize_stack(kFiberStackBytes), body);
     });

@@ -32,7 +32,7 @@ protected:
 
     [[noreturn]] static void throwEmptyCall();
 
-    union Storage {
+    union [[gnu::may_alias]] Storage {
         void* heap;
         unsigned char bytes[2 * sizeof(void*)];
     };
@@ -48,7 +48,7 @@ protected:
     }
 
     mutable Storage storage_{};  // a const Function may call a mutable lambda
-    Call call_ = nullptr;        // it has the signature of Function::call
+    Call call_ = nullptr;        // Function::call, which is cast back to its own type before a call
     Manage manage_ = nullptr;    // null unless the target is on the heap
 };
 

@@ -14,7 +14,7 @@ namespace {
 // Whether an axis sets `key` or something in it.
 bool sets(const SweepPlan& plan, const std::string& key) {
     return ranges::any_of(plan.axes,
-                       [&](const Axis& axis) { return axis.path == key || axis.path.rfind(key + ".", 0) == 0; });
+                          [&](const Axis& axis) { return axis.path == key || axis.path.rfind(key + ".", 0) == 0; });
 }
 
 // Whether the axis sets a scheduler or a parameter of one. Where it lives and how long it takes goes with any.

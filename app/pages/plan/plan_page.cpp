@@ -289,10 +289,10 @@ void PlanPage::showKeptAnswer() {
     const std::optional<std::size_t> column = isJudged ? columnOfKeptAnswer(*answer, sentence) : std::nullopt;
     const bool outdated = isJudged && !column;
     kept_->setForegroundRole(outdated ? QPalette::BrightText : QPalette::PlaceholderText);
-    // The scenario holds a finished sentence, so only the present answer can be said in another language. It stands for the kept
-    // one if that still holds and does not come from other seeds, which give another interval. A Chinese one has the full stop
-    // U+3002.
+    // A Chinese sentence has the full stop U+3002.
     const bool isInOwnLanguage = sentence.contains(QChar(0x3002)) == (QLocale().language() == QLocale::Chinese);
+    // The scenario holds a finished sentence, which cannot be translated. The present answer is shown in its place if both agree
+    // and have the same seeds; other seeds give another interval.
     const bool isRestated = column && !planner_->keptOtherSeeds();
     const QString quoted = isInOwnLanguage ? sentence.left(300)
                            : isRestated    ? sentenceToKeep(*answer, *column)

@@ -35,7 +35,7 @@ double NetworkMoment::utilisation(LinkId link) const {
 
 const FlowShare* NetworkMoment::find(const TransferKey& transfer) const {
     const auto found = ranges::find_if(network.flows,
-                                    [&](const FlowShare& flow) { return transfer.names(flow.transfer); });
+                                       [&](const FlowShare& flow) { return transfer.names(flow.transfer); });
     return found == network.flows.end() ? nullptr : &*found;
 }
 

@@ -105,7 +105,7 @@ void RunList::followQuestion(const Model& model) {
 
 const RunEntry* RunList::byModel(const Model& model) const {
     const auto found = ranges::find_if(entries_,
-                                    [&](const RunEntry& e) { return e.run && e.model == model && e.run->world == WorldKind::simulated; });
+                                       [&](const RunEntry& e) { return e.run && e.model == model && e.run->world == WorldKind::simulated; });
     return found == entries_.end() ? nullptr : &*found;
 }
 

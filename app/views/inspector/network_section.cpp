@@ -104,11 +104,11 @@ NetworkSection::Words NetworkSection::linkWords() const {
             facts.add(tr("Bandwidth now"), bandwidth > 0 ? quantityText(bandwidth, Dimension::bandwidth) : tr("down"));
         facts.add(tr("Load now"), quantityText(load, Dimension::bandwidth) + QStringLiteral(" · ") + percent(now->utilisation(link)));
         const auto held = static_cast<int>(ranges::count_if(now->network.flows,
-                                                         [&](const FlowShare& flow) { return flow.bottleneck == link; }));
+                                                            [&](const FlowShare& flow) { return flow.bottleneck == link; }));
         const Platform& platform = *view.run()->scenario->platform;
         const auto crossing = static_cast<std::uint32_t>(
             ranges::count_if(now->network.flows,
-                          [&](const FlowShare& flow) { return !flow.startingUp && crosses(platform, flow.transfer, link); }));
+                             [&](const FlowShare& flow) { return !flow.startingUp && crosses(platform, flow.transfer, link); }));
         const std::uint32_t users = now->network.users[link.index()];
         QString flows = countText(crossing);
         if (users > crossing) flows += QStringLiteral(" · ") + tr("and the return traffic of %n", nullptr, static_cast<int>(users - crossing));

@@ -26,7 +26,7 @@ public:
     explicit NodesByWord(const Platform& platform) : platform_(&platform) {}
     // In ascending order.
     [[nodiscard]] std::span<const NodeId> of(std::string_view word) const;
-    // The node to which `on` pins a task, or none() if it has several words or names several nodes.
+    // The node to which `on` pins a task, or none() unless it is one word that names exactly one node.
     [[nodiscard]] NodeId pinOf(const TaskTerms& terms) const;
     // All words to which a node answers, sorted.
     [[nodiscard]] std::vector<std::string> words() const;

@@ -108,7 +108,7 @@ Status Platform::shareCores(std::uint32_t degree) {
 
 NodeId Platform::find(std::string_view name) const {
     const auto it = ranges::lower_bound(byName_, name,
-                                     [&](NodeId id, std::string_view wanted) { return nodes_[id.index()].name < wanted; });
+                                        [&](NodeId id, std::string_view wanted) { return nodes_[id.index()].name < wanted; });
     return it != byName_.end() && nodes_[it->index()].name == name ? *it : NodeId::none();
 }
 

@@ -81,7 +81,7 @@ void CheckpointStore::thin() {
 
 std::size_t CheckpointStore::indexBefore(std::size_t count) const {
     const auto after = ranges::upper_bound(saved_, count,
-                                        [](std::size_t value, const Saved& saved) { return value < saved.position; });
+                                           [](std::size_t value, const Saved& saved) { return value < saved.position; });
     return static_cast<std::size_t>(after - saved_.begin()) - 1;
 }
 

@@ -1,5 +1,6 @@
 #include "core/schedule/batch/job_queue.h"
 
+#include <algorithm>
 #include <cassert>
 #include <utility>
 

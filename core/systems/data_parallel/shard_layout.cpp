@@ -1,5 +1,7 @@
 #include "core/systems/data_parallel/shard_layout.h"
 
+#include <algorithm>
+
 #include "core/model/platform/gpu_cluster.h"
 
 namespace loom {

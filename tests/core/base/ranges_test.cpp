@@ -4,6 +4,7 @@
 #include <rapidcheck/gtest.h>
 
 #include <algorithm>
+#include <list>
 #include <memory>
 #include <set>
 #include <string>
@@ -42,6 +43,13 @@ RC_GTEST_PROP(Ranges, ErasingAgreesWithTheStandardLibrary, ()) {
     RC_ASSERT(erased == std::erase_if(expectedList, isOdd) + std::erase_if(expectedSet, isOdd));
     RC_ASSERT(list == expectedList);
     RC_ASSERT(set == expectedSet);
+}
+
+TEST(Ranges, ErasingFromAListLeavesTheOtherNodesInPlace) {
+    std::list<int> list{1, 2};
+    const int* second = &list.back();
+    ranges::erase_if(list, [](int number) { return number == 1; });
+    EXPECT_EQ(&list.front(), second);
 }
 
 TEST(Ranges, AMemberIsReadFromAnElementOrThroughAPointer) {

@@ -162,7 +162,7 @@ public:
         : points_(points),
           loopback_(loopback),
           hasChildZones_(ranges::any_of(routes,
-                                     [](const DeclaredRoute& route) { return route.gateways.from != kNoPoint; })),
+                                        [](const DeclaredRoute& route) { return route.gateways.from != kNoPoint; })),
           trees_(points, orderOfMention(points, routes), options.trees),
           edges_(points, std::move(routes), options.weights) {
         if (options.search == GraphSearch::floyd) floyd_ = floydTable(points, edges_);

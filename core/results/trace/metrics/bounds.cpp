@@ -80,7 +80,7 @@ private:
         for (const NodeId node : byFallingSpeed_) {
             const NodeInfo& info = platform_.node(node);
             const auto device = ranges::find_if(info.accelerators,
-                                             [&](const AcceleratorInfo& one) { return one.kind == accelerator; });
+                                                [&](const AcceleratorInfo& one) { return one.kind == accelerator; });
             if (device != info.accelerators.end() &&
                 seen.insert({device->speed, device->bandwidth, factors_[node.index()], info.cores, info.memory, device->count}).second)
                 nodes.push_back(node);

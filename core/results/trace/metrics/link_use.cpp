@@ -95,7 +95,7 @@ std::vector<LinkCourse> busiestLinks(const Run& run, std::size_t most) {
     for (std::size_t l = 0; l < uses.size(); ++l)
         if (uses[l].peak > 0) links.emplace_back(l);
     stableSort(links,
-                     [&](LinkId a, LinkId b) { return uses[a.index()].busySeconds > uses[b.index()].busySeconds; });
+               [&](LinkId a, LinkId b) { return uses[a.index()].busySeconds > uses[b.index()].busySeconds; });
     links.resize(std::min(links.size(), most));
     std::vector<StepBuilder> steps(links.size());
     std::vector<std::uint32_t> open(links.size(), 0);
