@@ -4,8 +4,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/stable_sort.h"
-
 namespace loom::laws {
 
 namespace {
@@ -20,7 +18,7 @@ double oneIngressLink(std::span<const double> compute, std::span<const double> t
         if (transfer[i] == 0) lastEmpty = std::max(lastEmpty, compute[i]);
         else messages.emplace_back(compute[i], transfer[i]);
     }
-    stableSort(messages, [](const auto& a, const auto& b) { return a.first < b.first; });
+    std::stable_sort(messages.begin(), messages.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
     double end = 0;
     for (const auto& [sent, takes] : messages) end = std::max(end, sent) + takes;
     return std::max(end, lastEmpty);

@@ -55,7 +55,8 @@ public:
     [[nodiscard]] const std::vector<NodeId>& byFallingSpeed() const { return byFallingSpeed_; }
 
 private:
-    Time search(TaskId task) {
+    // Not inlined, so that timeOf() stays small enough to be inlined into the loops over all tasks.
+    [[gnu::noinline]] Time search(TaskId task) {
         if (const NodeId only = named_.pinOf(graph_.terms(task)); only.valid() && platform_.computes(only)) return timeOn(task, only);
         if (hasDeviceModel_ && graph_.runtimes(task).empty()) return smallest(task, graph_.terms(task).on.empty() ? unlike_ : byFallingSpeed_);
         if (!graph_.runtimes(task).empty()) return smallest(task, byFallingSpeed_);
