@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <functional>
 #include <new>
+#include <type_traits>
 
 namespace loom {
 
@@ -65,6 +66,13 @@ inline constexpr bool kMayBeEmpty<Function<Signature>> = true;
 template <class Signature>
 inline constexpr bool kMayBeEmpty<std::function<Signature>> = true;
 
+// Whether a function that returns `Returned` may return a `Value`. A function that returns nothing discards it.
+template <class Value, class Returned>
+concept ReturnableAs = __is_same(Returned, void) || __is_same(Value, Returned) ||
+                       requires(Value (&make)(), void (&take)(Returned)) {
+    take(make());
+};
+
 // A null pointer or an empty function of either kind makes it empty. Beware that a std::function made from an empty Function is
 // not.
 template <class Returned, class... Arguments>
@@ -74,7 +82,7 @@ public:
     Function(std::nullptr_t) {}
     template <class Target>
     requires(!__is_same(Target, Function)) && requires(Target& target, Arguments&&... arguments) {
-        static_cast<Returned>(target(static_cast<Arguments&&>(arguments)...));
+        { target(static_cast<Arguments&&>(arguments)...) } -> ReturnableAs<Returned>;
     }
     Function(Target target) {
         if constexpr (kMayBeEmpty<Target>)
@@ -88,7 +96,7 @@ public:
         call_ = reinterpret_cast<Call>(&call<Target>);
     }
     template <class Member, class Class>
-    Function(Member Class::*member) {
+    Function(Member Class::*member) requires std::is_invocable_r_v<Returned, Member Class::*, Arguments...> {
         if (member == nullptr) return;
         *this = [member](Arguments&&... arguments) -> Returned {
             return std::invoke(member, static_cast<Arguments&&>(arguments)...);

@@ -1,5 +1,5 @@
 // The most common algorithms of std::ranges, with the same results. Those check dozens of concepts for each new lambda, which
-// takes longer than compiling the loop. These are plain loops.
+// takes longer than compiling the loop. These are plain loops over a whole range; for two iterators, use std::ranges.
 #pragma once
 
 #include <cstddef>
@@ -41,9 +41,7 @@ template <class Range, class Test, class Key = std::identity>
 
 template <class Range, class Test, class Key = std::identity>
 [[nodiscard]] constexpr bool none_of(Range&& range, Test test, Key key = {}) {
-    for (auto&& element : range)
-        if (ranges::apply(test, ranges::apply(key, element))) return false;
-    return true;
+    return !ranges::any_of(range, std::move(test), std::move(key));
 }
 
 template <class Range, class Test, class Key = std::identity>

@@ -12,6 +12,10 @@ namespace loom::function_test {
 static_assert(std::is_nothrow_move_constructible_v<Function<void()>>);
 static_assert(!std::is_convertible_v<int (*)(std::string), Function<int(int)>>);
 static_assert(!std::is_convertible_v<void (*)(), Function<int()>>);
+static_assert(std::is_convertible_v<int (*)(), Function<void()>>);
+static_assert(std::is_convertible_v<int (*)(), Function<double()>>);
+static_assert(!std::is_convertible_v<int* (*)(), Function<std::unique_ptr<int>()>>, "that conversion is explicit");
+static_assert(!std::is_convertible_v<int std::pair<int, int>::*, Function<int(std::string)>>);
 
 TEST(Function, IsEmptyWithoutATarget) {
     EXPECT_FALSE(Function<int()>());
