@@ -1,4 +1,3 @@
-
 #include "core/base/ranges.h"
 #include "core/schedule/heuristics/parametric.h"
 #include "core/schedule/registry_row.h"

@@ -10,46 +10,52 @@ namespace loom {
 
 namespace {
 
-// Offers `test` each word to which the node answers, until it accepts one. An empty word names nothing, as many nodes have no
-// group.
+// Offers `test` the name and then the node's group and labels, until it accepts one. An empty word names nothing, as many nodes
+// have no group.
 template <class Test>
-bool anyWordOf(const NodeInfo& node, Test test) {
+bool anyWordOf(std::string_view name, const NodeInfo& node, Test test) {
     const auto accepts = [&](std::string_view word) { return !word.empty() && test(word); };
-    if (accepts(node.name) || accepts(node.group)) return true;
+    if (accepts(name) || accepts(node.group)) return true;
     for (const std::string& label : node.labels)
         if (accepts(placeOfLabel(label)) || accepts(label)) return true;
     return false;
 }
 
-}  // namespace
-
-bool answersTo(const NodeInfo& node, std::string_view word) {
-    return anyWordOf(node, [word](std::string_view own) { return own == word; });
-}
-
-std::vector<std::string_view> wordsNaming(const NodeInfo& node) {
+std::vector<std::string_view> distinctWordsOf(std::string_view name, const NodeInfo& node) {
     std::vector<std::string_view> words;
-    anyWordOf(node, [&](std::string_view word) {
+    anyWordOf(name, node, [&](std::string_view word) {
         if (ranges::count(words, word) == 0) words.push_back(word);
         return false;
     });
     return words;
 }
 
+}  // namespace
+
+bool answersTo(const NodeInfo& node, std::string_view word) {
+    return anyWordOf(node.name, node, [word](std::string_view own) { return own == word; });
+}
+
+std::vector<std::string_view> wordsNaming(const NodeInfo& node) { return distinctWordsOf(node.name, node); }
+
+std::vector<std::string_view> groupsOf(const NodeInfo& node) { return distinctWordsOf({}, node); }
+
 bool isNamed(const TaskTerms& terms, const NodeInfo& node) {
     return terms.on.empty() || ranges::any_of(terms.on, [&](const std::string& word) { return answersTo(node, word); });
 }
 
 const NodesByWord::Index& NodesByWord::index() const {
-    if (!index_.empty()) return index_;
+    if (index_) return *index_;
+    Index& built = index_.emplace();
     for (std::size_t n = 0; n < platform_->nodeCount(); ++n)
-        for (const std::string_view word : wordsNaming(platform_->node(NodeId(n)))) index_[word].emplace_back(n);
-    return index_;
+        for (const std::string_view word : wordsOf_(platform_->node(NodeId(n)))) built[word].emplace_back(n);
+    return built;
 }
 
 std::span<const NodeId> NodesByWord::of(std::string_view word) const {
-    const auto found = index().find(word);
-    return found == index_.end() ? std::span<const NodeId>() : found->second;
+    const Index& all = index();
+    const auto found = all.find(word);
+    return found == all.end() ? std::span<const NodeId>() : found->second;
 }
 
 NodeId NodesByWord::pinOf(const TaskTerms& terms) const {

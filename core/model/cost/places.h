@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -15,6 +16,8 @@ namespace loom {
 bool answersTo(const NodeInfo& node, std::string_view word);
 // The words to which the node answers, each once, beginning with its name.
 std::vector<std::string_view> wordsNaming(const NodeInfo& node);
+// The same without the node's name: its group and its labels.
+std::vector<std::string_view> groupsOf(const NodeInfo& node);
 
 // Whether one of `on` names the node, or the task may run anywhere.
 bool isNamed(const TaskTerms& terms, const NodeInfo& node);
@@ -23,7 +26,8 @@ bool isNamed(const TaskTerms& terms, const NodeInfo& node);
 // for one thread. The platform must outlive it.
 class NodesByWord {
 public:
-    explicit NodesByWord(const Platform& platform) : platform_(&platform) {}
+    using WordsOf = std::vector<std::string_view> (*)(const NodeInfo&);
+    explicit NodesByWord(const Platform& platform, WordsOf wordsOf = wordsNaming) : platform_(&platform), wordsOf_(wordsOf) {}
     // In ascending order.
     [[nodiscard]] std::span<const NodeId> of(std::string_view word) const;
     // The node to which `on` pins a task, or none() unless it is one word that names exactly one node.
@@ -36,7 +40,8 @@ private:
     [[nodiscard]] const Index& index() const;
 
     const Platform* platform_;
-    mutable Index index_;
+    WordsOf wordsOf_;
+    mutable std::optional<Index> index_;
 };
 
 // Caches isNamed() for all tasks of a graph. It costs nothing if no task names a node.

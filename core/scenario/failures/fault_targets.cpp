@@ -100,18 +100,6 @@ Result<std::vector<FaultTarget>> FaultTargets::disks(const std::string& names) c
 
 void FaultTargets::index() {
     if (std::exchange(indexed_, true)) return;
-    for (std::size_t n = 0; n < platform_->nodeCount(); ++n) {
-        const auto add = [&](const std::string& word) {
-            std::vector<NodeId>& nodes = members_[word];
-            if (nodes.empty() || nodes.back() != NodeId(n)) nodes.emplace_back(n);
-        };
-        const NodeInfo& node = platform_->node(NodeId(n));
-        if (!node.group.empty()) add(node.group);
-        for (const std::string& label : node.labels) {
-            add(label);
-            add(std::string(placeOfLabel(label)));
-        }
-    }
     const Topology& topology = platform_->topology();
     for (std::uint32_t v = 0; v < topology.vertices.size(); ++v) vertices_.emplace(topology.vertices[v].name, v);
     linksAt_.resize(topology.vertices.size());
@@ -140,7 +128,7 @@ std::vector<std::string> FaultTargets::allPlaces(FaultScope scope) const {
 Result<std::vector<FaultTarget>> FaultTargets::places(FaultScope scope, const std::string& names) {
     index();
     std::vector<FaultTarget> targets;
-    const bool one = members_.contains(names) || ranges::count(plan_->domains, names, &FaultDomain::name) > 0;
+    const bool one = !members_.of(names).empty() || ranges::count(plan_->domains, names, &FaultDomain::name) > 0;
     for (const std::string& name : one ? std::vector{names} : names == "*" ? allPlaces(scope) : faultWords(names)) {
         Result<FaultTarget> target = place(scope, name);
         if (!target) return target.error();
@@ -160,8 +148,8 @@ Result<FaultTarget> FaultTargets::place(FaultScope scope, const std::string& nam
         Result<std::vector<NodeId>> nodes = faultNodes(domain->nodes, *platform_);
         if (!nodes) return nodes.error();
         target.nodes = std::move(*nodes);
-    } else if (const auto members = members_.find(name); members != members_.end()) {
-        target.nodes = members->second;
+    } else if (const std::span<const NodeId> members = members_.of(name); !members.empty()) {
+        target.nodes.assign(members.begin(), members.end());
     } else {
         std::vector<std::string> known = allPlaces(scope);
         if (known.empty())

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/model/cost/places.h"
 #include "core/model/graph/task_graph.h"
 #include "core/model/platform/link_names.h"
 #include "core/model/platform/platform.h"
@@ -58,10 +59,10 @@ private:
     const FailurePlan* plan_;
     const Platform* platform_;
     std::optional<LinkNames> linkNames_;
+    NodesByWord members_{*platform_, groupsOf};
     bool indexed_ = false;
-    std::map<std::string, std::vector<NodeId>> members_;  // by group and label
-    std::map<std::string, std::uint32_t> vertices_;       // the topology's vertices by name
-    std::vector<std::vector<LinkId>> linksAt_;            // by vertex
+    std::map<std::string, std::uint32_t> vertices_;  // the topology's vertices by name
+    std::vector<std::vector<LinkId>> linksAt_;       // by vertex
 };
 
 // A one-off FaultTargets::find().

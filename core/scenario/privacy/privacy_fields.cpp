@@ -1,4 +1,3 @@
-
 #include "core/base/ranges.h"
 #include "core/scenario/privacy/privacy_file.h"
 

@@ -15,6 +15,10 @@ namespace loom {
 
 namespace {
 
+std::vector<std::string_view> wordsNamingWorker(const NodeInfo& node) {
+    return node.cores > 0 ? wordsNaming(node) : std::vector<std::string_view>();
+}
+
 class TaskRestricter {
 public:
     TaskRestricter(const Scenario& scenario, const Residency& residency)
@@ -24,8 +28,6 @@ public:
           residency_(residency) {
         for (std::size_t n = 0; n < platform_.nodeCount(); ++n)
             if (platform_.computes(NodeId(n))) workers_.emplace_back(n);
-        for (const NodeId node : workers_)
-            for (const std::string_view word : wordsNaming(platform_.node(node))) answering_[word].push_back(node);
     }
 
     // `firstTask` is the id of the graph's first task in Scenario::graph.
@@ -107,15 +109,15 @@ private:
             if (!left[node.index()]) continue;
             std::string_view widest;
             for (const std::string_view word : wordsNaming(platform_.node(node))) {
-                const std::vector<NodeId>& nodes = answering_.at(word);
-                if (!widest.empty() && nodes.size() <= answering_.at(widest).size()) continue;
+                const std::span<const NodeId> nodes = answering_.of(word);
+                if (!widest.empty() && nodes.size() <= answering_.of(widest).size()) continue;
                 if (ranges::all_of(nodes, [&](NodeId each) { return allowed[each.index()]; })) widest = word;
             }
             if (widest.empty())
                 return failureAt("privacy", "'%1' names both a node and a group or label of other nodes; rename the node",
                                  {platform_.node(node).name});
             words.emplace_back(widest);
-            for (const NodeId each : answering_.at(widest)) left[each.index()] = false;
+            for (const NodeId each : answering_.of(widest)) left[each.index()] = false;
         }
         return Done{};
     }
@@ -125,7 +127,7 @@ private:
     const Platform& platform_;
     const Residency& residency_;
     std::vector<NodeId> workers_;
-    std::map<std::string_view, std::vector<NodeId>> answering_;  // the workers that answer to each word
+    NodesByWord answering_{platform_, wordsNamingWorker};
 };
 
 // Some formats have dependencies but no data, and their users would expect the rules to spread along them.

@@ -85,6 +85,14 @@ TEST(Places, ANodeAnswersToItsNameItsLabelsAndItsGroup) {
     EXPECT_EQ(answering(""), "");  // d has no group, which is not a name
 }
 
+TEST(Places, AnIndexOfGroupsLeavesOutTheNamesOfNodes) {
+    const Platform platform = labelled();
+    const NodesByWord grouped(platform, groupsOf);
+    EXPECT_TRUE(grouped.of("c").empty());
+    EXPECT_EQ(grouped.of("ssd").size(), 2U);
+    EXPECT_EQ(grouped.of("rack0").size(), 2U);
+}
+
 TEST(Places, ANamePinsATaskUnlessItIsAlsoAGroupOrALabel) {
     std::vector<NodeInfo> nodes(3);
     nodes[0].name = nodes[2].group = "a";
