@@ -30,7 +30,6 @@ Playback::Playback(ViewState* state, QObject* parent) : QObject(parent), state_(
     connect(&timer_, &QTimer::timeout, this, &Playback::tick);
     connect(state_, &ViewState::runChanged, this, [this] {
         seenRecords_ = state_->run() ? state_->run()->trace->size() : 0;
-        seenEnd_ = state_->end();
         watch();
         emit speedChanged();
     });
@@ -82,10 +81,7 @@ void Playback::noticeGrowth() {
     if (const int pause = simulates ? kGrowingFramePause : kFramePause; pause != timer_.interval()) timer_.setInterval(pause);
     if (records == seenRecords_) return;
     seenRecords_ = records;
-    const bool fitted = state_->rangeBegin() == Time::zero() && state_->rangeEnd() == seenEnd_;
-    seenEnd_ = state_->end();
     state_->announceGrowth();
-    if (fitted) state_->fitRange();
     emit speedChanged();
 }
 

@@ -65,7 +65,6 @@ private:
     bool playing_ = false;
     int gear_ = 0;
     std::size_t seenRecords_ = 0;
-    Time seenEnd_;
 };
 
 }  // namespace loom

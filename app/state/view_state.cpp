@@ -33,7 +33,7 @@ void ViewState::setRun(RunPtr run) {
     arrived_ = true;
     if (replay_) travel(kSlice);
     rangeBegin_ = Time::zero();
-    rangeEnd_ = end();
+    rangeEnd_ = knownEnd_ = end();
     emit runChanged();
     emit rangeChanged();
     emit selectionChanged();
@@ -63,7 +63,13 @@ void ViewState::setRecorded(RunPtr recorded) {
     if (cursor_ > end()) setCursor(end());
 }
 
-void ViewState::announceGrowth() { emit runGrew(); }
+void ViewState::announceGrowth() {
+    if (rangeBegin_ == Time::zero() && rangeEnd_ >= knownEnd_)
+        fitRange();
+    else
+        knownEnd_ = end();
+    emit runGrew();
+}
 
 void ViewState::setCursor(Time time) {
     time = std::clamp(time, Time::zero(), end());
@@ -110,7 +116,10 @@ void ViewState::setRange(Time begin, Time end) {
     emit rangeChanged();
 }
 
-void ViewState::fitRange() { setRange(Time::zero(), end()); }
+void ViewState::fitRange() {
+    knownEnd_ = end();
+    setRange(Time::zero(), knownEnd_);
+}
 
 void ViewState::setInterval(std::optional<TimeInterval> interval) {
     if (interval_ == interval) return;

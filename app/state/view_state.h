@@ -63,7 +63,8 @@ public:
     // that showed everything still does.
     [[nodiscard]] const RunPtr& recorded() const { return recorded_; }
     void setRecorded(RunPtr recorded);
-    // Tells the views that the trace of the run has grown (called by the frame tick while the engine writes).
+    // Tells the views that the trace of the run has grown (called by the frame tick while the engine writes). The range
+    // follows unless the user has zoomed in.
     void announceGrowth();
 
     // The moment every view shows, and the state of the run there.
@@ -143,6 +144,7 @@ private:
     CatchUp journey_;
     Time rangeBegin_;
     Time rangeEnd_;
+    Time knownEnd_;  // end() as it was last read for the range; the engine's thread may have moved it since
     std::optional<TimeInterval> interval_;
     std::vector<Bookmark> bookmarks_;
     Selection selection_, hovered_;

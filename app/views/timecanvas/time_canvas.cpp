@@ -21,11 +21,7 @@
 namespace loom {
 
 TimeCanvas::TimeCanvas(ViewState* state, const TimeSource* source, QWidget* parent)
-    : RunCanvas(state, parent),
-      view_(*this, source),
-      pointer_(*this, view_),
-      scrollBar_(new QScrollBar(Qt::Vertical, this)),
-      knownEnd_(state->end()) {
+    : RunCanvas(state, parent), view_(*this, source), pointer_(*this, view_), scrollBar_(new QScrollBar(Qt::Vertical, this)) {
     setObjectName(QStringLiteral("timeCanvas"));
     setZoomable(true);
     scrollBar_->setAccessibleName(tr("Rows"));
@@ -34,8 +30,6 @@ TimeCanvas::TimeCanvas(ViewState* state, const TimeSource* source, QWidget* pare
     scrollBar_->hide();
     connect(scrollBar_, &QScrollBar::valueChanged, this,
             [this](int value) { view_.scrollBy(value - view_.layoutFor(size()).scroll); });
-    connect(state, &ViewState::runChanged, this, [this, state] { knownEnd_ = state->end(); });
-    connect(state, &ViewState::runGrew, this, &TimeCanvas::followGrowth);
     connect(state, &ViewState::rangeChanged, this, [this] { view_.dropScene(); });
     connect(state, &ViewState::bookmarksChanged, this, &TimeCanvas::refresh);
     connect(state, &ViewState::intervalChanged, this, [this] {
@@ -54,12 +48,6 @@ void TimeCanvas::refresh() {
 void TimeCanvas::changeEvent(QEvent* event) {
     if (event->type() == QEvent::FontChange || event->type() == QEvent::LanguageChange) refresh();
     RunCanvas::changeEvent(event);
-}
-
-// The range follows a growing run unless the user has zoomed in.
-void TimeCanvas::followGrowth() {
-    if (state()->rangeBegin() == Time::zero() && state()->rangeEnd() >= knownEnd_) state()->fitRange();
-    knownEnd_ = state()->end();
 }
 
 void TimeCanvas::setEmptyText(const QString& text) {

@@ -94,7 +94,6 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void followGrowth();
     void showScrollBarAndNotice();
     [[nodiscard]] TimeItem twinItem(int row) const;
     [[nodiscard]] std::optional<Bookmark> bookmarkAtCursor() const;
@@ -106,7 +105,6 @@ private:
     TimePointer pointer_;
     QScrollBar* scrollBar_;
     QString emptyText_;
-    Time knownEnd_;                      // the end of the run when it last grew
     int twinRow_ = -1;                   // the row chosen last; several rows may stand for one thing
     mutable QStringList intervalLines_;  // made on demand
 };

@@ -195,6 +195,27 @@ private slots:
         }
         QVERIFY(seen > 10);
     }
+
+    // The engine's thread may add records while the views hear of the new run.
+    void rangeFollowsARunThatGrewAsItWasSet() {
+        auto growing = std::make_shared<Run>(*test::choleskyRun());
+        const auto whole = std::exchange(growing->trace, std::make_shared<Trace>());
+        const auto growTo = [&](std::size_t size) {
+            while (growing->trace->size() < size) growing->trace->append((*whole)[growing->trace->size()]);
+        };
+        growTo(whole->size() / 3);
+        ViewState state;
+        connect(&state, &ViewState::runChanged, this, [&] { growTo(whole->size() / 2); });
+        state.setRun(growing);
+        QVERIFY(state.rangeEnd() < state.end());
+        state.announceGrowth();
+        QCOMPARE(state.rangeEnd(), state.end());
+        const Time zoomed = Time::fromSeconds(state.end().seconds() / 2);
+        state.setRange(Time::zero(), zoomed);
+        growTo(whole->size());
+        state.announceGrowth();
+        QCOMPARE(state.rangeEnd(), zoomed);
+    }
 };
 
 LOOM_QT_TEST(TestLongRun)
