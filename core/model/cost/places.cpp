@@ -38,7 +38,7 @@ bool answersTo(const NodeInfo& node, std::string_view word) {
 
 std::vector<std::string_view> wordsNaming(const NodeInfo& node) { return distinctWordsOf(node.name, node); }
 
-std::vector<std::string_view> groupsOf(const NodeInfo& node) { return distinctWordsOf({}, node); }
+std::vector<std::string_view> groupAndLabelsOf(const NodeInfo& node) { return distinctWordsOf({}, node); }
 
 bool isNamed(const TaskTerms& terms, const NodeInfo& node) {
     return terms.on.empty() || ranges::any_of(terms.on, [&](const std::string& word) { return answersTo(node, word); });

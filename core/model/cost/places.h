@@ -16,8 +16,8 @@ namespace loom {
 bool answersTo(const NodeInfo& node, std::string_view word);
 // The words to which the node answers, each once, beginning with its name.
 std::vector<std::string_view> wordsNaming(const NodeInfo& node);
-// The same without the node's name: its group and its labels.
-std::vector<std::string_view> groupsOf(const NodeInfo& node);
+// The same without the node's name.
+std::vector<std::string_view> groupAndLabelsOf(const NodeInfo& node);
 
 // Whether one of `on` names the node, or the task may run anywhere.
 bool isNamed(const TaskTerms& terms, const NodeInfo& node);
@@ -26,6 +26,7 @@ bool isNamed(const TaskTerms& terms, const NodeInfo& node);
 // for one thread. The platform must outlive it.
 class NodesByWord {
 public:
+    // Returns the words by which a node is found. They must point into the node, as the index keeps them.
     using WordsOf = std::vector<std::string_view> (*)(const NodeInfo&);
     explicit NodesByWord(const Platform& platform, WordsOf wordsOf = wordsNaming) : platform_(&platform), wordsOf_(wordsOf) {}
     // In ascending order.

@@ -59,7 +59,7 @@ private:
     const FailurePlan* plan_;
     const Platform* platform_;
     std::optional<LinkNames> linkNames_;
-    NodesByWord members_{*platform_, groupsOf};
+    NodesByWord members_{*platform_, groupAndLabelsOf};
     bool indexed_ = false;
     std::map<std::string, std::uint32_t> vertices_;  // the topology's vertices by name
     std::vector<std::vector<LinkId>> linksAt_;       // by vertex

@@ -87,7 +87,7 @@ TEST(Places, ANodeAnswersToItsNameItsLabelsAndItsGroup) {
 
 TEST(Places, AnIndexOfGroupsLeavesOutTheNamesOfNodes) {
     const Platform platform = labelled();
-    const NodesByWord grouped(platform, groupsOf);
+    const NodesByWord grouped(platform, groupAndLabelsOf);
     EXPECT_TRUE(grouped.of("c").empty());
     EXPECT_EQ(grouped.of("ssd").size(), 2U);
     EXPECT_EQ(grouped.of("rack0").size(), 2U);
