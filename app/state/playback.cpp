@@ -29,7 +29,8 @@ Playback::Playback(ViewState* state, QObject* parent) : QObject(parent), state_(
     timer_.setTimerType(Qt::PreciseTimer);
     connect(&timer_, &QTimer::timeout, this, &Playback::tick);
     connect(state_, &ViewState::runChanged, this, [this] {
-        seenRecords_ = state_->run() ? state_->run()->trace->size() : 0;
+        // A run that still grows may have done so since its range was set, so the next tick announces it.
+        seenRecords_ = state_->run() && runEnded() ? state_->run()->trace->size() : 0;
         watch();
         emit speedChanged();
     });
