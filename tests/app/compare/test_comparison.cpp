@@ -49,6 +49,7 @@ private slots:
         studio_->adopt(test::contendedScenario("unshared"), {});
         QVERIFY(test::waitForRun(*studio_));
         studio_->playback().setPlaying(false);
+        studio_->view().setCursor(Time::zero());  // a slow run has begun to play
     }
     void cleanup() { studio_.reset(); }
 
