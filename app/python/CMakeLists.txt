@@ -46,6 +46,7 @@ if(LOOM_SANITIZE STREQUAL thread)
 endif()
 target_link_libraries(loom_python PRIVATE loom_sim loom_options pybind11::headers Boost::context)
 target_link_options(loom_python PRIVATE LINKER:--version-script=${CMAKE_CURRENT_SOURCE_DIR}/exports.map)
+target_link_options(loom_python PRIVATE LINKER:--wrap=__cxa_atexit)  # static_objects.cpp says why
 if(-O3 IN_LIST LOOM_HOT_LEVEL)
   set(LOOM_COLD_LEVEL -O2)  # every decision of a scheduler in Python passes through here
 endif()
