@@ -13,6 +13,19 @@ if(NOT LOOM_LARGE_UNITS)
 endif()
 add_dependencies(test_app clusterloom clusterloom-gui)
 
+set(annotations ${CMAKE_CURRENT_SOURCE_DIR}/app/support/qt_thread_annotations.cpp)
+add_library(qt_thread_annotations OBJECT EXCLUDE_FROM_ALL ${annotations})  # clang-tidy needs the compile command in every build
+target_link_libraries(qt_thread_annotations PRIVATE Qt6::Core loom_options)
+if(LOOM_SANITIZE STREQUAL thread)
+  # Each line that begins with LOOM_WRAP(symbol, becomes an option --wrap=symbol.
+  file(STRINGS ${annotations} wrapped REGEX "^LOOM_WRAP")
+  list(TRANSFORM wrapped REPLACE "^LOOM_WRAP.([^,]*),.*" "LINKER:--wrap=\\1")
+  target_link_options(qt_thread_annotations INTERFACE ${wrapped})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${annotations})
+  target_link_libraries(test_app PRIVATE qt_thread_annotations)
+  target_link_libraries(clusterloom-gui PRIVATE qt_thread_annotations)
+endif()
+
 foreach(source ${LOOM_GUI_TESTS})
   get_filename_component(name ${source} NAME_WE)
   loom_moc(test_app ${source} ${CMAKE_CURRENT_BINARY_DIR}/${name}.moc -i)

@@ -25,7 +25,7 @@ part() {  # NAME COMMAND...: runs it, keeps how long it took, and goes on when i
 # A test of CTest is a whole file, so the cases are counted from what GoogleTest and Qt Test printed.
 run_tests() {  # PRESET [OPTION...]
   local status=0
-  ctest --preset "$@" --progress -j $(($(nproc) + 1)) || status=$?  # one more than the cores, as some tests mostly wait
+  ctest --progress -j $(($(nproc) + 1)) --preset "$@" || status=$?  # one more than the cores, as some tests mostly wait
   awk '/^\[ +OK \]/ { passed++ } /^\[  SKIPPED \].* ms\)$/ { skipped++ } /^\[  FAILED  \].* ms\)$/ { failed++ }
        /^Totals: / { passed += $2; failed += $4; skipped += $6 }
        END { printf "cases in C++: %d passed, %d failed, %d skipped\n", passed, failed, skipped }' "build/$1/Testing/Temporary/LastTest.log"
@@ -35,6 +35,11 @@ run_tests() {  # PRESET [OPTION...]
 # Under a sanitizer, CI leaves out the long statistical tests.
 run_short_tests() {  # PRESET [OPTION...]
   GTEST_FILTER=-$(grep -v '^#' tests/ci/long_tests.txt | paste -sd:) run_tests "$@"
+}
+
+# Under the thread sanitizer, the window needs all cores to answer before its tests give up.
+run_tests_in_turn() {  # PRESET
+  run_tests "$1" -j 1
 }
 
 run_third_of_short_tests() {  # PRESET
@@ -54,7 +59,7 @@ if [ -n "$ci" ]; then
   part "format and lint" python3 tests/ci/lint.py build/release || true
   if [ -n "${LOOM_ALL:-}" ]; then
     sanitize run_tests asan -DLOOM_GUI=ON -DLOOM_PYTHON=ON -DLOOM_SANITIZE_EXCEPT= || true
-    sanitize run_tests tsan -DLOOM_PYTHON=ON || true
+    sanitize run_tests_in_turn tsan -DLOOM_GUI=ON -DLOOM_PYTHON=ON || true
     part "dev: build" resources/cmake/build.sh dev || true
   else
     sanitize run_third_of_short_tests asan || true

@@ -31,8 +31,8 @@ if(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release)
 elseif(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Debug)
   set(LOOM_HOT_LEVEL -O1)
   set(LOOM_COLD_LEVEL -O0)
-  if(LOOM_SANITIZE STREQUAL thread)
-    set(LOOM_HOT_LEVEL -O0)  # its tests wait for threads more than they compute
+  if(LOOM_SANITIZE STREQUAL thread AND NOT LOOM_GUI)
+    set(LOOM_HOT_LEVEL -O0)  # without the window, its tests wait for threads more than they compute
   endif()
 endif()
 
