@@ -150,6 +150,11 @@ function(loom_unite target)
   list(REMOVE_DUPLICATES names)
   foreach(name ${names})
     set(unit ${CMAKE_CURRENT_BINARY_DIR}/Unity/${name}.cxx)
+    get_source_file_property(taken ${unit} LOOM_TAKEN)
+    if(taken)  # by another target with files in the same folder
+      set(unit ${CMAKE_CURRENT_BINARY_DIR}/Unity/${target}_${name}.cxx)
+    endif()
+    set_source_files_properties(${unit} PROPERTIES LOOM_TAKEN ON)
     file(CONFIGURE OUTPUT ${unit} CONTENT "${${name}_text}" @ONLY)
     if(name MATCHES "_hot$" AND LOOM_HOT_LEVEL)
       # A precompiled header serves one optimisation level.
