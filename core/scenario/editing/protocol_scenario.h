@@ -10,8 +10,6 @@
 
 namespace loom {
 
-inline bool namesInvariantFile(const ProgramSpec& spec) { return !spec.invariants.empty() && spec.invariantSource.empty(); }
-
 // The file `name`, or `inlineSource` if the name is empty, as a scenario file would hold it: UTF-8 with a final newline.
 Result<std::string> readLuaSource(const std::string& baseFolder, const std::string& name, const std::string& inlineSource);
 

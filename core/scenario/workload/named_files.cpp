@@ -13,7 +13,6 @@
 #include "core/import/importer.h"
 #include "core/import/simgrid/simgrid_xml.h"
 #include "core/io/archive/input_file.h"
-#include "core/scenario/editing/protocol_scenario.h"
 #include "core/scenario/system_file.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/workload/workload_sources.h"

@@ -44,5 +44,6 @@ Status checkReplacesNone(const std::string& path, const std::vector<NamedFile>& 
 
 // Whether a program's source is read from the file `run.name`.
 bool namesProgramFile(const ProgramSpec& spec);
+inline bool namesInvariantFile(const ProgramSpec& spec) { return !spec.invariants.empty() && spec.invariantSource.empty(); }
 
 }  // namespace loom
