@@ -56,19 +56,22 @@ void ViewState::setGhost(RunPtr ghost) {
 
 void ViewState::setRecorded(RunPtr recorded) {
     if (recorded_ == recorded) return;
-    const bool all = showsAll();
     recorded_ = std::move(recorded);
     emit recordedChanged();
-    if (all) fitRange();
+    followEnd();
     if (cursor_ > end()) setCursor(end());
 }
 
 void ViewState::announceGrowth() {
-    if (rangeBegin_ == Time::zero() && rangeEnd_ >= knownEnd_)
+    followEnd();
+    emit runGrew();
+}
+
+void ViewState::followEnd() {
+    if (showsAll())
         fitRange();
     else
         knownEnd_ = end();
-    emit runGrew();
 }
 
 void ViewState::setCursor(Time time) {
@@ -104,9 +107,8 @@ Time ViewState::end() const {
 
 void ViewState::setHorizon(Time horizon) {
     if (horizon_ == horizon) return;
-    const bool all = showsAll();
     horizon_ = horizon;
-    if (all) fitRange();
+    followEnd();
 }
 
 void ViewState::setRange(Time begin, Time end) {

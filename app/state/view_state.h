@@ -96,6 +96,10 @@ public:
     [[nodiscard]] Time rangeEnd() const { return rangeEnd_; }
     void setRange(Time begin, Time end);
     void fitRange();
+    // Whether the range holds the whole run, as far as its growth has been announced.
+    [[nodiscard]] bool showsAll() const { return rangeBegin_ == Time::zero() && rangeEnd_ >= knownEnd_; }
+    // Whether it holds no more than that, as after fitRange(). A view may then extend its axis, for example to a baseline's end.
+    [[nodiscard]] bool isFitted() const { return showsAll() && rangeEnd_ == knownEnd_; }
 
     // The stretch whose totals are shown.
     [[nodiscard]] const std::optional<TimeInterval>& interval() const { return interval_; }
@@ -126,7 +130,7 @@ signals:
     void faultRequested(const loom::FaultRequest& request);
 
 private:
-    [[nodiscard]] bool showsAll() const { return rangeBegin_ == Time::zero() && rangeEnd_ >= end(); }
+    void followEnd();
     void travel(std::size_t records);
 
     RunPtr run_;

@@ -43,8 +43,7 @@ void RankSteps::followRanks() {
         const std::optional<TimeInterval> step = timeline_->stepRange();
         if (std::exchange(isFirstRun_, false))
             wantsStep_ = step && ranks->records.end.seconds() > kMaxStepsInSight * (step->end - step->begin).seconds();
-        const bool showsAll = studio.view().rangeBegin() == Time::zero() && studio.view().rangeEnd() >= ranks->records.end;
-        if (wantsStep_ && showsAll && page_.showsScene("timeline")) {
+        if (wantsStep_ && studio.view().showsAll() && page_.showsScene("timeline")) {
             // Until now it has played at the pace of the whole run.
             if (studio.playback().playing()) studio.view().setCursor(Time::zero());
             timeline_->showStep();
@@ -57,7 +56,7 @@ bool RankSteps::showsStep() const {
     const std::optional<TimeInterval> step = timeline_->stepRange();
     const ViewState& view = page_.studio().view();
     return step && (view.rangeEnd() - view.rangeBegin()).seconds() < 1.2 * (step->end - step->begin).seconds() &&
-           (view.rangeBegin() > Time::zero() || view.rangeEnd() < view.end());
+           !view.showsAll();
 }
 
 void RankSteps::showButton() {

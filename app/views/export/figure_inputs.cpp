@@ -74,7 +74,7 @@ std::optional<QString> baselineOf(Studio& studio, FilesBeside& beside) {
 
 void describeMoment(const ViewState& view, FigureOrder& order) {
     if (view.cursor() < view.end()) order.at = view.cursor();
-    if (view.rangeBegin() != Time::zero() || view.rangeEnd() != view.end()) order.range = {view.rangeBegin(), view.rangeEnd()};
+    if (!view.isFitted()) order.range = {view.rangeBegin(), view.rangeEnd()};
     if (colorBy() != ColorBy::state || view.run()->scenario->members.size() > 1 || isOfJobs(*view.run()->scenario))
         order.colouring = colouringNames().at(static_cast<int>(colorBy()));
 }

@@ -147,8 +147,7 @@ FigureOptions TimeViewport::figureOptions() const {
 
 TimeInterval TimeViewport::shownRange() const {
     if (heldRange_) return *heldRange_;
-    const bool isFitted = state()->rangeBegin() == Time::zero() && state()->rangeEnd() == state()->end();
-    if (!isFitted) return {state()->rangeBegin(), state()->rangeEnd()};
+    if (!state()->isFitted()) return {state()->rangeBegin(), state()->rangeEnd()};
     return {Time::zero(),
             std::max(axisEnd(*state()),
                      alignedCanvas_ && alignedWith_->state()->run() ? axisEnd(*alignedWith_->state()) : Time::zero())};
