@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "core/base/file.h"
-#include "core/scenario/editing/protocol_scenario.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/scenario_paths.h"
