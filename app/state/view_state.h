@@ -86,6 +86,8 @@ public:
     [[nodiscard]] const FailureHistory& failures() const;
     // Of what is published so far; or the horizon, or the end of the recorded run, where that is later.
     [[nodiscard]] Time end() const;
+    // end() as it was last read for the range; the engine's thread may have moved it since.
+    [[nodiscard]] Time knownEnd() const { return knownEnd_; }
     // The time axis reaches at least this far, though the run may end before: for runs shown one above another. A range
     // that showed everything still does.
     [[nodiscard]] Time horizon() const { return horizon_; }
@@ -148,7 +150,7 @@ private:
     CatchUp journey_;
     Time rangeBegin_;
     Time rangeEnd_;
-    Time knownEnd_;  // end() as it was last read for the range; the engine's thread may have moved it since
+    Time knownEnd_;
     std::optional<TimeInterval> interval_;
     std::vector<Bookmark> bookmarks_;
     Selection selection_, hovered_;

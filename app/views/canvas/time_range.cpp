@@ -4,7 +4,9 @@
 
 namespace loom {
 
-Time axisEnd(const ViewState& state) { return std::max(state.end(), state.ghost() ? state.ghost()->trace->end() : Time::zero()); }
+Time axisEnd(const ViewState& state) {
+    return std::max(state.knownEnd(), state.ghost() ? state.ghost()->trace->end() : Time::zero());
+}
 
 void zoomRange(ViewState& state, double factor, Time around) {
     const double begin = static_cast<double>(state.rangeBegin().nanoseconds()),

@@ -2,6 +2,7 @@
 // counted in records and turns of the event loop, never in time.
 #include <QTest>
 
+#include "app/views/canvas/time_range.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/gantt_model.h"
 #include "app/views/timeline/timeline_view.h"
@@ -208,6 +209,8 @@ private slots:
         connect(&state, &ViewState::runChanged, this, [&] { growTo(whole->size() / 2); });
         state.setRun(growing);
         QVERIFY(state.rangeEnd() < state.end());
+        QVERIFY(state.isFitted());
+        QCOMPARE(axisEnd(state), state.rangeEnd());
         state.announceGrowth();
         QCOMPARE(state.rangeEnd(), state.end());
         const Time zoomed = Time::fromSeconds(state.end().seconds() / 2);
