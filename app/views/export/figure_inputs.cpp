@@ -3,6 +3,7 @@
 #include <QApplication>
 #include <QDir>
 #include <QFontDatabase>
+#include <QFontInfo>
 #include <QScreen>
 
 #include "app/frame/feature.h"
