@@ -23,7 +23,8 @@ class TestProgram : public QObject {
         environment.remove(QStringLiteral("WAYLAND_DISPLAY"));
         process.setProcessEnvironment(environment);
         process.start(QCoreApplication::applicationDirPath() + QStringLiteral("/clusterloom-gui"), arguments);
-        if (!process.waitForFinished(120'000)) return {};
+        // The crowd's example simulates 160 runs for its chart, which takes minutes under the thread sanitizer.
+        if (!process.waitForFinished(600'000)) return {};
         return {process.exitCode(), QString::fromUtf8(process.readAllStandardOutput()),
                 QString::fromUtf8(process.readAllStandardError())};
     }
