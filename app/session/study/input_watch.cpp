@@ -1,5 +1,7 @@
 #include "app/session/study/input_watch.h"
 
+#include <utility>
+
 #include <QDateTime>
 #include <QFileInfo>
 
@@ -31,6 +33,9 @@ InputWatch::InputWatch(Studio* studio) : studio_(studio) {
         marks_.clear();
         request_ = 0;
         look();
+    });
+    connect(&studio->engine(), &Engine::busyChanged, this, [this] {
+        if (!studio_->engine().loading() && std::exchange(lookAfterLoad_, false)) look();
     });
     connect(&studio->engine(), &Engine::checked, this, [this](quint64 request) {
         if (request == request_) adoptChange();
@@ -74,7 +79,9 @@ void InputWatch::compare(Marks marks) {
         marks_ = std::move(marks);
         return;
     }
-    if (studio_->engine().loading()) return;  // a check would cancel the load
+    // A check would cancel the load in progress, and that load may have read a file before it changed.
+    lookAfterLoad_ = studio_->engine().loading();
+    if (lookAfterLoad_) return;
     found_ = std::move(marks);
     changed_ = listed(names);
     leaveVariant(*studio_);

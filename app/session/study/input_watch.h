@@ -36,6 +36,7 @@ private:
     QString changed_;      // the names of the changed files, for messages
     FilePtr before_, after_;
     quint64 request_ = 0;
+    bool lookAfterLoad_ = false;  // a change was found while the engine was loading
     BackgroundJob job_;
 };
 

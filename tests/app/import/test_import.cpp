@@ -194,6 +194,19 @@ private slots:
         QCOMPARE(studio().simulated()->run->totals.lastCommit.seconds(), 5 * 3600.0);
     }
 
+    void aChangeFoundDuringALoadIsReadAfterIt() {
+        QVERIFY(openPlan("task,hours\na,1\n") && waitForRun());
+        auto& watch = studio().part<InputWatch>();
+        QTRY_VERIFY(!watch.looking());
+        write("night.csv", "task,hours\na,5\n");
+        watch.look();
+        QTest::qSleep(200);  // handles no events, so the change is reported while the following load is in progress
+        studio().engine().check(std::make_shared<const ScenarioFile>(*document().model().file));
+        QTRY_VERIFY(child<QLabel>("messageText")->text().startsWith("night.csv has changed and was read again."));
+        QVERIFY(waitForRun());
+        QCOMPARE(studio().simulated()->run->totals.lastCommit.seconds(), 5 * 3600.0);
+    }
+
     void pastedTasksKeepTheQuestion() {
         QVERIFY(openPlan("task,hours,cores\na,1,8\n") && ask("planNights", "5") && ask("planMttf", "2 days"));
         const PlanInputs asked = planner().inputs();
