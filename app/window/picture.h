@@ -19,7 +19,7 @@ struct PictureOrder {
     QSize size{1600, 960};
     QString view;    // a key of the view table; empty: the Watch room as it opens
     QString select;  // task or node that is explained; empty = the first task at work
-    int patience = 120;  // s until a run that does not end is an error
+    int patience = 600;  // s until a run that does not end is an error
 };
 
 // Waits for the first run to be whole, puts the cursor, draws everything and writes the file. Runs the event loop.
