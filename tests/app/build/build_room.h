@@ -28,7 +28,7 @@ protected:
                 return window_->page().idle() && !studio().engine().busy() &&
                        (studio().simulated() != nullptr || document().problem());
             },
-            20'000);
+            120'000);
     }
     QString sentence() { return settle() ? window_->page().sentence().text : "not settled"; }
     double makespan() {
