@@ -79,9 +79,11 @@ void InputWatch::compare(Marks marks) {
         marks_ = std::move(marks);
         return;
     }
-    // A check would cancel the load in progress, and that load may have read a file before it changed.
-    lookAfterLoad_ = studio_->engine().loading();
-    if (lookAfterLoad_) return;
+    if (studio_->engine().loading()) {  // a check would cancel the load
+        // The load may have read a file before it changed, unless it is the check of these very contents.
+        lookAfterLoad_ = request_ == 0 || marks != found_;
+        return;
+    }
     found_ = std::move(marks);
     changed_ = listed(names);
     leaveVariant(*studio_);
