@@ -144,6 +144,7 @@ PlatformSource assumedPlatform(const TaskGraph& tasks) {
 
 Result<OpenedFiles> openFiles(const QStringList& paths) {
     OpenedFiles opened;
+    opened.began = QDateTime::currentDateTimeUtc();
     QString platform;
     for (const QString& path : paths) {
         const std::string name = path.toStdString();

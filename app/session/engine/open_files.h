@@ -3,6 +3,7 @@
 
 #include <memory>
 
+#include <QDateTime>
 #include <QString>
 #include <QStringList>
 
@@ -29,6 +30,7 @@ struct OpenedFiles {
     QStringList ignored;  // files that have no place beside the others
     std::shared_ptr<const Tournament> tournament{};  // in place of all three: what stands at `path`
     QStringList outside{};  // files that a scenario reads outside its own folder
+    QDateTime began{};      // taken before the first file was read
 };
 using OpenedFilesPtr = std::shared_ptr<const OpenedFiles>;
 

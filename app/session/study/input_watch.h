@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QDateTime>
 #include <QMap>
 #include <QObject>
 #include <QStringList>
@@ -27,7 +28,8 @@ public:
 private:
     using Marks = QMap<QString, QByteArray>;  // content hashes by path
 
-    void compare(Marks marks);
+    void resumeCheck();
+    void compare(Marks marks, const QStringList& rewritten);
     void adoptChange();
     [[nodiscard]] FilePtr ownFile() const;
 
@@ -37,6 +39,7 @@ private:
     FilePtr before_, after_;
     quint64 request_ = 0;
     bool lookAfterLoad_ = false;  // a change was found while the engine was loading
+    QDateTime readAt_;            // when the load of the opened document began; invalid once its files have hashes
     BackgroundJob job_;
 };
 

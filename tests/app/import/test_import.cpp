@@ -207,6 +207,36 @@ private slots:
         QCOMPARE(studio().simulated()->run->totals.lastCommit.seconds(), 5 * 3600.0);
     }
 
+    void aFileRewrittenWhileItIsOpenedIsReadAgain() {
+        const auto rewrite = [&] {
+            QTest::qSleep(50);  // longer than a tick of the file system's clock
+            write("night.csv", "task,hours\na,5\n");
+        };
+        // The document changes after the load has read the file, and before the file is hashed.
+        connect(&document(), &Document::modelChanged, this, rewrite, Qt::SingleShotConnection);
+        window_->openPaths({write("night.csv", "task,hours\na,1\n")});
+        QTRY_VERIFY_WITH_TIMEOUT(child<QLabel>("messageText")->text().startsWith("night.csv has changed and was read again."), 60'000);
+        QVERIFY(waitForRun());
+        QCOMPARE(studio().simulated()->run->totals.lastCommit.seconds(), 5 * 3600.0);
+    }
+
+    void aChangeIsReadAfterTheLoadThatInterruptedIt() {
+        QVERIFY(openPlan("task,hours\na,1\n") && waitForRun());
+        auto& watch = studio().part<InputWatch>();
+        QTRY_VERIFY(!watch.looking());
+        bool interrupted = false;
+        const QObject listener;
+        connect(&studio().engine(), &Engine::busyChanged, &listener, [&] {
+            if (studio().engine().loading() && !std::exchange(interrupted, true))
+                studio().engine().check(std::make_shared<const ScenarioFile>(*document().model().file));
+        });
+        write("night.csv", "task,hours\na,5\n");
+        watch.look();
+        QTRY_VERIFY(child<QLabel>("messageText")->text().startsWith("night.csv has changed and was read again."));
+        QVERIFY(waitForRun());
+        QCOMPARE(studio().simulated()->run->totals.lastCommit.seconds(), 5 * 3600.0);
+    }
+
     void pastedTasksKeepTheQuestion() {
         QVERIFY(openPlan("task,hours,cores\na,1,8\n") && ask("planNights", "5") && ask("planMttf", "2 days"));
         const PlanInputs asked = planner().inputs();
