@@ -100,7 +100,7 @@ void paintTimeAxis(QPainter& painter, const TimeScale& scale, const QRect& area)
         painter.setPen(colors.grid);
         painter.drawLine(QPointF(x, area.top()), QPointF(x, area.top() + 4));
         painter.setPen(colors.mutedText);
-        const double left = std::clamp(x - width / 2, 2.0, area.right() - width - 2);
+        const double left = std::clamp(x - width / 2, 2.0, std::max(2.0, area.right() - width - 2));
         painter.drawText(QPointF(left, area.top() + 5 + metrics.ascent()), tick.label);
     }
 }

@@ -13,7 +13,9 @@ void zoomRange(ViewState& state, double factor, Time around) {
                  end = static_cast<double>(state.rangeEnd().nanoseconds());
     const double fixed = static_cast<double>(around.nanoseconds());
     const double whole = std::max(1.0, static_cast<double>(axisEnd(state).nanoseconds()));
-    const double span = std::clamp((end - begin) * factor, 100.0, whole * 1.5);
+    const double shortest = 100, longest = whole * 1.5;  // ns
+    if (longest < shortest) return;  // a run that has no length yet
+    const double span = std::clamp((end - begin) * factor, shortest, longest);
     const double share = end > begin ? (fixed - begin) / (end - begin) : 0.5;
     const double first = std::clamp(fixed - share * span, std::min(0.0, whole - span), std::max(0.0, whole * 1.05 - span));
     state.setRange(Time::fromNanoseconds(std::max<std::int64_t>(0, static_cast<std::int64_t>(first))),

@@ -219,6 +219,14 @@ private slots:
         state.announceGrowth();
         QCOMPARE(state.rangeEnd(), zoomed);
     }
+
+    void aRunWithoutLengthIsNotZoomed() {
+        ViewState state;
+        for (const double factor : {0.5, 2.0}) {
+            zoomRange(state, factor, Time::zero());
+            QVERIFY(state.isFitted());
+        }
+    }
 };
 
 LOOM_QT_TEST(TestLongRun)
