@@ -14,7 +14,7 @@ void zoomRange(ViewState& state, double factor, Time around) {
     const double fixed = static_cast<double>(around.nanoseconds());
     const double whole = std::max(1.0, static_cast<double>(axisEnd(state).nanoseconds()));
     const double shortest = 100, longest = whole * 1.5;  // ns
-    if (longest < shortest) return;  // a run that has no length yet
+    if (longest < shortest) return;                      // a run that has no length yet
     const double span = std::clamp((end - begin) * factor, shortest, longest);
     const double share = end > begin ? (fixed - begin) / (end - begin) : 0.5;
     const double first = std::clamp(fixed - share * span, std::min(0.0, whole - span), std::max(0.0, whole * 1.05 - span));
