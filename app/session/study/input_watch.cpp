@@ -37,11 +37,11 @@ bool isWrittenSince(const QString& path, const QDateTime& time) {
 }  // namespace
 
 InputWatch::InputWatch(Studio* studio) : studio_(studio) {
-    connect(studio, &Studio::opened, this, [this] {
+    connect(studio, &Studio::opened, this, [this](const QString& path) {
         marks_.clear();
         request_ = 0;
         readAt_ = {};
-        look();
+        if (path.isEmpty()) look();  // a file comes from the engine, whose signal is handled below
     });
     connect(&studio->engine(), &Engine::busyChanged, this, [this] {
         if (!studio_->engine().loading() && std::exchange(lookAfterLoad_, false)) look();
