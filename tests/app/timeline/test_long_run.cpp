@@ -1,7 +1,10 @@
 // A run too long to be read at once: the window stays alive while it is read, and what is shown is always true. Work is
 // counted in records and turns of the event loop, never in time.
+#include <QPainter>
 #include <QTest>
 
+#include "app/style/theme.h"
+#include "app/views/canvas/time_axis.h"
 #include "app/views/canvas/time_range.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/gantt_model.h"
@@ -226,6 +229,19 @@ private slots:
             zoomRange(state, factor, Time::zero());
             QVERIFY(state.isFitted());
         }
+    }
+
+    void aLabelWiderThanItsAxisStartsAtTheLeftEdge() {
+        const auto painted = [](int axisWidth) {
+            QImage image(200, kTimeAxisHeight, QImage::Format_RGB32);
+            image.fill(Theme::instance().colors().panel);
+            QPainter painter(&image);
+            const TimeScale oneTick{Time::fromNanoseconds(1), Time::fromNanoseconds(9), 0, 10};
+            paintTimeAxis(painter, oneTick, QRect(0, 0, axisWidth, kTimeAxisHeight));
+            painter.end();
+            return image;
+        };
+        QCOMPARE(painted(10), painted(200));
     }
 };
 
