@@ -55,6 +55,12 @@ struct ParamDef {
     double high = 1e18;
     std::vector<std::string> choices;  // for choice
     Dimension dimension = Dimension::number;  // for quantity
+    std::uint32_t savedFormat = 0;            // the oldest format of saved runs whose readers know it; 0: that of its row
+
+    [[nodiscard]] ParamDef since(std::uint32_t format) && {
+        savedFormat = format;
+        return std::move(*this);
+    }
 };
 
 // One row of a registry table.
@@ -63,6 +69,7 @@ struct RegistryEntry {
     std::string description;  // one line
     std::string reference;    // paper or source; may be empty
     std::vector<ParamDef> params;
+    std::uint32_t savedFormat = 0;  // the oldest format of saved runs whose readers know it; 0: the row does not decide that
 };
 
 // Checked parameter values: every defined parameter is present, but for numbers without a default. Reading an undefined

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/model_revision.h"
 #include "core/base/result.h"
 #include "core/base/spec.h"
 #include "core/base/special_members.h"
@@ -37,7 +38,6 @@
 #include "core/scenario/operations/storage.h"
 #include "core/scenario/privacy/privacy.h"
 #include "core/schedule/batch/batch_rules.h"
-#include "core/domains/training/training_revision.h"
 
 namespace loom {
 
@@ -193,6 +193,7 @@ struct ScenarioQuestion {
     std::string text, answer, sources;
     std::string slider;  // the path of the number
     std::vector<std::string> values, metrics;
+    std::string goal = {};  // what the application needs, as the goals of a plan; may be empty
     friend bool operator==(const ScenarioQuestion&, const ScenarioQuestion&) = default;
 };
 
@@ -294,7 +295,7 @@ struct ScenarioFile {
     std::map<std::string, std::string> plan;  // the capacity question (deadline, price ...) by key; no run depends on it
     std::string baseFolder;  // where file references start; not saved
     std::shared_ptr<const OwnSchedulers> ownSchedulers;  // those that the calling program brings; may be null; not saved
-    TrainingRevision trainingRevision = TrainingRevision::current;  // another only of a saved run; no key of the text
+    ModelRevision modelRevision = ModelRevision::current;  // another only of a saved run; no key of the text
 
     LOOM_DECLARE_SPECIAL_MEMBERS(ScenarioFile);
     bool operator==(const ScenarioFile& other) const;

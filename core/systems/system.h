@@ -9,12 +9,12 @@
 #include <vector>
 
 #include "core/base/function.h"
+#include "core/base/model_revision.h"
 #include "core/base/spec.h"
 #include "core/base/wall_time.h"
 #include "core/domains/crowd/given_answer.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/domains/programs/program.h"
-#include "core/domains/training/training_revision.h"
 #include "core/io/report/evidence.h"
 #include "core/model/graph/task_graph.h"
 #include "core/model/platform/message_cost.h"
@@ -82,6 +82,8 @@ public:
     virtual void amend(SystemTotals&) const {}
     // What a run came to, in a sentence or two, where its makespan (s) alone does not say it.
     [[nodiscard]] virtual Message summary(std::span<const Figure>, double /*makespan*/) const { return {}; }
+    // A clause that says how a run with these metrics fell behind its load, and what limits it. Empty if it kept up.
+    [[nodiscard]] virtual Message overload(std::span<const Figure>) const { return {}; }
     // What %named stands for in the sentence of a rule, by the `b` of its record, which may be any number.
     [[nodiscard]] virtual std::string named(std::uint32_t) const { return {}; }
 
@@ -94,6 +96,7 @@ public:
     Messages warnings;
     // The metrics that runs are judged by, beside the makespan. Reports give them in the place of speed-up and critical path.
     std::vector<std::string> keyFigures;
+    std::string defaultGoal;  // of a capacity plan, such as "system.p99Latency < 1 s"; empty: the end of the run
     std::vector<std::string> tabulatedFigures;  // metrics that one of its tables shows, so that their list need not
     std::string currency;                       // empty if the system pays nobody
     std::vector<NodeStay> stays;                // at most one per node
@@ -138,7 +141,7 @@ struct SystemSetting {
     Function<Result<std::string>(const std::string& path)> read = {};
     // What the failure plan does to these nodes. Empty if there is none.
     Function<GangCrashes(const std::vector<NodeId>&)> crashesOf = {};
-    TrainingRevision trainingRevision = TrainingRevision::current;  // as in ScenarioFile
+    ModelRevision modelRevision = ModelRevision::current;  // as in ScenarioFile
 };
 
 struct SystemInput {

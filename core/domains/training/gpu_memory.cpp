@@ -14,7 +14,7 @@ namespace {
 // Weights and gradients have 16 bits, in memory as on the wire. Adam keeps a copy in 32 bits and its two moments.
 constexpr double kBytesOfWeight = 2, kBytesOfGradient = 2, kFormerBytesOfGradient = 4, kBytesOfOptimiser = 12;
 
-bool hasFormerMemory(const TransformerSetup& setup) { return setup.method.revision == TrainingRevision::dataSheetMemory; }
+bool hasFormerMemory(const TransformerSetup& setup) { return setup.method.revision == ModelRevision::dataSheetMemory; }
 
 double firstStageLayers(const TransformerSetup& setup) {
     return std::ceil(static_cast<double>(setup.model.layers) / setup.split.pipeline);

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "core/base/model_revision.h"
 #include "core/base/spec.h"
 #include "core/domains/training/pipeline_order.h"
-#include "core/domains/training/training_revision.h"
 #include "core/domains/training/transformer.h"
 #include "core/model/platform/gpu_cluster.h"
 
@@ -50,9 +50,9 @@ struct TrainingMethod {
     double imbalance = 1;                   // tokens of the fullest expert over the mean
     AttentionCount counting = AttentionCount::causal;  // affects reported flop/s only, never a time
     std::optional<double> attentionEfficiency = {};    // share of the peak in fused attention; none: the GPU's
-    TrainingRevision revision = TrainingRevision::current;
+    ModelRevision revision = ModelRevision::current;
 
-    [[nodiscard]] bool isCurrent() const { return revision == TrainingRevision::current; }
+    [[nodiscard]] bool isCurrent() const { return revision >= ModelRevision::version18; }
 };
 
 // A split of which any part may be left open.

@@ -126,9 +126,11 @@ Result<RestoredRun> readScenarioAndRecords(OpenedRun& opened, const RunParts& pa
     Result<ScenarioFile> file = scenarioFileOf(parts, path);
     if (!file) return file.error();
     if (const std::optional<std::string> revision = metaOf(parts, kGpuMemoryKey); revision == "2")
-        file->trainingRevision = TrainingRevision::reportedMemory;
+        file->modelRevision = ModelRevision::reportedMemory;
     else if (!revision && dependsOnGpuMemory(*file))
-        file->trainingRevision = TrainingRevision::dataSheetMemory;
+        file->modelRevision = ModelRevision::dataSheetMemory;
+    else if (!metaOf(parts, kModelRevisionKey))
+        file->modelRevision = ModelRevision::version18;
     const Result<std::uint64_t> count = numberOf<std::uint64_t>(parts, "records");
     if (!count) return count.error();
     if (*count == 0) return failureAt("meta records", "a saved run has records");

@@ -208,7 +208,7 @@ Result<StandingAlone> inlined(const Scenario& scenario, const std::string& folde
     Result<ScenarioFile> read = parseScenario(text, "");
     if (!read) return read.error();
     read->baseFolder = file.baseFolder;  // a job may name its graph
-    read->trainingRevision = file.trainingRevision;
+    read->modelRevision = file.modelRevision;
     if (const Status same = remakes(std::move(*read), scenario); !same) return same.error();
     Result<std::vector<RunInputFile>> scripts = takeInputFiles(file, scenario.job.get());
     if (scripts && !scripts->empty()) return StandingAlone{formatScenario(file), std::move(*scripts), false};
@@ -266,9 +266,10 @@ Result<RunParts> partsOf(const Run& run, const std::string& path, std::vector<Ru
                   {"fingerprint", fingerprint(trace)},
                   {"workloadHash", workloadHash(*run.scenario->graph)},
                   {"platformHash", platformHash(*run.scenario->platform)}};
-    if (const TrainingRevision revision = run.scenario->file.trainingRevision;
-        dependsOnGpuMemory(run.scenario->file) && revision != TrainingRevision::dataSheetMemory)
-        parts.meta.emplace_back(kGpuMemoryKey, std::to_string(static_cast<int>(revision)));
+    const ModelRevision revision = run.scenario->file.modelRevision;
+    if (dependsOnGpuMemory(run.scenario->file) && revision != ModelRevision::dataSheetMemory)
+        parts.meta.emplace_back(kGpuMemoryKey, std::to_string(static_cast<int>(std::min(revision, ModelRevision::version18))));
+    if (revision > ModelRevision::version18) parts.meta.emplace_back(kModelRevisionKey, std::to_string(static_cast<int>(revision)));
     if (run.search) {
         parts.incumbents = run.search->incumbents;
         parts.meta.emplace_back("searchEvaluations", std::to_string(run.search->evaluations));

@@ -8,7 +8,7 @@
 namespace loom {
 
 inline constexpr std::uint32_t kRunFileId = 0x4C4F4F4D;  // "LOOM", SQLite's application_id
-inline constexpr std::uint32_t kRunFileVersion = 13;     // SQLite's user_version
+inline constexpr std::uint32_t kRunFileVersion = 14;     // SQLite's user_version
 // Runs are written in the oldest format that holds them, so that older versions read them.
 inline constexpr std::uint32_t kPlainRuns = 4;     // one attempt of a task at a time, on neighbouring cores of one node
 inline constexpr std::uint32_t kWithPrograms = 5;  // adds programs
@@ -20,6 +20,10 @@ inline constexpr std::uint32_t kWithPeople = 10;   // adds people
 inline constexpr std::uint32_t kWithSites = 11;    // adds sites, privacy, devices and streams, but no JSON programs
 inline constexpr std::uint32_t kWithJsonPrograms = 12;
 inline constexpr std::uint32_t kWithServing = 13;
+inline constexpr std::uint32_t kWithSlotSharing = 14;  // adds the keys and the revised models that came after 1.8.0
+
+// The key in `meta` under which a saved run has its ModelRevision, if that is later than version18.
+inline constexpr const char* kModelRevisionKey = "modelRevision";
 
 // One table; `sql` is compared letter by letter on open.
 struct RunFileTable {

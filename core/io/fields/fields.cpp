@@ -48,6 +48,11 @@ FieldDef& FieldDef::slidersBy(FunctionRef<void(const NumberWalk&)> walk) { retur
 FieldDef& FieldDef::registry(RegistryFunction table) { return options_.registry = table, *this; }
 // clang-format on
 
+FieldDef& FieldDef::mayHaveNoEffect(const char* reason) {
+    options_.whyNoEffect = reason;
+    return *this;
+}
+
 FieldDef& FieldDef::required() {
     options_.isRequired = true;
     if (options_.given == nullptr) owner_->require(options_.key);

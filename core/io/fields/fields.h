@@ -46,6 +46,7 @@ struct FieldOptions {
 
     std::string_view key = {};
     const char* help = "";
+    const char* whyNoEffect = nullptr;
     const Json* given = nullptr;  // the value in the file; null unless it is being read
     std::size_t index = 0;        // the position of a list element
     Place place = Place::member;
@@ -103,6 +104,8 @@ public:
     // The documented name of a key whose released name is not the standard term. Files and paths may use either, and the
     // canonical text keeps the released one. This must be the first option, and Fields::has() knows the alias only after it.
     FieldDef& alias(std::string_view standardName);
+    // A test demands that changing a key changes the run or its report, or gives a warning. This exempts the value and all in it.
+    FieldDef& mayHaveNoEffect(const char* reason);
 
     // --- Presence and defaults ---
     FieldDef& required();

@@ -6,7 +6,7 @@
 
 namespace loom {
 
-// The key in `meta` under which a saved run has its TrainingRevision, unless that is the first.
+// The key in `meta` under which a saved run of training has its ModelRevision up to version18, unless that is the first.
 inline constexpr const char* kGpuMemoryKey = "gpuMemoryModel";
 
 bool dependsOnGpuMemory(const ScenarioFile& file);

@@ -112,7 +112,7 @@ bool samePlatform(const ScenarioFile& file, const ScenarioFile& like) {
     if ((jobMayNameNodes(file) || jobMayNameNodes(like)) && file.workload != like.workload) return false;
     if (file.deployment != like.deployment) return false;
     return file.platform == like.platform && file.compute == like.compute && file.baseFolder == like.baseFolder &&
-           file.trainingRevision == like.trainingRevision && (file.seed == like.seed || !std::holds_alternative<Spec>(file.platform));
+           file.modelRevision == like.modelRevision && (file.seed == like.seed || !std::holds_alternative<Spec>(file.platform));
 }
 
 // Whether `like` has the graph that `file` describes. A generator draws from the seed; runtimes of inline and imported
@@ -169,7 +169,7 @@ struct WholePlatform {
 Result<WholePlatform> wholePlatform(const ScenarioFile& file, ImportCache* imports) {
     WholePlatform whole;
     Result<Platform> platform = makePlatform(file.platform, file.baseFolder, file.seed, whole.bystanders, imports);
-    if (platform && file.trainingRevision == TrainingRevision::dataSheetMemory) platform = withFormerGpuMemory(file, std::move(*platform));
+    if (platform && file.modelRevision == ModelRevision::dataSheetMemory) platform = withFormerGpuMemory(file, std::move(*platform));
     if (!platform) return platform.error();
     if (const Status deployed = reserveUndeployed(file.deployment, *platform, whole.bystanders); !deployed) return deployed.error();
     const Status shared = platform->shareCores(multiprogrammingDegree(file.compute));

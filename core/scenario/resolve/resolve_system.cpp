@@ -42,7 +42,7 @@ SystemSetting settingOf(const Scenario& scenario) {
             .yourAnswers = scenario.file.yourAnswers,
             .read = [&scenario](const std::string& path) { return readJobFile(scenario.file.baseFolder, path); },
             .crashesOf = [&scenario](const std::vector<NodeId>& seats) { return gangCrashesOf(scenario, seats); },
-            .trainingRevision = scenario.file.trainingRevision};
+            .modelRevision = scenario.file.modelRevision};
 }
 
 Status checkGangStops(const Scenario& scenario) {
@@ -151,7 +151,7 @@ Status resolveSystem(Scenario& scenario, const Scenario* like) {
     // A recording is indexed by the tasks of the imported graph.
     if (scenario.recorded != nullptr && *scenario.job->tasks.get() != scenario.graph) scenario.recorded = nullptr;
     scenario.warnings = scenario.platform->warnings();
-    if (file.trainingRevision != TrainingRevision::current)
+    if (file.modelRevision < ModelRevision::version18)
         scenario.warnings.push_back(
             Message("training follows the formulas of the version that saved the run; a new scenario has today's formulas"));
     for (const Messages* more : {&scenario.job->warnings, &scenario.system->warnings})

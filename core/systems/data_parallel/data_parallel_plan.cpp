@@ -138,7 +138,7 @@ Result<std::shared_ptr<SystemPlan>> planDataParallel(const Result<DataParallelSe
     auto plan = std::make_shared<DataParallelPlan>();
     plan->job = *job;
     plan->settings = *settings;
-    plan->settings.trainingRevision = input.setting.trainingRevision;
+    plan->settings.modelRevision = input.setting.modelRevision;
     plan->network = input.setting.network;
     plan->seed = input.seed;
     if (const Status spread = spreadDataParallelJob(*plan, input); !spread) return spread.error();

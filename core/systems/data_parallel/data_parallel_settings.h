@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <optional>
 
+#include "core/base/model_revision.h"
 #include "core/base/result.h"
 #include "core/base/spec.h"
 #include "core/domains/collectives/collective_choice.h"
-#include "core/domains/training/training_revision.h"
 #include "core/systems/gang/gang_settings.h"
 
 namespace loom {
@@ -52,7 +52,7 @@ struct DataParallelSettings {
     double compression = 1;
     double codecRate = 0;  // B/s; 0 if it takes no time
     WorkerStragglers stragglers = {};
-    TrainingRevision trainingRevision = TrainingRevision::current;  // as in SystemSetting
+    ModelRevision modelRevision = ModelRevision::current;  // as in SystemSetting
     // Only for ddp.
     CollectiveAlgorithm algorithm = CollectiveAlgorithm::automatic;
     CollectiveLibrary library = CollectiveLibrary::nccl;

@@ -53,7 +53,7 @@ Result<ReplicaCosts> transformerReplicaCosts(const TrainingJob& job, const Trans
     const std::uint32_t passes = std::min(settings.passes.value_or(share), share), microBatch = (share - 1) / passes + 1;
     TransformerSetup setup{model, gpuClusterOf(platform), {.data = workers, .microBatch = microBatch}};
     setup.split.batch = workers * microBatch;
-    setup.method.revision = settings.trainingRevision;
+    setup.method.revision = settings.modelRevision;
     if (const Status fitted = fitReplica(setup, settings); !fitted) return fitted.error();
     const std::uint32_t zero = settings.servers ? 0 : setup.split.zero;
     setup.split.zero = zero;

@@ -98,7 +98,7 @@ StepModel timedStepOf(const TimedModel& model, const MegatronPlan& plan, const S
 Status splitMegatronJob(const TrainingJob& job, const SystemInput& input, const GpuCluster& cluster, std::uint32_t gpus,
                         MegatronPlan& plan) {
     PartialSplit wishes = splitWishesOf(input.params);
-    wishes.method.revision = input.setting.trainingRevision;
+    wishes.method.revision = input.setting.modelRevision;
     if (const auto* shape = std::get_if<Transformer>(&job.model))
         return splitMegatronTransformer(job, {*shape, cluster, gpus, job.batch.value_or(1), job.roughBatch, wishes}, plan);
     if (!job.steps) return failure("a model of measured times needs a number of steps");
