@@ -7,6 +7,7 @@
 #include "core/io/archive/run_file_open.h"
 #include "core/base/file.h"
 #include "core/domains/programs/program_figures.h"
+#include "core/io/archive/run_schema.h"
 #include "core/systems/system_figures.h"
 #include "core/files/runfile/restore_run.h"
 #include "core/files/runfile/run_file.h"
