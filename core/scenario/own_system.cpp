@@ -5,6 +5,7 @@
 
 #include "core/base/typed_text.h"
 #include "core/import/jobs/log_importer.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/systems/system.h"
@@ -93,9 +94,19 @@ void fitPlatform(ScenarioFile& file) {
     if (std::optional<Spec> platform = fittingPlatform(file)) file.platform = std::move(*platform);
 }
 
+void useUsualPlatform(ScenarioFile& file) {
+    const auto* generator = std::get_if<Spec>(&file.workload);
+    std::optional<Spec> usual = generator != nullptr ? usualPlatformOfGenerator(*generator) : std::nullopt;
+    if (usual && file.platform == ScenarioFile{}.platform) file.platform = std::move(*usual);
+}
+
 void followWorkload(ScenarioFile& file, const ScenarioFile& before) {
     if (file.workload != before.workload) recogniseJobFile(file);
-    if (ownSystemOf(file.workload) == nullptr && ownSystemOf(before.workload) == nullptr) return;
+    if (ownSystemOf(file.workload) == nullptr && ownSystemOf(before.workload) == nullptr) {
+        if (file.platform != ScenarioFile{}.platform) return;
+        useUsualPlatform(file);
+        return followPlatform(file, ScenarioFile{}.platform);
+    }
     followSystem(file, before);
     const auto* platform = std::get_if<Spec>(&before.platform);
     if (platform == nullptr || file.platform != before.platform) return;

@@ -32,6 +32,8 @@ bool recogniseJobFile(ScenarioFile& file);
 std::optional<Spec> fittingPlatform(const ScenarioFile& file);
 // Sets the platform to fittingPlatform(), if there is one.
 void fitPlatform(ScenarioFile& file);
+// Replaces the default platform by the one whose nodes the generated tasks name, if they name any.
+void useUsualPlatform(ScenarioFile& file);
 
 // Updates the defaults after the workload or system has changed from `before`. A new workload takes its own system, or drops the
 // old workload's. An unchanged default or fitted platform is fitted again, as is a builder that conflicts with ownPlatformOf().

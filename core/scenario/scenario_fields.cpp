@@ -5,6 +5,7 @@
 #include "core/io/fields/json_values.h"
 #include "core/io/text/due_time.h"
 #include "core/scenario/cluster/compute_models.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/edge_devices_file.h"
 #include "core/scenario/cluster/network_models.h"
 #include "core/scenario/failures/attempts_file.h"
@@ -217,7 +218,8 @@ void describeScenarioModels(Fields& f, ScenarioFile& file, const ScenarioFile& a
             .slidersIf(!hasSystem && usesOwnScheduler(file)),
         file.scheduler, file.schedulerHost);
     describeBatchRules(f, file.batch);
-    f.key("network", "unshared (default), fair-share, max-min[tcp=none|cm02|lv08]")
+    f.key("network",
+          "unshared (default), fair-share, max-min[tcp=none|cm02|lv08] (default for systems, sites and edge platforms)")
         .registry(networkRegistry)
         .slider(Text("Network"))
         .spec(file.network);
@@ -239,6 +241,9 @@ void followSystemDefaults(const Fields& f, ScenarioFile& file) {
     if (file.system && !f.has("network")) file.network = networkOfSystems();
     const bool fitsUnread = workloadPathOf(file.workload).empty() || ownPlatformOf(file.workload) != nullptr;
     if (file.system && !f.has("platform") && fitsUnread) fitPlatform(file);
+    if (!f.has("platform")) useUsualPlatform(file);
+    // The folder of a platform file is not known here; see followPlatformFile().
+    if (!f.has("network") && !std::holds_alternative<FileReference>(file.platform)) followPlatform(file, ScenarioFile{}.platform);
 }
 
 // Where this is false, a missing "workload" means the default generator, and else no tasks.

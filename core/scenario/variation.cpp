@@ -8,6 +8,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/resolve/resolve_platform.h"
 #include "core/scenario/editing/protocol_scenario.h"
@@ -55,7 +56,7 @@ void followSettings(ScenarioFile& file, const ScenarioFile& base, std::span<cons
     followWorkload(file, base);
     if (concerns(settings, "network")) file.network = network;
     if (ownSystemOf(file.workload) == nullptr && ownSystemOf(base.workload) == nullptr) {
-        file.platform = std::move(platform);
+        if (platform != base.platform || concerns(settings, "platform")) file.platform = std::move(platform);
         return;
     }
     if (!concerns(settings, "platform")) return;
@@ -163,6 +164,10 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
     if (!json.contains("system") && concerns(settings, "system")) file->system.reset();  // also of a job that has its own
     if (file->system && !base_.system) adoptSystem(*file, settings);
     if (concerns(settings, "workload") || concerns(settings, "system")) followSettings(*file, base_, settings);
+    if (!json.contains("network"))
+        followPlatform(*file, ScenarioFile{}.platform);
+    else if (concerns(settings, "platform") && !concerns(settings, "network"))
+        followPlatform(*file, base_.platform);
     if (file->system && concerns(settings, "scheduler") && !concerns(settings, "system"))
         return failureAt(settingsText(settings), "the system takes the place of the scheduler; system=none gives it back");
     if (const Status texts = settleRegistryTexts(*file); !texts) return blamed(settings, texts.error());

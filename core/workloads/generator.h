@@ -28,6 +28,7 @@ struct Generator {
     const char* secondFileParameter = nullptr;
     bool drawsBesideFiles = false;  // the seed matters even if files are named
     bool ignoresSeed = false;       // every seed gives the same job, so runs may share it
+    std::optional<Spec> (*usualPlatform)(const Params& params) = nullptr;  // for tasks that name the nodes of a builder
 };
 
 Generator chainGenerator();

@@ -79,6 +79,13 @@ JobDefaults defaultsOfGenerator(const Spec& spec) {
     return generator ? (*generator)->defaults : JobDefaults();
 }
 
+std::optional<Spec> usualPlatformOfGenerator(const Spec& spec) {
+    const Result<const Generator*> generator = generatorOf(spec);
+    if (!generator || (*generator)->usualPlatform == nullptr) return std::nullopt;
+    const Result<Params> params = checkParams(spec, (*generator)->entry);
+    return params ? (*generator)->usualPlatform(*params) : std::nullopt;
+}
+
 std::optional<Spec> generatorOfFile(std::string_view beginning, const std::string& path) {
     for (const Generator& generator : generators())
         if (generator.readsFile != nullptr && generator.readsFile(beginning))

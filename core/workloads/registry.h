@@ -31,6 +31,8 @@ bool drawsBesideFiles(const Spec& spec);
 // Whether the generator gives the same job under every seed.
 bool ignoresSeed(const Spec& spec);
 JobDefaults defaultsOfGenerator(const Spec& spec);
+// The platform whose nodes the generated tasks name, if any.
+std::optional<Spec> usualPlatformOfGenerator(const Spec& spec);
 // The generator that reads a file with this beginning, with `path` as its parameter.
 std::optional<Spec> generatorOfFile(std::string_view beginning, const std::string& path);
 

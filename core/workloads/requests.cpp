@@ -67,28 +67,39 @@ Result<TaskGraph> buildRequests(const Params& params, std::uint64_t seed) {
     return builder.build();
 }
 
+std::optional<Spec> platformOfRequests(const Params& params) {
+    constexpr std::int64_t kDefaultSites = 2, kDevicesPerSite = 4;  // of the builder
+    if (params.text("prefix") != "device") return std::nullopt;
+    Spec platform{"edge-fog-cloud", {}};
+    const std::int64_t sites = (params.integer("devices") + kDevicesPerSite - 1) / kDevicesPerSite;
+    if (sites > kDefaultSites) platform.set("fogs", std::to_string(sites));
+    return platform;
+}
+
 }  // namespace
 
 Generator requestsGenerator() {
-    return {{"requests",
-             "Requests that begin on edge devices and whose results return to them, as on the platform edge-fog-cloud",
-             "",
-             {integerParam("devices", "8", 1, 1e6, "devices that send requests"),
-              integerParam("count", "20", 1, kMostTasks, "requests of each device"),
-              timeParam("gap", "5 s", "mean time between two requests of a device, s"),
-              workParam("work", "5 Gflop", "mean work of a request, flop"),
-              bytesParam("input", "2 MB", "data that a request takes from its device, bytes"),
-              bytesParam("output", "10 kB", "size of the result, bytes"),
-              timeParam("deadline", "0", "time within which the result should be back, s; 0: none"),
-              workParam("filter-work", "0", "work of a first task that reduces the input, flop"),
-              numberParam("keep", "1", 0, 1, "share of the input that the filter passes on"),
-              bytesParam("state", "0", "data that a request needs from the one before, and that migrates with the work, bytes"),
-              choiceParam("gaps", "fixed", UnitDistribution::words(), "distribution of the time between two arrivals"),
-              choiceParam("sizes", "fixed", UnitDistribution::words(), "distribution of the work of a job"),
-              numberParam("spread", "2", 0, 100,
-                          "standard deviation over mean of a lognormal, Weibull, Pareto or log-uniform distribution"),
-              textParam("prefix", "device", "the devices' names without their numbers, which count from 0")}},
-            buildRequests};
+    return {.entry = {"requests",
+                      "Requests that begin on edge devices and whose results return to them, as on the platform edge-fog-cloud",
+                      "",
+                      {integerParam("devices", "8", 1, 1e6, "devices that send requests"),
+                       integerParam("count", "20", 1, kMostTasks, "requests of each device"),
+                       timeParam("gap", "5 s", "mean time between two requests of a device, s"),
+                       workParam("work", "5 Gflop", "mean work of a request, flop"),
+                       bytesParam("input", "2 MB", "data that a request takes from its device, bytes"),
+                       bytesParam("output", "10 kB", "size of the result, bytes"),
+                       timeParam("deadline", "0", "time within which the result should be back, s; 0: none"),
+                       workParam("filter-work", "0", "work of a first task that reduces the input, flop"),
+                       numberParam("keep", "1", 0, 1, "share of the input that the filter passes on"),
+                       bytesParam("state", "0",
+                                  "data that a request needs from the one before, and that migrates with the work, bytes"),
+                       choiceParam("gaps", "fixed", UnitDistribution::words(), "distribution of the time between two arrivals"),
+                       choiceParam("sizes", "fixed", UnitDistribution::words(), "distribution of the work of a job"),
+                       numberParam("spread", "2", 0, 100,
+                                   "standard deviation over mean of a lognormal, Weibull, Pareto or log-uniform distribution"),
+                       textParam("prefix", "device", "the devices' names without their numbers, which count from 0")}},
+            .build = buildRequests,
+            .usualPlatform = platformOfRequests};
 }
 
 }  // namespace loom

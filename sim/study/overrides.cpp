@@ -5,6 +5,7 @@
 
 #include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/fold_cores.h"
 #include "core/scenario/cluster/named_platform.h"
 #include "core/scenario/input_kind.h"
@@ -127,7 +128,7 @@ Status overrideSurroundings(ScenarioFile& file, const Overrides& overrides, cons
     if (!overrides.platform.empty()) {
         Result<PlatformSource> platform = platformSource(overrides.platform);
         if (!platform) return caller.blame("platform", platform.error().cause);
-        file.platform = std::move(*platform);
+        usePlatform(file, std::move(*platform));
     }
     for (const auto& [name, text, model] :
          {std::tuple("network", &overrides.network, &file.network), {"compute", &overrides.compute, &file.compute}}) {
@@ -260,9 +261,12 @@ Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides
     std::vector<NamedFile> named = namedFiles(file);
     const bool keepsWorkload = !overrides.sets("workload");
     Status changed = overrideDecider(file, overrides, schedulers, caller);
+    const Spec network = file.network;
     if (changed) changed = overrideSurroundings(file, overrides, caller);
     if (changed) changed = overridePaths(file, input, overrides, !schedulers.empty(), caller);
     if (!changed) return changed.error();
+    if (file.network != network && !file.system && !overrides.namesNetwork() && (input.namesNetwork || statesNetwork(input.path)))
+        file.network = network;
     Result<ScenarioPtr> scenario = resolveScenario(std::move(file));
     if (!scenario) return saidBy(overrides, scenario.error(), input.path, caller);
     for (const Spec& scheduler : schedulersInUse((*scenario)->file))

@@ -14,11 +14,11 @@
 #include "core/io/report/report.h"
 #include "core/io/report/write_data.h"
 #include "core/io/text/shell_text.h"
-#include "core/model/record/record_scan.h"
 #include "core/results/measures/measures.h"
 #include "core/results/sections/run_sections.h"
+#include "core/results/trace/metrics/overloaded_link.h"
 #include "core/results/trace/run.h"
-#include "core/scenario/input_kind.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/systems/system.h"
@@ -29,38 +29,11 @@ namespace loom::cli {
 
 namespace {
 
-// Ends at the first link that two transfers are on, which mostly is soon.
-bool shareLinks(const Run& run) {
-    const Platform& platform = *run.scenario->platform;
-    std::vector<std::uint32_t> onLink(platform.linkCount(), 0);
-    std::vector<LinkId> route;
-    for (const Record& record :
-         RecordScan(*run.trace, {RecordKind::transferBegin, RecordKind::transferEnd, RecordKind::transferLost})) {
-        const bool begins = record.kind == RecordKind::transferBegin;
-        if (record.from() == record.to()) continue;
-        route.clear();
-        platform.route(record.from(), record.to(), route);
-        for (const LinkId link : route) {
-            std::uint32_t& transfers = onLink[link.index()];
-            if (!begins)
-                transfers -= transfers > 0 ? 1 : 0;
-            else if (++transfers > 1 && platform.link(link).sharing != Sharing::fatpipe)
-                return true;
-        }
-    }
-    return false;
-}
-
-// One line on standard error when the file is a workload alone, so that its network is the default without contention, and two
-// transfers of the run were on one link at the same time. Says nothing of a run without transfers recorded.
+// A user who has chosen the unshared model knows what it leaves out.
 void adviseOnSharing(const std::string& path, const Overrides& overrides, const Run& run) {
-    const ScenarioFile& file = run.scenario->file;
-    if (!overrides.network.empty() || overrides.sets("network") || file.network.name != "unshared" ||
-        !isWorkloadAlone(file, path) || !shareLinks(run))
-        return;
-    reportWarning(Message(
-        "%1: transfers were on the same link at the same time and did not slow each other; --network max-min lets them share it",
-        {path}));
+    const Message overload = overrides.namesNetwork() ? Message() : overloadedLink(run);
+    if (!overload.empty() && !statesNetwork(path))
+        reportWarning(Message("%1: %2; --network max-min lets transfers share it", {path, overload}));
 }
 
 ReportValue harmData(const RunHarm& run) {

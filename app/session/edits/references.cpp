@@ -9,6 +9,7 @@
 #include "app/session/edits/privacy_references.h"
 #include "core/base/ranges.h"
 #include "core/model/platform/computing_nodes.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "core/scenario/failures/recovery_file.h"
 #include "core/scenario/inline_form.h"
@@ -124,7 +125,7 @@ Status replacePlatform(ScenarioFile& file, const PlatformSource& source) {
     const Result<Platform> before = resolvePlatform(file.platform, file.baseFolder, file.seed);
     const Result<Platform> after = resolvePlatform(source, file.baseFolder, file.seed);
     if (!after) return after.error();
-    file.platform = source;
+    usePlatform(file, source);
     if (!before) return Done{};
     Renaming nodes, links;
     for (std::size_t n = 0; n < before->nodeCount(); ++n)

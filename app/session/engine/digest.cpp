@@ -4,6 +4,7 @@
 
 #include "app/session/engine/failure_ledger.h"
 #include "core/results/measures/measures.h"
+#include "core/results/trace/metrics/overloaded_link.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -32,6 +33,7 @@ DigestPtr makeDigest(const Run& run, WithFormulas withFormulas) {
     digest->tariff = run.scenario->tariff;
     digest->currency = currencyOf(*run.scenario);
     if (withFormulas == WithFormulas::yes) {
+        digest->sharingWarning = sharingWarning(run);
         auto formulas = std::make_shared<Formulas>();
         formulas->makespan = formulaMakespan(*run.scenario);
         formulas->laws = scenarioLaws(*run.scenario);

@@ -60,6 +60,7 @@ struct Digest {
     std::shared_ptr<const FailureLedger> failures{};  // where anything failed or was given up
     std::shared_ptr<const SystemTotals> system{};     // of a run under a system
     std::shared_ptr<const FeatureDigest> feature{};
+    Message sharingWarning{};  // made with the formulas; may be empty
 };
 using DigestPtr = std::shared_ptr<const Digest>;
 

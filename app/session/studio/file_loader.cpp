@@ -1,5 +1,7 @@
 #include "app/session/studio/file_loader.h"
 
+#include "core/scenario/cluster/default_network.h"
+
 #include <cassert>
 #include <memory>
 #include <utility>
@@ -31,7 +33,9 @@ bool FileLoader::handleFailure(quint64 request, const Error& error) {
 void FileLoader::usePlatform(const QString& platformPath) {
     const QFileInfo info(platformPath);
     path_ = info.absoluteFilePath();
-    const auto change = [reference = FileReference{path_.toStdString()}](ScenarioFile& file) { file.platform = reference; };
+    const auto change = [reference = FileReference{path_.toStdString()}](ScenarioFile& file) {
+        loom::usePlatform(file, reference);
+    };
     edit_ = {tr("platform %1").arg(info.fileName()), change, true};
     check();
 }

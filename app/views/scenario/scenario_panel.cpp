@@ -173,6 +173,8 @@ void ScenarioPanel::fillPolicy(QTreeWidgetItem* top) {
         addLine(top, file->sharing == GraphSharing::fair ? tr("fair shares") : tr("cores in list order"),
                 tr("How workloads of equal priority share free cores. A greater priority always goes first."));
     addLine(top, tr("network %1").arg(QString::fromStdString(file->network.text())));
+    if (const DigestPtr digest = studio_->digest(); digest && !digest->sharingWarning.empty())
+        addLine(top, QStringLiteral("⚠ ") + messageText(digest->sharingWarning));
     if (file->compute.name != "slots") addLine(top, tr("compute model %1").arg(QString::fromStdString(file->compute.text())));
     addLine(top, tr("seed %1").arg(file->seed));
 }

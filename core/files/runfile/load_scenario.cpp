@@ -14,6 +14,7 @@
 #include "core/io/archive/run_file_open.h"
 #include "core/io/text/plain_text.h"
 #include "core/io/text/recognise.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/editing/protocol_scenario.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/own_system.h"
@@ -86,6 +87,7 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path) {
     Result<ScenarioFile> file = parseScenario(*text, path);
     if (file.ok()) file->baseFolder = isPipe(path) ? "" : folderOf(path);
     if (file.ok()) followWorkloadFile(*file, *text);
+    if (file.ok()) followPlatformFile(*file, *text);
     return file;
 }
 

@@ -13,6 +13,7 @@ struct PlatformBuilder {
     Result<Platform> (*build)(const Params& params, std::uint64_t seed, std::string description);
     // Changes `spec` to give so many computing nodes. Only a builder without a parameter for that number needs it.
     void (*resize)(Spec& spec, const Params& params, std::size_t nodes) = nullptr;
+    bool sharesLinks = false;  // the network model defaults to max-min
 };
 
 // Null for an unknown name.

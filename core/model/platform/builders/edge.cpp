@@ -87,7 +87,7 @@ PlatformBuilder edgeBuilder() {
                                "how speeds vary around their tier's, drawn from the seed"),
                    numberParam("spread", "0.3", 0, 0.99, "uniform: speed times 1 - spread to 1 + spread; log-normal: sigma"),
                    integerParam("fogNodes", "1", 0, kMostNodes - 1, "fog nodes of a site")}},
-        buildEdge};
+        buildEdge, nullptr, /*sharesLinks=*/true};
 }
 
 }  // namespace loom
