@@ -7,6 +7,7 @@
 #include "core/base/ranges.h"
 #include "core/model/cost/places.h"
 #include "core/model/platform/computing_nodes.h"
+#include "core/model/platform/location.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 
@@ -55,9 +56,14 @@ std::vector<bool> indispensableNodes(const Scenario& scenario) {
 }
 
 // The pool excludes the nodes in `taken`, and adds its own to it.
-Result<ManagedPool> managePool(const NodePool& stated, const Platform& platform, Time startup, std::vector<bool>& taken) {
+Result<ManagedPool> managePool(const NodePool& stated, const Platform& platform, Time startup, const std::vector<bool>& isClient,
+                               std::vector<bool>& taken) {
     Result<std::vector<NodeId>> nodes = selectNodes(stated.nodes, platform);
     if (!nodes) return nodes.error();
+    const NodeId first = nodes->front();
+    ranges::erase_if(*nodes, [&](NodeId node) { return isClient[node.index()]; });
+    if (nodes->empty())
+        return failure("cannot manage the edge device '%1'; give it pools of other nodes", {platform.node(first).name});
     ranges::erase_if(*nodes, [&](NodeId node) { return taken[node.index()]; });
     if (nodes->empty())
         return failure(
@@ -107,6 +113,17 @@ Result<std::vector<NodeId>> selectNodes(const std::string& words, const Platform
     return nodes;
 }
 
+std::vector<bool> clientNodes(const Scenario& scenario) {
+    const Platform& platform = *scenario.platform;
+    std::vector<bool> isClient(platform.nodeCount());
+    if (scenario.file.modelRevision <= ModelRevision::version18) return isClient;
+    for (std::size_t n = 0; n < isClient.size(); ++n) isClient[n] = locationOf(platform.node(NodeId(n))).tier == NodeTier::device;
+    for (const EdgeDeviceSpec& spec : scenario.file.edgeDevices)
+        if (const Result<std::vector<NodeId>> nodes = selectNodes(spec.on, platform))
+            for (const NodeId node : *nodes) isClient[node.index()] = true;
+    return isClient;
+}
+
 std::span<const std::vector<NodeId>> replicasOf(const Scenario& scenario) {
     return scenario.system != nullptr ? scenario.system->replicas : std::span<const std::vector<NodeId>>();
 }
@@ -129,15 +146,18 @@ Result<ManagedNodes> manageNodes(const Scenario& scenario) {
     const ScalingLimits& limits = managed.setup.limits;
     if (!stated.pools.empty() && limits.nodes != "*")
         return failureAt("autoscaler", "the pools say which nodes it manages; leave 'nodes' out");
+    const std::vector<bool> isClient = clientNodes(scenario);
     std::vector<bool> taken = indispensableNodes(scenario);
     for (const NodePool& each : stated.pools.empty() ? std::vector<NodePool>{{limits.nodes}} : stated.pools) {
-        Result<ManagedPool> pool = managePool(each, *scenario.platform, limits.startup, taken);
+        Result<ManagedPool> pool = managePool(each, *scenario.platform, limits.startup, isClient, taken);
         const std::string place = stated.pools.empty() ? "" : ".pools[" + std::to_string(managed.pools.size()) + "]";
         if (!pool) return failureAt("autoscaler" + place, pool.error().cause);
         managed.pools.push_back(std::move(*pool));
     }
     if (const Status status = addUpPools(managed); !status) return failureAt("autoscaler", status.error().cause);
     std::size_t primary = replicas > 0 ? replicas : computingNodeCount(*scenario.platform);
+    for (std::size_t n = 0; n < isClient.size() && replicas == 0; ++n)
+        if (isClient[n] && scenario.platform->computes(NodeId(n))) --primary;
     for (const ManagedPool& pool : managed.pools) primary -= pool.nodes.size();
     if (primary == 0 && managed.setup.rule->needsPrimary())
         return failureAt("autoscaler", "it would manage all nodes; name only those of the second cloud in 'nodes'");

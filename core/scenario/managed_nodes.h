@@ -15,6 +15,9 @@ namespace loom {
 // the platform. Refuses a word that names none.
 Result<std::vector<NodeId>> selectNodes(const std::string& words, const Platform& platform);
 
+// By node, whether it is a client and no server: it is of the tier "device", or the key "edgeDevices" names it.
+std::vector<bool> clientNodes(const Scenario& scenario);
+
 // The nodes of each replica of the scenario's service; empty without one. To an autoscaler, a replica is its first node.
 std::span<const std::vector<NodeId>> replicasOf(const Scenario& scenario);
 // By node, whether autoscalers ignore it, because there are replicas and it is not the first node of one.
@@ -34,7 +37,8 @@ struct ManagedNodes {
     std::uint32_t least = 0, most = 0, initial = 0;  // node counts over all pools
 };
 
-// The scenario must have an autoscaler. It never manages the storage node, or nodes that hold a scheduler, checkpoints or data.
+// The scenario must have an autoscaler. It never manages clients, the storage node, or nodes that hold a scheduler, checkpoints
+// or data.
 Result<ManagedNodes> manageNodes(const Scenario& scenario);
 // The nodes of all pools; empty if the scenario has no valid autoscaler.
 NodeSet autoscaledNodes(const Scenario& scenario);

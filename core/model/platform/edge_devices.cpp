@@ -110,6 +110,7 @@ Status EdgeDevices::add(const EdgeDeviceSpec& spec, std::span<const NodeId> node
         if (!state) return state.error();
         anyMoves_ = true;
         if (Time::fromSeconds(spec.handover) == Time::zero()) continue;
+        device.isInterrupted = true;
         for (const LinkId id : {attachment.up, attachment.down}) {
             const LinkInfo& link = platform.link(id);
             if (!link.stateProfile.empty() && link.stateProfile != *state)

@@ -27,6 +27,7 @@ struct EdgeDevice {
     std::vector<std::pair<Time, std::uint32_t>> moves = {};  // when to which site, ascending
     Time firstHandover = Time::never(), dwell = Time::never();
     bool goesBackwards = false;
+    bool isInterrupted = false;  // its handovers take its links down
 
     [[nodiscard]] std::uint64_t handoversUntil(Time time) const;  // including one at `time`
 };

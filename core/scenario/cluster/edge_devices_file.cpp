@@ -1,5 +1,6 @@
 #include "core/scenario/cluster/edge_devices_file.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/base/ranges.h"
@@ -54,17 +55,33 @@ void describeEdgeDevice(Fields& f, EdgeDeviceSpec& device) {
         .seconds(device.meanStay, 0, 1e9);
 }
 
-// An autoscaler would switch a device on again whose battery is empty.
-Status checkDevicesUnmanaged(const Scenario& scenario) {
-    if (!scenario.file.autoscaling.rule) return Done{};
-    const Result<ManagedNodes> managed = manageNodes(scenario);
-    if (!managed) return managed.error();
-    for (const ManagedPool& pool : managed->pools)
-        for (const NodeId node : pool.nodes)
-            if (scenario.platform->edgeDevices()->find(node) != nullptr)
-                return failureAt("autoscaler", "cannot manage the edge device '%1'; give it pools of other nodes",
-                                 {scenario.platform->node(node).name});
-    return Done{};
+// A lower bound in s for the length of the run.
+double leastSecondsOfRun(const Scenario& scenario) {
+    const TaskGraph& graph = *scenario.graph;
+    double fastest = 0, last = 0;
+    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n) {
+        const NodeInfo& node = scenario.platform->node(NodeId(n));
+        fastest = std::max(fastest, node.speed);
+        for (const AcceleratorInfo& device : node.accelerators) fastest = std::max(fastest, device.speed);
+    }
+    for (const TaskId task : TaskSpan::consecutive(0, graph.taskCount()))
+        last = std::max(last, graph.release(task) + graph.work(task) * graph.scaling(task) / fastest);
+    return std::min(last, scenario.file.until.seconds());
+}
+
+// Each handover that interrupts the links of its device is simulated and recorded.
+Status checkHandoverCount(const Scenario& scenario) {
+    constexpr double kMaxHandovers = 1e7;
+    if (!scenario.platform->hasMovingNodes()) return Done{};
+    const double seconds = leastSecondsOfRun(scenario);
+    double handovers = 0;
+    for (const EdgeDevice& device : scenario.platform->edgeDevices()->all())
+        if (device.isInterrupted && !device.dwell.isNever()) handovers += seconds / device.dwell.seconds();
+    if (handovers <= kMaxHandovers) return Done{};
+    return failureAt("edgeDevices",
+                     "the devices would make %1 handovers, and at most %2 are accepted; raise 'dwell', shorten the run, or set "
+                     "'handover' to 0",
+                     {formatNumber(handovers, 3), formatNumber(kMaxHandovers, 3)});
 }
 
 bool changesRegion(const Platform& platform, const EdgeDevice& device) {
@@ -115,7 +132,7 @@ Status resolveEdgeDevices(Scenario& scenario) {
         scenario.warnings.emplace_back(
             Text("radios draw power only for the inputs of tasks, and not for messages, checkpoints or writes to a store"));
     if (scenario.residency != nullptr) warnOfRoaming(scenario);
-    return checkDevicesUnmanaged(scenario);
+    return checkHandoverCount(scenario);
 }
 
 }  // namespace loom

@@ -8,7 +8,7 @@ namespace loom {
 class Fields;
 
 void describeEdgeDevices(Fields& f, std::vector<EdgeDeviceSpec>& devices);
-// Replaces the scenario's platform by one that has the devices. Autoscaling and programs must have been resolved.
+// Replaces the scenario's platform by one that has the devices. Programs must have been resolved.
 Status resolveEdgeDevices(Scenario& scenario);
 
 }  // namespace loom

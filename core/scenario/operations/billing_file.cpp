@@ -69,10 +69,11 @@ Status loadSheet(const char* key, const SheetSource& source, const std::string& 
     return Done{};
 }
 
-// Belonging to a group does not make the storage node a machine of that kind. A row is for people only if it names them.
-bool isOfKind(const NodeInfo& node, const SheetNodes& kind) {
+// Belonging to a group does not make the storage node a machine of that kind. A row is for people and clients only if it names
+// them.
+bool isOfKind(const NodeInfo& node, bool isClient, const SheetNodes& kind) {
     if (node.cores == 0) return ranges::find(kind.on, node.name) != kind.on.end();
-    return kind.on.empty() ? !node.person : !nameAnswering(node, kind.on).empty();
+    return kind.on.empty() ? !node.person && !isClient : !nameAnswering(node, kind.on).empty();
 }
 
 // The nodes selected by "spot" or "FIRST..LAST", which cannot be decided node by node. Empty if the row has neither.
@@ -96,13 +97,14 @@ template <class Row>
 std::vector<std::uint32_t> rowsOfNodes(const Scenario& scenario, const std::vector<Row>& rows) {
     const Platform& platform = *scenario.platform;
     std::vector<std::uint32_t> rowOf(platform.nodeCount(), Tariff::kNoRow);
+    const std::vector<bool> isClient = clientNodes(scenario);
     for (std::uint32_t r = 0; r < rows.size(); ++r) {
         const SheetNodes& kind = rows[r].kind;
         const std::vector<bool> inSets = nodesOfSets(scenario, kind.on);
         std::uint32_t taken = 0;
         for (std::size_t n = 0; n < rowOf.size() && (kind.count == 0 || taken < kind.count); ++n) {
             if (rowOf[n] != Tariff::kNoRow) continue;
-            if ((inSets.empty() || !inSets[n]) && !isOfKind(platform.node(NodeId(n)), kind)) continue;
+            if ((inSets.empty() || !inSets[n]) && !isOfKind(platform.node(NodeId(n)), isClient[n], kind)) continue;
             rowOf[n] = r;
             ++taken;
         }
@@ -113,9 +115,10 @@ std::vector<std::uint32_t> rowsOfNodes(const Scenario& scenario, const std::vect
 void warnOfNodesWithoutRow(Scenario& scenario, const std::vector<std::uint32_t>& rowOf, const char* key, const Message& effect) {
     std::size_t count = 0;
     std::string first;
+    const std::vector<bool> isClient = clientNodes(scenario);
     for (std::size_t n = 0; n < rowOf.size(); ++n) {
         const NodeInfo& node = scenario.platform->node(NodeId(n));
-        if (rowOf[n] == Tariff::kNoRow && node.cores > 0 && !node.person && count++ == 0) first = node.name;
+        if (rowOf[n] == Tariff::kNoRow && node.cores > 0 && !node.person && !isClient[n] && count++ == 0) first = node.name;
     }
     if (count == 0) return;
     const Message others = count == 1 ? Message() : Message(" and %1 more", {count - 1});
@@ -182,6 +185,13 @@ void fitPrices(Scenario& scenario, Tariff& tariff, const PriceList& prices) {
 void fitPower(Scenario& scenario, Tariff& tariff, const PowerSheet& power) {
     tariff.powerRow = rowsOfNodes(scenario, power.nodes);
     warnOfNodesWithoutRow(scenario, tariff.powerRow, "power", Message("draws nothing"));
+    const std::vector<bool> isClient = clientNodes(scenario);
+    for (std::size_t n = 0; n < isClient.size() && scenario.file.edgeDevices.empty(); ++n) {
+        if (!isClient[n] || tariff.powerRow[n] != Tariff::kNoRow) continue;
+        scenario.warnings.push_back(Message("power: devices such as '%1' draw nothing, unless a row or 'edgeDevices' names them",
+                                            {scenario.platform->node(NodeId(n)).name}));
+        break;
+    }
     warnOfUnknownWords(scenario, "power", wordsOfRows(power.nodes));
     // A user's watts for the one core of a GPU node are those of the GPU.
     for (std::size_t n = 0; n < tariff.powerRow.size(); ++n) {
