@@ -19,6 +19,7 @@
 #include "core/scenario/workload/shapes_in_use.h"
 #include "core/systems/rank_rules.h"
 #include "core/systems/system.h"
+#include "core/systems/system_figures.h"
 #include "core/systems/system_flows.h"
 
 namespace loom {
@@ -80,6 +81,20 @@ void GangUsage::fold(const Record& record) {
     if (is(RecordKind::ruleApplied, GangRule::sampleEnds)) sampling_ = false;
     if (is(RecordKind::ruleApplied, GangRule::repeated) && samples_ > 0 && std::isfinite(samples_))
         for (const auto& [way, bytes] : sampled_) carry_(way.first, way.second, bytes * samples_);
+}
+
+// None if the system pays nobody, or in another currency than that of the prices.
+std::optional<double> paidBySystem(const Run& run) {
+    const Scenario& scenario = *run.scenario;
+    const SystemPlan* plan = scenario.system.get();
+    if (plan == nullptr || plan->currency.empty() || plan->currency != currencyOf(scenario)) return std::nullopt;
+    if (scenario.tariff != nullptr && scenario.file.modelRevision <= ModelRevision::version18) return std::nullopt;
+    if (run.detail != RecordDetail::full) return figureValue(run.systemFigures, "cost");
+    // A run that is watched may still be going, and then has only its records.
+    const std::vector<std::string> wanted{"system.cost"};
+    SystemTotals totals = systemTotals(*plan, *run.trace);
+    totals.wantedMetrics = &wanted;
+    return figureValue(plan->figures(totals), "cost");
 }
 
 constexpr std::int64_t kBillCurveSteps = 1000;
@@ -148,7 +163,8 @@ public:
         }
     }
 
-    Bill finish() {
+    // The payment of a system falls due at the end.
+    Bill finish(std::optional<double> payment) {
         advance(end_);
         bill_.seconds = end_.seconds();
         if (bill_.seconds > 0) bill_.meanNodes = computing_ - downSeconds_ / bill_.seconds;
@@ -161,9 +177,10 @@ public:
             if (hasCarbon_) bill_.carbon = reading.carbon;
             if (hasElectricity_) bill_.items.push_back({BillPart::electricity, {}, reading.energy, reading.electricity});
         }
+        if (payment) bill_.items.push_back({BillPart::system, scenario_.system->system->entry.name, bill_.seconds, *payment});
         double cost = 0;
         for (const BillItem& item : bill_.items) cost += item.cost;
-        if (data_) bill_.cost = cost;
+        if (data_ || payment) bill_.cost = cost;
         if (ledger_) ledger_->finish(bill_);
         if (curves_ != nullptr) {
             sample(end_);
@@ -249,7 +266,9 @@ private:
             series.time.push_back(time.seconds());
             series.value.push_back(value);
         };
-        if (data_) add(curves_->money, leases_.spentUntil(time) + data_->spentUntil(time) + reading.electricity);
+        if (data_ || bill_.cost)
+            add(curves_->money, leases_.spentUntil(time) + (data_ ? data_->spentUntil(time) : 0) + reading.electricity +
+                                    bill_.costOf(BillPart::system));
         if (hasCarbon_) add(curves_->carbon, reading.carbon);
     }
 
@@ -308,7 +327,7 @@ std::optional<Bill> billOf(const Run& run, BillCurves* curves) {
     const std::size_t count = trace.size();
     BillPass pass(run, count == 0 ? Time::zero() : trace[count - 1].time, curves);
     for (std::size_t i = 0; i < count; ++i) pass.fold(i, trace[i]);
-    return pass.finish();
+    return pass.finish(paidBySystem(run));
 }
 
 void forEachCarriedData(const Run& run, const CarriedDataListener& listener) {

@@ -13,12 +13,13 @@
 
 namespace loom {
 
-enum class BillPart : std::uint8_t { nodes, starts, traffic, storage, requests, electricity };
+// `system` is what a system pays, such as for QPUs or to people.
+enum class BillPart : std::uint8_t { nodes, starts, traffic, storage, requests, electricity, system };
 
 struct BillItem {
     BillPart part = BillPart::nodes;
     std::string name = {};  // name of the price row; may be empty
-    double quantity = 0;    // node-seconds, starts, B, B x s, transfers, J
+    double quantity = 0;    // node-seconds, starts, B, B x s, transfers, J, s of the run
     double cost = 0;
     std::uint32_t nodes = 0;  // number of nodes under that price row
     PriceTerms terms = PriceTerms::onDemand;
@@ -38,7 +39,7 @@ struct Bill {
     double meanNodes = 0;    // compute nodes that are up
     std::uint32_t peakNodes = 0;
 
-    // With prices:
+    // With prices, or under a system that pays:
     std::optional<double> cost;
     std::vector<BillItem> items;     // they add up to `cost`
     std::optional<double> idleCost;  // of the nodes' cost, what paid for cores and devices that did not compute

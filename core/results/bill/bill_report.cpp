@@ -95,7 +95,7 @@ Message billItemTitle(const BillItem& item) {
     const Message title =
         item.part == BillPart::nodes
             ? Message("%1 %plural{node|nodes}1, %select{on-demand|spot|reserved}2", {item.nodes, static_cast<int>(item.terms)})
-            : Message("%select{|starts|traffic|storage|requests|electricity}1", {static_cast<int>(item.part)});
+            : Message("%select{|starts|traffic|storage|requests|electricity|paid by the system}1", {static_cast<int>(item.part)});
     return item.name.empty() ? title : Message("%1: %2", {title, item.name});
 }
 

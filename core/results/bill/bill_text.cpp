@@ -40,18 +40,20 @@ std::string formatQuantityOf(const BillItem& item) {
             return formatNumber(item.quantity / kBytesInGigabyte / kSecondsInHour, 4) + " GB h";
         case BillPart::electricity:
             return formatEnergy(item.quantity);
+        case BillPart::system:
+            return formatQuantity(item.quantity, Dimension::time);
         default:
             return formatNumber(item.quantity);
     }
 }
 
 const char* billPartWord(BillPart part) {
-    static constexpr const char* kPartWords[] = {"nodes", "starts", "traffic", "storage", "requests", "electricity"};
+    static constexpr const char* kPartWords[] = {"nodes", "starts", "traffic", "storage", "requests", "electricity", "system"};
     return kPartWords[static_cast<std::size_t>(part)];
 }
 
 const char* billPartUnit(BillPart part) {
-    static constexpr const char* kPartUnits[] = {"node s", "", "B", "B s", "", "J"};
+    static constexpr const char* kPartUnits[] = {"node s", "", "B", "B s", "", "J", "s"};
     return kPartUnits[static_cast<std::size_t>(part)];
 }
 

@@ -7,21 +7,11 @@
 #include "core/domains/storage/storage_layout.h"
 #include "core/domains/storage/storage_records.h"
 #include "core/laws/economy.h"
-#include "core/model/cost/places.h"
+#include "core/scenario/operations/traffic_prices.h"
 
 namespace loom {
 
 namespace {
-
-// The region that data leaves is what `from` calls its source, or else the source's group.
-bool isTrafficOf(const TrafficPrice& row, const NodeInfo& from, const NodeInfo& to) {
-    if (!row.to.empty() && nameAnswering(to, row.to).empty()) return false;
-    if (!row.across.empty()) return row.from.empty() || !nameAnswering(from, row.from).empty();
-    const bool leavesGroup = from.group != to.group;
-    if (row.from.empty()) return leavesGroup || (!row.to.empty() && nameAnswering(from, row.to).empty());
-    const std::string_view region = nameAnswering(from, row.from);
-    return !region.empty() && (!answersTo(to, region) || (!row.to.empty() && leavesGroup));
-}
 
 bool namesBoundaries(const PriceList& prices) {
     return ranges::any_of(prices.traffic, [](const TrafficPrice& row) { return !row.across.empty(); });
@@ -94,9 +84,7 @@ void DataCharges::carried(CarriedData data) {
     const Boundary crossed =
         locations_.empty() ? Boundary::none : boundaryBetween(locations_[data.from.index()], locations_[data.to.index()]);
     for (std::size_t row = 0; row < traffic_.size(); ++row) {
-        const TrafficPrice& price = prices_->traffic[row];
-        if (!price.across.empty() && ranges::count(price.across, crossed) == 0) continue;
-        if (!isTrafficOf(price, platform.node(data.from), platform.node(data.to))) continue;
+        if (!isTrafficOf(prices_->traffic[row], platform.node(data.from), platform.node(data.to), crossed)) continue;
         data.cost = charge(row, data);
         break;
     }

@@ -89,6 +89,26 @@ const std::vector<ExampleSheet>& examplePrices() {
     return sheets;
 }
 
+const std::vector<ExampleSheet>& examplePricesWithEgress() {
+    static const std::vector<ExampleSheet> sheets = [] {
+        std::vector<ExampleSheet> all = examplePrices();
+        const Json byBoundary = parseJson((*findExample(all, "example:multi-cloud"))->json)->at("traffic");
+        for (ExampleSheet& sheet : all) {
+            Json list = *parseJson(sheet.json);
+            if (!list.contains("traffic")) continue;
+            Json first = list["traffic"][0];
+            list["traffic"] = byBoundary;
+            if (first.contains("to")) {  // no boundary leads to a node that is labelled as the internet
+                first["to"] = "internet";
+                list["traffic"].insert(list["traffic"].begin(), first);
+            }
+            sheet.json = list.dump();
+        }
+        return all;
+    }();
+    return sheets;
+}
+
 const std::vector<ExampleSheet>& examplePower() {
     static const std::vector<ExampleSheet> sheets = [] {
         std::vector<ExampleSheet> all{{"example:server", R"({

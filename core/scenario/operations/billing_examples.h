@@ -26,6 +26,9 @@ struct ExampleSheet {
     std::string json;
 };
 const std::vector<ExampleSheet>& examplePrices();
+// The same lists for a platform with several providers or tiers: those that price traffic do so by the boundary that it crosses.
+// Other platforms do without, because such prices need all records of a run and a newer format to save it.
+const std::vector<ExampleSheet>& examplePricesWithEgress();
 // Includes one sheet for each published server.
 const std::vector<ExampleSheet>& examplePower();
 // An error lists the known names.

@@ -1,6 +1,7 @@
 #include "core/scenario/operations/billing_file.h"
 
 #include <filesystem>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -10,17 +11,20 @@
 #include "core/io/fields/json_values.h"
 #include "core/io/text/plain_text.h"
 #include "core/model/platform/gpu_cluster.h"
+#include "core/model/platform/location.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/managed_nodes.h"
 #include "core/scenario/operations/billing_examples.h"
 #include "core/scenario/operations/billing_sheets.h"
+#include "core/scenario/operations/traffic_prices.h"
+#include "core/systems/system.h"
 
 namespace loom {
 
 namespace {
 
 constexpr JsonLimits kSheetLimits{.bytes = 4u << 20};
-constexpr std::string_view kSpotNodesWord = "spot";
+constexpr std::string_view kSpotNodesWord = "spot", kGpuNodesWord = "gpu";
 
 template <class Sheet>
 using DescribeSheet = void (*)(Fields&, Sheet&);
@@ -76,7 +80,7 @@ bool isOfKind(const NodeInfo& node, bool isClient, const SheetNodes& kind) {
     return kind.on.empty() ? !node.person && !isClient : !nameAnswering(node, kind.on).empty();
 }
 
-// The nodes selected by "spot" or "FIRST..LAST", which cannot be decided node by node. Empty if the row has neither.
+// The nodes selected by "spot", "gpu" or "FIRST..LAST", which their own words do not tell. Empty if there are none.
 std::vector<bool> nodesOfSets(const Scenario& scenario, const std::vector<std::string>& words) {
     std::vector<bool> named;
     const auto add = [&](const std::string& set) {
@@ -87,6 +91,12 @@ std::vector<bool> nodesOfSets(const Scenario& scenario, const std::vector<std::s
     };
     for (const std::string& word : words) {
         if (word.find("..") != std::string::npos) add(word);
+        if (word == kGpuNodesWord && scenario.file.modelRevision > ModelRevision::version18)
+            for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n) {
+                if (!isGpuNode(scenario.platform->node(NodeId(n)))) continue;
+                named.resize(scenario.platform->nodeCount());
+                named[n] = true;
+            }
         if (word != kSpotNodesWord) continue;
         for (const SpotReclaims& spot : scenario.file.failures.spot) add(spot.nodes);
     }
@@ -163,7 +173,35 @@ void warnOfUnpricedParts(Scenario& scenario, const Tariff& tariff, const PriceLi
         else if (price.perDeviceHour > 0 && !hasDevices && !isGpu && price.perCoreHour + price.perGigabyteHour == 0)
             lack = Message("prices: node '%1' has only a price for devices, and no device, so it costs nothing; state 'perHour'",
                            {node.name});
+        else if (isGpu && prices.origin.example && !price.kind.on.empty() && nameAnswering(node, price.kind.on).empty())
+            lack = Message("prices: the example has no price for the GPU of node '%1', and assumes %2 %3 an hour",
+                           {node.name, formatNumber(price.perDeviceHour), prices.currency});
         if (!lack.empty()) return scenario.warnings.push_back(lack);
+    }
+}
+
+// One pair of nodes for each way from a cloud to another provider, the edge or the devices.
+std::vector<std::pair<NodeId, NodeId>> egressRoutes(const Platform& platform) {
+    std::map<std::pair<NodeTier, std::string_view>, NodeId> firsts;
+    for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
+        const NodeLocation at = locationOf(platform.node(NodeId(n)));
+        firsts.try_emplace({at.tier, at.provider}, n);
+    }
+    std::vector<std::pair<NodeId, NodeId>> routes;
+    for (const auto& [place, from] : firsts)
+        for (const auto& other : firsts)
+            if (place.first == NodeTier::cloud && other.second != from) routes.emplace_back(from, other.second);
+    return routes;
+}
+
+void warnOfFreeEgress(Scenario& scenario, const PriceList& prices) {
+    if (scenario.graph->dataCount() == 0 && scenario.system == nullptr) return;
+    for (const auto& route : egressRoutes(*scenario.platform)) {
+        const NodeInfo &from = scenario.platform->node(route.first), &to = scenario.platform->node(route.second);
+        const Boundary crossed = boundaryBetween(locationOf(from), locationOf(to));
+        if (ranges::none_of(prices.traffic, [&](const TrafficPrice& row) { return isTrafficOf(row, from, to, crossed); }))
+            return scenario.warnings.push_back(Message(
+                "prices: no row of 'traffic' is for data from '%1' to '%2', so this egress costs nothing", {from.name, to.name}));
     }
 }
 
@@ -171,6 +209,12 @@ void fitPrices(Scenario& scenario, Tariff& tariff, const PriceList& prices) {
     tariff.priceRow = rowsOfNodes(scenario, prices.nodes);
     if (!prices.nodes.empty()) warnOfNodesWithoutRow(scenario, tariff.priceRow, "prices", Message("costs nothing"));
     warnOfUnpricedParts(scenario, tariff, prices);
+    warnOfFreeEgress(scenario, prices);
+    if (const SystemPlan* system = scenario.system.get();
+        system != nullptr && !system->currency.empty() && system->currency != prices.currency)
+        scenario.warnings.push_back(
+            Message("prices: they are in %1 and the system pays in %2, so the bill leaves out system.cost; set system.currency",
+                    {prices.currency, system->currency}));
     if (!prices.electricity.empty() && !tariff.power)
         scenario.warnings.push_back(Message("prices: electricity is not on the bill without the key 'power'"));
     if (prices.origin.example) return;  // examples are not written for this cluster
@@ -221,7 +265,8 @@ Status resolveBilling(Scenario& scenario) {
     if (file.billing == Billing{}) return Done{};
     Tariff tariff;
     Status status =
-        loadSheet("prices", file.billing.prices, file.baseFolder, examplePrices(),
+        loadSheet("prices", file.billing.prices, file.baseFolder,
+                  egressRoutes(*scenario.platform).empty() ? examplePrices() : examplePricesWithEgress(),
                   file.billing.prices.namesFile() ? describePriceFile : describePriceList, tariff.prices, tariff.asRead.prices);
     if (status)
         status = loadSheet("power", file.billing.power, file.baseFolder, examplePower(), describePowerSheet, tariff.power,

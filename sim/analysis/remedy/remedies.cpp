@@ -191,24 +191,18 @@ std::vector<Remedy> candidateRemedies(const Run& actual) { return RemedyCandidat
 constexpr double kNoticeableDelay = 1.05;  // of the undisturbed makespan
 constexpr double kEqualCost = 1.01;        // of the least
 
-bool systemPays(const MeasuredRun& measured) {
-    const SystemPlan* plan = measured.run->scenario->system.get();
-    return plan != nullptr && !plan->currency.empty();
-}
-
 RunHarm harmOf(const MeasuredRun& measured) {
     const auto valueOr = [&](std::string_view name, double otherwise) {
         const Result<MeasureValue> found = measured.measures.value(name);
         return found ? found->value : otherwise;
     };
     const Metrics& metrics = measured.measures.metrics();
-    const double ofNodes = valueOr("cost", systemPays(measured) ? 0 : metrics.busySeconds + metrics.wastedSeconds);
     return {.complete = measured.run->complete(),
             .lostData = valueOr("lostBlocks", 0),
             .wrongResults = valueOr("wrongResults", 0),
             .unfinished = static_cast<double>(measured.measures.fates().tasks - metrics.committed),
             .makespan = metrics.makespan,
-            .cost = ofNodes + (systemPays(measured) ? valueOr("system.cost", 0) : 0)};
+            .cost = valueOr("cost", metrics.busySeconds + metrics.wastedSeconds)};
 }
 
 class RemedyTrials {
@@ -258,7 +252,7 @@ Result<RemedySearch> findRemedies(const ScenarioPtr& scenario, const Progress& p
     if (!actual) return actual.error();
     const Result<MeasuredRun> calm = trials.runWith(std::vector<Setting>{{"failures", "null"}});
     if (!calm) return calm.error();
-    RemedySearch search{harmOf(*actual), harmOf(*calm), systemPays(*actual) || actual->measures.value("cost").ok()};
+    RemedySearch search{harmOf(*actual), harmOf(*calm), actual->measures.value("cost").ok()};
 
     const double deadline = plannedDeadline(scenario->file);
     const bool binds = deadline > 0 && search.undisturbed.makespan <= deadline && search.actual.makespan > deadline;
