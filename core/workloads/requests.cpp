@@ -3,6 +3,8 @@
 #include <string>
 
 #include "core/base/time.h"
+#include "core/io/archive/run_schema.h"
+#include "core/model/cost/device_cost.h"
 #include "core/workloads/generator.h"
 #include "core/workloads/unit_distribution.h"
 
@@ -12,17 +14,19 @@ namespace {
 // The parameters that all requests share.
 struct RequestShape {
     double input, output, keep, filterWork, deadline;
+    std::string accelerator;
 
     // Returns the task that does the work.
     TaskId add(GraphBuilder& builder, const std::string& device, const std::string& suffix, double release, double work) const {
         TaskId last;
-        const auto append = [&](const char* kind, double flop, double bytes, bool isPinned) {
+        const auto append = [&](const char* kind, double flop, double bytes, bool isPinned, bool isAccelerated = false) {
             TaskAttributes task;
             task.name = kind + suffix;
             task.kind = kind;
             task.work = flop;
             task.release = release;
             if (isPinned) task.terms.on = {device};
+            if (isAccelerated) task.terms.kernel.devices = {std::string(kCoresKind), accelerator};
             if (isPinned && last.valid()) task.job.deadline = deadline;
             const TaskId added = builder.addTask(task);
             if (last.valid()) builder.addInput(added, builder.addData("", bytes, last));  // an empty one still pays the latency
@@ -30,7 +34,7 @@ struct RequestShape {
         };
         append("capture", 0, 0, true);
         if (hasFilter()) append("filter", filterWork, input, false);
-        const TaskId process = append("process", work, input * keep, false);
+        const TaskId process = append("process", work, input * keep, false, !accelerator.empty());
         append("result", 0, output, true);
         return process;
     }
@@ -40,8 +44,8 @@ struct RequestShape {
 Result<TaskGraph> buildRequests(const Params& params, std::uint64_t seed) {
     const auto devices = static_cast<std::uint64_t>(params.integer("devices"));
     const auto count = static_cast<std::uint64_t>(params.integer("count"));
-    const RequestShape shape{params.number("input"), params.number("output"), params.number("keep"), params.number("filter-work"),
-                             params.number("deadline")};
+    const RequestShape shape{params.number("input"),       params.number("output"),   params.number("keep"),
+                             params.number("filter-work"), params.number("deadline"), params.text("accelerator")};
     const double tasks = static_cast<double>(devices * count) * (shape.hasFilter() ? 4 : 3);
     if (const Status fits = withinLimits(tasks, tasks); !fits) return fits.error();
     const UnitDistribution gaps(params.text("gaps"), params.number("spread")),
@@ -97,7 +101,9 @@ Generator requestsGenerator() {
                        choiceParam("sizes", "fixed", UnitDistribution::words(), "distribution of the work of a job"),
                        numberParam("spread", "2", 0, 100,
                                    "standard deviation over mean of a lognormal, Weibull, Pareto or log-uniform distribution"),
-                       textParam("prefix", "device", "the devices' names without their numbers, which count from 0")}},
+                       textParam("prefix", "device", "the devices' names without their numbers, which count from 0"),
+                       textParam("accelerator", "", "a kind of accelerator, such as gpu, that can do the work in place of a core")
+                           .since(kWithSlotSharing)}},
             .build = buildRequests,
             .usualPlatform = platformOfRequests};
 }

@@ -9,10 +9,13 @@
 #include "core/base/ranges.h"
 #include "core/model/cost/device_cost.h"
 #include "core/scenario/failures/checkpoint_plan.h"
+#include "core/scenario/managed_nodes.h"
 
 namespace loom {
 
 namespace {
+
+constexpr Text kAllOnCores("all tasks run on cores, because none names a device in 'accelerator' or 'devices'");
 
 bool listsDeviceWord(const std::vector<std::string>& words, std::string_view word) {
     return ranges::find(words, word) != words.end();
@@ -70,6 +73,7 @@ public:
         }
         for (const TaskTerms& terms : graph_.distinctTerms()) checkWords(terms.kernel);
         checkUnusedKeys(onDevice.valid());
+        checkUnusedClasses();
         if (obstacle && choosing.valid())
             return failureAt(placeOfKernel(graph_, choosing),
                              "a choice of 'devices' cannot be combined with %1; name one 'accelerator' instead", {*obstacle});
@@ -159,8 +163,30 @@ private:
         };
         if (hasRates_ && !hasOperations) warnOfUnused("rates", "operations");
         if (hasRoofline_ && !hasIntensity) warnOfUnused("memoryBandwidth", "intensity");
-        if (!usesDevices && (hasDeviceMemory || (hasDeviceRates_ && hasOperations)))
-            warn(Message("all tasks run on cores, because none names a device in 'accelerator' or 'devices'"));
+        if (!usesDevices && (hasDeviceMemory || (hasDeviceRates_ && hasOperations))) warn(kAllOnCores);
+    }
+
+    // A rate for a class that no task has is harmless, unless it looks like a typo or leaves its device nothing to do.
+    void checkUnusedClasses() {
+        std::vector<std::string> used;
+        for (const TaskTerms& terms : graph_.distinctTerms())
+            for (const auto& share : terms.kernel.operations)
+                if (!listsDeviceWord(used, share.first)) used.push_back(share.first);
+        const auto check = [&](const ProcessorRates& rates, double speed) {
+            std::vector<std::string> lacking = used;
+            for (const auto& rate : rates.byClass) std::erase(lacking, rate.first);
+            for (const auto& rate : rates.byClass) {
+                if (lacking.empty() || listsDeviceWord(used, rate.first)) continue;
+                const Message hint = didYouMean(rate.first, lacking);
+                if (!hint.empty() || (speed == 0 && lacking == used))
+                    warn(Message("a rate has no effect, because no task has operations of the class '%1'%2", {rate.first, hint}));
+            }
+        };
+        for (std::size_t n = 0; n < scenario_.platform->nodeCount(); ++n) {
+            const NodeInfo& node = scenario_.platform->node(NodeId(n));
+            check(node.rates, node.speed);
+            for (const AcceleratorInfo& device : node.accelerators) check(device.rates, device.speed);
+        }
     }
 
     Scenario& scenario_;
@@ -172,6 +198,19 @@ private:
     bool hasRates_ = false, hasDeviceRates_ = false, hasRoofline_ = false;
     bool warnedOfMemory_ = false, warnedOfLoneKey_ = false;
 };
+
+// Accelerators that are paid for, or that are there to serve clients, are meant to be used.
+void warnOfIdleAccelerators(Scenario& scenario) {
+    const TaskGraph& graph = *scenario.graph;
+    bool hasAccelerators = false;
+    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
+        hasAccelerators = hasAccelerators || !scenario.platform->node(NodeId(n)).accelerators.empty();
+    if (!hasAccelerators || scenario.system != nullptr || graph.taskCount() == 0) return;
+    if (scenario.file.billing.prices.empty() && std::ranges::count(clientNodes(scenario), true) == 0) return;
+    for (const TaskId task : TaskSpan::consecutive(0, graph.taskCount()))
+        if (!graph.accelerator(task).empty() || !graph.terms(task).kernel.devices.empty()) return;
+    addOnce(scenario.warnings, Message(kAllOnCores));
+}
 
 }  // namespace
 
@@ -213,6 +252,7 @@ Message whyNoProcessor(const TaskGraph& graph, const Platform& platform, TaskId 
 }
 
 Status checkDevices(Scenario& scenario) {
+    warnOfIdleAccelerators(scenario);
     return usesDeviceModel(*scenario.graph, *scenario.platform) ? DeviceCheck(scenario).run() : Done{};
 }
 

@@ -6,6 +6,7 @@
 #include <iterator>
 #include <utility>
 
+#include "core/model/cost/device_cost.h"
 #include "core/model/platform/edge_devices.h"
 
 namespace loom {
@@ -167,14 +168,25 @@ double OffloadingScheduler::inputSeconds(TaskId task, NodeId node) const {
     return longest;
 }
 
+// Unlimited if the task is fastest on the cores.
+std::uint64_t OffloadingScheduler::fastestProcessorCount(TaskId task, NodeId node) const {
+    const Platform& platform = current().estimate.platform();
+    const std::vector<AcceleratorInfo>& devices = platform.node(node).accelerators;
+    for (std::size_t i = 0; i < devices.size(); ++i)
+        if (processorCost(graph(), platform, task, node, i).total == fastestProcessorSeconds(graph(), platform, task, node))
+            return devices[i].count;
+    return UINT64_MAX;
+}
+
 // The tasks on the node count as equally wide. If they are overdue, those that have no core yet still have all their work to do.
 double OffloadingScheduler::queueSeconds(TaskId task, NodeId node) const {
     const NodeLoad& load = loads_[node.index()];
     const std::uint64_t lanes = current().estimate.platform().lanes(node),
                         asked = book().cores(node) + book().coresOf(task, node);
     const std::uint64_t tasks = load.finishes.size();
-    if (asked <= lanes || tasks == 0) return 0;
-    const std::uint64_t slots = std::clamp<std::uint64_t>(lanes * (tasks + 1) / asked, 1, tasks);
+    if (tasks == 0) return 0;
+    const std::uint64_t slots = std::clamp<std::uint64_t>(lanes * (tasks + 1) / asked, 1, fastestProcessorCount(task, node));
+    if (slots > tasks) return 0;
     const Time free = *std::prev(load.finishes.end(), static_cast<std::ptrdiff_t>(slots));
     const double waiting = load.seconds * static_cast<double>(tasks - slots) / static_cast<double>(tasks * slots);
     return std::max({0.0, free.isNever() ? 0 : (free - current().now).seconds(), waiting});

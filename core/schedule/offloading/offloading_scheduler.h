@@ -76,6 +76,7 @@ private:
     bool assignAmong(TaskId task, std::span<const NodeId> nodes, const Text& rule, const Text& scoreName, NodeScore score);
     void assignTo(TaskId task, NodeId node, const Text& rule, const Text& scoreName, NodeScore score);
     void close(TaskId task);
+    [[nodiscard]] std::uint64_t fastestProcessorCount(TaskId task, NodeId node) const;
     [[nodiscard]] bool beginsRequest(TaskId task) const;
     [[nodiscard]] const DevicePower* weightedPower(NodeId node) const;
 

@@ -1,4 +1,5 @@
 #include "core/model/platform/builders/graph_draft.h"
+#include "core/io/archive/run_schema.h"
 #include "core/model/platform/builders/params.h"
 #include "core/model/platform/topologies.h"
 
@@ -12,6 +13,7 @@ struct Tier {
     double speed;
     std::uint32_t cores;
     float height;
+    double gpuSpeed = 0;  // 0: no GPU
 };
 
 Result<Platform> buildEdge(const Params& params, std::uint64_t seed, std::string description) {
@@ -19,8 +21,8 @@ Result<Platform> buildEdge(const Params& params, std::uint64_t seed, std::string
     const std::size_t fogs = whole("fogs"), perFog = whole("devices"), perSite = whole("fogNodes");
     const auto cores = [&](const char* name) { return static_cast<std::uint32_t>(params.integer(name)); };
     const Tier tiers[] = {{"device", fogs * perFog, params.number("deviceSpeed"), cores("deviceCores"), 0.9f},
-                          {"fog", fogs * perSite, params.number("fogSpeed"), cores("fogCores"), 0.5f},
-                          {"cloud", whole("clouds"), params.number("cloudSpeed"), cores("cloudCores"), 0.1f}};
+                          {"fog", fogs * perSite, params.number("fogSpeed"), cores("fogCores"), 0.5f, params.numberOr("fogGpu", 0)},
+                          {"cloud", whole("clouds"), params.number("cloudSpeed"), cores("cloudCores"), 0.1f, params.numberOr("cloudGpu", 0)}};
     if (fogs * (perFog + perSite) + tiers[2].count >= kMostNodes)
         return failure("a platform has at most %1 computing nodes", {kMostNodes - 1});
     GraphDraft draft;
@@ -31,6 +33,7 @@ Result<Platform> buildEdge(const Params& params, std::uint64_t seed, std::string
             node.name = tier.name + std::to_string(i);
             node.group = tier.name;
             node.cores = tier.cores;
+            if (tier.gpuSpeed > 0) node.accelerators.push_back({"gpu", 1, tier.gpuSpeed});
             node.speed = variedSpeed(params, seed, points.size(), tier.speed);
             points.push_back(draft.addNode(std::move(node), inRow(i, tier.count, tier.height)));
         }
@@ -86,7 +89,9 @@ PlatformBuilder edgeBuilder() {
                    choiceParam("heterogeneity", "none", {"none", "uniform", "log-normal"},
                                "how speeds vary around their tier's, drawn from the seed"),
                    numberParam("spread", "0.3", 0, 0.99, "uniform: speed times 1 - spread to 1 + spread; log-normal: sigma"),
-                   integerParam("fogNodes", "1", 0, kMostNodes - 1, "fog nodes of a site")}},
+                   integerParam("fogNodes", "1", 0, kMostNodes - 1, "fog nodes of a site"),
+                   speedParam("fogGpu", "", "speed of a fog node's GPU, flop/s; unset: it has none").since(kWithSlotSharing),
+                   speedParam("cloudGpu", "", "speed of a cloud node's GPU, flop/s; unset: it has none").since(kWithSlotSharing)}},
         buildEdge, nullptr, /*sharesLinks=*/true};
 }
 
