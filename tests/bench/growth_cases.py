@@ -64,6 +64,7 @@ def scheduler_cases(name: str, family: str) -> list[Case]:
         cases.append(Case("jobs", 1000, f"run jobs[tasks={{n}},load=0.7,capacity=16,estimates=too-long] {options}"))
     if family == "offloading policies":
         cases.append(Case("requests of a device", 100, f"run requests[count={{n}}] --platform edge-fog-cloud --scheduler {name}"))
+        cases.append(Case("devices", 200, f"run requests[devices={{n}},count=10,input=100kB] --scheduler {name}"))
     return cases
 
 

@@ -138,6 +138,12 @@ std::optional<std::uint32_t> EdgeDevices::siteAt(NodeId node, Time time) const {
     return (home + (device->goesBackwards ? ringSize_ - steps : steps)) % ringSize_;
 }
 
+std::optional<EdgeDevices::Access> EdgeDevices::accessAt(NodeId node, Time time) const {
+    const Attachment& attachment = nodes_[node.index()];
+    if (attachment.home == kNone) return std::nullopt;
+    return Access{siteAt(node, time).value_or(attachment.home), attachment.up, attachment.down};
+}
+
 // A device takes its radio along, so its own link replaces that of the anchor.
 bool EdgeDevices::route(const Platform& platform, NodeId from, NodeId to, Time time, std::vector<LinkId>& out) const {
     const auto anchorOf = [&](NodeId node) {

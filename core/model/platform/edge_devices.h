@@ -46,6 +46,12 @@ public:
     [[nodiscard]] const std::vector<AccessSite>& sites() const { return sites_; }
     // An index into sites(); none for a node that never moves.
     [[nodiscard]] std::optional<std::uint32_t> siteAt(NodeId node, Time time) const;
+    // The site of a node and its two links to it. None unless its only cable leads to a site.
+    struct Access {
+        std::uint32_t site = 0;
+        LinkId up, down;
+    };
+    [[nodiscard]] std::optional<Access> accessAt(NodeId node, Time time) const;
     // Implements Platform::routeAt().
     bool route(const Platform& platform, NodeId from, NodeId to, Time time, std::vector<LinkId>& out) const;
 

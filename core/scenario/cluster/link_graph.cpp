@@ -12,8 +12,8 @@
 #include "core/base/stable_sort.h"
 #include "core/model/graph/strong_components.h"
 #include "core/model/platform/platform_draft.h"
+#include "core/model/platform/zones/cable_router.h"
 #include "core/model/platform/zones/zones.h"
-#include "core/scenario/cluster/cable_router.h"
 
 namespace loom {
 

@@ -39,7 +39,7 @@ private:
         if (!chosen.valid() || !mayUse(task, chosen)) return false;
         const Text rule(
             "the minimum cut of the task graph, compared with all tasks on the other side and with the cut for the other tier");
-        return assignToBest(task, rule, costName(), [&](NodeId node) {
+        return assignAmong(task, {&chosen, 1}, rule, costName(), [&](NodeId node) {
             if (node == chosen) return division.cost;
             double sum = node == division.rival ? division.rivalCost : HUGE_VAL;
             if (node == division.server) sum = division.allRemote;
@@ -77,18 +77,22 @@ private:
         const std::vector<TaskId> tasks = takePart(first);
         Division best;
         for (const NodeTier tier : {NodeTier::edge, NodeTier::cloud}) {
-            NodeId server;
-            double least = HUGE_VAL;
-            for (const NodeId node : servers()) {
-                if (origins().tier(node) != tier || node == originOf(first) || !current().nodes[node.index()].up) continue;
-                if (isCutOff(first, node)) continue;
+            const auto finish = [&](NodeId node) {
+                if (origins().tier(node) != tier || node == originOf(first) || !current().nodes[node.index()].up ||
+                    isCutOff(first, node))
+                    return HUGE_VAL;
                 double seconds = std::max(inputSeconds(first, node), queueSeconds(first, node));
                 for (const TaskId task : tasks)
                     seconds += computeSeconds(task, current().estimate.canRun(task, node) ? node : originOf(first));
-                if (seconds >= least) continue;
-                least = seconds;
-                server = node;
-            }
+                return seconds;
+            };
+            const NodeId server = bestServer(first, finish, [&](NodeId node) {
+                if (origins().tier(node) != tier) return HUGE_VAL;
+                double seconds = leastInputSeconds(first, node);
+                for (const TaskId task : tasks)
+                    seconds += std::min(leastComputeSeconds(task, node), computeSeconds(task, originOf(first)));
+                return seconds;
+            });
             if (!server.valid()) continue;
             Division other = cut(tasks, server);
             if (other.cost < best.cost) std::swap(best, other);

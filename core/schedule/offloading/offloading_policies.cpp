@@ -10,8 +10,8 @@ namespace {
 
 class LocalOffloading final : public OffloadingScheduler {
     bool offload(TaskId task) override {
-        return assignToBest(task, Text("the task stays on the device from which it originates"), costName(),
-                            [&](NodeId node) { return node == originOf(task) ? totalCost(task, node) : HUGE_VAL; });
+        return assignAmong(task, {}, Text("the task stays on the device from which it originates"), costName(),
+                           [&](NodeId node) { return node == originOf(task) ? totalCost(task, node) : HUGE_VAL; });
     }
 };
 
@@ -20,7 +20,8 @@ class CloudOffloading final : public OffloadingScheduler {
     bool offload(TaskId task) override {
         return assignToBest(
             task, Text("the task goes to the cloud node with the least estimated time"), costName(),
-            [&](NodeId node) { return origins().tier(node) == NodeTier::cloud ? totalCost(task, node) : HUGE_VAL; });
+            [&](NodeId node) { return origins().tier(node) == NodeTier::cloud ? totalCost(task, node) : HUGE_VAL; },
+            [&](NodeId node) { return origins().tier(node) == NodeTier::cloud ? leastTotalCost(task, node) : HUGE_VAL; });
     }
 };
 
@@ -30,19 +31,22 @@ public:
 
 private:
     bool offload(TaskId task) override {
-        return assignToBest(task, Text("the task goes where upload, queue, computing and download cost least"), costName(),
-                            [&](NodeId node) { return totalCost(task, node); });
+        return assignToCheapest(task, Text("the task goes where upload, queue, computing and download cost least"));
     }
 };
 
 class NearestOffloading final : public OffloadingScheduler {
     bool offload(TaskId task) override {
         const Text rule("the task goes to the nearest server that meets its deadline or, without one, has a free core");
-        return assignToBest(task, rule, Text("round-trip time (s)"), [&](NodeId node) {
+        const auto roundTrip = [&](NodeId node) {
+            return transferSeconds(0, originOf(task), node) + transferSeconds(0, node, originOf(task));
+        };
+        const auto score = [&](NodeId node) {
             if (origins().isDevice(node) || !isFeasible(task, node)) return HUGE_VAL;
             const double tieBreak = 1e-12 * queueSeconds(task, node);  // of equally near servers, the least busy one wins
-            return transferSeconds(0, originOf(task), node) + transferSeconds(0, node, originOf(task)) + tieBreak;
-        });
+            return roundTrip(node) + tieBreak;
+        };
+        return assignToBest(task, rule, Text("round-trip time (s)"), score, roundTrip);
     }
 
     // Follows the chain of first successors to a deadline, as if the tasks on the way that are not pinned ran on the node too.

@@ -21,6 +21,8 @@ void OffloadingScheduler::prepare(const Estimator& estimate) {
             defaultOrigin_ = node;
     }
     if (!defaultOrigin_.valid()) defaultOrigin_ = servers_.front();
+    constexpr std::size_t kFewServers = 8;
+    if (servers_.size() > kFewServers) classes_ = std::make_unique<ServerClasses>(estimate.platform(), servers_);
     bookings_.resize(graph().taskCount());
     loads_.resize(estimate.platform().nodeCount());
 }
@@ -41,7 +43,7 @@ void OffloadingScheduler::decide(const View& view) {
         }
         if (!pin.valid() && offload(task)) continue;
         const Text rule("no node meets the policy, so the task goes where its estimated time is least");
-        if (assignToBest(task, rule, costName(), cost)) continue;
+        if (assignToCheapest(task, rule)) continue;
         // Other devices are the last resort, and so is a node without a finite estimate.
         assignAmong(task, view.estimate.workers(), rule, costName(),
                     [&](NodeId node) { return std::min(cost(node), Time::never().seconds()); });
@@ -54,8 +56,7 @@ void OffloadingScheduler::recallCutOffTasks() {
         const NodeId server = lastNodeOf(task);
         if (!bookings_[task.index()].isOpen || !isCutOff(task, server) || inputSeconds(task, server) == 0) continue;
         close(task);
-        assignToBest(task, Text("its server was cut off, so the task goes where its estimated time is least"), costName(),
-                     [&](NodeId node) { return totalCost(task, node); });
+        assignToCheapest(task, Text("its server was cut off, so the task goes where its estimated time is least"));
     }
 }
 
@@ -85,8 +86,34 @@ NodeId OffloadingScheduler::originOf(TaskId task) const {
 
 // --- assigning ---
 
-bool OffloadingScheduler::assignToBest(TaskId task, const Text& rule, const Text& scoreName, NodeScore score) {
-    return assignAmong(task, servers_, rule, scoreName,
+NodeId OffloadingScheduler::bestServer(TaskId task, NodeScore score, NodeScore bound) {
+    std::vector<std::pair<double, const std::vector<NodeId>*>> bounded;
+    if (classes_ != nullptr && origins_->isDevice(originOf(task)))
+        for (const std::vector<NodeId>& alike : classes_->seenFrom(originOf(task), current().now))
+            bounded.emplace_back(alike.size() > 1 ? bound(alike.front()) : 0, &alike);
+    if (bounded.empty()) bounded.emplace_back(0, &servers_);
+    std::ranges::sort(bounded);
+    std::pair<double, NodeId> best(HUGE_VAL, NodeId(0));
+    for (const auto& [least, alike] : bounded)
+        for (const NodeId node : *alike) {
+            if (std::pair(least, node) >= best) break;
+            const double value = score(node);
+            assert(value >= least * (1 - 1e-9));
+            best = std::min(best, std::pair(value, node));
+        }
+    return std::isinf(best.first) ? NodeId::none() : best.second;
+}
+
+bool OffloadingScheduler::assignToCheapest(TaskId task, const Text& rule) {
+    return assignToBest(
+        task, rule, costName(), [&](NodeId node) { return totalCost(task, node); },
+        [&](NodeId node) { return leastTotalCost(task, node); });
+}
+
+bool OffloadingScheduler::assignToBest(TaskId task, const Text& rule, const Text& scoreName, NodeScore score, NodeScore bound) {
+    const NodeId server = bestServer(
+        task, [&](NodeId node) { return mayUse(task, node) ? score(node) : HUGE_VAL; }, bound);
+    return assignAmong(task, {&server, server.valid() ? 1U : 0U}, rule, scoreName,
                        [&](NodeId node) { return origins_->isDevice(node) && node != originOf(task) ? HUGE_VAL : score(node); });
 }
 
@@ -210,6 +237,34 @@ double OffloadingScheduler::totalCost(TaskId task, NodeId node) const {
         radio += radioPenalty(from, node, edgeSeconds(edge, from, node));
     }
     return cost + radio;
+}
+
+double OffloadingScheduler::leastComputeSeconds(TaskId task, NodeId server) const {
+    return graph().runtimes(task).empty() && current().estimate.canRun(task, server) ? computeSeconds(task, server) : 0;
+}
+
+// Counts only the inputs that no server can have yet.
+double OffloadingScheduler::leastInputSeconds(TaskId task, NodeId server) const {
+    double longest = 0;
+    if (current().data == nullptr || lastNodeOf(task).valid()) return longest;
+    const NodeId origin = originOf(task);
+    for (const DataId data : graph().inputs(task))
+        if (const TaskId producer = graph().producer(data); producer.valid() && lastNodeOf(producer) == origin &&
+                                                            graph().consumers(data).size() == 1 &&
+                                                            current().data->source(data, server) == origin)
+            longest = std::max(longest, transferSeconds(graph().dataBytes(data), origin, server));
+    return longest;
+}
+
+double OffloadingScheduler::leastTotalCost(TaskId task, NodeId server) const {
+    const NodeId origin = originOf(task);
+    double back = 0;
+    for (const EdgeId edge : graph().outEdges(task))
+        if (const TaskId next = graph().target(edge); isKnown(next) && origins_->pin(next) == origin)
+            back = std::max(back, edgeSeconds(edge, server, origin));
+    const double upload = leastInputSeconds(task, server);
+    return upload + leastComputeSeconds(task, server) + back +
+           (radioPenalty(server, origin, back) + radioPenalty(origin, server, upload));
 }
 
 // Null unless the node's energy counts.

@@ -8,6 +8,7 @@
 #include "core/io/fields/function_ref.h"
 #include "core/model/cost/task_origins.h"
 #include "core/model/platform/edge_device_spec.h"
+#include "core/schedule/offloading/server_classes.h"
 #include "core/schedule/online/queue_scheduler.h"
 
 namespace loom {
@@ -27,12 +28,16 @@ protected:
     // Returns false if the policy has no node for the task, which then goes where its estimated time is least.
     virtual bool offload(TaskId task) = 0;
     // Assigns the task to its origin or to a server, whichever can run it with the least finite score. False if none can.
-    bool assignToBest(TaskId task, const Text& rule, const Text& scoreName, NodeScore score);
+    // `bound` is as for bestServer().
+    bool assignToBest(TaskId task, const Text& rule, const Text& scoreName, NodeScore score, NodeScore bound);
+    bool assignToCheapest(TaskId task, const Text& rule);  // by totalCost()
+    bool assignAmong(TaskId task, std::span<const NodeId> nodes, const Text& rule, const Text& scoreName, NodeScore score);
+    // The first server with the least finite score, or none(). `bound` of a server must not exceed the score of any in its class.
+    NodeId bestServer(TaskId task, NodeScore score, NodeScore bound);
 
     [[nodiscard]] const View& current() const { return *current_; }
     [[nodiscard]] const TaskGraph& graph() const { return *graph_; }
     [[nodiscard]] const TaskOrigins& origins() const { return *origins_; }
-    [[nodiscard]] const std::vector<NodeId>& servers() const { return servers_; }  // the computing nodes that are no devices
     [[nodiscard]] bool isKnown(TaskId task) const { return task.value < current_->knownTasks; }
     // Tasks without an origin count as those of the first device, or of the first node if there is no device.
     [[nodiscard]] NodeId originOf(TaskId task) const;
@@ -49,6 +54,10 @@ protected:
     [[nodiscard]] double finishSeconds(TaskId task, NodeId node) const;
     // Until the task's results have reached its pinned successors, plus the weighted energy.
     [[nodiscard]] double totalCost(TaskId task, NodeId node) const;
+    // Lower bounds of three of these estimates, which hold for the server's whole class.
+    [[nodiscard]] double leastComputeSeconds(TaskId task, NodeId server) const;
+    [[nodiscard]] double leastInputSeconds(TaskId task, NodeId server) const;
+    [[nodiscard]] double leastTotalCost(TaskId task, NodeId server) const;
     // What a computation or a transfer of so many seconds costs beyond them, in s: weighted energy, and the delay of other
     // requests.
     [[nodiscard]] double computePenalty(TaskId task, NodeId node, double seconds) const;
@@ -73,7 +82,6 @@ private:
     [[nodiscard]] std::vector<Candidate> candidates(TaskId task) const final;
     void prepare(const Estimator& estimate);
     void recallCutOffTasks();
-    bool assignAmong(TaskId task, std::span<const NodeId> nodes, const Text& rule, const Text& scoreName, NodeScore score);
     void assignTo(TaskId task, NodeId node, const Text& rule, const Text& scoreName, NodeScore score);
     void close(TaskId task);
     [[nodiscard]] std::uint64_t fastestProcessorCount(TaskId task, NodeId node) const;
@@ -84,7 +92,8 @@ private:
     const View* current_ = nullptr;  // during decide()
     const TaskGraph* graph_ = nullptr;
     std::unique_ptr<TaskOrigins> origins_;
-    std::vector<NodeId> servers_;
+    std::vector<NodeId> servers_;             // the computing nodes that are no devices
+    std::unique_ptr<ServerClasses> classes_;  // null if there are few servers
     NodeId defaultOrigin_;
     std::uint64_t outages_ = 0;      // at the last decision
     std::vector<Booking> bookings_;  // by task

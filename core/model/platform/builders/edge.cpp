@@ -56,7 +56,7 @@ Result<Platform> buildEdge(const Params& params, std::uint64_t seed, std::string
     }
     for (std::size_t c = 0; c < tiers[2].count; ++c)
         draft.connect("cloud" + std::to_string(c), points[fogs * (perFog + perSite) + c], core, port("cloudBandwidth", "cloudLatency"));
-    return draft.finish(NodeId::none(), std::move(description));
+    return draft.finishTree(std::move(description));
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "core/model/platform/builders/graph_draft.h"
 
+#include "core/model/platform/zones/cable_router.h"
 #include "core/model/platform/zones/zone_tree.h"
 
 namespace loom {
@@ -39,6 +40,13 @@ Result<Platform> GraphDraft::finish(NodeId storage, std::string description) {
     options.weights = std::move(weights_);
     std::unique_ptr<const Zone> zone = graphZone(points, std::move(routes_), LinkId::none(), std::move(options));
     return draft_.finish(std::make_shared<OneZone>(std::move(zone), false), storage, std::move(description));
+}
+
+Result<Platform> GraphDraft::finishTree(std::string description) {
+    const auto nodes = static_cast<std::uint32_t>(draft_.nodeCount());
+    const auto points = static_cast<std::uint32_t>(nodes + draft_.junctionCount());
+    // A tree has no ties for the latencies of its links to break.
+    return draft_.finish(cableRouter(nodes, points, std::move(routes_), {}), NodeId::none(), std::move(description));
 }
 
 }  // namespace loom

@@ -18,6 +18,8 @@ public:
     void connect(const std::string& name, std::uint32_t from, std::uint32_t to, PortInfo there);
     void connect(const std::string& name, std::uint32_t from, std::uint32_t to, PortInfo there, PortInfo back);
     Result<Platform> finish(NodeId storage, std::string description);
+    // The same for cables that form a tree, whose routes need no search from each node.
+    Result<Platform> finishTree(std::string description);
 
 private:
     [[nodiscard]] VertexRef vertex(std::uint32_t point) const;

@@ -1,4 +1,4 @@
-#include "core/scenario/cluster/cable_router.h"
+#include "core/model/platform/zones/cable_router.h"
 
 #include <utility>
 
