@@ -5,7 +5,9 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/trim.h"
+#include "core/model/cost/places.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "core/scenario/failures/sentences/typed_phrases.h"
 
@@ -41,6 +43,24 @@ std::optional<FaultScope> scopeOfNoun(const SentenceParts& said) {
 void acceptNouns(SentenceParts& said, FaultScope wanted) {
     for (const auto& [scope, nouns] : kNounsOfScopes)
         if (scope == wanted || (wanted == FaultScope::disk && scope == FaultScope::node)) said.accept(nouns);
+}
+
+// By vertex of the topology: the one of that name, or else the nodes of that label or group and the switches next to them.
+std::vector<bool> verticesOfPlace(const FailureMention& place, const Platform& platform) {
+    const Topology& topology = platform.topology();
+    std::vector<bool> inside(topology.vertices.size());
+    // A site has a switch of its name, and its name may also be that of a region with further sites.
+    if (const auto named = ranges::find(topology.vertices, place.meaning, &Topology::Vertex::name);
+        named != topology.vertices.end()) {
+        inside[static_cast<std::size_t>(named - topology.vertices.begin())] = true;
+        return inside;
+    }
+    for (const auto [from, to] : topology.ends) {
+        if (from >= platform.nodeCount() || !answersTo(platform.node(NodeId(from)), place.meaning)) continue;
+        inside[from] = true;
+        if (to >= platform.nodeCount()) inside[to] = true;
+    }
+    return inside;
 }
 
 }  // namespace
@@ -109,6 +129,31 @@ std::string selectedNodes(SentenceParts& said, bool recurs) {
     std::string names = said.names({SubjectRole::node, SubjectRole::nodes, SubjectRole::rack, SubjectRole::region});
     if (!recurs && said.about(kNodeNouns) && said.about(kOneOfThem)) said.complain(Message("Say which node, by its name."));
     return names;
+}
+
+std::vector<FailureMention> saidLinksBetween(SentenceParts& said, const Scenario& scenario) {
+    const std::vector<FailureMention> ends =
+        said.takeList({SubjectRole::node, SubjectRole::nodes, SubjectRole::rack, SubjectRole::region});
+    if (ends.size() != 2 || !scenario.platform) return {};  // "between" stays unread
+    said.accept("between|site*|region*|之间|站点");
+    const Platform& platform = *scenario.platform;
+    const std::vector<bool> one = verticesOfPlace(ends[0], platform), other = verticesOfPlace(ends[1], platform);
+    std::vector<FailureMention> links;
+    for (std::size_t l = 0; l < platform.topology().ends.size(); ++l) {
+        const auto [from, to] = platform.topology().ends[l];
+        if (one[from] == other[from] || one[to] == other[to] || one[from] == one[to]) continue;
+        const std::string& name = platform.link(LinkId(l)).name;
+        // The two directions of a cable fail together under its name.
+        const std::string cable = name.substr(0, name.rfind('.'));
+        if (!links.empty() && links.back().meaning == cable + ".up" && name == cable + ".down")
+            links.back().meaning = cable;
+        else
+            links.push_back({.meaning = name});
+    }
+    if (links.empty())
+        said.complain(Message("No link joins %1 and %2 directly. Name a link, or say “%1 cannot reach %2”.",
+                              {ends[0].meaning, ends[1].meaning}));
+    return links;
 }
 
 }  // namespace loom

@@ -29,4 +29,7 @@ std::vector<FailureSubject> chosenSubjects(SentenceParts& said, const Scenario& 
 // Names with blanks between them, or * for all nodes. "A node" stands for all only in what `recurs` again and again.
 std::string selectedNodes(SentenceParts& said, bool recurs = false);
 
+// The links, in both directions, that directly join the two nodes, sites, racks or regions which the sentence names.
+std::vector<FailureMention> saidLinksBetween(SentenceParts& said, const Scenario& scenario);
+
 }  // namespace loom

@@ -66,7 +66,7 @@ private:
                 : slowdown();
         } else if (ofTasks && about("fail*|error*|crash*|失败|出错|错误")) {
             plan().taskErrors.push_back(saidTaskErrors(said_));
-        } else if (accept("link*|cable*|switch*|链路|网线|交换机") || said_.has(Role::link)) {
+        } else if (accept("link*|cable*|line|switch*|线路|链路|网线|交换机") || said_.has(Role::link)) {
             cut();
         } else {
             accept("shut*|off|out|power is cut|power cut|for maintenance|维护|掉|损坏");
@@ -224,7 +224,9 @@ private:
 
     // A node or a rack stands for all its links.
     void cut() {
-        std::vector<FailureMention> links = said_.takeList({Role::link, Role::node, Role::rack});
+        std::vector<FailureMention> links = said_.about("between|之间") && !said_.has(Role::link)
+                                                ? saidLinksBetween(said_, scenario_)
+                                                : said_.takeList({Role::link, Role::node, Role::rack});
         said_.accept("cut|interrupt*|pulled|unplugged|fail*|down|break*|broken|die|dies|network|中断|断开|断|拔掉|故障|坏");
         if (said_.has(Role::every) && !said_.has(Role::at)) {
             const FaultDistributions shapes = lifetimes();
