@@ -4,6 +4,11 @@
 
 namespace loom {
 
+const std::vector<std::string>& offloadingPolicies() {
+    static const std::vector<std::string> names{"offload-local", "offload-cloud", "offload-nearest", "offload-fastest", "offload-cut"};
+    return names;
+}
+
 const std::vector<SchedulerFamily>& schedulerFamilies() {
     static const std::vector<SchedulerFamily> families = {
         {"list schedulers",
@@ -14,7 +19,7 @@ const std::vector<SchedulerFamily>& schedulerFamilies() {
         {"online policies", {"fifo", "list", "priority-queue", "power-of-d", "work-stealing", "device-eft", "delay-scheduling"}},
         {"batch queues", {"fcfs", "easy-count", "easy-machines", "conservative-count", "conservative-machines", "sjf", "multifactor", "kube-scheduler"}},
         {"named systems", {"dask", "ray", "spark", "hadoop"}},
-        {"offloading policies", {"offload-local", "offload-cloud", "offload-nearest", "offload-fastest", "offload-cut"}},
+        {"offloading policies", offloadingPolicies()},
         {"searches", {"annealing", "tabu", "genetic", "grasp"}},
         {"exact", {"branch-and-bound"}},
         {"choosers among others", {"portfolio", "bandit"}},

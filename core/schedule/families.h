@@ -16,6 +16,7 @@ struct SchedulerFamily {
 
 // Every registered scheduler in exactly one family; families and members in the order to be shown.
 const std::vector<SchedulerFamily>& schedulerFamilies();
+const std::vector<std::string>& offloadingPolicies();
 // The title of the family; empty for a name that is not registered.
 std::string familyOf(const std::string& scheduler);
 

@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "core/io/report/write_data.h"
+#include "core/results/edge/edge_summary.h"
 #include "core/results/sections/run_sections.h"
 #include "core/scenario/workload/workload_sources.h"
+#include "core/schedule/families.h"
 #include "sim/study/spec_lists.h"
 #include "sim/study/sweep_table.h"
 
@@ -25,6 +27,10 @@ Result<SweepPlan> planRound(const ScenarioInput& input, const GridRequest& reque
     // Most default schedulers are static, and cannot follow an autoscaler.
     if (words == usual && alone && (*scenario)->file.autoscaling.rule)
         schedulers = schedulerList({"fifo", "fcfs", "easy-count", "conservative-count", "sjf"}, caller);
+    if (request.schedulers.empty() && alone && isEdgeScenario(**scenario)) {
+        const Spec& own = (*scenario)->file.scheduler;
+        for (const std::string& name : offloadingPolicies()) schedulers->push_back(name == own.name ? own : Spec{name, {}});
+    }
     Result<std::vector<Spec>> networks = networkList(request.networks, caller);
     if (!networks) return networks.error();
     return SweepPlan{*scenario, {}, std::move(*schedulers), std::move(*networks), request.repeat, request.measures};

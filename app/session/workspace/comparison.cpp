@@ -14,6 +14,7 @@
 #include "core/base/ranges.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
+#include "core/schedule/families.h"
 
 namespace loom {
 
@@ -346,6 +347,8 @@ void Comparison::add(int serial) {
         // The first that is not there yet.
         std::vector<const char*> names{"heft", "fifo",  "min-min", "round-robin", "random", "dask", "work-stealing", "cpop",
                                        "peft", "spark", "max-min", "mct",         "ray",    "etf",  "hlfet",         "sufferage"};
+        if (ranges::count(offloadingPolicies(), sides_.front()->scheduler.name) > 0)
+            for (const std::string& policy : offloadingPolicies()) names.insert(names.begin(), policy.c_str());
         if (isBatchPolicy(sides_.front()->scheduler.name))
             names.insert(names.begin(), {"fcfs", "easy-count", "conservative-count", "sjf", "multifactor"});
         for (const char* name : names) {
