@@ -3,6 +3,7 @@
 #include <tuple>
 
 #include "core/files/tournament/tournament_file.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/scenario_paths.h"
 #include "core/scenario/workload/named_files.h"
 #include "core/schedule/scheduler.h"
@@ -13,11 +14,19 @@ namespace loom {
 
 namespace {
 
-Result<ScenarioFile> askedWorkflow(ScenarioInput input, const TournamentRequest& request, const Caller& caller) {
+Result<ScenarioFile> askedWorkflow(ScenarioInput input, const std::vector<TournamentCluster>& clusters,
+                                   const TournamentRequest& request, const Caller& caller) {
     if (!input.file) return input.file.error();
     ScenarioFile& file = *input.file;
     if (const Message outside = warningOfFilesOutside(input.path, namedFiles(file)); !outside.empty())
         caller.warn(Message("%1: %2", {input.label, outside}));
+    // A workflow has one network model on all clusters.
+    for (const TournamentCluster& cluster : clusters) {
+        if (!cluster.platform || input.namesNetwork || statesNetwork(input.path)) continue;
+        PlatformSource own = file.platform;
+        usePlatform(file, *cluster.platform);
+        file.platform = std::move(own);
+    }
     for (const auto& [name, text, model] :
          {std::tuple("network", &request.network, &file.network), {"compute", &request.compute, &file.compute}}) {
         const Result<Spec> spec = caller.parse(name, text->empty() ? model->text() : *text);
@@ -52,15 +61,15 @@ Result<Tournament> askTournament(std::vector<ScenarioInput> inputs, const Tourna
     question.schedulers = std::move(*schedulers);
     for (Spec& scheduler : question.schedulers)
         if (namesScript(scheduler)) scheduler.name = absolutePath(scheduler.name);
-    for (ScenarioInput& input : inputs) {
-        Result<ScenarioFile> workflow = askedWorkflow(std::move(input), request, caller);
-        if (!workflow) return workflow.error();
-        question.workflows.push_back(std::move(*workflow));
-    }
     for (const std::string& word : request.platforms.empty() ? std::vector<std::string>{kOwnCluster} : request.platforms) {
         Result<TournamentCluster> cluster = askedCluster(word);
         if (!cluster) return caller.blame("platforms", cluster.error().cause);
         question.clusters.push_back(std::move(*cluster));
+    }
+    for (ScenarioInput& input : inputs) {
+        Result<ScenarioFile> workflow = askedWorkflow(std::move(input), question.clusters, request, caller);
+        if (!workflow) return workflow.error();
+        question.workflows.push_back(std::move(*workflow));
     }
     question.seed = request.seed.value_or(question.seed);
     question.seeds = request.repeat.value_or(question.seeds);

@@ -42,7 +42,7 @@ TEST_F(BillCli, AGpuIsPaidForOrNamedAsFree) {
     const std::string training = "run 'transformer[model=llama3-8b,steps=20]' --prices example:cloud --platform ";
     const nlohmann::json run = jsonOf(training + "'gpu-cluster[servers=2,gpu=h100]'");
     EXPECT_NEAR(run["metrics"]["cost"].get<double>() / 16 / run["makespan"].get<double>() * 3600, 3.93, 0.02);
-    EXPECT_THAT(call(training + "'gpu-cluster[servers=2,gpu=b200]'").errors, testing::HasSubstr("no price for its GPUs"));
+    EXPECT_THAT(call(training + "'gpu-cluster[servers=2,gpu=b200]'").errors, testing::HasSubstr("assumes 2.21 USD an hour"));
     folder_.write("cores.json", R"({"date": "2026-03", "currency": "EUR", "nodes": [{"perCoreHour": 1}]})");
     EXPECT_THAT(call("run s.json --platform 'star[gpus=1]' --prices cores.json").errors,
                 testing::HasSubstr("no price for its GPUs"));

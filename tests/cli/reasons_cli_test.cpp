@@ -51,7 +51,7 @@ TEST(ReasonsCli, SharedLinksAreMentionedWhereNobodyChoseANetwork) {
     EXPECT_NE(alone.errors.find("--network max-min"), std::string::npos) << alone.errors;
     EXPECT_TRUE(json::accept(alone.output));
     EXPECT_EQ(clusterloom(run + "--network unshared fork.dot", folder.path()).errors.find("max-min"), std::string::npos);
-    EXPECT_EQ(clusterloom(run + "scenario.json", folder.path()).errors.find("max-min"), std::string::npos);
+    EXPECT_NE(clusterloom(run + "scenario.json", folder.path()).errors.find("max-min"), std::string::npos);
 }
 
 TEST(ReasonsCli, TransfersOneAfterAnotherShareNothing) {

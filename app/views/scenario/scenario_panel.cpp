@@ -1,6 +1,7 @@
 #include "app/views/scenario/scenario_panel.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <QTreeWidget>
 #include <QVBoxLayout>
@@ -106,6 +107,10 @@ ScenarioPanel::ScenarioPanel(Studio* studio, QWidget* parent) : QWidget(parent),
     layout->addWidget(tree_);
     connect(&studio_->document(), &Document::modelChanged, this, &ScenarioPanel::rebuild);
     connect(&studio_->view(), &ViewState::runChanged, this, &ScenarioPanel::rebuild);
+    connect(studio_, &Studio::digestChanged, this, [this, warned = false]() mutable {
+        const bool warns = studio_->digest() && !studio_->digest()->sharingWarning.empty();
+        if (std::exchange(warned, warns) || warns) rebuild();
+    });
     connect(&Theme::instance(), &Theme::changed, this, &ScenarioPanel::rebuild);
     connect(tree_, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem* item) {
         while (item->parent() != nullptr) item = item->parent();

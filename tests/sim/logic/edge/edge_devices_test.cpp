@@ -91,7 +91,7 @@ TEST(EdgeDevices, MistakesAreNamedWithTheirPlace) {
           {R"([{"on": "cloud0", "dwell": 5}])", "'cloud0' has nowhere to go"},
           {R"([{"moves": [{"at": 1, "to": "site7"}]}])", "edgeDevices[0].moves[0].to: no site"},
           {R"([{"moves": [{"at": 2, "to": "site1"}, {"at": 1, "to": "site0"}]}])", "moves[1].at: must be later"},
-          {R"([{}], "autoscaler": "hpa")", "cannot manage the edge device"},
+          {R"([{}], "autoscaler": "hpa[nodes=device]")", "cannot manage the edge device"},
           {R"([{}], "system": "dask")", "edgeDevices: cannot be used with the system"}}) {
         const auto scenario = edgeScenario("heft", kTwoSites, "devices=2", std::string(R"(, "edgeDevices": )") + devices);
         ASSERT_FALSE(scenario.ok()) << devices;
