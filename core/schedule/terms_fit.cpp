@@ -15,6 +15,11 @@ bool isNearData(const View& view, TaskId task, NodeId node) {
 
 bool couldHoldAll(const View& view, TaskId task) {
     const std::uint32_t parts = view.estimate.graph().terms(task).parts;
+    // A task that names its node needs no search among all.
+    if (const std::vector<std::string>& on = view.estimate.graph().terms(task).on; on.size() == 1) {
+        const NodeId named = view.estimate.platform().find(on.front());
+        if (named.valid() && view.nodes[named.index()].up && partsOnIdle(view.estimate, task, named) >= parts) return true;
+    }
     std::uint64_t room = 0;
     return ranges::any_of(view.estimate.workers(), [&](NodeId node) {
         if (view.nodes[node.index()].up) room += partsOnIdle(view.estimate, task, node);
