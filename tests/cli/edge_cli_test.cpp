@@ -85,7 +85,8 @@ TEST_F(EdgeCli, RequestsUseAGpuIfTheyMay) {
 
 TEST_F(EdgeCli, TheLinkBetweenTwoSitesFailsInBothDirections) {
     const auto run = [this](const std::string& change) { return data("run cameras.json " + change)["fingerprint"]; };
-    const nlohmann::json byKey = run(R"(--set 'failures.cuts=[{"link": "shop-west", "at": 5}]' --set failures.cuts.0.repair=10)");
+    const nlohmann::json byKey = run(R"(--set 'failures.cuts=[{"link": "shop-west", "at": 5, "repair": 10},
+        {"link": "west-shop", "at": 5, "repair": 10}]')");
     EXPECT_EQ(run("--fail 'the link between west and shop is down from 5 s to 15 s'"), byKey);
     EXPECT_EQ(run("--fail 'the line between edge and cloud fails at 5 s for 10 s'"), byKey);
     EXPECT_THAT(call("run cameras.json --fail 'the link between cam and west fails at 5 s'").errors, HasSubstr("No link joins"));

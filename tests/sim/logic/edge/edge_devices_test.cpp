@@ -62,11 +62,20 @@ TEST(EdgeDevices, AHandoverStallsTheUploadAndTheResultFollowsTheDevice) {
     EXPECT_EQ(betweenSites, 2 * 10e3);
 }
 
-// 125 MB take a second at 1 Gbps, beside the shorter upload.
+// 125 MB take a second at 1 Gbps, and share the server's link with the last 1.5 MB of the upload.
 TEST(EdgeDevices, StateMigratesToTheNewSite) {
     const RunPtr run =
         runWithDevices("offload-nearest", "devices=1,count=2,state=125MB", R"(, "moves": [{"at": 3, "to": "site1"}])");
-    EXPECT_NEAR(edgeMetric(run, "p99RequestTime"), 0.2 + 1 + 0.251, 1e-8);
+    EXPECT_NEAR(edgeMetric(run, "p99RequestTime"), 0.2 + 1 + 1.5 / 125 + 0.251, 1e-8);
+}
+
+TEST(EdgeDevices, RunsOfVersion18KeepDevicesOnTheirBill) {
+    const Result<ScenarioPtr> now =
+        edgeScenario("offload-local", "fogs=2", "count=1", R"(, "power": {"nodes": [{"idle": 1, "peak": 1}]})");
+    ScenarioFile former = now.value()->file;
+    former.modelRevision = ModelRevision::version18;
+    EXPECT_NEAR(edgeMetric(checkedEdgeRun(now), "meanPower"), 4, 1e-9);
+    EXPECT_NEAR(edgeMetric(checkedEdgeRun(resolveScenario(former)), "meanPower"), 4 + 8, 1e-9);
 }
 
 TEST(EdgeDevices, ASavedRunOpensWithItsDevices) {

@@ -64,11 +64,22 @@ TEST(Offloading, TheNearestServerTakesRequestsUntilItsQueueWouldMissTheDeadline)
     EXPECT_EQ(edgeMetric(run, "missedDeadlines"), 0);
 }
 
-// The device is the fastest place for one request, but can take only half of them.
+// The device is the fastest place for one request, but can take only half of them. A shared uplink could not take the rest.
 TEST(Offloading, AnOverloadedDeviceOffloads) {
-    const RunPtr run = checkedEdgeRun(edgeScenario("offload-fastest", kOneSite, "devices=1,count=100,gap=0.25s,work=1Gflop"));
+    const RunPtr run = checkedEdgeRun(
+        edgeScenario("offload-fastest", kOneSite, "devices=1,count=100,gap=0.25s,work=1Gflop", R"(, "network": "unshared")"));
     EXPECT_GE(edgeMetric(run, "offloadedShare"), 0.45);
     EXPECT_LT(edgeMetric(run, "p99RequestTime"), 2.5);
+}
+
+// Eleven of the twelve servers look alike from the device, and each must get one request of 10 s.
+TEST(Offloading, ABusyServerDoesNotHideItsEquals) {
+    for (const char* policy : {"offload-fastest", "offload-cut"}) {
+        const RunPtr run = checkedEdgeRun(
+            edgeScenario(policy, "fogs=12,fogCores=1,cloudSpeed=1Gf", "devices=1,count=12,gap=0.1s,input=1kB,work=200Gflop"));
+        EXPECT_EQ(nodeThatRan(run, "process_0_0"), "fog0");
+        EXPECT_NEAR(edgeMetric(run, "p99RequestTime"), 10, 0.1) << policy;
+    }
 }
 
 // The filter alone is not worth its upload, but the next task needs the same upload anyway.
