@@ -23,7 +23,7 @@ struct RankOperation {
     static constexpr std::uint32_t kBlocking = 0xFFFFFFFFU;  // the request of a blocking call
     enum class Kind : std::uint8_t {
         compute,     // `amount` flop
-        computeFor,  // `amount` s, on a core of any speed
+        computeFor,  // `amount` s, on a core of the reference speed
         send,        // `amount` B
         receive,
         collective,
@@ -61,6 +61,7 @@ struct RankJob {
     std::optional<double> recordedSeconds = {};  // the duration of a trace with times
     std::string format = {};                     // the detected format
     Messages warnings = {};                      // parts of a trace that were left out or simplified
+    bool timesAreSleeps = false;                 // they are the same on any core
 };
 
 }  // namespace loom

@@ -60,6 +60,7 @@ public:
         if (!programs) return programs.error();
         if (ranks_.size() == 1) addOnce(dialect_.warnings, Message("the trace has rank 0 only%1", {kOpenTheList}));
         RankJob made = jobOfRecording({}, std::move(*programs));
+        made.timesAreSleeps = true;
         made.format = std::string("SimGrid time-independent trace") + (dialect_.hasTags ? "" : " without tags");
         made.warnings = dialect_.warnings;
         return made;

@@ -48,6 +48,7 @@ struct TimedModel {
     double backward = 0;
     double update = 0;  // s per step
     std::uint32_t samples = 1;
+    std::optional<double> speed = {};  // flop/s at which the times hold; none: the reference speed
 };
 
 // A small model that really learns while the run is simulated or made.

@@ -4,26 +4,30 @@
 
 #include "core/domains/training/gpu_memory.h"
 #include "core/domains/training/step_model.h"
+#include "core/systems/stated_times.h"
 
 namespace loom {
 
 namespace {
 
-ReplicaCosts timedReplicaCosts(const TrainingJob& job, const TimedModel& model, const DataParallelSettings& settings,
-                               const Platform& platform, std::uint32_t workers) {
+ReplicaCosts timedReplicaCosts(const TrainingJob& job, const TimedModel& stated, const DataParallelSettings& settings,
+                               const SystemInput& input, std::uint32_t workers, Messages& warnings) {
+    double fastest = 0;
+    for (std::size_t node = 0; node < input.platform.nodeCount(); ++node)
+        if (input.platform.computes(NodeId(node))) fastest = std::max(fastest, input.platform.node(NodeId(node)).speed);
+    const TimedModel model = timedModelAt(stated, fastest, input, warnings);
     ReplicaCosts costs{.bytes = model.weights * model.bytesPerWeight,
                        .layers = model.layers,
                        .forward = model.forward / model.samples,
                        .backward = model.backward / model.samples,
                        .update = model.update,
+                       .speed = fastest,
                        .passes = settings.passes.value_or(1),
                        .zero = settings.zero.value_or(0),
                        .batch = job.batch.value_or(0)};
     costs.savedBytes = 2 * costs.bytes;  // weights and momentum
     costs.samples = std::uint64_t{model.samples} * costs.passes;
     if (job.batch) costs.passes = std::min(costs.passes, (*job.batch - 1) / workers + 1);
-    for (std::size_t node = 0; node < platform.nodeCount(); ++node)
-        if (platform.computes(NodeId(node))) costs.speed = std::max(costs.speed, platform.node(NodeId(node)).speed);
     return costs;
 }
 
@@ -74,11 +78,11 @@ Result<ReplicaCosts> transformerReplicaCosts(const TrainingJob& job, const Trans
 
 }  // namespace
 
-Result<ReplicaCosts> replicaCostsOf(const TrainingJob& job, const DataParallelSettings& settings, const Platform& platform,
-                                    std::uint32_t workers) {
+Result<ReplicaCosts> replicaCostsOf(const TrainingJob& job, const DataParallelSettings& settings, const SystemInput& input,
+                                    std::uint32_t workers, Messages& warnings) {
     if (const auto* timed = std::get_if<TimedModel>(&job.model))
-        return timedReplicaCosts(job, *timed, settings, platform, workers);
-    return transformerReplicaCosts(job, std::get<Transformer>(job.model), settings, platform, workers);
+        return timedReplicaCosts(job, *timed, settings, input, workers, warnings);
+    return transformerReplicaCosts(job, std::get<Transformer>(job.model), settings, input.platform, workers);
 }
 
 }  // namespace loom

@@ -4,8 +4,8 @@
 #include <cstdint>
 
 #include "core/domains/training/training_job.h"
-#include "core/model/platform/platform.h"
 #include "core/systems/data_parallel/data_parallel_settings.h"
+#include "core/systems/system.h"
 
 namespace loom {
 
@@ -27,7 +27,7 @@ struct ReplicaCosts {
 };
 
 // The costs if `workers` share a step. Refuses a transformer that fits no GPU.
-Result<ReplicaCosts> replicaCostsOf(const TrainingJob& job, const DataParallelSettings& settings, const Platform& platform,
-                                    std::uint32_t workers);
+Result<ReplicaCosts> replicaCostsOf(const TrainingJob& job, const DataParallelSettings& settings, const SystemInput& input,
+                                    std::uint32_t workers, Messages& warnings);
 
 }  // namespace loom

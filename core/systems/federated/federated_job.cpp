@@ -11,6 +11,7 @@
 #include "core/base/rng.h"
 #include "core/domains/learning/models.h"
 #include "core/model/cost/places.h"
+#include "core/systems/stated_times.h"
 
 namespace loom {
 
@@ -178,7 +179,7 @@ RegistryEntry federatedEntry() {
              numberParam("expansion", "2", 1, 1e3, "with secure: the size of an update divided by that of the model")}};
 }
 
-Result<FederatedJob> makeFederatedJob(const SystemInput& input) {
+Result<FederatedJob> makeFederatedJob(const SystemInput& input, Messages& warnings) {
     const JobForm<TrainingJob>::Made made = input.job.training.get();
     if (!made) return made.error();
     const TrainingJob& training = **made;
@@ -199,8 +200,9 @@ Result<FederatedJob> makeFederatedJob(const SystemInput& input) {
     job.batch = training.batch ? (*training.batch - 1) / job.invited + 1 : model->samples;
     double fastest = 0;
     for (const FederatedJob::Site& site : job.sites) fastest = std::max(fastest, input.platform.node(site.node).speed);
-    job.sampleFlop = (model->forward + model->backward) / model->samples * fastest;
-    job.updateFlop = model->update * fastest;
+    const TimedModel times = timedModelAt(*model, fastest, input, warnings);
+    job.sampleFlop = (times.forward + times.backward) / times.samples * fastest;
+    job.updateFlop = times.update * fastest;
     job.averagingFlop = 2 * model->weights * job.invited;
     if (const Status divided = divideRecords(job, training.learning, params); !divided) return divided.error();
     if (const Status timed = predictFederatedTimes(job, input); !timed) return timed.error();

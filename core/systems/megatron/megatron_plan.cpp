@@ -16,6 +16,7 @@
 #include "core/domains/training/training_job.h"
 #include "core/systems/gang/gang_servers.h"
 #include "core/systems/megatron/megatron_messages.h"
+#include "core/systems/stated_times.h"
 
 namespace loom {
 
@@ -102,7 +103,7 @@ Status splitMegatronJob(const TrainingJob& job, const SystemInput& input, const 
     if (const auto* shape = std::get_if<Transformer>(&job.model))
         return splitMegatronTransformer(job, {*shape, cluster, gpus, job.batch.value_or(1), job.roughBatch, wishes}, plan);
     if (!job.steps) return failure("a model of measured times needs a number of steps");
-    const TimedModel& model = std::get<TimedModel>(job.model);
+    const TimedModel model = timedModelAt(std::get<TimedModel>(job.model), plan.speed, input, plan.warnings);
     const Result<ParallelSplit> split = timedSplitOf(job, model, wishes, gpus);
     if (!split) return split.error();
     plan.weights = model.weights;
@@ -161,7 +162,6 @@ Status foldMegatronRanks(const std::string& choice, MegatronPlan& plan) {
 Status placeMegatronRanks(const std::vector<NodeId>& nodes, const SystemInput& input, MegatronPlan& plan) {
     const double seconds = static_cast<double>(plan.steps) * plan.step.time;
     if (!(seconds <= kMaxJobSeconds)) return failure("megatron: the job would train for more than thirty years; take more GPUs");
-    plan.speed = input.platform.node(nodes.front()).speed;
     const double work = static_cast<double>(plan.steps) * plan.computing() * plan.speed;
     std::vector<GangRank> ranks;
     for (std::uint32_t rank = 0; rank < plan.split.gpus(); ++rank)
@@ -217,6 +217,7 @@ Result<std::shared_ptr<SystemPlan>> planMegatron(const SystemInput& input) {
     if (!nodes) return nodes.error();
     auto plan = std::make_shared<MegatronPlan>();
     plan->gang = *gang;
+    plan->speed = input.platform.node(nodes->front()).speed;
     const auto gpus = static_cast<std::uint32_t>(nodes->size());
     const GpuCluster cluster = megatronClusterOf(input);
     if (const Status split = splitMegatronJob(**job, input, cluster, gpus, *plan); !split)

@@ -166,7 +166,7 @@ private:
     }
 
     void compute(std::uint32_t r, double flop, double seconds) {
-        ranks_[r].clock += (flop / plan_.platform->node(plan_.rankNodes[r]).speed + seconds) * stretch_;
+        ranks_[r].clock += plan_.secondsOn(plan_.rankNodes[r], flop, seconds) * stretch_;
     }
 
     void endStep(std::uint32_t r, const RankLoop& loop) {

@@ -9,6 +9,7 @@
 #include "core/systems/gang/gang_servers.h"
 #include "core/systems/mpi/mpi_messages.h"
 #include "core/systems/mpi/mpi_tally.h"
+#include "core/systems/stated_times.h"
 
 namespace loom {
 
@@ -85,11 +86,19 @@ Status checkMpiSize(const MpiPlan& plan) {
                    {formatNumber(all, 3), formatNumber(kMaxMpiOperations), remedy});
 }
 
+void setMpiTimeFactors(MpiPlan& plan, const RankJob& job, const SystemInput& input) {
+    plan.timeFactors.assign(input.platform.nodeCount(), 1);
+    if (job.timesAreSleeps || std::ranges::max(plan.loops.sums, {}, &ProgramSums::seconds).seconds == 0) return;
+    for (std::size_t n = 0; n < plan.timeFactors.size(); ++n)
+        plan.timeFactors[n] = timeFactorInForce(statedTimeFactor(input.platform.node(NodeId(n))), input.setting, plan.warnings);
+}
+
 Status placeMpiRanks(MpiPlan& plan, const std::vector<NodeId>& nodes, const SystemInput& input) {
     std::vector<GangRank> ranks;
     for (const NodeId node : nodes) {
         const ProgramSums& sums = plan.loops.sums[ranks.size()];
-        const double speed = input.platform.node(node).speed, work = sums.flop + sums.seconds * speed;
+        const double speed = input.platform.node(node).speed,
+                     work = sums.flop + sums.seconds * plan.timeFactors[node.index()] * speed;
         if (!(work / speed * (1 + plan.settings.noise.mean) <= kMaxJobSeconds))
             return failure("mpi: rank %1 would compute for more than thirty years", {ranks.size()});
         ranks.push_back({"rank" + std::to_string(ranks.size()), "rank", node, 1, work});
@@ -127,6 +136,7 @@ Result<std::shared_ptr<SystemPlan>> planMpi(const SystemInput& input) {
     if (input.params.has("storeRate") && !input.params.has("checkpointBytes"))
         plan->warnings.push_back(
             Message("storeRate moves no bytes: a program does not say how large its state is; set checkpointBytes"));
+    setMpiTimeFactors(*plan, **job, input);
     const Status placed = placeMpiRanks(*plan, mapMpiRanks(slots, *ranks, plan->settings.mapsByNode), input);
     if (!placed) return placed.error();
     return std::shared_ptr<SystemPlan>(std::move(plan));

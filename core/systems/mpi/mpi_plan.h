@@ -26,6 +26,10 @@ public:
     [[nodiscard]] std::shared_ptr<RecordSink> tally() const override;
 
     [[nodiscard]] RankCursor cursorOf(std::uint32_t rank) const { return {programs->ranks[rank], loops.ofRank[rank]}; }
+    // The s that the node takes for work and for a stated time.
+    [[nodiscard]] double secondsOn(NodeId node, double flop, double seconds) const {
+        return flop / platform->node(node).speed + seconds * timeFactors[node.index()];
+    }
 
     MpiSettings settings;
     NetworkFactors network;
@@ -33,6 +37,7 @@ public:
     MpiLoops loops;
     double saves = 0;  // checkpoints that the program makes
     std::optional<double> recordedSeconds;
+    std::vector<double> timeFactors;  // by node: how many times as long as stated it computes
 
 private:
     mutable std::once_flag lawsMade_;  // the formulas are cached, as they walk the whole program

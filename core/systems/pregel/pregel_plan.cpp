@@ -81,12 +81,12 @@ void warnOfPregelPlan(PregelPlan& plan, const PregelPlacement& placement, const 
 Result<std::shared_ptr<SystemPlan>> planPregel(const SystemInput& input) {
     const JobForm<VertexJob>::Made job = input.job.vertices.get();
     if (!job) return job.error();
-    const Result<PregelSettings> settings = pregelSettings(input.params, **job, input.platform);
+    auto plan = std::make_shared<PregelPlan>();
+    const Result<PregelSettings> settings = pregelSettings(input, **job, plan->warnings);
     if (!settings) return settings.error();
     Result<VertexProfile> profile =
         profileVertexJob(**job, settings->scheme, std::min(kMaxSupersteps, kMaxPregelTasks / settings->scheme.workers));
     if (!profile) return failure("pregel: %1", {profile.error().cause});
-    auto plan = std::make_shared<PregelPlan>();
     plan->job = *job;
     plan->settings = *settings;
     plan->profile = std::move(*profile);

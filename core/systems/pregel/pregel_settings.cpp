@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/base/param_defs.h"
+#include "core/systems/stated_times.h"
 
 namespace loom {
 
@@ -82,8 +83,9 @@ RegistryEntry pregelEntry() {
          booleanParam("combiner", false, "a worker merges its messages for one vertex: giraph.messageCombinerClass"),
          choiceParam("overlap", byVersion, "messages travel while workers compute; by version: not with bsp"),
          time("barrier", 0, 1e6, "time of a barrier with its aggregators; unset: 5 ms, with 2010 221 ms"),
-         time("vertexTime", 0, 1e6, "time per active vertex on the fastest core; unset: by the job's work, with 2010 3.34 us"),
-         time("messageTime", 0, 1e6, "time to read a message on the fastest core; unset: by the job's work, with 2010 1.67 us"),
+         time("vertexTime", 0, 1e6, "time per active vertex on a core of 1 Gflop/s; unset: by the job's work, with 2010 3.34 us"),
+         time("messageTime", 0, 1e6,
+              "time to read a message on a core of 1 Gflop/s; unset: by the job's work, with 2010 1.67 us"),
          choiceParam("load", byVersion, "the graph is read and sent to its workers first; by version: not with 2010"),
          integerParam("checkpointEvery", "0", 0, kMaxSupersteps,
                       "supersteps between checkpoints, 0 for none: giraph.checkpointFrequency"),
@@ -100,7 +102,9 @@ RegistryEntry pregelEntry() {
          integerParam("maxRecoveries", "1000", 0, 50'000, "the number of failures that the job survives")}};
 }
 
-Result<PregelSettings> pregelSettings(const Params& params, const VertexJob& job, const Platform& platform) {
+Result<PregelSettings> pregelSettings(const SystemInput& input, const VertexJob& job, Messages& warnings) {
+    const Params& params = input.params;
+    const Platform& platform = input.platform;
     const PregelPreset preset = pregelPresetOf(params.text("version"));
     const auto flag = [&](const char* name, bool usual) {
         return params.text(name) == "version" ? usual : params.text(name) == "true";
@@ -108,13 +112,20 @@ Result<PregelSettings> pregelSettings(const Params& params, const VertexJob& job
     PregelSettings settings;
     settings.threads = params.count("threads");
     if (const Status settled = settlePregelScheme(params, preset, job, platform, settings); !settled) return settled.error();
-    for (std::size_t node = 0; node < platform.nodeCount(); ++node)
-        if (const NodeInfo& info = platform.node(NodeId(node)); info.cores >= settings.threads)
-            settings.fastestSpeed = std::max(settings.fastestSpeed, info.speed);
-    settings.vertexTime =
-        params.numberOr("vertexTime", preset.vertexTime > 0 ? preset.vertexTime : job.vertexWork / settings.fastestSpeed);
-    settings.messageTime =
-        params.numberOr("messageTime", preset.messageTime > 0 ? preset.messageTime : job.messageWork / settings.fastestSpeed);
+    double factor = 1;
+    for (std::size_t node = 0; node < platform.nodeCount(); ++node) {
+        const NodeInfo& info = platform.node(NodeId(node));
+        if (info.cores < settings.threads || info.speed <= settings.fastestSpeed) continue;
+        settings.fastestSpeed = info.speed;
+        factor = statedTimeFactor(info);
+    }
+    if (params.has("vertexTime") || params.has("messageTime") || preset.vertexTime + preset.messageTime > 0)
+        factor = timeFactorInForce(factor, input.setting, warnings);
+    const auto timeOf = [&](const char* name, double usual, double work) {
+        return params.has(name) || usual > 0 ? params.numberOr(name, usual) * factor : work / settings.fastestSpeed;
+    };
+    settings.vertexTime = timeOf("vertexTime", preset.vertexTime, job.vertexWork);
+    settings.messageTime = timeOf("messageTime", preset.messageTime, job.messageWork);
     settings.edgeTime = job.edgeWork / settings.fastestSpeed;
     settings.barrier = params.numberOr("barrier", preset.barrier);
     settings.overlaps = flag("overlap", preset.overlaps);

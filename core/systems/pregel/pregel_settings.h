@@ -7,6 +7,7 @@
 #include "core/base/spec.h"
 #include "core/domains/vertex/vertex_partitions.h"
 #include "core/model/platform/platform.h"
+#include "core/systems/system.h"
 
 namespace loom {
 
@@ -33,6 +34,6 @@ struct PregelSettings {
 };
 
 RegistryEntry pregelEntry();
-Result<PregelSettings> pregelSettings(const Params& params, const VertexJob& job, const Platform& platform);
+Result<PregelSettings> pregelSettings(const SystemInput& input, const VertexJob& job, Messages& warnings);
 
 }  // namespace loom

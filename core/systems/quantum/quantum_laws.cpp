@@ -38,7 +38,7 @@ std::vector<ExpectedFigure> quantumFormulas(const QuantumPlan& plan, const Platf
     const double iterations = plan.loop.iterations, circuits = plan.loop.circuits;
     const auto jobs = static_cast<double>(plan.jobsPerIteration);
     const double qpus = std::min(jobs, static_cast<double>(plan.qpus.size())), jobsPerQpu = std::ceil(jobs / qpus);
-    const double execution = std::ceil(circuits / qpus) * plan.circuitSeconds();
+    const double execution = std::ceil(circuits / qpus) * plan.circuitSeconds() * plan.timeFactor;
     const double network = 2 * platform.pathCost(plan.hosts.front(), plan.qpus.front()).latency;
     double classical = 0;
     for (const NodeId host : plan.hosts)
@@ -60,7 +60,7 @@ std::vector<ExpectedFigure> quantumFormulas(const QuantumPlan& plan, const Platf
     const double wait =
         qpuQueueWait(settings, turns, isSession ? std::max(settings.sessionLimit.seconds(), held / turns) : held / turns);
     const double makespan = wait + unqueued, shots = iterations * circuits * plan.loop.shots;
-    const double used = iterations * circuits * plan.circuitSeconds(), billed = isSession ? qpus * held : used;
+    const double used = iterations * circuits * plan.circuitSeconds() * plan.timeFactor, billed = isSession ? qpus * held : used;
     const double idleHosts = settings.holdsHosts ? static_cast<double>(plan.hosts.size()) : 0;
 
     std::vector<ExpectedFigure> all;

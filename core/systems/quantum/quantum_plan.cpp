@@ -13,6 +13,7 @@
 #include "core/systems/quantum/quantum_laws.h"
 #include "core/systems/quantum/quantum_messages.h"
 #include "core/systems/quantum/quantum_rules.h"
+#include "core/systems/stated_times.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -48,7 +49,7 @@ void warnOfUnusedQuantumKeys(QuantumPlan& plan, const Params& params) {
 }
 
 // Every task depends on the whole layer before it. Only the edges of each layer's first task are stored, which keeps them linear.
-Result<TaskGraph> quantumGraph(const QuantumPlan& plan, const Platform& platform) {
+Result<TaskGraph> quantumGraph(const QuantumPlan& plan, const Platform& platform, double fastest) {
     TaskAttributes job, step;
     job.kind = "circuits";
     job.terms.on = {kQpuLabel};
@@ -57,8 +58,6 @@ Result<TaskGraph> quantumGraph(const QuantumPlan& plan, const Platform& platform
     step.serialFraction = 0;
     step.cores = std::numeric_limits<std::uint32_t>::max();
     for (const NodeId host : plan.hosts) step.cores = std::min(step.cores, platform.node(host).cores);
-    double fastest = 0;
-    for (const NodeId qpu : plan.qpus) fastest = std::max(fastest, platform.node(qpu).speed);
 
     GraphBuilder builder;
     std::size_t previous = 0;
@@ -67,7 +66,7 @@ Result<TaskGraph> quantumGraph(const QuantumPlan& plan, const Platform& platform
         for (std::size_t i = 0; i < count; ++i) {
             const TaskId id(first + i);
             task.name = count == 1 ? name : name + "." + std::to_string(i + 1);
-            if (plan.isJob(id)) task.work = plan.circuitsOf(id) * plan.circuitSeconds() * fastest;
+            if (plan.isJob(id)) task.work = plan.circuitsOf(id) * plan.circuitSeconds() * plan.timeFactor * fastest;
             builder.addTask(task);
             for (std::size_t parent = previous; parent < first && (i == 0 || parent == previous); ++parent)
                 builder.addEdge(TaskId(parent), id);
@@ -95,7 +94,10 @@ Result<std::shared_ptr<SystemPlan>> planQuantum(const SystemInput& input) {
     if (const std::size_t tasks = plan->tasksPerIteration() * plan->loop.iterations; tasks > kMaxLoopTasks)
         return failureAt("workload.iterations", "the loop would have %1 tasks, and at most %2 are simulated",
                          {tasks, kMaxLoopTasks});
-    Result<TaskGraph> graph = quantumGraph(*plan, input.platform);
+    double fastest = 0;
+    for (const NodeId qpu : plan->qpus) fastest = std::max(fastest, input.platform.node(qpu).speed);
+    plan->timeFactor = timeFactorInForce(kReferenceSpeed / fastest, input.setting, plan->warnings);
+    Result<TaskGraph> graph = quantumGraph(*plan, input.platform, fastest);
     if (!graph) return graph.error();
     plan->graph = std::make_shared<const TaskGraph>(std::move(*graph));
 

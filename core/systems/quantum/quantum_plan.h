@@ -20,7 +20,7 @@ public:
     [[nodiscard]] std::size_t tasksPerIteration() const { return jobsPerIteration + hosts.size(); }
     [[nodiscard]] bool isJob(TaskId task) const { return task.index() % tasksPerIteration() < jobsPerIteration; }
     [[nodiscard]] double circuitsOf(TaskId job) const;
-    // The seconds that the fastest QPU takes to load one circuit and run its shots.
+    // The seconds that a QPU of the reference speed takes to load one circuit and run its shots.
     [[nodiscard]] double circuitSeconds() const {
         return settings.loadTime + loop.shots * (loop.circuitTime + settings.repetitionDelay);
     }
@@ -32,6 +32,7 @@ public:
     QuantumSettings settings;
     std::vector<NodeId> qpus, hosts;  // neither is empty
     std::size_t jobsPerIteration = 1;
+    double timeFactor = 1;  // how many times as long as stated the fastest QPU takes
 };
 
 System quantumSystem();

@@ -6,6 +6,7 @@
 #include "core/systems/serving/serving_figures.h"
 #include "core/systems/serving/serving_laws.h"
 #include "core/systems/serving/serving_rules.h"
+#include "core/systems/stated_times.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -96,11 +97,27 @@ void warnOfUnusedEngineSettings(ServingPlan& plan, const Spec& given, const GpuC
                 {unused.text(), engine.gpu}));
 }
 
+// Beside stated work, the time of a batch is an overhead that no speed shortens.
+void scaleBatchedModelTimes(ServingPlan& plan, const SystemInput& input) {
+    const auto* stated = std::get_if<BatchedModel>(&plan.job->model);
+    if (stated == nullptr || stated->work > 0) return;
+    std::size_t first = 0;
+    while (!input.platform.computes(NodeId(first))) ++first;
+    const double factor = timeFactorInForce(statedTimeFactor(input.platform.node(NodeId(first))), input.setting, plan.warnings);
+    if (factor == 1) return;
+    auto job = std::make_shared<ServingJob>(*plan.job);
+    auto& model = std::get<BatchedModel>(job->model);
+    model.batchTime *= factor;
+    model.requestTime *= factor;
+    plan.job = std::move(job);
+}
+
 Result<std::shared_ptr<SystemPlan>> planServing(const SystemInput& input) {
     const auto plan = std::make_shared<ServingPlan>();
     const auto job = input.job.serving.get();
     if (!job) return job.error();
     plan->job = *job;
+    scaleBatchedModelTimes(*plan, input);
     plan->settings = servingSettings(input.params, plan->hasTokens(), plan->warnings);
     if (!plan->hasTokens() && (plan->onlyPrefills(0) || plan->settings.scaleOn == ReplicaUtilisation::cache))
         return failure("serving: `prefillReplicas` and `scaleOn=cache` need a language model");
@@ -143,6 +160,22 @@ std::unique_ptr<RuleFold> ServingPlan::rules() const { return servingRules(*this
 std::shared_ptr<RecordSink> ServingPlan::tally() const { return std::make_shared<ServingHistory>(*this); }
 
 Message ServingPlan::summary(std::span<const Figure> all, double /*makespan*/) const { return servingSummary(*this, all); }
+
+Message ServingPlan::overload(std::span<const Figure> all) const {
+    const auto value = [&](const char* name) { return figureValue(all, name).value_or(0); };
+    if (const double failed = value("failedRequests"); failed > 0)
+        return Message("%1 of %2 requests are rejected or never answered",
+                       {formatNumber(failed, 15), formatNumber(failed + value("requests"), 15)});
+    // A queue that only fluctuates is short beside the time for which requests arrive. Users who wait for answers cannot pile up.
+    constexpr double kShortfall = 0.05;
+    const double span = job->requests.back().arrival - job->requests.front().arrival;
+    const double service = value("meanLatency") - value("meanQueueTime");
+    if (job->concurrency > 0 || value("throughput") >= (1 - kShortfall) * job->meanRate() ||
+        value("p95QueueTime") <= std::max(kShortfall * span, service))
+        return {};
+    return Message("requests pile up, because %1 arrive a second and %2 are answered",
+                   {formatNumber(job->meanRate(), 3), formatNumber(value("throughput"), 3)});
+}
 
 System servingSystem() {
     return {.entry = servingEntry(),

@@ -18,6 +18,7 @@ public:
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
     [[nodiscard]] std::shared_ptr<RecordSink> tally() const override;
     [[nodiscard]] Message summary(std::span<const Figure> all, double makespan) const override;
+    [[nodiscard]] Message overload(std::span<const Figure> all) const override;
 
     [[nodiscard]] bool hasTokens() const { return std::holds_alternative<LanguageModel>(job->model); }
     [[nodiscard]] bool onlyPrefills(std::size_t replica) const { return replica < settings.prefillReplicas; }

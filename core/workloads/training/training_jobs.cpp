@@ -8,6 +8,7 @@
 #include "core/domains/learning/learner.h"
 #include "core/domains/training/training_cluster.h"
 #include "core/domains/training/transformer.h"
+#include "core/io/archive/run_schema.h"
 #include "core/workloads/generator.h"
 #include "core/workloads/training/model_config.h"
 
@@ -218,6 +219,7 @@ TimedModel timedModelOf(const Params& params, const ImageModel& known, double by
     model.backward = 2 * model.forward;
     takeIfGiven(params, "backward", model.backward);
     model.update = params.number("update");
+    if (params.has("speed")) model.speed = params.number("speed");
     return model;
 }
 
@@ -263,7 +265,10 @@ RegistryEntry timedTrainingEntry() {
          choiceParam("learn", {"none", "digits", "quadratic"}, "a small model that really learns in the steps of the timed one"),
          numberParam("rate", "0.5", 1e-9, 1e3, "learning rate of gradient descent"),
          integerParam("width", "32", 1, 4096, "hidden units of the digit network, or dimensions of the quadratic"),
-         numberParam("targetLoss", "", 0, 1e12, "the loss whose time is reported")}};
+         numberParam("targetLoss", "", 0, 1e12, "the loss whose time is reported"),
+         quantityParam("speed", "", Dimension::speed, 1e-6, 1e21,
+                       "speed of the node to which the times refer; empty = 1 Gflop/s, or the peak of the cluster's type of GPU")
+             .since(kWithSlotSharing)}};
 }
 
 }  // namespace

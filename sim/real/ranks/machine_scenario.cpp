@@ -8,6 +8,7 @@
 #include "core/base/ranges.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/domains/learning/learner.h"
+#include "core/model/platform/reference_speed.h"
 #include "core/systems/data_parallel/data_parallel_plan.h"
 #include "core/systems/mpi/mpi_plan.h"
 #include "core/workloads/ranks/rank_fields.h"
@@ -85,7 +86,8 @@ Result<std::uint32_t> fitTraining(const Scenario& scenario, const DataParallelPl
     if (plan.settings.stragglers.slowWorkers > workers) file.system->set("slowWorkers", std::to_string(workers));
 
     Spec& job = std::get<Spec>(file.workload);
-    ranges::erase_if(job.arguments, [](const auto& argument) { return argument.first == "throughput"; });
+    ranges::erase_if(job.arguments,
+                     [](const auto& argument) { return argument.first == "throughput" || argument.first == "speed"; });
     const auto keptSteps = (plan.steps - 1) / oneIn + 1;
     for (const auto& [key, value] : {std::pair("steps", static_cast<double>(keptSteps)),
                                      {"batch", static_cast<double>(plan.batch())},
@@ -98,6 +100,13 @@ Result<std::uint32_t> fitTraining(const Scenario& scenario, const DataParallelPl
     job.set("backward", formatNumber(std::max(costs.sample, 1e-9) * 2 / 3));
     job.set("update", formatNumber(costs.update));
     return workers + (hasServer ? 1 : 0);
+}
+
+// The speed at which an ordinary core computes for as long as the node of the first rank, which may be a GPU.
+double machineSpeedFor(const MpiPlan& plan) {
+    const NodeId node = plan.rankNodes.front();
+    const bool hasWork = std::ranges::max(plan.loops.sums, {}, &ProgramSums::flop).flop > 0;
+    return hasWork ? plan.platform->node(node).speed : kReferenceSpeed / plan.timeFactors[node.index()];
 }
 
 }  // namespace
@@ -135,10 +144,11 @@ Result<RealScenario> machineScenario(const Scenario& scenario, const ProcessGrou
                                             ? fitTraining(scenario, *training, processes, costs, oneIn, file, leftOut)
                                             : fitProgram(scenario, *program, processes, costs, file, leftOut);
     if (!ranks) return ranks.error();
-    const NodeId firstNode = (training != nullptr ? training->rankNodes : program->rankNodes).front();
+    // The times of training were measured on this computer, so they hold as they are.
+    const double speed = training != nullptr ? kReferenceSpeed : machineSpeedFor(*program);
     file.platform = Spec{"star",
                          {{"nodes", std::to_string(*ranks)},
-                          {"speed", formatNumber(scenario.platform->node(firstNode).speed, 15)},
+                          {"speed", formatNumber(speed, 15)},
                           {"bandwidth", measuredRate(costs.beta)},
                           {"latency", formatNumber(costs.alpha / 2)}}};
     file.network = Spec{"max-min", {{"tcp", "none"}}};

@@ -96,7 +96,7 @@ private:
     // Messages go on meanwhile, as the simulation assumes.
     void compute(double flop, double seconds) {
         rank_.enter(AttemptPhase::computing);
-        burnFor(flop / plan_.platform->node(plan_.rankNodes[me_]).speed + seconds, [this] {
+        burnFor(plan_.secondsOn(plan_.rankNodes[me_], flop, seconds), [this] {
             advance();
             return rank_.goesOn();
         });

@@ -103,7 +103,7 @@ void MpiRanks::perform(std::uint32_t rank, const RankOperation& operation) {
 }
 
 void MpiRanks::compute(std::uint32_t rank, double flop, double seconds) {
-    const double nominal = flop / runtime_.platform().node(gang_.node(rank)).speed + seconds;
+    const double nominal = plan_.secondsOn(gang_.node(rank), flop, seconds);
     const Time time = Time::fromSeconds(nominal * (1 + plan_.settings.noise.draw(state_.ranks[rank].noise)));
     if (time > Time::zero()) spend(rank, AttemptPhase::computing, time);
 }

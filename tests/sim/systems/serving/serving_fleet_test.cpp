@@ -97,6 +97,17 @@ TEST(ServingFleet, RandomRoutingMakesIndependentQueues) {
         {{"system.meanLatency", 1.5}, {"utilisation", 0.5}}, 0.03);
 }
 
+TEST(ServingFleet, IsOverloadedIfRequestsPileUpOrAreRejected) {
+    const auto overloadOf = [](const std::string& scenario) {
+        const RunPtr run = checkedRun(scenario);
+        return run->scenario->system->overload(run->systemFigures).english();
+    };
+    const std::string load = "inference[time=1s,batchTime=0,rate=1.5,count=1000]";
+    EXPECT_TRUE(overloadOf(fleetScenario(load, "replicas=1")).starts_with("requests pile up"));
+    EXPECT_EQ(overloadOf(fleetScenario(load, "replicas=2")), "");
+    EXPECT_EQ(overloadOf(slowFleet("count=3,prompt=2000", "numGpuBlocks=2")), "3 of 3 requests are rejected or never answered");
+}
+
 TEST(ServingFleet, UsersAskAgainWhenTheyHaveTheirAnswer) {
     expectFleetMetrics(slowFleet("count=30,concurrency=3,lengths=fixed,prompt=100,output=2", "replicas=1"),
                        {{"system.maxLatency", 5}, {"system.throughput", 3.0 / 5}});

@@ -1,0 +1,16 @@
+// Converts the computing times that a job states from the reference speed to that of a node.
+#pragma once
+
+#include "core/domains/training/training_job.h"
+#include "core/model/platform/reference_speed.h"
+#include "core/systems/system.h"
+
+namespace loom {
+
+// Returns `factor`, or 1 with a warning for a run that was saved before times had a reference speed.
+double timeFactorInForce(double factor, const SystemSetting& setting, Messages& warnings);
+
+// The model with its times on a node of `speed` flop/s.
+TimedModel timedModelAt(TimedModel model, double speed, const SystemInput& input, Messages& warnings);
+
+}  // namespace loom
