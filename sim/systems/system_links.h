@@ -6,23 +6,29 @@
 #include <map>
 #include <vector>
 
+#include "sim/logic/storage/node_reach.h"
 #include "sim/loop/event.h"
 
 namespace loom {
 
+// The platform must outlive the object.
 class SystemLinks {
 public:
+    SystemLinks(const Platform& platform, const std::vector<Partition>& partitions) : reach_(platform, partitions) {}
+
     void hear(const LinkChanged& change) {
         using What = LinkChanged::What;
         Row& link = rows_[change.link];
         link.changedAt = ++changes_;
         if (change.what == What::down || change.what == What::up) link.down = change.what == What::down;
         if (change.what == What::rate) link.rate = change.value;
+        reach_.hear(change);
     }
     void hear(const PartitionChanged& change) {
         assert(change.began || partitions_ > 0);
         ++changes_;
         partitions_ = change.began ? partitions_ + 1 : partitions_ - 1;
+        reach_.hear(change);
     }
 
     // The link's bandwidth as a share of the nominal one; 0 while it is cut.
@@ -32,6 +38,8 @@ public:
         return found->second.down ? 0 : found->second.rate;
     }
     [[nodiscard]] bool isPartitioned() const { return partitions_ > 0; }
+    // Whether messages pass between the two nodes in both directions.
+    [[nodiscard]] bool joins(NodeId a, NodeId b) const { return reach_.joins(a, b); }
     // Counts the changes of links and partitions.
     [[nodiscard]] std::uint64_t changes() const { return changes_; }
     // The links whose state, rate or latency has changed after changes() was `since`.
@@ -48,6 +56,7 @@ private:
         double rate = 1;
         std::uint64_t changedAt = 0;
     };
+    NodeReach reach_;
     std::map<LinkId, Row> rows_;  // only the links that have ever changed
     std::uint32_t partitions_ = 0;
     std::uint64_t changes_ = 0;

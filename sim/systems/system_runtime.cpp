@@ -30,6 +30,7 @@ SystemRuntime::SystemRuntime(const Scenario& scenario, Bookings& bookings, Store
       tasks_(scenario.graph->taskCount()),
       nodes_(scenario.platform->nodeCount()),
       status_(nodes_.size(), bookings),
+      links_(*scenario.platform, scenario.file.failures.partitions),
       waits_(scenario.system->ofRanks),
       driver_(maker(*this)) {
     if (!scenario.file.failures.stragglers.empty())

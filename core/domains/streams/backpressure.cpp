@@ -94,6 +94,36 @@ private:
         return hasChanged;
     }
 
+    // Events/s that a queue emits, and their derivative by the receiver's credit.
+    struct Output {
+        double rate = 0, slope = 0;
+    };
+
+    // What the credit allows a queue that could otherwise process `limit` events/s.
+    [[nodiscard]] Output allowedOutput(std::size_t sender, const FluidQueue& queue, double limit, std::size_t receiver,
+                                       double credit) const {
+        if (limit == 0) return {};
+        const double selectivity = job_.operators[sender].selectivity, servers = operators_[sender].servers;
+        // The s per output for which a subtask does not wait for this receiver.
+        const double away = std::max(0.0, 1 / limit - overlap(sender, queue, receiver)) * servers / selectivity;
+        const double used = 1 / (1 + credit * away);
+        return {used * credit * servers, used * used * servers};
+    }
+
+    // A full buffer starves its operator's other subtasks. This gives the output of the whole operator at the inflow that it
+    // admits. Further rounds would find the same, but too slowly for the many subtasks that shared slots give even a light
+    // operator.
+    [[nodiscard]] Output starvedOutput(std::size_t sender, std::size_t receiver, double credit) const {
+        Output least{kUnlimitedRate};
+        if (!job_.execution.sharesSlots) return least;
+        for (const FluidQueue& queue : operators_[sender].queues) {
+            if (!queue.isFull) continue;
+            const Output own = allowedOutput(sender, queue, limitOf(sender, queue, receiver), receiver, credit);
+            if (own.rate / queue.share < least.rate) least = {own.rate / queue.share, own.slope / queue.share};
+        }
+        return least;
+    }
+
     // Water-filling: senders that use less than the credit leave the rest to the others. What they send is concave in the
     // credit, so Newton's method approaches it from below.
     [[nodiscard]] double fairCredit(std::size_t receiver) const {
@@ -101,16 +131,17 @@ private:
         while (true) {
             double rest = rows_[receiver].admitted, slope = 0;
             for (const std::uint32_t input : job_.operators[receiver].upstream) {
-                const double selectivity = job_.operators[input].selectivity, servers = operators_[input].servers;
+                const double selectivity = job_.operators[input].selectivity;
+                const Output starved = starvedOutput(input, receiver, credit);
                 for (const FluidQueue& queue : operators_[input].queues) {
                     const double limit = limitOf(input, queue, receiver);
                     const double wanted = std::min(limit, queue.demand(operators_[input].inflow)) * selectivity;
                     if (wanted == 0) continue;
-                    // The s per output for which a subtask does not wait for this receiver.
-                    const double away = std::max(0.0, 1 / limit - overlap(input, queue, receiver)) * servers / selectivity;
-                    const double used = 1 / (1 + credit * away), sent = used * credit * servers;
-                    rest -= std::min(wanted, sent);
-                    if (wanted > sent) slope += used * used * servers;
+                    Output sent = allowedOutput(input, queue, limit, receiver, credit);
+                    if (queue.length == 0 && queue.share * starved.rate < sent.rate)
+                        sent = {queue.share * starved.rate, queue.share * starved.slope};
+                    rest -= std::min(wanted, sent.rate);
+                    if (wanted > sent.rate) slope += sent.slope;
                 }
             }
             // Nobody waits at this credit, and the spare room keeps it continuous in what the senders want.

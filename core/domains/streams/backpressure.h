@@ -13,6 +13,7 @@ struct FluidQueue {
     double length = 0, served = 0;
     double inflow = 0, outflow = 0;
     bool isFull = false;
+    double coreShare = 1;  // as in OperatorCapacity; it lowers the capacity, but a single event is served at full speed
 
     // The rate at which it would drain if nothing held it back, when `input` reaches its operator.
     [[nodiscard]] double demand(double input) const { return length > 0 ? capacity : std::min(capacity, share * input); }

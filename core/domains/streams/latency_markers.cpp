@@ -41,8 +41,9 @@ double LatencyHistogram::quantile(double share) const {
 
 double subtaskResponseTime(const StreamJob& job, std::size_t op, const FluidOperator& fluid, const FluidQueue& queue) {
     if (queue.capacity == 0) return 0;
-    if (!job.isExponential || queue.length > 0 || queue.inflow > queue.outflow) return fluid.servers / queue.capacity;
-    return fluid.servers / std::max(queue.capacity - queue.inflow, queue.capacity / (job.operators[op].buffer / 2.0 + 1));
+    const double cores = fluid.servers * queue.coreShare;
+    if (!job.isExponential || queue.length > 0 || queue.inflow > queue.outflow) return cores / queue.capacity;
+    return cores / std::max(queue.capacity - queue.inflow, queue.capacity / (job.operators[op].buffer / 2.0 + 1));
 }
 
 // The order is total, so that the heaps of all standard libraries agree.
@@ -73,6 +74,7 @@ void LatencyMarkers::deploy(const std::vector<OperatorCapacity>& capacities) {
         row.waiting.resize(operators_[o].queues.size());
         row.arrivals.resize(row.waiting.size());
         row.shareSums = capacities[o].shares;
+        row.isChained = capacities[o].isChained;
         row.hopSums.clear();
         row.hopTimes.clear();
         for (const auto& [seconds, share] : capacities[o].hops) {
@@ -156,6 +158,13 @@ double LatencyMarkers::shortTermWait(std::size_t op, std::size_t subtask, double
     return last.wait;
 }
 
+// A network buffer is sent when it is full, or at the next periodic flush (OutputFlusher in Flink's RecordWriter).
+double LatencyMarkers::flushWait(double fillTime) {
+    if (job_.execution.bufferTimeout == 0) return 0;
+    const double untilFlush = uniform() * job_.execution.bufferTimeout;
+    return std::min(untilFlush, uniform() * fillTime);
+}
+
 // Of the paths to the sinks, a marker takes one in proportion to the results that it yields.
 void LatencyMarkers::travel(Marker marker, std::size_t op, std::size_t subtask, double since) {
     while (true) {
@@ -167,12 +176,19 @@ void LatencyMarkers::travel(Marker marker, std::size_t op, std::size_t subtask, 
         if (rows_[op].yieldSums.empty())
             return latencies_.add(std::max(0.0, now_ + since - marker.born) + marker.delay,
                                   rows_[marker.source].stride * job_.operators[marker.source].yield);
-        const double batch = job_.operators[op].selectivity;
-        op = job_.operators[op].downstream[draw(rows_[op].yieldSums)];
-        subtask = draw(rows_[op].shareSums);
-        if (!rows_[op].hopSums.empty()) marker.delay += rows_[op].hopTimes[draw(rows_[op].hopSums)];
-        if (!job_.isExponential) marker.delay += shortTermWait(op, subtask, batch);
+        const StreamOperator& sender = job_.operators[op];
+        const double senderRate = queue.outflow / operators_[op].servers;
+        op = sender.downstream[draw(rows_[op].yieldSums)];
+        const Row& row = rows_[op];
+        if (!row.isChained || sender.isSource()) subtask = draw(row.shareSums);
         const FluidQueue& next = operators_[op].queues[subtask];
+        if (!row.hopSums.empty()) marker.delay += row.hopTimes[draw(row.hopSums)];
+        if (!row.isChained) marker.delay += flushWait(sender.bufferFillTime(senderRate * next.share));
+        // In a chain, an event waits only for the earlier outputs of the same input.
+        if (!job_.isExponential)
+            marker.delay += row.isChained
+                                ? std::floor(uniform() * sender.selectivity) * subtaskResponseTime(job_, op, operators_[op], next)
+                                : shortTermWait(op, subtask, sender.selectivity);
         marker.position = next.served + next.length + next.inflow * since;
     }
     std::vector<Marker>& heap = rows_[op].waiting[subtask];

@@ -61,12 +61,14 @@ private:
         std::vector<std::vector<Marker>> waiting;  // a heap for each queue
         std::vector<double> shareSums, hopSums, hopTimes, yieldSums;
         double stride = 0, strata = 0, nextOffset = 0;  // of a source: events per marker, markers so far, and the next one
+        bool isChained = false;
     };
 
     double uniform();
     std::size_t draw(const std::vector<double>& sums);
     [[nodiscard]] double departure(const Marker& marker, const FluidQueue& queue, double since) const;
     double shortTermWait(std::size_t op, std::size_t subtask, double batch);
+    double flushWait(double fillTime);
     void travel(Marker marker, std::size_t op, std::size_t subtask, double since);
 
     const StreamJob& job_;

@@ -11,8 +11,7 @@
 
 namespace loom {
 
-using StreamParallelism = std::vector<std::uint32_t>;      // by operator
-using StreamPlacement = std::vector<std::vector<NodeId>>;  // by operator and subtask
+using StreamPlacement = std::vector<std::vector<NodeId>>;  // by slot sharing group and slot
 
 inline constexpr double kUnlimitedRate = std::numeric_limits<double>::infinity();
 
@@ -21,23 +20,29 @@ struct OperatorCapacity {
     std::vector<double> shares, rates;     // by subtask: its share of the events, and the events/s that it can process
     double networkLimit = kUnlimitedRate;  // events/s that the links can bring to the operator
     std::map<double, double> hops;         // the share of its events by their time on the network, in s
+    std::vector<double> coreShares;  // by subtask: the part of a core that it gets on a saturated node, which `rates` include
+    bool isChained = false;
 };
 
 std::uint32_t subtaskCount(const StreamParallelism& parallelism);
 
-// Starts from `least` and gives one core after the other to the operator with the busiest subtask, up to `most`.
+// Seconds per event on a core of the node.
+double streamServiceTime(const StreamJob& job, std::size_t op, const NodeInfo& node);
+
+// Operators that share slots get a subtask on every core, up to `most`. Others start from `least`, and one core after the other
+// goes to the operator with the busiest subtask.
 StreamParallelism balanceParallelism(const StreamJob& job, const Platform& platform, StreamParallelism least,
                                      const StreamParallelism& most, std::uint32_t cores);
 
-// Gives each subtask one of the `freeCores` (by node): round robin, or filling one node after the other if it `packs`.
-StreamPlacement placeSubtasks(const StreamParallelism& parallelism, std::vector<std::uint32_t> freeCores, bool packs);
+// Gives each slot one of the `freeCores` (by node): round robin, or filling one node after the other if it `packs`.
+StreamPlacement placeStreamSlots(const std::vector<std::uint32_t>& slots, std::vector<std::uint32_t> freeCores, bool packs);
 
-// A placed job. Every subtask sends to all subtasks of the next operator.
+// A placed job. Every subtask sends to all subtasks of the next operator, unless that is chained to it.
 class StreamDeployment {
 public:
     StreamDeployment() = default;
     StreamDeployment(const StreamJob& job, const Platform& platform, const NetworkFactors& network,
-                     const StreamPlacement& placement);
+                     const StreamParallelism& parallelism, const StreamPlacement& placement);
 
     // `linkRate` gives a link's bandwidth as a share of the nominal one. Operators share a link in proportion to their mean
     // traffic.
@@ -46,6 +51,8 @@ public:
     [[nodiscard]] double largestState() const { return largestState_; }
 
 private:
+    void shareCores(const StreamJob& job, const Platform& platform, const StreamPlacement& placement);
+
     std::vector<OperatorCapacity> nominal_;
     std::vector<std::map<LinkId, double>> linkLimits_;  // by operator: the events/s that each link in use can bring to it
     double largestState_ = 0;

@@ -33,6 +33,8 @@ void StreamFlow::setCapacities(const std::vector<OperatorCapacity>& capacities) 
         if (job_.operators[o].isSource()) {
             op.servers = static_cast<double>(rates.size());
             op.queues.front().capacity = std::accumulate(rates.begin(), rates.end(), 0.0);
+            const std::vector<double>& coreShares = capacities[o].coreShares;
+            op.queues.front().coreShare = std::accumulate(coreShares.begin(), coreShares.end(), 0.0) / op.servers;
             continue;
         }
         assert(op.queues.empty() || op.queues.size() == rates.size());
@@ -41,6 +43,7 @@ void StreamFlow::setCapacities(const std::vector<OperatorCapacity>& capacities) 
         for (std::size_t i = 0; i < rates.size(); ++i) {
             op.queues[i].share = capacities[o].shares[i];
             op.queues[i].capacity = rates[i];
+            op.queues[i].coreShare = capacities[o].coreShares[i];
         }
     }
     markers_.deploy(capacities);

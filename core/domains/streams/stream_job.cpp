@@ -1,6 +1,8 @@
 #include "core/domains/streams/stream_job.h"
 
 #include <algorithm>
+#include <bit>
+#include <cassert>
 #include <cmath>
 #include <limits>
 #include <numbers>
@@ -19,6 +21,16 @@ constexpr double kRateStepsPerPeriod = 360;
 constexpr int kMaxSourcePeriods = 1000;
 constexpr double kMaxStreamEvents = 1e15;  // doubles still count single events
 constexpr std::uint32_t kListedStreamKeys = 2 * kMaxStreamParallelism;
+constexpr std::uint32_t kHashedStreamKeys = 1U << 17U;  // rarer keys are spread evenly over the key groups
+constexpr double kNetworkBufferBytes = 32 * 1024;       // Flink's taskmanager.memory.segment-size
+
+// The magnitude of Appleby's MurmurHash3 (x86, 32 bits, seed 0) of four bytes, read as a signed number.
+std::uint32_t streamKeyHash(std::uint32_t key) {
+    const auto fold = [](std::uint32_t value, unsigned bits) { return value ^ (value >> bits); };
+    const std::uint32_t block = std::rotl(std::rotl(key * 0xCC9E2D51U, 15) * 0x1B873593U, 13) * 5 + 0xE6546B64U;
+    const std::uint32_t hash = fold(fold(fold(block ^ 4U, 16) * 0x85EBCA6BU, 13) * 0xC2B2AE35U, 16);
+    return std::min(hash, 0U - hash);
+}
 
 std::vector<SourceRateStep> sourceRateSteps(const StreamOperatorSpec& source, double duration) {
     std::vector<SourceRateStep> steps;
@@ -53,6 +65,7 @@ Status checkStreamOperator(const StreamOperatorSpec& op, double duration) {
     if (op.skew > 0 && !op.keys) return failureAt("skew", "needs the number of 'keys'");
     if (!op.rate && (op.swing > 0 || !op.changes.empty())) return failureAt("rate", "is needed with 'swing' or 'changes'");
     if (op.swing == 0 && !op.rate && op.period != kDefaultStreamPeriod) return failureAt("period", "applies only to a source");
+    if (op.rebalances && (op.rate || op.keys)) return failureAt("rebalance", "applies neither to a source nor with 'keys'");
     if (!op.rate) return Done{};
     if (!op.inputs.empty()) return failureAt("inputs", "an operator with a 'rate' is a source, which has no inputs");
     if (op.keys || op.buffer != kDefaultStreamBuffer)
@@ -94,15 +107,34 @@ Status addStreamOperator(StreamJob& job, const StreamOperatorSpec& spec, const s
 
 }  // namespace
 
-double StreamOperator::serviceTime(double speed) const {
-    return time > 0 || work > 0 ? std::max(time + work / speed, 1e-12) : kAssumedEventTime;
+double StreamOperator::serviceTime(double speed, double timeFactor) const {
+    return std::max((time > 0 || work > 0 ? time : kAssumedEventTime) * timeFactor + work / speed, 1e-12);
+}
+
+double StreamOperator::bufferFillTime(double eventRate) const {
+    const double bytes = eventRate * selectivity * size;
+    return bytes > 0 ? std::max(0.0, kNetworkBufferBytes - size) / bytes : std::numeric_limits<double>::infinity();
+}
+
+void StreamOperator::hashKeys(std::uint32_t groups) {
+    if (!keys || groups == groupShares.size()) return;
+    assert(groups > 0);
+    groupShares.assign(groups, 0);
+    for (std::uint32_t key = 0; key < std::min(*keys, kHashedStreamKeys); ++key)
+        groupShares[streamKeyHash(key) % groups] += keyShares.front() * (skew > 0 ? portablePow(key + 1.0, -skew) : 1);
+    const double hashed = std::accumulate(groupShares.begin(), groupShares.end(), 0.0);
+    const double rare = *keys > kHashedStreamKeys ? std::max(0.0, 1 - hashed) : 0;
+    for (double& share : groupShares) share = (share + rare / groups) / (hashed + rare);
 }
 
 std::vector<double> StreamOperator::shares(std::size_t subtasks) const {
+    std::vector<double> all(subtasks);
+    for (std::size_t group = 0; group < groupShares.size(); ++group)
+        all[group * subtasks / groupShares.size()] += groupShares[group];
+    if (!groupShares.empty()) return all;
     // Where the rare keys are spread evenly, every subtask gets equally many of the listed ones.
     const bool hasRare = !keys || *keys > keyShares.size();
     const std::size_t listed = hasRare ? keyShares.size() / subtasks * subtasks : keyShares.size();
-    std::vector<double> all(subtasks);
     for (std::size_t k = 0; k < listed; ++k) all[k % subtasks] += keyShares[k];
     const double rest = hasRare ? std::max(0.0, 1 - std::accumulate(all.begin(), all.end(), 0.0)) : 0;
     for (double& share : all) share += rest / static_cast<double>(subtasks);
@@ -114,6 +146,30 @@ void StreamJob::propagate(std::vector<double>& amounts) const {
         if (!operators[o].isSource()) amounts[o] = 0;
         for (const std::uint32_t input : operators[o].upstream) amounts[o] += amounts[input] * operators[input].selectivity;
     }
+}
+
+std::vector<double> StreamJob::peakRates() const {
+    std::vector<double> peaks(operators.size());
+    for (std::size_t o = 0; o < peaks.size(); ++o)
+        for (const SourceRateStep& step : operators[o].steps) peaks[o] = std::max(peaks[o], step.rate);
+    propagate(peaks);
+    return peaks;
+}
+
+std::vector<std::uint32_t> StreamJob::slotsFor(const StreamParallelism& parallelism) const {
+    if (!execution.sharesSlots || parallelism.empty()) return parallelism;
+    return {std::ranges::max(parallelism)};
+}
+
+bool StreamJob::isChained(std::size_t op, const StreamParallelism& parallelism) const {
+    const StreamOperator& receiver = operators[op];
+    return execution.sharesSlots && !receiver.keys && !receiver.rebalances && receiver.upstream.size() == 1 &&
+           parallelism[receiver.upstream.front()] == parallelism[op];
+}
+
+std::vector<double> StreamJob::sharesOf(std::size_t op, const StreamParallelism& parallelism) const {
+    while (isChained(op, parallelism)) op = operators[op].upstream.front();
+    return operators[op].shares(parallelism[op]);
 }
 
 Result<std::shared_ptr<const StreamJob>> makeStreamJob(const StreamSpec& spec) {

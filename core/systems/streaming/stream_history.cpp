@@ -25,7 +25,8 @@ void StreamHistory::readRule(const Record& record) {
         checkpointed = amounts_[0];
         longestCheckpoint = std::max(longestCheckpoint, amounts_[1]);
     }
-    if (is(StreamingRule::failed) || is(StreamingRule::rescaled)) restarts.push_back({is(StreamingRule::failed), now});
+    const bool fails = is(StreamingRule::failed) || is(StreamingRule::failedByCheckpoints);
+    if (fails || is(StreamingRule::rescaled)) restarts.push_back({fails, now});
     if (is(StreamingRule::rewound) && !restarts.empty()) {
         rewoundTo = amounts_[0];
         restarts.back().replayed = amounts_[1];

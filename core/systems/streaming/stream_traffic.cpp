@@ -16,7 +16,8 @@ public:
         : plan_(plan),
           listener_(std::move(listener)),
           history_(plan.most.size()),
-          placement_(plan.most.size()),
+          placement_(plan.firstTasks.size()),
+          parallelism_(plan.most.size()),
           sent_(plan.most.size()) {}
 
     void read(std::size_t index, const Record& record) override {
@@ -35,26 +36,29 @@ private:
         for (std::size_t o = 0; o < sent_.size(); ++o) {
             const StreamOperator& op = plan_.job->operators[o];
             sent_[o] += history_.latest.operators[o].rate * span * op.selectivity * op.size;
+            if (const double subtasks = history_.latest.operators[o].parallelism; subtasks >= 1 && subtasks <= plan_.most[o])
+                parallelism_[o] = static_cast<std::uint32_t>(subtasks);
         }
         if (++samples_ * kPairsPerSample >= pairs_) report();
     }
 
-    // Each deployment begins an operator's subtasks in their order.
+    // Each deployment begins a group's slots in their order.
     void place(TaskId task, NodeId node) {
-        std::size_t op = placement_.size() - 1;
-        while (plan_.firstTasks[op] > task.index()) --op;
-        if (task == plan_.taskOf(op, 0)) placement_[op].clear();
-        placement_[op].push_back(node);
+        std::size_t group = placement_.size() - 1;
+        while (plan_.firstTasks[group] > task.index()) --group;
+        if (task == plan_.taskOf(group, 0)) placement_[group].clear();
+        placement_[group].push_back(node);
         shares_.clear();
     }
 
     void report() {
         if (std::exchange(samples_, 0) == 0) return;
-        for (std::size_t o = shares_.size(); o < placement_.size(); ++o) {
+        for (std::size_t o = shares_.size(); o < parallelism_.size(); ++o) {
             shares_.emplace_back();
-            if (placement_[o].empty()) continue;
-            const std::vector<double> shares = plan_.job->operators[o].shares(placement_[o].size());
-            for (std::size_t i = 0; i < shares.size(); ++i) shares_[o][placement_[o][i]] += shares[i];
+            const std::vector<NodeId>& slots = placement_[plan_.job->groupOf(o)];
+            if (parallelism_[o] == 0 || parallelism_[o] > slots.size()) continue;
+            const std::vector<double> shares = plan_.job->sharesOf(o, parallelism_);
+            for (std::size_t i = 0; i < shares.size(); ++i) shares_[o][slots[i]] += shares[i];
         }
         pairs_ = 0;
         for (std::size_t o = 0; o < shares_.size(); ++o)
@@ -63,6 +67,7 @@ private:
     }
 
     void reportEdge(std::size_t sender, std::size_t receiver) {
+        if (plan_.job->isChained(receiver, parallelism_)) return;
         pairs_ += shares_[sender].size() * shares_[receiver].size();
         for (const auto& [from, sends] : shares_[sender])
             for (const auto& [to, receives] : shares_[receiver])
@@ -73,6 +78,7 @@ private:
     TrafficListener listener_;
     StreamHistory history_;
     StreamPlacement placement_;
+    StreamParallelism parallelism_;                 // in the latest sample in which the job was deployed
     std::vector<std::map<NodeId, double>> shares_;  // by operator: each node's share of its events; empty if out of date
     std::vector<double> sent_;                      // by operator: B since the last report
     std::size_t samples_ = 0;                       // since the last report

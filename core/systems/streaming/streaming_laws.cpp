@@ -28,10 +28,11 @@ void addSteadyStreamLaws(const StreamJob& job, const std::vector<OperatorCapacit
         double response = 0;
         for (std::size_t i = 0; i < shares.size(); ++i) {
             const double rate = capacities[o].rates[i];
-            response += shares[i] * (job.isExponential ? laws::mm1(shares[i] * op.meanRate, rate).systemTime : 1 / rate);
+            response += shares[i] * capacities[o].coreShares[i] *
+                        (job.isExponential ? laws::mm1(shares[i] * op.meanRate, rate).systemTime : 1 / rate);
         }
         inSystem += laws::little(op.meanRate, response);
-        for (const auto& [hop, share] : capacities[o].hops) response += share * hop;
+        response += streamExchangeTime(job, capacities, o);
         resultSeconds += op.meanRate * op.yield * response;
         if (op.downstream.empty()) results += op.meanRate;
     }
@@ -57,6 +58,21 @@ StreamBottleneck streamBottleneck(const StreamJob& job, const std::vector<Operat
         if (rate / visits < least.rate) least = {o, rate / visits, rate == capacities[o].networkLimit};
     }
     return least;
+}
+
+double streamExchangeTime(const StreamJob& job, const std::vector<OperatorCapacity>& capacities, std::size_t op) {
+    double time = 0;
+    for (const auto& [hop, share] : capacities[op].hops) time += share * hop;
+    if (capacities[op].hops.empty() || job.execution.bufferTimeout == 0) return time;
+    for (const std::uint32_t input : job.operators[op].upstream) {
+        const StreamOperator& sender = job.operators[input];
+        const auto channels = static_cast<double>(capacities[input].rates.size() * capacities[op].rates.size());
+        const auto [first, second] =
+            std::minmax({job.execution.bufferTimeout, sender.bufferFillTime(sender.meanRate / channels)});
+        // The mean of the lesser of two uniform waits.
+        time += sender.meanRate * sender.selectivity / job.operators[op].meanRate * first * (0.5 - first / (6 * second));
+    }
+    return time;
 }
 
 double shareBetweenCheckpoints(const StreamingSettings& settings) {

@@ -13,6 +13,9 @@ struct StreamBottleneck {
 };
 StreamBottleneck streamBottleneck(const StreamJob& job, const std::vector<OperatorCapacity>& capacities);
 
+// The mean time in s for which the operator's events are in network buffers and on the network.
+double streamExchangeTime(const StreamJob& job, const std::vector<OperatorCapacity>& capacities, std::size_t op);
+
 // The share of the time that the pauses of checkpoints leave for processing.
 double shareBetweenCheckpoints(const StreamingSettings& settings);
 

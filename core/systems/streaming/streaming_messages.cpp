@@ -30,8 +30,18 @@ constexpr RuleText kStreamingRuleTexts[] = {
          "The autoscaler changes the parallelism of %named from %1 to %2: its true processing rate is %3 events a second, and it "
          "needs %4."),
      {kAsNumber, kAsNumber, kAsNumber, kAsNumber}},
+    {Text("%task is on %node, the next node with a free core. The operators share slots, so the job needs %1."), {kAsNumber}},
+    {Text("%task is not needed: the job ends with a highest parallelism of %1."), {kAsNumber}},
+    {Text("A checkpoint expires, because it is not complete after %1."),
+     {kAsTime},
+     Noun::number,
+     {"expiredCheckpoints", Text("checkpoints expired")}},
+    {Text("The whole job restarts, because more checkpoints have expired in a row than it tolerates."),
+     {},
+     Noun::number,
+     {"restarts", Text("restarts")}},
 };
-static_assert(std::size(kStreamingRuleTexts) == static_cast<std::size_t>(StreamingRule::scaled) + 1);
+static_assert(std::size(kStreamingRuleTexts) == static_cast<std::size_t>(StreamingRule::failedByCheckpoints) + 1);
 
 // In the order of StreamingGauge.
 constexpr GaugeText kStreamingGaugeTexts[kStreamingGauges] = {

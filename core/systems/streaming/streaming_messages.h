@@ -17,6 +17,10 @@ enum class StreamingRule : std::uint8_t {
     resumed,
     caughtUp,
     scaled,
+    slotPlaced,
+    slotUnused,
+    expired,
+    failedByCheckpoints,
 };
 
 // A sample sets those that have changed, and ends with `lag`, which it always sets.

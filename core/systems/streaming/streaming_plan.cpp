@@ -9,6 +9,7 @@
 #include "core/systems/streaming/streaming_figures.h"
 #include "core/systems/streaming/streaming_laws.h"
 #include "core/systems/streaming/streaming_rules.h"
+#include "core/systems/streaming/streaming_sizing.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -17,19 +18,30 @@ namespace {
 
 constexpr int kMaxStreamCheckpoints = 1'000'000, kMaxScalingWindows = 100'000;
 constexpr std::uint32_t kLeastFluidBuffer = 100;  // events; below it, random blocking costs more than 1 % of the throughput
+constexpr std::size_t kFewKeysPerSubtask = 20;    // below it, a subtask's number of keys varies by more than a fifth
 
-Status chooseStreamParallelism(StreamingPlan& plan, const Platform& platform) {
+// Sets job, initial and most.
+Status chooseStreamParallelism(StreamingPlan& plan, StreamJob job, const Platform& platform) {
+    const StreamingSettings& settings = plan.settings;
     const std::uint32_t cores = platform.totalCores();
-    for (const StreamOperator& op : plan.job->operators) {
-        const std::uint32_t useful = std::min({plan.settings.maxParallelism, op.keys.value_or(cores), cores});
+    job.execution = settings.execution;
+    for (const StreamOperator& op : job.operators) {
+        const std::uint32_t useful = std::min({settings.maxParallelism, settings.mostSubtasksOf(op), cores});
+        if (settings.keyGroups > 0U && op.parallelism > settings.mostSubtasksOf(op))
+            return failure("streaming: the parallelism of '%1' is higher than the number of `keyGroups`", {op.name});
         plan.initial.push_back(op.parallelism.value_or(1));
-        plan.most.push_back(plan.settings.autoscales ? std::max(useful, plan.initial.back()) : op.parallelism.value_or(useful));
+        plan.most.push_back(settings.autoscales ? std::max(useful, plan.initial.back()) : op.parallelism.value_or(useful));
     }
-    if (subtaskCount(plan.initial) > cores)
-        return failure("streaming: the job has %1 subtasks, which need a core each, and the cluster has only %2",
-                       {subtaskCount(plan.initial), cores});
-    if (!plan.settings.autoscales)
-        plan.initial = plan.most = balanceParallelism(*plan.job, platform, plan.initial, plan.most, cores);
+    if (const std::uint32_t slots = subtaskCount(job.slotsFor(plan.initial)); slots > cores)
+        return job.execution.sharesSlots
+                   ? failure(
+                         "streaming: the job's highest parallelism needs %1 slots with a core each, and the cluster has only %2",
+                         {slots, cores})
+                   : failure("streaming: the job has %1 subtasks, which need a core each, and the cluster has only %2",
+                             {slots, cores});
+    if (!settings.autoscales) plan.initial = plan.most = balanceParallelism(job, platform, plan.initial, plan.most, cores);
+    for (std::size_t o = 0; o < plan.most.size(); ++o) job.operators[o].hashKeys(settings.keyGroupsFor(plan.most[o]));
+    plan.job = std::make_shared<const StreamJob>(std::move(job));
     return Done{};
 }
 
@@ -50,21 +62,12 @@ Status checkStreamLength(const StreamingPlan& plan, const StreamBottleneck& bott
     return Done{};
 }
 
-// By operator, the events/s that reach it if all sources peak together.
-std::vector<double> peakStreamRates(const StreamJob& job) {
-    std::vector<double> peaks(job.operators.size());
-    for (std::size_t o = 0; o < peaks.size(); ++o)
-        for (const SourceRateStep& step : job.operators[o].steps) peaks[o] = std::max(peaks[o], step.rate);
-    job.propagate(peaks);
-    return peaks;
-}
-
 // Finds the operators at which latency depends on the order of single events, which a fluid does not have.
 class StreamLatencyCheck {
 public:
     // A job that `stops`, for failures or checkpoints, has a backlog afterwards however light its load is.
     StreamLatencyCheck(const StreamJob& job, const std::vector<OperatorCapacity>& capacities, bool stops)
-        : job_(job), capacities_(capacities), peaks_(peakStreamRates(job)), loads_(peaks_.size()), fills_(peaks_.size()) {
+        : job_(job), capacities_(capacities), peaks_(job.peakRates()), loads_(peaks_.size()), fills_(peaks_.size()) {
         for (std::size_t o = 0; o < loads_.size(); ++o) {
             loads_[o] = peaks_[o] / capacities[o].networkLimit;
             for (std::size_t i = 0; i < capacities[o].rates.size(); ++i)
@@ -95,6 +98,14 @@ public:
             if (fills_[o] && op.upstream.size() > 1 && source == several && missesTurns) return &op;
             sources.push_back(source);
         }
+        return nullptr;
+    }
+
+    // The shares of a core hold while the loads keep their proportions, which sources with a backlog each need not do.
+    [[nodiscard]] const StreamOperator* contendedCores() const {
+        if (ranges::count_if(job_.operators, &StreamOperator::isSource) < 2) return nullptr;
+        for (std::size_t o = loads_.size(); o-- > 0;)
+            if (fills_[o] && std::ranges::min(capacities_[o].coreShares) < 1 - kError) return &job_.operators[o];
         return nullptr;
     }
 
@@ -133,9 +144,9 @@ public:
             sendsUnevenly.push_back(isUneven || hasRandomKeys(o) ||
                                     (!op.isSource() && job_.operators[op.upstream.front()].selectivity > 1));
             const double service = op.meanRate * op.yield / capacities_[o].rates.front(), load = std::min(loads_[o], kNearly);
-            const double wait = isUneven ? service * load / (2 * (1 - load)) : 0;
+            const double wait = isUneven && !capacities_[o].isChained ? service * load / (2 * (1 - load)) : 0;
             total += service;
-            for (const auto& [hop, share] : capacities_[o].hops) total += op.meanRate * op.yield * share * hop;
+            total += op.meanRate * op.yield * streamExchangeTime(job_, capacities_, o);
             hidden += wait;
             if (wait > longest) worst = &op;
             longest = std::max(longest, wait);
@@ -158,13 +169,18 @@ private:
     double highest_ = 0;
 };
 
-void warnOfStreamLatency(StreamingPlan& plan, const std::vector<OperatorCapacity>& capacities, const GangCrashes& failures) {
+void warnOfStreamLatency(StreamingPlan& plan, bool hasFailures) {
     const bool pauses = shareBetweenCheckpoints(plan.settings) < 1;
-    const StreamLatencyCheck check(*plan.job, capacities, pauses || failures.rate > 0 || failures.hasMore);
+    const StreamLatencyCheck check(*plan.job, plan.capacities, pauses || hasFailures);
     if (const StreamOperator* op = check.contendedMerge())
         plan.warnings.push_back(
             Message("streaming: latency and throughput may be more than 3 % off, because events of several sources compete for "
                     "the full buffers of '%1'",
+                    {op->name}));
+    if (const StreamOperator* op = check.contendedCores())
+        plan.warnings.push_back(
+            Message("streaming: throughput under a backlog may be more than 3 % off, because events of several sources "
+                    "compete for the cores of '%1'",
                     {op->name}));
     if (const StreamOperator* op = check.randomBacklog())
         plan.warnings.push_back(Message(
@@ -178,7 +194,7 @@ void warnOfStreamLatency(StreamingPlan& plan, const std::vector<OperatorCapacity
 
 // Warns of keys that have no effect, and of jobs for which the fluid model is known to be inexact.
 void warnOfStreamOperators(const StreamJob& job, const std::vector<OperatorCapacity>& capacities, Messages& warnings) {
-    const std::vector<double> peaks = peakStreamRates(job);
+    const std::vector<double> peaks = job.peakRates();
     const bool hasSeveralSources = ranges::count_if(job.operators, &StreamOperator::isSource) > 1;
     for (std::size_t o = 0; o < peaks.size(); ++o) {
         const StreamOperator& op = job.operators[o];
@@ -192,6 +208,12 @@ void warnOfStreamOperators(const StreamJob& job, const std::vector<OperatorCapac
                 Message("streaming: the network may limit '%1' more than in reality, because the model divides links "
                         "by the mean traffic of the sources",
                         {op.name}));
+        if (const std::vector<double>& shares = capacities[o].shares;
+            !op.groupShares.empty() && shares.size() > 1 && op.keys > 1U && op.keys < kFewKeysPerSubtask * shares.size())
+            warnings.push_back(
+                Message("streaming: '%1' has so few keys that their hashes decide its capacity; its busiest subtask gets %2 % of "
+                        "the events, and other keys may give another share",
+                        {op.name, formatNumber(100 * std::ranges::max(shares), 3)}));
         if (job.isExponential && op.buffer < kLeastFluidBuffer)
             warnings.push_back(
                 Message("streaming: random bursts would often fill the small buffer of '%1', so its real throughput is lower "
@@ -200,43 +222,74 @@ void warnOfStreamOperators(const StreamJob& job, const std::vector<OperatorCapac
     }
 }
 
-Result<std::shared_ptr<SystemPlan>> planStreaming(const SystemInput& input) {
-    const auto plan = std::make_shared<StreamingPlan>();
-    plan->job = *input.job.stream.get();
-    plan->settings = streamingSettings(input.params, plan->warnings);
-    if (const Status chosen = chooseStreamParallelism(*plan, input.platform); !chosen) return chosen.error();
-    std::vector<std::uint32_t> cores(input.platform.nodeCount());
-    double slowest = kUnlimitedRate;
-    for (std::size_t n = 0; n < cores.size(); ++n) {
-        cores[n] = input.platform.node(NodeId(n)).cores;
-        if (cores[n] > 0) slowest = std::min(slowest, input.platform.node(NodeId(n)).speed);
-    }
-    const StreamJob& job = *plan->job;
-    const StreamPlacement placement = placeSubtasks(plan->initial, cores, false);
-    plan->dependsOnNetwork = plan->dependsOnFailures = true;
-    const StreamDeployment deployment(job, input.platform, input.setting.network, placement);
-    const std::vector<OperatorCapacity> capacities = deployment.capacities([](LinkId) { return 1.0; });
-    if (const Status fits = checkStreamLength(*plan, streamBottleneck(job, capacities)); !fits) return fits.error();
-    plan->formulas = streamingLaws(job, plan->settings, capacities, deployment.largestState());
-    warnOfStreamOperators(job, capacities, plan->warnings);
-    std::vector<NodeId> nodes;
-    for (const std::vector<NodeId>& subtasks : placement) nodes.insert(nodes.end(), subtasks.begin(), subtasks.end());
-    warnOfStreamLatency(*plan, capacities, input.setting.crashesOf ? input.setting.crashesOf(nodes) : GangCrashes{});
+// `state` is the B of state on the node that has most.
+void warnOfStreamSettings(StreamingPlan& plan, const Params& params, double state) {
+    const StreamingSettings& settings = plan.settings;
+    const double checkpoint = settings.checkpointPause + state / settings.stateBandwidth;
+    if (settings.checkpointInterval > 0 && checkpoint > settings.checkpointTimeout)
+        plan.warnings.push_back(
+            Message("streaming: a checkpoint needs %1 and expires after %2; spread the state over more nodes, or raise "
+                    "`stateBandwidth` or `checkpointTimeout`",
+                    {formatQuantity(checkpoint, Dimension::time), formatQuantity(settings.checkpointTimeout, Dimension::time)}));
+    if (params.has("keyGroups") &&
+        ranges::none_of(plan.job->operators, [](const StreamOperator& op) { return op.keys.has_value(); }))
+        plan.warnings.push_back(Message("streaming: `keyGroups` has no effect, because no operator has `keys`"));
+}
 
+// Sets firstTasks.
+Result<TaskGraph> buildStreamSlots(StreamingPlan& plan, const NodeInfo& slowest) {
+    const StreamJob& job = *plan.job;
+    const std::vector<std::uint32_t> slots = job.slotsFor(plan.most);
+    // Some autoscalers of the cluster order nodes by the expected work.
+    std::vector<double> work(slots.size());
+    for (std::size_t o = 0; o < job.operators.size(); ++o)
+        work[job.groupOf(o)] += job.operators[o].meanRate * job.duration * streamServiceTime(job, o, slowest) * slowest.speed;
     GraphBuilder builder;
-    for (std::size_t o = 0; o < job.operators.size(); ++o) {
-        const StreamOperator& op = job.operators[o];
-        plan->firstTasks.push_back(builder.taskCount());
+    for (std::size_t group = 0; group < slots.size(); ++group) {
+        const std::string name = job.execution.sharesSlots ? "slot" : job.operators[group].name;
+        plan.firstTasks.push_back(builder.taskCount());
         TaskAttributes task;
-        task.kind = op.name;
-        // Some autoscalers of the cluster order nodes by the expected work.
-        task.work = op.meanRate * job.duration * op.serviceTime(slowest) * slowest / plan->most[o];
-        for (std::uint32_t subtask = 0; subtask < plan->most[o]; ++subtask) {
-            task.name = op.name + "." + std::to_string(subtask);
+        task.kind = name;
+        task.work = work[group] / slots[group];
+        // The threads of a shared slot may also use cores that it does not hold, and bounds of the makespan are made of the work.
+        if (job.execution.sharesSlots) task.work = std::min(task.work, job.duration * slowest.speed);
+        for (std::uint32_t slot = 0; slot < slots[group]; ++slot) {
+            task.name = name + "." + std::to_string(slot);
             builder.addTask(task);
         }
     }
-    Result<TaskGraph> graph = builder.build();
+    return builder.build();
+}
+
+Result<std::shared_ptr<SystemPlan>> planStreaming(const SystemInput& input) {
+    const auto plan = std::make_shared<StreamingPlan>();
+    plan->settings = streamingSettings(input.params, input.setting.modelRevision, plan->warnings);
+    if (const Status chosen = chooseStreamParallelism(*plan, **input.job.stream.get(), input.platform); !chosen)
+        return chosen.error();
+    std::vector<std::uint32_t> cores(input.platform.nodeCount());
+    const NodeInfo* slowest = &input.platform.node(NodeId(0));
+    for (std::size_t n = 0; n < cores.size(); ++n) {
+        const NodeInfo& node = input.platform.node(NodeId(n));
+        cores[n] = node.cores;
+        if (slowest->cores == 0 || (node.cores > 0 && node.speed < slowest->speed)) slowest = &node;
+    }
+    const StreamJob& job = *plan->job;
+    const StreamPlacement placement = placeStreamSlots(job.slotsFor(plan->initial), cores, false);
+    plan->dependsOnNetwork = plan->dependsOnFailures = true;
+    const StreamDeployment deployment(job, input.platform, input.setting.network, plan->initial, placement);
+    plan->capacities = deployment.capacities([](LinkId) { return 1.0; });
+    if (const Status fits = checkStreamLength(*plan, streamBottleneck(job, plan->capacities)); !fits) return fits.error();
+    plan->formulas = streamingLaws(job, plan->settings, plan->capacities, deployment.largestState());
+    warnOfStreamSettings(*plan, input.params, deployment.largestState());
+    warnOfStreamOperators(job, plan->capacities, plan->warnings);
+    std::vector<NodeId> nodes;
+    for (const std::vector<NodeId>& slots : placement) nodes.insert(nodes.end(), slots.begin(), slots.end());
+    const GangCrashes failures = input.setting.crashesOf ? input.setting.crashesOf(nodes) : GangCrashes{};
+    const bool hasFailures = failures.rate > 0 || failures.hasMore;
+    warnOfStreamLatency(*plan, hasFailures);
+    plan->defaultGoal = defaultStreamGoal(*plan, *slowest, hasFailures);
+
+    Result<TaskGraph> graph = buildStreamSlots(*plan, *slowest);
     if (!graph) return graph.error();
     plan->graph = std::make_shared<const TaskGraph>(std::move(*graph));
     plan->jobs = {"stream"};
@@ -264,6 +317,8 @@ std::unique_ptr<RecordSink> StreamingPlan::traffic(const TrafficListener& listen
 
 Message StreamingPlan::summary(std::span<const Figure> all, double /*makespan*/) const { return streamingSummary(all); }
 
+Message StreamingPlan::overload(std::span<const Figure> all) const { return streamOverload(*this, all); }
+
 std::string StreamingPlan::named(std::uint32_t op) const { return op < job->operators.size() ? job->operators[op].name : ""; }
 
 System streamingSystem() {
@@ -276,7 +331,7 @@ System streamingSystem() {
             .variedParameter = "autoscaler",
             .variedValues = {"none", "ds2", "flink"},
             .runsContinuously = true,
-            .savedFormat = kWithSites};
+            .savedFormat = kWithSlotSharing};
 }
 
 }  // namespace loom

@@ -1,6 +1,9 @@
 #include "core/systems/streaming/streaming_settings.h"
 
+#include <bit>
+
 #include "core/base/param_defs.h"
+#include "core/io/archive/run_schema.h"
 
 namespace loom {
 
@@ -18,7 +21,32 @@ constexpr StreamScalingPolicy kFlinkScalingPolicy{.window = 900,
                                                   .usesBusiest = true};
 constexpr std::uint32_t kFlinkMaxParallelism = 200;
 
+void readSlotSharingSettings(const Params& params, ModelRevision revision, StreamingSettings& settings, Messages& warnings) {
+    if (revision <= ModelRevision::version18) {
+        settings.execution.ignoresSpeed = true;
+        warnings.push_back(Message(
+            "streaming: the job follows the model of the version that saved the run, which has no slot sharing, key groups, "
+            "or timeouts of buffers and checkpoints; a new scenario has them"));
+        return;
+    }
+    settings.execution = {.sharesSlots = params.boolean("slotSharing"), .bufferTimeout = params.number("bufferTimeout")};
+    settings.keyGroups = params.optionalCount("keyGroups");
+    settings.checkpointTimeout = params.number("checkpointTimeout");
+    settings.tolerableFailedCheckpoints = params.count("tolerableFailedCheckpoints");
+    settings.detectsIsolation = true;
+}
+
 }  // namespace
+
+// The default is that of computeDefaultMaxParallelism in Flink's KeyGroupRangeAssignment.
+std::uint32_t StreamingSettings::keyGroupsFor(std::uint32_t parallelism) const {
+    return keyGroups.value_or(std::max(128U, std::bit_ceil(parallelism + parallelism / 2)));
+}
+
+std::uint32_t StreamingSettings::mostSubtasksOf(const StreamOperator& op) const {
+    if (!op.keys || !keyGroups) return kMaxStreamParallelism;
+    return std::min(kMaxStreamParallelism, *keyGroups > 0 ? *keyGroups : *op.keys);
+}
 
 RegistryEntry streamingEntry() {
     const auto span = [](const char* name, const char* value, double least, const char* help) {
@@ -46,10 +74,22 @@ RegistryEntry streamingEntry() {
          numberParam("utilisation", "", 0.01, 1, "target utilisation of the subtasks; unset: 1, with flink 0.7"),
          numberParam("boundary", "", 0, 1, "deviation from that target which is tolerated; unset: 0, with flink 0.3"),
          span("catchUp", "", 0, "time in which the lag should be cleared; unset: the lag is ignored, with flink 30 min"),
-         span("scaleDownDelay", "", 0, "time for which fewer subtasks must have been enough; unset: 0, with flink 1 h")}};
+         span("scaleDownDelay", "", 0, "time for which fewer subtasks must have been enough; unset: 0, with flink 1 h"),
+         booleanParam("slotSharing", true, "a slot holds one subtask of every operator; otherwise each subtask takes a core")
+             .since(kWithSlotSharing),
+         integerParam(
+             "keyGroups", "", 0, 32'768,
+             "groups into which keys are hashed: pipeline.max-parallelism; unset: at least 128; 0: keys are dealt out in turn")
+             .since(kWithSlotSharing),
+         span("bufferTimeout", "100ms", 0, "longest wait of an event in a network buffer: execution.buffer-timeout")
+             .since(kWithSlotSharing),
+         span("checkpointTimeout", "10min", 1e-3, "time after which a checkpoint expires: execution.checkpointing.timeout")
+             .since(kWithSlotSharing),
+         integerParam("tolerableFailedCheckpoints", "0", 0, 1e9, "checkpoints that may expire in a row before the job restarts")
+             .since(kWithSlotSharing)}};
 }
 
-StreamingSettings streamingSettings(const Params& params, Messages& warnings) {
+StreamingSettings streamingSettings(const Params& params, ModelRevision revision, Messages& warnings) {
     const bool isFlink = params.text("autoscaler") == "flink";
     StreamingSettings settings{
         .checkpointInterval = params.number("checkpointInterval"),
@@ -78,6 +118,7 @@ StreamingSettings streamingSettings(const Params& params, Messages& warnings) {
     read("catchUp", policy.catchUp);
     read("scaleDownDelay", policy.scaleDownDelay);
     policy.restart = settings.restart;
+    readSlotSharingSettings(params, revision, settings, warnings);
     return settings;
 }
 

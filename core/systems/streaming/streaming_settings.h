@@ -1,6 +1,7 @@
 // The parameters of the stream processor.
 #pragma once
 
+#include "core/base/model_revision.h"
 #include "core/base/spec.h"
 #include "core/domains/streams/stream_autoscaler.h"
 
@@ -15,9 +16,18 @@ struct StreamingSettings {
     std::uint32_t maxRestarts = 0, maxParallelism = 0;
     bool isAdaptive = true, autoscales = false;
     StreamScalingPolicy scaling = {};
+    StreamExecution execution = {};
+    std::optional<std::uint32_t> keyGroups = 0;  // none: by the parallelism; 0: keys are not hashed
+    double checkpointTimeout = std::numeric_limits<double>::infinity();
+    std::uint32_t tolerableFailedCheckpoints = 0;
+    bool detectsIsolation = false;  // heartbeats need the network; otherwise any partition stalls a job that spans nodes
+
+    [[nodiscard]] std::uint32_t keyGroupsFor(std::uint32_t parallelism) const;
+    // The most subtasks that the operator's keys allow.
+    [[nodiscard]] std::uint32_t mostSubtasksOf(const StreamOperator& op) const;
 };
 
 RegistryEntry streamingEntry();
-StreamingSettings streamingSettings(const Params& params, Messages& warnings);
+StreamingSettings streamingSettings(const Params& params, ModelRevision revision, Messages& warnings);
 
 }  // namespace loom

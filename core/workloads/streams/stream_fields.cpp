@@ -30,14 +30,19 @@ void describeStreamOperator(Fields& f, StreamOperatorSpec& op) {
     f.key("swing", "amplitude of a sine wave as a share of the rate, which is lowest at time 0").fraction(op.swing);
     f.key("period", "period of that wave").byDefault(kDefaultStreamPeriod).seconds(op.period, 1e-3, kMaxStreamSeconds);
     f.key("changes", "steps and bursts of the rate").objects("rateChange", op.changes, describeSourceRateChange);
-    f.key("time", "service time of an event on any core; 1 us if neither this nor work is given").seconds(op.time, 0, 1e6);
-    f.key("work", "work per event, whose time depends on the core and is added").quantity(op.work, Dimension::work, 0, 1e18);
-    f.key("parallelism", "subtasks, each with a core; default: a share of the free cores by load, or 1 under an autoscaler")
+    f.key("time", "service time of an event on a core of 1 Gflop/s; 1 us if neither this nor work is given")
+        .seconds(op.time, 0, 1e6);
+    f.key("work", "work per event, whose time is added").quantity(op.work, Dimension::work, 0, 1e18);
+    f.key("parallelism", "subtasks; default: as many as the cores allow, or 1 under an autoscaler")
         .whole(op.parallelism, 1, kMaxStreamParallelism);
     f.key("selectivity", "events emitted for each event processed")
         .byDefault(1)
         .quantity(op.selectivity, Dimension::number, 1e-9, 1e6);
-    f.key("keys", "number of keys by which events are partitioned; default: round robin").whole(op.keys, 1, kMaxStreamKeys);
+    f.key("keys", "number of keys by which events are partitioned; default: chained or round robin")
+        .whole(op.keys, 1, kMaxStreamKeys);
+    f.key("rebalance", "takes its events round robin, even where it could be chained to its input")
+        .mayHaveNoEffect("only operators of equal parallelism that share slots are chained")
+        .boolean(op.rebalances);
     f.key("skew", "Zipf exponent of the keys' frequencies").quantity(op.skew, Dimension::number, 0, kMaxKeySkew);
     f.key("buffer", "events that may wait at each subtask").byDefault(kDefaultStreamBuffer).whole(op.buffer, 1, kMaxStreamKeys);
     f.key("size", "size of an emitted event on the network").quantity(op.size, Dimension::bytes, 0, 1e12);
@@ -100,20 +105,20 @@ void describeStreamJob(Fields& f, JobPointer& job) {
 }
 
 Generator streamGenerator() {
-    return {
-        .entry = {"stream",
-                  "A stream of events through a source, a keyed operator and a sink",
-                  "Carbone et al., IEEE Data Engineering Bulletin 2015",
-                  {quantityParam("rate", "10000", Dimension::number, 1e-3, kMaxSourceRate, "mean events per second"),
-                   quantityParam("duration", "1h", Dimension::time, 1e-3, kMaxStreamSeconds, "time for which events arrive"),
-                   numberParam("swing", "0", 0, 1, "the rate rises and falls once, by this share of its mean"),
-                   quantityParam("time", "100us", Dimension::time, 1e-9, 1e6, "service time of an event at the keyed operator"),
-                   integerParam("parallelism", "", 1, kMaxStreamParallelism,
-                                "subtasks of the keyed operator; unset: by its load"),
-                   integerParam("keys", "100000", 1, kMaxStreamKeys, "number of keys by which events are partitioned"),
-                   numberParam("skew", "0", 0, kMaxKeySkew, "Zipf exponent of the keys' frequencies")}},
-        .buildJob = buildStreamPipeline,
-        .defaults = kStreamJobDefaults};
+    return {.entry = {"stream",
+                      "A stream of events through a source, a keyed operator and a sink",
+                      "Carbone et al., IEEE Data Engineering Bulletin 2015",
+                      {quantityParam("rate", "10000", Dimension::number, 1e-3, kMaxSourceRate, "mean events per second"),
+                       quantityParam("duration", "1h", Dimension::time, 1e-3, kMaxStreamSeconds, "time for which events arrive"),
+                       numberParam("swing", "0", 0, 1, "the rate rises and falls once, by this share of its mean"),
+                       quantityParam("time", "100us", Dimension::time, 1e-9, 1e6,
+                                     "service time of an event at the keyed operator, on a core of 1 Gflop/s"),
+                       integerParam("parallelism", "", 1, kMaxStreamParallelism,
+                                    "subtasks of the keyed operator; unset: as many as the cores allow"),
+                       integerParam("keys", "100000", 1, kMaxStreamKeys, "number of keys by which events are partitioned"),
+                       numberParam("skew", "0", 0, kMaxKeySkew, "Zipf exponent of the keys' frequencies")}},
+            .buildJob = buildStreamPipeline,
+            .defaults = kStreamJobDefaults};
 }
 
 }  // namespace loom

@@ -1,5 +1,7 @@
-// The subtasks of a stream job as attempts on the nodes. They all begin and end together.
+// The subtasks of a stream job, whose slots are attempts on the nodes. They all begin and end together.
 #pragma once
+
+#include <utility>
 
 #include "core/systems/streaming/streaming_plan.h"
 #include "sim/systems/system_runtime.h"
@@ -25,8 +27,13 @@ public:
     // The time in s to write or read a checkpoint.
     [[nodiscard]] double stateTime() const { return deployment_.largestState() / plan_.settings.stateBandwidth; }
 
+    // The slot whose node has been cut off from the job manager for longest, and when its heartbeat times out; never if none is.
+    [[nodiscard]] std::pair<Time, AttemptId> heartbeatTimeout() const { return heartbeatTimeout_; }
+
+    // Call it when nodes or links have changed.
+    void findIsolatedNodes();
     void deploy(const StreamParallelism& parallelism);
-    // Records the wanted subtasks without a core as waiting, so that an autoscaler of the cluster orders nodes for them.
+    // Records the wanted slots without a core as waiting, so that an autoscaler of the cluster orders nodes for them.
     void requestCores();
     void enter(AttemptPhase phase);
     void stop(Reason reason);
@@ -34,6 +41,8 @@ public:
 
 private:
     [[nodiscard]] std::vector<std::uint32_t> usableCores() const;
+    [[nodiscard]] bool responds(AttemptId attempt) const;
+    [[nodiscard]] bool spansPartition() const;
 
     SystemRuntime& runtime_;
     const StreamingPlan& plan_;
@@ -41,6 +50,8 @@ private:
     StreamDeployment deployment_;
     std::vector<AttemptId> attempts_;  // in the order of their tasks
     std::vector<bool> isWaiting_;      // by task
+    std::vector<Time> isolatedSince_;  // by node; never while it reaches the job manager
+    std::pair<Time, AttemptId> heartbeatTimeout_{Time::never(), {}};
 };
 
 }  // namespace loom

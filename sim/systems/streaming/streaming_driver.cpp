@@ -43,11 +43,18 @@ public:
         if (!hasChanged && !failed_.valid() && !isDue(wake_)) return;
         const bool inputEnds = flow_.counters().time < plan_.job->duration && !hasInput();
         flow_.advanceTo(runtime_.now().seconds());
+        if (hasChanged) subtasks_.findIsolatedNodes();
+        if (const auto [due, attempt] = subtasks_.heartbeatTimeout(); isDue(due) && !failed_.valid()) {
+            runtime_.stop(attempt, Reason::suspected);
+            failed_ = attempt;
+        }
         if (failed_.valid()) recover();
         if (state_ == State::running) supervise(hasChanged);
         if (failures_ > settings_.maxRestarts)
             return runtime_.fail(
-                Message("the stream job has failed more often than `maxRestarts` allows (%1)", {settings_.maxRestarts}));
+                Message("the stream job has failed more often than `maxRestarts` allows (%1)%select{|; its checkpoints take "
+                        "longer than `checkpointTimeout`}2",
+                        {settings_.maxRestarts, pendingExpires_}));
         if (deployments_ >= kMaxDeployments)
             return runtime_.fail(Message("the stream job has restarted %1 times", {deployments_}));
         if (state_ == State::waiting) deploy();
@@ -119,7 +126,7 @@ private:
         if (pauseEnds || hasChanged) updateCapacities();
         if (hasChanged) considerRescaling();
         if (isDue(alarms_.evaluation)) autoscale();
-        if (isDue(alarms_.checkpointEnd)) return completeCheckpoint();
+        if (isDue(alarms_.checkpointEnd)) return pendingExpires_ ? expireCheckpoint() : completeCheckpoint();
         if (isDue(alarms_.checkpoint) && !isCheckpointBlocked()) beginCheckpoint();
     }
 
@@ -165,15 +172,29 @@ private:
         pending_ = flow_.offsets();
         pendingSince_ = runtime_.now();
         alarms_.checkpoint = nextCheckpoint();
-        alarms_.checkpointEnd = after(settings_.checkpointPause + flow_.barrierTime() + subtasks_.stateTime());
+        const double needed = settings_.checkpointPause + flow_.barrierTime() + subtasks_.stateTime();
+        pendingExpires_ = needed > settings_.checkpointTimeout;
+        alarms_.checkpointEnd = after(std::min(needed, settings_.checkpointTimeout));
         if (settings_.checkpointPause == 0) return;
         alarms_.pauseEnd = after(settings_.checkpointPause);
         updateCapacities();
     }
 
+    // As in Flink's CheckpointFailureManager.
+    void expireCheckpoint() {
+        alarms_.checkpointEnd = Time::never();
+        runtime_.because(StreamingRule::expired, {}, {}, {settings_.checkpointTimeout});
+        if (++expiredInRow_ <= settings_.tolerableFailedCheckpoints) return considerRescaling();
+        expiredInRow_ = 0;
+        ++failures_;
+        runtime_.because(StreamingRule::failedByCheckpoints, {}, {});
+        rollBack(Reason::rolledBack);
+    }
+
     void completeCheckpoint() {
         alarms_.checkpointEnd = Time::never();
         checkpointed_ = pending_;
+        expiredInRow_ = 0;
         runtime_.because(StreamingRule::checkpointed, {}, {},
                          {wholeEvents(checkpointed_), (runtime_.now() - pendingSince_).seconds()});
         if (flow_.isDrained() || !subtasks_.needsRescaling()) return;
@@ -211,7 +232,7 @@ private:
     // background timer, so that the run ends unless a node or a link comes back.
     void setTimer() {
         const Time tick = Time::fromNanoseconds(1);
-        Time progress = std::min(alarms_.resume, alarms_.pauseEnd);
+        Time progress = std::min({alarms_.resume, alarms_.pauseEnd, subtasks_.heartbeatTimeout().first});
         if (hasInput()) progress = std::min(progress, std::max(Time::fromSeconds(plan_.job->duration), runtime_.now() + tick));
         if (isCatchingUp_ || !hasInput()) progress = std::min(progress, after(flow_.timeToChange()) + tick);
         const Time checkpoint = isCheckpointBlocked() ? alarms_.checkpointEnd : alarms_.checkpoint;
@@ -230,13 +251,13 @@ private:
     std::vector<double> checkpointed_, pending_;  // the offsets in the latest checkpoint, and in the one under way
     Time pendingSince_;
     State state_ = State::waiting;
-    bool isCatchingUp_ = false, isStalled_ = false;
+    bool isCatchingUp_ = false, isStalled_ = false, pendingExpires_ = false;
     Alarms alarms_;
     Time wake_;
     Ticket timer_;
     AttemptId failed_;
     std::uint64_t changes_ = 0;
-    std::uint32_t failures_ = 0, deployments_ = 0;
+    std::uint32_t failures_ = 0, deployments_ = 0, expiredInRow_ = 0;
 };
 
 }  // namespace

@@ -16,7 +16,10 @@ class TestStreamView : public QObject {
 
     static RunPtr runOf(const std::string& workload) {
         RunControl control;
-        const ScenarioFile file = parseScenario("{\"clusterloom\": 1, \"workload\": \"" + workload + "\"}", "test").value();
+        const ScenarioFile file =
+            parseScenario(
+                "{\"clusterloom\": 1, \"system\": \"streaming[slotSharing=false]\", \"workload\": \"" + workload + "\"}", "test")
+                .value();
         return simulate(resolveScenario(file).value(), control).value();
     }
 

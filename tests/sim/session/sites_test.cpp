@@ -119,12 +119,13 @@ TEST(Sites, NoNodeIsRentedThatResidencyForbids) {
 
 // The source in `a` sends 1 GB to each subtask of `half`, in `north` and `us`. They pass half of it on to the sink in `a`.
 TEST(Sites, AStreamPaysForItsEgress) {
-    const std::string keys =
+    const std::string job =
         platformOfSites(
             "{'name': 'a', 'provider': 'alpha'}, {'name': 'north', 'provider': 'alpha'}, {'name': 'us', 'provider': 'beta'}") +
         ", 'prices': 'example:multi-cloud', 'workload': {'duration': 1000, 'operators': ["
         "{'name': 'in', 'rate': 2000, 'size': 1000, 'parallelism': 1},"
         "{'name': 'half', 'selectivity': 0.5, 'size': 1000, 'parallelism': 2}, {'name': 'out', 'parallelism': 1}]}";
+    const std::string keys = job + ", 'system': 'streaming[slotSharing=false]'";
     RunControl control;
     const RunPtr run = simulate(scenarioFromKeys(keys), control).value();
     EXPECT_NEAR(valueIn(run, "crossSiteBytes"), 3e9, 1e3);
@@ -133,6 +134,8 @@ TEST(Sites, AStreamPaysForItsEgress) {
     // After the restart, `half` is in `north` and `a`, and the sink in `north`. The first second is sent twice.
     const ScenarioPtr crashing = scenarioFromKeys(keys + ", 'failures': {'crashes': [{'node': 'us-0', 'at': 1}]}");
     EXPECT_NEAR(valueIn(simulate(crashing, control).value(), "crossSiteBytes"), 1.5e9, 1e7);
+    // With shared slots, only the second subtask of `half` is outside `a`.
+    EXPECT_NEAR(valueIn(simulate(scenarioFromKeys(job), control).value(), "crossSiteBytes"), 1.5e9, 1e3);
 }
 
 TEST(Sites, ASentenceFailsAZoneOrAProviderAsAWhole) {

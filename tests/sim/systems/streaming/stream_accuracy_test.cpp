@@ -14,11 +14,12 @@
 namespace loom::test {
 namespace {
 
-// Each subtask gets a node of its own, in order.
+// Each subtask gets a node of its own, in order. Keys are dealt out in turn, and events are sent at once.
 std::string scenarioOfEventJob(const EventJob& job) {
     std::ostringstream text;
     text << R"({"clusterloom": 1, "platform": "star[nodes=40,cores=1,latency=0]", "system": "streaming[checkpointInterval=)"
-         << job.checkpointInterval << ",timeout=" << job.timeout << ",restart=" << job.restart << R"(]", )";
+         << job.checkpointInterval << ",timeout=" << job.timeout << ",restart=" << job.restart
+         << R"(,slotSharing=false,keyGroups=0,bufferTimeout=0]", )";
     if (job.crash > 0)
         text << R"("failures": {"crashes": [{"node": "n)" << job.operators[0].parallelism << R"(", "at": )" << job.crash
              << "}]}, ";

@@ -13,11 +13,12 @@
 namespace loom::test {
 namespace {
 
-// A source of 1,000 events a second for 1,000 s on n0, and after it the operator `op` from n1 on.
+// A source of 1,000 events a second for 1,000 s on n0, and after it the operator `op` from n1 on. Events are sent at once.
 std::string twoOperatorStream(const std::string& op, const std::string& system = "", const std::string& more = "",
                               const std::string& source = "") {
     return R"({"clusterloom": 1, "platform": "star[nodes=8,cores=1,latency=1ms,bandwidth=1MBps]", "system": "streaming[)" +
-           system + R"(]", "workload": {"duration": 1000, "operators": [{"name": "in", "rate": 1000, "parallelism": 1)" + source +
+           std::string("slotSharing=false,bufferTimeout=0") + (system.empty() ? "" : ",") + system +
+           R"(]", "workload": {"duration": 1000, "operators": [{"name": "in", "rate": 1000, "parallelism": 1)" + source +
            R"(}, {"name": "op", )" + op + "}]}" + more + "}";
 }
 
