@@ -132,6 +132,16 @@ TEST(SavedServingRun, KeepsItsRequestsAndTheirTokens) {
     }
 }
 
+// The file holds stream[rate=30k,duration=5min,keys=12] on star[nodes=6,speed=2Gf], with n1 isolated from 70 s until 200 s.
+TEST(SavedStreamRun, KeepsItsSlotsAndItsRestart) {
+    for (const std::string command : {"replay", "run"}) {
+        const json run = savedJson(command + " format-14-streams.loom --json");
+        EXPECT_EQ(run["fingerprint"], "ea42eb4b799ad849");
+        EXPECT_EQ(run["system"]["figures"]["restarts"], 1);
+        EXPECT_EQ(run["system"]["figures"]["maxSubtasks"], 3 * 6);
+    }
+}
+
 TEST(SavedScenario, WithEveryKeyGivesTheSameRun) {
     const json every = savedJson("run every-key.json --json");
     EXPECT_EQ(every["scenario"], "every key, 完整");

@@ -128,7 +128,7 @@ TEST_F(FormerRun, OfEveryFormatIsRead) {
 TEST_F(SavedRun, RegistryRowsThatFormat10LacksNeedFormat11) {
     for (const std::string keys :
          {R"("scheduler": "offload-local")", R"("scheduler": "device-eft")", R"("workload": "variational[iterations=1]", "platform": "quantum")",
-          R"("workload": "stream[duration=1s]")", R"("system": "federated", "workload": "training[steps=1]")", R"("platform": "edge-fog-cloud[fogNodes=2]")",
+          R"("system": "federated", "workload": "training[steps=1]")", R"("platform": "edge-fog-cloud[fogNodes=2]")",
           R"("platform": "edge-fog-cloud", "workloads": [{"name": "a", "workload": "requests[count=1]"}])",
           R"("workload": {"tasks": [{"id": "a", "work": 1, "intensity": 2}]})"}) {
         SCOPED_TRACE(keys);
@@ -137,6 +137,14 @@ TEST_F(SavedRun, RegistryRowsThatFormat10LacksNeedFormat11) {
         ASSERT_TRUE(saveRun(*simulate(resolveScenario(file).value(), control).value(), path_.string()).ok());
         EXPECT_EQ(askSql(path_, "PRAGMA user_version"), 11);
     }
+}
+
+TEST_F(SavedRun, StreamsNeedFormat14AndKeepTheirModelRevision) {
+    const ScenarioFile file = parseScenario(R"({"clusterloom": 1, "workload": "stream[duration=1s]"})", "").value();
+    RunControl control;
+    ASSERT_TRUE(saveRun(*simulate(resolveScenario(file).value(), control).value(), path_.string()).ok());
+    EXPECT_EQ(askSql(path_, "PRAGMA user_version"), 14);
+    EXPECT_EQ(askSql(path_, "SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'modelRevision'"), 4);
 }
 
 TEST_F(SavedRun, ServingAndItsGpusNeedFormat13) {
