@@ -75,6 +75,7 @@ public:
             bar = before;
         }
         std::reverse(chain.begin(), chain.end());
+        discountRepeatedWork(chain);
         return chain;
     }
 
@@ -207,6 +208,7 @@ private:
             if (bar.isPart || (bar.kind != BarKind::compute && bar.kind != BarKind::lost)) continue;
             const auto retry = ranges::lower_bound(retries_, std::pair(bar.task, bar.end));
             if (retry == retries_.end() || retry->first != bar.task) continue;
+            lostAttempts_.emplace(bar.task, i);
             std::uint32_t& last = lastLost_.try_emplace(retry->second, i).first->second;
             if (bar.end >= bars()[last].end) last = i;
         }
@@ -281,6 +283,34 @@ private:
             step.useful = std::min(length - step.restoring, Time::fromSeconds(work.seconds() * (to - from) / kWholeOfTask));
     }
 
+    // Of the step's useful time, what a lost attempt of its task had done before and no checkpoint kept.
+    [[nodiscard]] Time repeatedIn(const ChainStep& step) const {
+        Time repeated = Time::zero();
+        for (auto [each, end] = lostAttempts_.equal_range(step.task); each != end; ++each) {
+            const Bar& lost = bars()[each->second];
+            if (lost.end > step.begin) continue;
+            ChainStep earlier{lost.task, lost.node, lost.begin, lost.end, ChainCause::start, Time::zero()};
+            splitAttempt(earlier, each->second);
+            repeated = std::max(repeated, lost.end - lost.begin - earlier.useful - earlier.restoring);
+        }
+        return std::min(repeated, step.useful);
+    }
+
+    // Work that is done again is wasted once: in the lost attempts as far as they are on the chain, and else in the repetition.
+    void discountRepeatedWork(std::vector<ChainStep>& chain) const {
+        Time counted = Time::zero();
+        for (ChainStep& step : chain) {
+            const std::vector<std::uint32_t>& commits = commits_[step.task.index()];
+            if (commits.empty() || bars()[commits.back()].end != step.end) {
+                counted += step.end - step.begin - step.useful - step.restoring;
+                continue;
+            }
+            const Time repeated = repeatedIn(step), known = std::min(repeated, counted);
+            counted = counted - known;
+            step.useful = step.useful - (repeated - known);
+        }
+    }
+
     const Scenario& scenario_;
     const TaskGraph& graph_;
     const Platform& platform_;
@@ -293,6 +323,7 @@ private:
     std::vector<Held> lanes_;                          // sorted
     std::vector<Outage> outages_;                      // sorted
     std::vector<std::pair<TaskId, Time>> retries_;     // sorted
+    std::multimap<TaskId, std::uint32_t> lostAttempts_;  // the bars after which a task had to run again
     std::map<Time, std::uint32_t> lastLost_;           // by instant of retries: a bar
     std::set<std::pair<TaskId, std::uint32_t>> restoredStates_;  // with their progress
     std::map<std::uint32_t, std::uint32_t> keptUpTo_;            // by bar: its furthest state that another attempt went on from

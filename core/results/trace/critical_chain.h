@@ -26,7 +26,7 @@ struct ChainStep {
     Time moving = Time::zero();      // of the gap: its inputs were on their way
     Time recovering = Time::zero();  // of the gap: since the loss, or while its node was down
     Time restoring = Time::zero();   // of the attempt: until it had read a saved state
-    Time useful = Time::zero();      // of the attempt: work that was kept
+    Time useful = Time::zero();      // of the attempt: work that was kept, and is not counted as done again
     // Of the attempt, under a system: it read, fetched or wrote; it was started, or waited for others.
     Time movingWithin = Time::zero(), waitingWithin = Time::zero();
 };
