@@ -28,7 +28,8 @@ bool sourcesDiffer(const Source& a, const Source& b) {
 }  // namespace
 
 QString briefSeconds(double seconds, double other) {
-    if (other < 0 || other == seconds || secondsText(seconds) != secondsText(other)) return secondsText(seconds);
+    const bool areEqual = std::abs(other - seconds) < 0.5e-9;  // simulated time counts whole nanoseconds
+    if (other < 0 || areEqual || secondsText(seconds) != secondsText(other)) return secondsText(seconds);
     if (QString longer = quantityText(seconds, Dimension::time); longer != quantityText(other, Dimension::time)) return longer;
     int digits = 5;
     while (digits < 17 && formatNumber(seconds, digits) == formatNumber(other, digits)) ++digits;

@@ -199,8 +199,8 @@ Result<std::shared_ptr<const TaskGraph>> graphForThreads(const std::shared_ptr<c
         const TaskId task(i);
         if (graph->cores(task) > 1) {
             return failure(
-                "task '%1' needs %2 cores of one node, but a worker has one; run as many workers as the platform has slots, "
-                "shaped",
+                "task '%1' needs %2 cores of one node, but a worker thread has one%hint{; set real.shaped=true, and as many workers as "
+                "the cluster has cores}",
                 {graph->name(task), graph->cores(task)});
         }
         const bool inVain = !graph->terms(task).on.empty() && asksInVain(graph->terms(task), workers);

@@ -23,7 +23,10 @@ Headline systemAnswers(const Run& run) {
     const double end = run.trace->end().seconds();
     const QString detail = AnswersText::tr("The system %1 is only simulated. Watch shows its formulas beside its metrics.")
                                .arg(toQString(run.scenario->file.system->name));
-    if (const std::optional<double> formula = run.scenario->system->expected("makespan"))
+    const std::optional<double> formula = run.scenario->system->expected("makespan");
+    if (formula && quantityText(*formula, Dimension::time) == quantityText(end, Dimension::time))
+        return {AnswersText::tr("The formula and the simulation both say %1.").arg(briefSeconds(end)), detail};
+    if (formula)
         return {AnswersText::tr("The formula says %1, the simulation %2.")
                     .arg(briefSeconds(*formula, end), briefSeconds(end, *formula)),
                 detail};
@@ -106,9 +109,7 @@ QString AnswersText::whyMissing() const {
         if (run.complete()) return tr("It has ended, but there is no simulation to compare it with.");
         return labelled(tr("It did not finish"), messageText(run.failure));
     }
-    if (overview_.refusal)
-        return labelled(wording_.hasKernel() ? tr("No kernel fits this job") : tr("It cannot run for real"),
-                        messageText(overview_.refusal->cause));
+    if (overview_.refusal) return labelled(tr("It cannot run for real"), messageText(overview_.refusal->cause));
     if (!is(RealAnswer::State::failed)) return tr("Not measured yet");
     const QString cause = labelled(tr("It could not start"), errorText(real_->error));
     return spinWouldFit() ? cause + '\n' + tr("The kernel Spin fits this job and needs no files.") : cause;

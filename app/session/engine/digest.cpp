@@ -4,7 +4,9 @@
 
 #include "app/session/engine/failure_ledger.h"
 #include "core/results/measures/measures.h"
+#include "core/results/trace/metrics/device_usage.h"
 #include "core/results/trace/metrics/overloaded_link.h"
+#include "core/scenario/cluster/check_devices.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -25,6 +27,8 @@ DigestPtr makeDigest(const Run& run, WithFormulas withFormulas) {
     digest->rate = workRateOf(run);
     digest->ready = readySeries(run);
     if (isBilled(*run.scenario)) digest->bill = billOf(run, &digest->curves);
+    if (recordsDevicePhases(*run.scenario))
+        if (const DeviceTimes used = deviceUsageOf(run).all; used.busy > 0) digest->deviceUtilisation = used.utilisation();
     digest->jobs = jobLedgerOf(run);
     digest->failures = failureLedgerOf(run);
     if (const auto& system = run.scenario->system)

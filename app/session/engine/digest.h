@@ -52,6 +52,7 @@ struct Digest {
     std::optional<ResponseTimes> responses{};  // none before the first task has finished
     std::optional<double> planned{};           // s, the makespan that a static scheduler expected
     std::optional<Bill> bill{};                // where the scenario isBilled()
+    std::optional<double> deviceUtilisation{};  // 0..1, where tasks ran on accelerators
     WorkRate rate{};
     BillCurves curves{};
     std::shared_ptr<const Tariff> tariff{};

@@ -210,6 +210,8 @@ private:
         // Utilisation counts the cores of nodes that were never ordered as idle.
         if (run_.world != WorldKind::real && scenario_.file.autoscaling.rule && digest_.bill)
             return tr("On average %L1 nodes are up.").arg(digest_.bill->meanNodes, 0, 'f', 1);
+        if (digest_.deviceUtilisation)
+            return tr("The accelerators are %1 busy.").arg(percentText(*digest_.deviceUtilisation * 100, 0));
         return (run_.world == WorldKind::real ? tr("Its workers were busy %1 of the time.") : tr("The cores are %1 busy."))
             .arg(percentText(digest_.metrics.utilisation * 100, 0));
     }

@@ -171,7 +171,7 @@ private slots:
 
     void theThirdBarSaysWhyItIsMissing() {
         QVERIFY(adopt(threeTasks("spin", 2)));
-        QVERIFY(column(2).last().startsWith("No kernel fits this job: task 'a' needs 2 cores"));
+        QVERIFY(column(2).last().startsWith("It cannot run for real: task 'a' needs 2 cores"));
         QVERIFY(adopt(threeTasks("inference[model=gone.onnx]")) && click("Measure") && settle());
         QVERIFY(column(2).last().contains("gone.onnx"));
         QCOMPARE(column(1).first(), "300 s");
