@@ -57,6 +57,8 @@ void describeScenarioQuestion(Fields& f, ScenarioQuestion& question) {
         .notEmpty()
         .list(question.values, [](FieldDef& each, std::string& value) { each.orNumber().text(value); });
     f.key("metrics", "metrics that answer the question; see 'clusterloom metrics'").texts(question.metrics);
+    f.key("goal", "what the application needs, such as 'missedDeadlines <= 5 %'; 'plan' finds the value that meets it")
+        .text(question.goal);
     f.key("answer", "the answer for the scenario as it is written").text(question.answer);
     f.key("sources", "where the scenario's numbers come from, and which are assumed").text(question.sources);
 }

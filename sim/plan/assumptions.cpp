@@ -103,7 +103,7 @@ private:
             sizes_.empty() ? outcome : runner.leastEnough(point, path_, sizes_, near_, runs_);
         if (!runner.status()) status_ = runner.status();
         if (!outcome || !least) return std::nullopt;
-        AssumptionCase tried{1, *outcome, std::nullopt, least->cost};
+        AssumptionCase tried{1, *outcome, std::nullopt, least->comparedCost};
         if (!sizes_.empty())
             tried.nodes = least->enough ? settingNumber(ranges::find(least->point, path_, &Setting::path)->value) : 0;
         return tried;
@@ -131,7 +131,7 @@ private:
             }
             assumption.weight[1] += std::abs(tried->outcome.share() - base.outcome.share());
             assumption.weight[2] += relativeChange(tried->outcome.median(), base.outcome.median()) +
-                                    relativeChange(tried->outcome.cost, base.outcome.cost);
+                                    relativeChange(tried->outcome.comparedCost, base.outcome.comparedCost);
             assumption.cases[side] = std::move(*tried);
         }
         return assumption;

@@ -20,7 +20,7 @@ struct AssumptionCase {
     // The least size that would be enough, all else as in the answer; 0: none up to four times the answer's; none: the number
     // of nodes is not varied.
     std::optional<double> nodes{};
-    double cost = PlanOutcome::kNone;  // cost of a run with `nodes` nodes
+    double cost = PlanOutcome::kNone;  // PlanOutcome::comparedCost with `nodes` nodes
 };
 
 struct PlanAssumption {

@@ -73,13 +73,15 @@ Message deploymentSentences(const PlanResult& result, const SettingNames& names)
     const auto axis = static_cast<std::size_t>(found - question.axes.begin());
     const std::size_t chosen = question.indexOnAxis(axis, result.chosen);
     const std::string& choice = found->values[chosen];
-    Messages sentences{result.answer().enough ? Message("Choose %select{edge boxes|the cloud|both edge boxes and the cloud|%2}1.",
-                                                        {tierDeploymentIndex(choice), choice})
-                                              : Message("No deployment that was tried meets the goals."),
+    const Message claim = result.answer().enough
+                              ? Message("Choose %select{edge boxes|the cloud|both edge boxes and the cloud|%2}1",
+                                        {tierDeploymentIndex(choice), choice})
+                              : Message("No deployment that was tried can %1", {goalsPhrase(question)});
+    Messages sentences{Message("%1.", {withReservations(claim, result, names)}),
                        deploymentSentence(result, axis, result.chosen, names)};
     const auto rank = [&](std::size_t cell) {
         const PlanOutcome& each = result.outcomes[cell];
-        return std::tuple(each.nodes == 0, !each.enough, each.enough ? each.objective : -each.share(), each.cost);
+        return std::tuple(each.nodes == 0, !each.enough, each.enough ? each.objective : -each.share(), each.comparedCost);
     };
     for (std::size_t value = 0; value < found->values.size() && sentences.size() <= kMaxDeploymentsTold; ++value) {
         // Where one tier is enough, both together are left to the table.

@@ -176,6 +176,8 @@ Result<PlanMeasure> simulatedMeasureOf(std::string_view typed, const PlanSubject
 Result<PlanMeasure> planMeasureOf(std::string_view word, const PlanSubject& subject) {
     Result<PlanMeasure> measure = simulatedMeasureOf(word, subject);
     if (!measure) return measure;
+    if (measure->isMonthlyCost() && !subject.isSteadyLoad)
+        return failure("a plan has a monthly cost only for requests of devices, streams and job queues; use 'cost'");
     if (subject.record != nullptr) measure->error = subject.record->errorOf(measure->name);
     if (measure->isEnd() && subject.scenario != nullptr && subject.scenario->system != nullptr)
         measure->error = {.factor = subject.scenario->system->errorFactor, .ratios = subject.recordedRatios};

@@ -16,13 +16,16 @@ inline constexpr const char* kPlanEnd = "makespan";
 inline constexpr const char* kPlanAccuracy = "system.accuracy";
 // The cost is what people are paid; else by the scenario's prices, else by a price of a node for an hour, else in node-hours.
 inline constexpr const char* kPlanCost = "cost";
+// The same for a month of a steady load.
+inline constexpr const char* kPlanMonthlyCost = "monthlyCost";
 
 struct PlanMeasure {
     std::string name{};  // as RunMeasures takes it, or kPlanCost
     MeasureUnit unit{};
     bool complement = false;  // 1 minus a share: minimising that raises the share
     ModelError error{};       // goals are judged by what it predicts from the simulated value
-    [[nodiscard]] bool isCost() const { return name == kPlanCost; }
+    [[nodiscard]] bool isMonthlyCost() const { return name == kPlanMonthlyCost; }
+    [[nodiscard]] bool isCost() const { return name == kPlanCost || isMonthlyCost(); }
     [[nodiscard]] bool isEnd() const { return name == kPlanEnd; }
     [[nodiscard]] bool isTime() const { return !isCost() && unit == MeasureUnit::seconds; }
     friend bool operator==(const PlanMeasure&, const PlanMeasure&) = default;

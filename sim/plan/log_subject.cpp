@@ -85,6 +85,8 @@ bool isClusterOfLog(const PastReplay& replay) {
 void correctByRecord(PlanSubject& subject, const Run& replay) {
     subject.record = std::make_shared<const LogRecord>(LogRecord{recordedJobTimes(*replay.scenario), jobTimes(replay)});
     if (subject.p95Wait) subject.p95Wait = subject.record->errorOf("p95(wait)").predict(*subject.p95Wait).value;
+    if (auto& goal = subject.defaultGoals.relative)
+        goal->today = subject.record->errorOf(goal->metric).predict(goal->today).value;
 }
 
 }  // namespace

@@ -84,6 +84,7 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
     outcome.time = quantilesOfRuns(times);
     const double longer = ModelError{.ratios = question.subject->recordedRatios}.correction(pointRuns.nodes);
     outcome.cost = longer * meanOfFinite(valuesOf({kPlanCost}));
+    outcome.comparedCost = question.countsMonths() ? meanOfFinite(valuesOf(question.costMeasure())) : outcome.cost;
     outcome.length = longer * meanOfFinite(valuesOf(end));
     if (question.objective) outcome.objective = meanOfFinite(valuesOf(*question.objective));
     for (const PlanMeasure& measure : question.observed)
@@ -114,6 +115,14 @@ std::optional<PlanOutcome> PlanRunner::outcomeUnlessShort(const PlanPoint& point
         if (!tried || tried->fixed || some == runs || !reachesShare(tried->met + runs - some, runs, question_->share))
             return tried;
     }
+}
+
+Messages PlanRunner::shortcomings(const PlanOutcome& cell) {
+    Messages clauses;
+    for (const Shortcoming& each : cache_->examine(*question_->subject, cell.point, cell.usualRun, *progress_))
+        if (ranges::none_of(question_->goals, [&](const PlanGoal& goal) { return goal.measure.name == each.metric; }))
+            clauses.push_back(each.clause);
+    return clauses;
 }
 
 // Steps that double away from `near` until the answer is enclosed, then bisection.

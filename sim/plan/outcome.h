@@ -48,6 +48,7 @@ struct PlanOutcome {
     std::size_t usualRun = 0, worstRun = 0;  // the runs with the median and the longest `time`
     Message failure{};                       // of the first run that does not finish
     std::vector<ObservedOutcome> observed{};
+    double comparedCost = kNone;  // the mean of PlanQuestion::costMeasure()
 
     [[nodiscard]] double share() const { return runs == 0 ? 0 : static_cast<double>(met) / static_cast<double>(runs); }
     [[nodiscard]] double median() const { return time[2]; }
@@ -72,6 +73,8 @@ public:
     [[nodiscard]] std::optional<PlanOutcome> leastEnough(const PlanPoint& point, const std::string& path,
                                                          const std::vector<std::string>& sizes, std::size_t near,
                                                          std::size_t runs);
+    // What goes wrong in the configuration's usual run, apart from what a goal limits.
+    [[nodiscard]] Messages shortcomings(const PlanOutcome& cell);
 
     [[nodiscard]] bool stopped() const { return !status_ || progress_->cancelled(); }
     [[nodiscard]] const Status& status() const { return status_; }

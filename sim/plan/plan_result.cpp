@@ -1,4 +1,5 @@
 // What is read from the configurations of a finished search.
+#include <algorithm>
 #include <cmath>
 #include <numeric>
 
@@ -50,14 +51,33 @@ std::size_t PlanResult::along(std::size_t cell, std::size_t axis, std::size_t va
     return cell - question.indexOnAxis(axis, cell) * stride + value * stride;
 }
 
+std::optional<std::size_t> PlanResult::dominating() const {
+    constexpr double kLeastSaving = 0.001;  // as a share of the cost; a smaller one does not show in a table
+    const PlanOutcome& own = answer();
+    const bool hasOtherObjective = question.objective && !question.objective->isCost() && question.objective->name != "nodes";
+    std::optional<std::size_t> best;
+    for (std::size_t cell = 0; cell < outcomes.size() && own.enough; ++cell) {
+        const PlanOutcome& other = outcomes[cell];
+        if (!other.enough || other.comparedCost >= (1 - kLeastSaving) * outcomes[best.value_or(chosen)].comparedCost) continue;
+        std::vector<double> gains{other.share() - own.share(), own.median() - other.median()};
+        if (hasOtherObjective) gains.push_back(own.objective - other.objective);
+        for (std::size_t i = 0; i < question.goals.size(); ++i)
+            if (const PlanGoal& goal = question.goals[i]; !goal.measure.isCost())
+                gains.push_back((own.goals[i].median() - other.goals[i].median()) * (goal.wantsLess() ? 1 : -1));
+        if (std::ranges::min(gains) >= 0 && std::ranges::max(gains) > 0) best = cell;
+    }
+    return best;
+}
+
 std::vector<std::size_t> PlanResult::frontier() const {
     std::vector<std::size_t> order(outcomes.size()), front;
     std::iota(order.begin(), order.end(), 0);
     ranges::erase_if(order,
                      [&](std::size_t cell) { return outcomes[cell].runs == 0 || !std::isfinite(outcomes[cell].median()); });
     // Costs that differ by rounding alone are equal.
-    stableSort(order, {},
-               [&](std::size_t cell) { return std::pair(static_cast<float>(outcomes[cell].cost), outcomes[cell].median()); });
+    stableSort(order, {}, [&](std::size_t cell) {
+        return std::pair(static_cast<float>(outcomes[cell].comparedCost), outcomes[cell].median());
+    });
     for (const std::size_t cell : order)
         if (front.empty() || outcomes[cell].median() < outcomes[front.back()].median()) front.push_back(cell);
     return front;

@@ -12,7 +12,6 @@
 #include "core/scenario/json_paths.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/deployment.h"
-#include "core/systems/system.h"
 #include "sim/plan/deployment_choice.h"
 #include "sim/plan/round_values.h"
 
@@ -90,7 +89,10 @@ private:
             if (goal->limit > 0) question_.goals.push_back(*goal);
         }
         std::vector<std::string> texts = splitAtSemicolons(text("goals"));
-        if (texts.empty() && question_.goals.empty() && !subject_.ofPeople) texts.push_back(usualGoal(subject_));
+        if (texts.empty() && question_.goals.empty() && !subject_.ofPeople) {
+            texts = splitAtSemicolons(usualGoal(subject_));
+            question_.assumesGoals = statedGoal(*subject_.file).empty();
+        }
         for (const std::string& each : texts) {
             const Result<PlanGoal> goal = parsePlanGoal(each, subject_, question_.begins, question_.currency);
             if (!goal) return failureAt("goals", "'%1': %2", {each.substr(0, 200), goal.error().cause});
@@ -162,7 +164,7 @@ private:
             // Choices have no smallest value.
             const std::optional<Axis> choice = usualSystemAxis(subject_);
             if (!axes.empty() && (axes.front().path == kDeploymentPath || (choice && axes.front().path == choice->path)))
-                question_.objective = *planMeasureOf(kPlanCost, subject_);
+                question_.objective = question_.costMeasure();
             return Done{};
         }
         const Result<PlanMeasure> measure = planMeasureOf(word, subject_);
@@ -174,7 +176,7 @@ private:
             return Done{};
         }
         if (!measure) return failureAt("minimise", measure.error().cause);
-        question_.objective = *measure;
+        question_.objective = measure->name == kPlanCost ? question_.costMeasure() : *measure;
         return Done{};
     }
 
@@ -252,6 +254,10 @@ private:
 
 }  // namespace
 
+bool PlanQuestion::countsMonths() const {
+    return subject->isSteadyLoad && ranges::none_of(goals, [](const PlanGoal& goal) { return goal.measure.isEnd(); });
+}
+
 std::size_t PlanQuestion::cellCount() const {
     if (!listed.empty()) return listed.size();
     std::size_t count = 1;
@@ -297,7 +303,7 @@ const PlanGoal* PlanQuestion::timeGoal() const {
 }
 
 PlanMeasure PlanQuestion::timeMeasure() const {
-    return timeGoal() != nullptr ? timeGoal()->measure : PlanMeasure{kPlanEnd, MeasureUnit::seconds};
+    return timeGoal() != nullptr ? timeGoal()->measure : PlanMeasure{subject->defaultGoals.time, MeasureUnit::seconds};
 }
 
 bool PlanQuestion::showsOnClock(const PlanMeasure& measure) const {
@@ -306,19 +312,6 @@ bool PlanQuestion::showsOnClock(const PlanMeasure& measure) const {
 
 Result<PlanQuestion> planQuestionOf(const PlanKeys& keys, const PlanSubjectPtr& subject, const Progress* progress) {
     return QuestionReader(keys, subject, progress).read();
-}
-
-std::string usualGoal(const PlanSubject& subject) {
-    if (!subject.p95Wait) return "end within " + durationPhrase(roundedUpTime(subject.makespan * 1.05));
-    // Under an autoscaler more nodes need not shorten the waits.
-    const double wait = *subject.p95Wait * (subject.file->autoscaling.rule ? 1.05 : 0.5);
-    return "p95(wait) < " + durationPhrase(roundedUpTime(std::max(wait, std::min(60.0, subject.makespan / 100))));
-}
-
-std::optional<Axis> usualSystemAxis(const PlanSubject& subject) {
-    const auto& plan = subject.scenario->system;
-    if (plan == nullptr || !plan->system->variesByDefault || subject.ofPeople) return std::nullopt;
-    return Axis{std::string("system.") + plan->system->variedParameter, plan->system->variedValues};
 }
 
 std::vector<std::string> splitAtSemicolons(std::string_view text) {

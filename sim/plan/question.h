@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/plan/default_question.h"
 #include "sim/plan/goal.h"
 #include "sim/sweep/axis.h"
 
@@ -41,7 +42,11 @@ struct PlanQuestion {
     std::size_t maxRuns = 1000;
     std::vector<PlanPoint> listed{};      // the configurations, in the place of a grid; they need an objective
     std::vector<PlanMeasure> observed{};  // metrics that outcomes report besides those of the goals
+    bool assumesGoals = false;            // neither the user nor the scenario has stated them
 
+    // Whether costs are compared by the month: the load is steady, and no goal makes it one job with an end.
+    [[nodiscard]] bool countsMonths() const;
+    [[nodiscard]] PlanMeasure costMeasure() const { return {countsMonths() ? kPlanMonthlyCost : kPlanCost, MeasureUnit::number}; }
     [[nodiscard]] std::size_t cellCount() const;
     // The varied values of a configuration; in a grid, one per axis.
     [[nodiscard]] PlanPoint varied(std::size_t cell) const;
@@ -58,7 +63,7 @@ struct PlanQuestion {
     [[nodiscard]] bool variesOnlyDemand() const;
     // `settings`, with `varied` in their place or behind them.
     [[nodiscard]] PlanPoint pointWith(const PlanPoint& varied) const;
-    // The goal whose metric charts and the frontier show as time; null: they show the end.
+    // The goal whose metric charts and the frontier show as time; null: they show the time that the kind of work names.
     [[nodiscard]] const PlanGoal* timeGoal() const;
     [[nodiscard]] PlanMeasure timeMeasure() const;
     // Whether a goal for this metric is a time of day.
@@ -69,10 +74,6 @@ struct PlanQuestion {
 // about people has no axis unless one is varied. Trying each varied value may take long; cancelling `progress` ends it with an
 // error.
 Result<PlanQuestion> planQuestionOf(const PlanKeys& keys, const PlanSubjectPtr& subject, const Progress* progress = nullptr);
-// The default goal: half of today's wait for jobs that arrive over time, else about today's makespan.
-std::string usualGoal(const PlanSubject& subject);
-// The choice that the scenario's system varies by default, such as its mode.
-std::optional<Axis> usualSystemAxis(const PlanSubject& subject);
 // Several goals or axes are one text with semicolons between them; those in brackets belong to a value.
 std::vector<std::string> splitAtSemicolons(std::string_view text);
 // As parseAxis; "nodes", "cores", "mttf" and the like stand for the paths of the cluster.

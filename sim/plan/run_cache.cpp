@@ -11,8 +11,10 @@
 #include "core/base/join.h"
 #include "core/base/packed_fields.h"
 #include "core/base/ranges.h"
+#include "core/model/cost/task_origins.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/platform/computing_nodes.h"
+#include "core/results/edge/edge_summary.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "core/scenario/cluster/fold_cores.h"
 #include "core/scenario/operations/billing_tariff.h"
@@ -157,6 +159,17 @@ Result<ScenarioPtr> resolvedRun(const PlanSubject& subject, PlanPoint point, std
     return density == 1 ? scenario : withDenserArrivals(*last, density);
 }
 
+// Devices that send requests are clients, which nobody rents.
+double serverCountOf(const Scenario& scenario) {
+    const Platform& platform = *scenario.platform;
+    if (!isEdgeScenario(scenario)) return computingNodeCount(platform);
+    const TaskOrigins origins(*scenario.graph, platform);
+    double count = 0;
+    for (std::size_t n = 0; n < platform.nodeCount(); ++n)
+        count += platform.computes(NodeId(n)) && !origins.isDevice(NodeId(n)) ? 1 : 0;
+    return count;
+}
+
 bool rentsNodes(const Scenario& scenario) {
     return scenario.file.autoscaling.rule || (scenario.system != nullptr && !scenario.system->stays.empty());
 }
@@ -196,7 +209,7 @@ TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const s
         return tried;
     }
     tried.sample.makespan = run.totals.lastCommit.seconds();
-    tried.sample.nodeSeconds = tried.nodes * tried.sample.makespan;
+    tried.sample.nodeSeconds = serverCountOf(*scenario) * tried.sample.makespan;
     if (scales || !names.empty()) readMeasuresInto(tried, RunMeasures(run), names);
     return tried;
 }
@@ -219,6 +232,8 @@ void RunCache::openFor(const PlanQuestion& question) {
     for (const PlanGoal& goal : question.goals) wanted.insert(goal.measure.name);
     if (question.objective) wanted.insert(question.objective->name);
     for (const PlanMeasure& measure : question.observed) wanted.insert(measure.name);
+    wanted.insert({question.timeMeasure().name, question.costMeasure().name});
+    if (!question.byPrices) wanted.erase(kPlanMonthlyCost);
     wanted.erase(kPlanEnd);
     wanted.erase(kPlanCost);
     if (question.byPrices)
@@ -299,16 +314,34 @@ Status RunCache::simulateAll(const PlanSubject& subject, std::span<const Missing
     return status;
 }
 
+std::vector<Shortcoming> RunCache::examine(const PlanSubject& subject, const PlanPoint& point, std::size_t run,
+                                           const Progress& progress) {
+    PointRuns& known = points_.at(settingsText(point));
+    if (!known.at(run).finished()) return {};
+    if (known.examined.contains(run)) return known.examined.at(run);
+    PreviousRun previous;
+    RunControl control;
+    control.progress.isPartOf(progress);
+    const Result<ScenarioPtr> scenario = resolvedRun(subject, point, run, previous);
+    const Result<RunPtr> again =
+        scenario ? simulate(*scenario, control, {}, detailForShortcomings(**scenario), Baseline::skipped) : scenario.error();
+    if (progress.cancelled()) return {};
+    if (!again) return {{.clause = Message("the run could not be examined: %1", {again.error().message()})}};
+    return known.examined[run] = shortcomingsOf(RunMeasures(**again));
+}
+
 const PointRuns& RunCache::pointRuns(const PlanPoint& point) const { return points_.at(settingsText(point)); }
 
 double RunCache::value(const RunSample& sample, const PlanMeasure& measure, const PlanQuestion& question) const {
     if (!sample.finished()) return std::nan("");
     if (measure.isEnd()) return sample.makespan;
-    if (measure.isCost() && !question.byPrices) return sample.nodeSeconds / 3600 * question.price;
+    if (measure.isCost() && !question.byPrices)
+        return sample.nodeSeconds / 3600 * question.price * (measure.isMonthlyCost() ? kSecondsInMonth / sample.makespan : 1);
     const auto valueOf = [&](const std::string& name) {
         return sample.values[static_cast<std::size_t>(ranges::find(measures_, name) - measures_.begin())];
     };
     if (!measure.isCost()) return measure.complement ? 1 - valueOf(measure.name) : valueOf(measure.name);
+    if (measure.isMonthlyCost()) return valueOf(measure.name) * question.price;
     double cost = 0;
     for (const std::string& name : question.subject->costMeasures()) cost += valueOf(name);
     return cost * question.price;

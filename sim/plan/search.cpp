@@ -292,6 +292,11 @@ private:
                 return true;
             }
         }
+        if (question().listed.empty()) {
+            const auto fresh = confirmed_.find(keyOf(result_.chosen));
+            result_.shortcomings = runner_.shortcomings(fresh != confirmed_.end() ? fresh->second : cells_[result_.chosen]);
+            if (runner_.stopped()) return false;
+        }
         result_.rival = rival;
         result_.settled = news_ = true;
         return true;

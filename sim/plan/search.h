@@ -23,7 +23,8 @@ struct PlanResult {
     std::size_t chosen = 0;              // the best configuration that is enough, or else the nearest to it
     std::optional<std::size_t> rival{};  // the configuration one step short of the answer, if it is not enough
     bool settled = false;
-    std::size_t runs = 0;  // number of runs that the search used
+    std::size_t runs = 0;     // number of runs that the search used
+    Messages shortcomings{};  // clauses on what goes wrong in the usual run of the answer, once it is settled
 
     [[nodiscard]] const PlanOutcome& answer() const { return outcomes[chosen]; }
     // Of a goal whose metric has a known error: where the real value of the configuration is expected.
@@ -38,6 +39,8 @@ struct PlanResult {
     [[nodiscard]] PlanPoint varied(std::size_t cell) const { return question.varied(cell); }
     // The configuration that has the `value`-th value of an axis, and else is like `cell`.
     [[nodiscard]] std::size_t along(std::size_t cell, std::size_t axis, std::size_t value) const;
+    // The cheapest configuration that costs less than a sufficient answer, and is better in some respect and worse in none.
+    [[nodiscard]] std::optional<std::size_t> dominating() const;
     // The configurations that no other beats in both cost and time, cheapest first.
     [[nodiscard]] std::vector<std::size_t> frontier() const;
 };

@@ -47,14 +47,6 @@ Message settingsPhrase(const PlanPoint& settings, const SettingNames& names) {
     return joinMessages(parts, Text("%1, %2", "list"));
 }
 
-// The cost of a stream of jobs means nothing without its period.
-Message costWithPeriod(const PlanQuestion& question, const PlanOutcome& cell) {
-    Message cost = planCostText(cell.cost, question);
-    if (question.subject->p95Wait) return {Text("%1 over %2", "cost"), {cost, formatQuantity(cell.length, Dimension::time)}};
-    if (cell.fixed) return cost;
-    return {Text("%1 a %2", "cost"), {cost, runNoun(question, false)}};
-}
-
 // How often the configuration meets the goals, or with which values where nothing is random, and what it costs.
 Message goalsMetClause(const PlanQuestion& question, const Message& name, const PlanOutcome& cell) {
     Messages goals;
@@ -96,7 +88,7 @@ Message enoughSentence(const PlanResult& result, const SettingNames& names) {
     Message text = goalsMetClause(question, name, cell);
     if (const std::optional<PlanMeasure>& least = question.objective; least && !least->isCost() && least->name != "nodes")
         text += Message(", with the least %1 (%2)", {least->name, planValueText(cell.objective, *least, question)});
-    return Message("%1%2.", {text, rivalPhrase(result, names)});
+    return Message("%1%2.", {withReservations(text, result, names), rivalPhrase(result, names)});
 }
 
 Message nothingEnoughSentence(const PlanResult& result, const SettingNames& names) {
@@ -111,7 +103,8 @@ Message nothingEnoughSentence(const PlanResult& result, const SettingNames& name
         {onlySize, nodesPhrase(std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes), doubtful, goalsPhrase(question),
          cell.fixed ? Message()
                     : Message(Text(" in %1 % of %2", "asked for"), {formatNumber(question.share * 100), runNoun(question, true)}),
-         cellPhrase(result, result.chosen, names), shortOfGoalsPhrase(question, cell, cell.nodes == 1)});
+         cellPhrase(result, result.chosen, names),
+         withReservations(shortOfGoalsPhrase(question, cell, cell.nodes == 1), result, names)});
 }
 
 // Empty unless that is why no configuration can run.
@@ -152,8 +145,17 @@ Text runNoun(const PlanQuestion& question, bool plural) { return runNoun(runWord
 
 Message planCostText(double cost, const PlanQuestion& question) {
     if (!std::isfinite(cost)) return Message::verbatim(kNoFigure);
-    return question.currency.empty() ? Message(kInNodeHours, {formatNumber(cost, 3)})
+    return question.currency.empty() ? Message(kInNodeHours, {cost < 1000 ? formatNumber(cost, 3) : moneyDigits(cost)})
                                      : Message::verbatim(moneyDigits(cost) + " " + question.currency);
+}
+
+// The cost of a stream of jobs means nothing without its period.
+Message costWithPeriod(const PlanQuestion& question, const PlanOutcome& cell) {
+    Message cost = planCostText(cell.comparedCost, question);
+    if (question.countsMonths()) return {Text("%1 a %2", "cost"), {cost, runNoun(RunWord::month, false)}};
+    if (question.subject->p95Wait) return {Text("%1 over %2", "cost"), {cost, formatQuantity(cell.length, Dimension::time)}};
+    if (cell.fixed) return cost;
+    return {Text("%1 a %2", "cost"), {cost, runNoun(question, false)}};
 }
 
 Message planValueText(double value, const PlanMeasure& measure, const PlanQuestion& question) {
@@ -223,6 +225,21 @@ Message shortOfGoalsPhrase(const PlanQuestion& question, const PlanOutcome& cell
                    {goal.measure.name, often, question.goals.size() == 1, singular});
 }
 
+Message withReservations(Message claim, const PlanResult& result, const SettingNames& names) {
+    const PlanQuestion& question = result.question;
+    if (!result.shortcomings.empty())
+        claim += Message(", %select{and|but}2 %select{in a typical run |}3%1",
+                         {joinAsList(result.shortcomings), result.answer().enough, result.answer().fixed});
+    if (const std::optional<std::size_t> better = result.settled ? result.dominating() : std::nullopt) {
+        const PlanOutcome& cell = result.outcomes[*better];
+        claim += Message(
+            ", though %1 %select{may|would}4 cost %2 % less and do better (%3)",
+            {cellPhrase(result, *better, names), formatNumber(100 * (1 - cell.comparedCost / result.answer().comparedCost), 2),
+             planValueText(cell.median(), question.timeMeasure(), question), cell.interval.low >= question.share});
+    }
+    return claim;
+}
+
 Message planSentence(const PlanResult& result, const SettingNames& names) {
     const Message doubt = contradictionSentence(result);
     Message claim = deploymentSentences(result, names);
@@ -280,7 +297,7 @@ Message checkSentence(const PlanResult& result, const PlanCheck& check) {
     return Message(
         "Checked with %1 fresh seeds: %2 % of %3 (%4), %5. %6",
         {fresh.runs, formatNumber(fresh.share() * 100, 3), runNoun(result.question, true), intervalPhrase(fresh.interval),
-         planCostText(fresh.cost, result.question),
+         result.question.countsMonths() ? costWithPeriod(result.question, fresh) : planCostText(fresh.cost, result.question),
          check.inside  ? Message("That is inside the answer's interval.")
          : check.holds ? Message("That is outside the answer's interval, but no further from its share than chance explains.")
                        : Message("That contradicts the answer; allow it more runs.")});

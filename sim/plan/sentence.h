@@ -27,6 +27,8 @@ Text runNoun(const PlanQuestion& question, bool plural);
 // With its unit: "7.2 min", "42 EUR", "3 %"; an end as "5:48" where the goal is a time of day.
 Message planValueText(double value, const PlanMeasure& measure, const PlanQuestion& question);
 Message planCostText(double cost, const PlanQuestion& question);
+// "42 EUR a night", "310 USD a month".
+Message costWithPeriod(const PlanQuestion& question, const PlanOutcome& cell);
 // "finish by 6:00", "keep p95(wait) below 10 min"; and all goals as a list of these.
 Message goalPhrase(const PlanGoal& goal, const PlanQuestion& question, bool singular = false);
 Message goalsPhrase(const PlanQuestion& question);
@@ -35,6 +37,8 @@ Message cellPhrase(const PlanQuestion& question, PlanPoint varied, std::uint32_t
 Message cellPhrase(const PlanResult& result, std::size_t cell, const SettingNames& names = {});
 // "are late one night in 10": what follows the name of a configuration that is not enough.
 Message shortOfGoalsPhrase(const PlanQuestion& question, const PlanOutcome& cell, bool singular);
+// The claim about the answer, followed by the shortcomings of its run and by a configuration that beats it.
+Message withReservations(Message claim, const PlanResult& result, const SettingNames& names);
 
 // "13 nodes finish by 6:00 in 97 % of nights (95 % interval 95 to 98), 42 EUR a night; 12 are late one night in 10."
 Message planSentence(const PlanResult& result, const SettingNames& names = {});

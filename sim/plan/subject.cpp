@@ -18,8 +18,6 @@ namespace loom {
 
 namespace {
 
-constexpr std::size_t kLeastArrivingJobs = 20;  // with fewer, the 95th percentile is the longest wait
-
 // A run cuts an imported task that is too wide down to what there is, for the same time. A plan must not, so the files are asked.
 void readDemandsOfTasks(PlanSubject& subject, const TaskGraph& graph) {
     const auto widest = [](const TaskGraph& tasks, bool whole) {
@@ -60,11 +58,10 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     subject.ofPeople = asksPeople(*subject.file);
     subject.priced = !subject.costMeasures().empty();
     if (subject.priced) subject.currency = currencyOf(*subject.scenario);
-    // Where most tasks depend on others, their waits say little of the cluster.
-    const TaskGraph& graph = *subject.scenario->graph;
-    const bool ofJobs =
-        statesReleases(graph) && graph.taskCount() >= kLeastArrivingJobs && 2 * graph.edgeCount() < graph.taskCount();
-    if (const Result<MeasureValue> wait = measures.value("p95(wait)"); wait && ofJobs) subject.p95Wait = wait->value;
+    subject.defaultGoals = defaultGoalsOf(measures);
+    subject.isSteadyLoad = !subject.ofPeople && loadPeriodOf(measures).has_value();
+    if (const Result<MeasureValue> wait = measures.value(kQueueWait); wait && isJobQueue(*subject.scenario->graph))
+        subject.p95Wait = wait->value;
     for (const std::string& name : measures.names())
         if (name.find('.') != std::string::npos)
             if (const Result<MeasureValue> figure = measures.value(name)) subject.partUnits[name] = figure->unit;

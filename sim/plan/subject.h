@@ -10,7 +10,7 @@
 
 #include "core/base/progress.h"
 #include "core/io/report/evidence.h"
-#include "core/results/measures/measures.h"
+#include "core/results/measures/service_level.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/workload/import_cache.h"
 #include "sim/analysis/calibrate/model_error.h"
@@ -44,6 +44,8 @@ struct PlanSubject {
     bool priced = false;                             // the scenario has prices or its system pays, so runs have costMeasures()
     std::string currency{};                          // of those prices
     std::map<std::string, MeasureUnit> partUnits{};  // the figures of its programs and workloads
+    DefaultGoals defaultGoals{};
+    bool isSteadyLoad = false;  // a run is a sample of work that goes on
     Messages importWarnings{};
     bool isMixed = false;  // its platform lists its nodes, and there are several kinds or instance types to add
     // Of a log of jobs; see log_subject.h.

@@ -5,6 +5,7 @@
 #include "core/model/platform/computing_nodes.h"
 #include "core/results/measures/alert_measures.h"
 #include "core/results/measures/measures.h"
+#include "core/results/measures/monthly_cost.h"
 #include "core/results/measures/privacy_measures.h"
 #include "core/results/measures/task_statistic.h"
 #include "core/results/prediction/scenario_laws.h"
@@ -261,6 +262,8 @@ constexpr MeasureDef kMeasures[] = {
     {"utilisationOfUp", "", Unit::share, "busySeconds / core time of the nodes while they were up", readUtilisationOfUp,
      Listing::forBills, kNeedsNodeRecords, detailForIdleTime},
     {"cost", "", Unit::money, "the whole bill", ofBill<&Bill::cost>, Listing::forBills, kNeedsPrices, detailForBill},
+    {"monthlyCost", "", Unit::money, "the bill for 730 hours of the same load", monthlyCostOf, Listing::onRequest,
+     Text("prices and a steady load, such as requests, a stream or a job queue"), detailForMonthlyCost},
     {"nodeCost", "", Unit::money, "of the bill: time of nodes", costOfParts<BillPart::nodes>, Listing::forBills, kNeedsPrices,
      detailForBill},
     {"startCost", "", Unit::money, "of the bill: starts of nodes", costOfParts<BillPart::starts>, Listing::forBills, kNeedsPrices,

@@ -163,6 +163,13 @@ ReportValue gridCellData(const ClusterStudy& study, const PlanResult& result, st
     row["time95"] = cell.runs > 0 ? cell.time.back() : ReportValue();
     row["cost"] = cell.cost;
     row["command"] = commandOfCell(study, cell, cell.usualRun);
+    if (question.countsMonths()) row[kPlanMonthlyCost] = cell.comparedCost;
+    // Up to version 1.8 the default goal was on one of these two metrics, so scripts expect them.
+    if (study.usualGoal && cell.runs > 0) {
+        if (ranges::none_of(question.goals, [](const PlanGoal& goal) { return goal.measure.isEnd(); }))
+            row[kPlanEnd] = cell.length;
+        row[question.timeMeasure().name] = cell.median();
+    }
     if (!cell.failure.empty()) row["failure"] = cell.failure;
     return row;
 }
@@ -170,8 +177,6 @@ ReportValue gridCellData(const ClusterStudy& study, const PlanResult& result, st
 Messages notesOfStudy(const ClusterStudy& study, const PlanResult& result) {
     const PlanSubject& subject = *result.question.subject;
     Messages notes = notesOnAnswer(result);
-    if (study.usualGoal)
-        notes.insert(notes.begin(), Message("No goal was given, so this is for --goal '%1'.", {usualGoal(subject)}));
     const auto kept = subject.file->plan.find("answer");
     if (study.keptGoals && result.settled && kept != subject.file->plan.end() && kept->second != planSentence(result))
         notes.push_back(Message("The scenario keeps: %1", {kept->second.substr(0, 300)}));
@@ -181,10 +186,12 @@ Messages notesOfStudy(const ClusterStudy& study, const PlanResult& result) {
 Report answerOfStudy(const ClusterStudy& study, const PlanResult& result) {
     const Messages notes = notesOfStudy(study, result);
     Report report = describeAnswer(result, study.limit, notes, study.evidence);
+    report.back().lines({assumedClusterSentence(*result.question.subject)});
     report.back().lines(caveatsOnAnswer(result));
     ReportValue& data = report.front().data;
     data = planHeadData(result, planSentence(result));
     data["notes"] = notes;
+    data["shortcomings"] = result.shortcomings;
     if (!study.evidence.sentences().empty()) data["evidence"] = planEvidenceData(study.evidence);
     data["answer"] = gridCellData(study, result, result.chosen, ranges::count(result.frontier(), result.chosen) > 0);
     if (study.limit) data["limit"] = limitSentence(result, *study.limit);
@@ -241,7 +248,9 @@ ReportSection commandsOfAnswer(const ClusterStudy& study, const PlanResult& resu
     return section;
 }
 
-ReportSection weighedAssumptions(const PlanQuestion& question, const std::vector<PlanAssumption>& assumptions) {
+ReportSection weighedAssumptions(const PlanResult& result, const std::vector<PlanAssumption>& assumptions) {
+    const PlanQuestion& question = result.question;
+    const double periods = question.countsMonths() ? result.answer().length / kSecondsInMonth : 1;  // in the answer's run
     ReportSection section;
     section.table(planAssumptionsTable(question, assumptions));
     section.data["assumptions"] = ReportValue::list();
@@ -252,7 +261,8 @@ ReportSection weighedAssumptions(const PlanQuestion& question, const std::vector
                                            {"share", each.outcome.share()},
                                            {"time", each.outcome.median()},
                                            {"nodes", each.nodes > 0 ? std::lround(each.nodes.value_or(0)) : ReportValue()},
-                                           {"cost", each.cost}}));
+                                           {"cost", each.cost * periods},
+                                           {kPlanMonthlyCost, question.countsMonths() ? each.cost : ReportValue()}}));
         section.data["assumptions"].add(ReportValue::object({{"name", assumptionName(assumption.kind)}, {"cases", cases}}));
     }
     return section;
@@ -268,7 +278,7 @@ Report reportOfStage(const ClusterStudy& study, PlanStage stage, bool allCells) 
     if (stage == PlanStage::answered) return answerOfStudy(study, result);
     if (stage == PlanStage::checked)
         return {planCheckSection(result, study.check), gridSection(study, result, allCells), commandsOfAnswer(study, result)};
-    if (stage == PlanStage::weighed) return {weighedAssumptions(result.question, study.assumptions)};
+    if (stage == PlanStage::weighed) return {weighedAssumptions(result, study.assumptions)};
     return {};
 }
 

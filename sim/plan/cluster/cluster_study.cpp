@@ -134,6 +134,15 @@ private:
         if (!study_.preliminary.empty()) listener_(PlanStage::previewed);
     }
 
+    void askUsualQuestion(const PlanSubject& subject) {
+        PlanKeys& keys = study_.keys;
+        keys["goals"] = usualGoal(subject);
+        const std::optional<Axis> axis = statedAxis(subject);
+        if (!axis || keys.contains("vary") || keys.contains("axis")) return;
+        keys["vary"] = axisText(axis->path, axis->values);
+        if (request_.minimise.empty() && !subject.file->plan.contains("minimise")) keys.erase("minimise");
+    }
+
     Result<PlanQuestion> questionAbout(const PlanSubject& plain, bool learns) {
         const bool keepsPolicy = !request_.input.overrides.scheduler.empty() || request_.input.overrides.sets("scheduler");
         const LogSubjectOptions options{keepsPolicy, request_.jobs, ofFirstHalf_};
@@ -151,12 +160,16 @@ private:
         study_.keys = keysOfRequest(request_, *plain.file);
         study_.keptGoals = request_.goals.empty();
         study_.usualGoal = !study_.keys.contains("goals") && !study_.keys.contains("deadline");
-        if (study_.usualGoal) study_.keys["goals"] = usualGoal(*subject);
+        if (study_.usualGoal) askUsualQuestion(*subject);
         if (!learns && subject->priced && !request_.price.empty())
             host_.warn(Message("--price is not used: the scenario has prices"));
         const auto shared = std::make_shared<const PlanSubject>(std::move(*subject));
         Result<PlanQuestion> question = host_.step("planning", [&] { return planQuestionOf(study_.keys, shared, &progress_); });
+        const bool isStated = study_.usualGoal && !statedGoal(*plain.file).empty();
+        if (!question && isStated && question.error().place == "goals")
+            return Error{request_.input.name, "question.goal", question.error().cause};
         if (!question) return errorOfQuestion(question.error(), request_);
+        question->assumesGoals = study_.usualGoal && !isStated;
         question->leastRuns = question->cellCount() <= kCellsOfSmallGrid ? kRunsOfRow : 1;
         return question;
     }

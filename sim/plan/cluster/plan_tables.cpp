@@ -52,7 +52,8 @@ std::vector<OutcomeColumn> outcomeColumnsOf(const PlanResult& result, double lon
     std::vector<OutcomeColumn> all = timeColumnsOf(result, longest);
     // `goal` is its place among the goals; none: it is the objective.
     const auto addMeasure = [&](const PlanMeasure& measure, std::optional<std::size_t> goal) {
-        if (measure.isCost() || measure == question.timeMeasure() || (measure.name == "nodes" && question.sizeAxis() != nullptr))
+        if (measure.name == question.costMeasure().name || measure == question.timeMeasure() ||
+            (measure.name == "nodes" && question.sizeAxis() != nullptr))
             return;
         all.push_back({columnOfMeasure(measure), [&question, &measure, goal](const PlanOutcome& cell, std::size_t) {
                            const double value = goal ? cell.goals[*goal].median() : cell.objective;
@@ -68,7 +69,7 @@ std::vector<OutcomeColumn> outcomeColumnsOf(const PlanResult& result, double lon
                 {{.title = runNoun(question, true)}, [](const PlanOutcome& cell, std::size_t) { return ReportCell(cell.runs); }});
     }
     all.push_back({planCostColumn(question),
-                   [&question](const PlanOutcome& cell, std::size_t) { return planCostCell(question, cell.cost); }});
+                   [&question](const PlanOutcome& cell, std::size_t) { return planCostCell(question, cell.comparedCost); }});
     return all;
 }
 
@@ -120,7 +121,7 @@ ReportTable planFrontierTable(const PlanResult& result) {
     table.caption = Text("The Pareto frontier: no other configuration is both cheaper and faster.");
     for (const std::size_t index : frontier) {
         const PlanOutcome& cell = result.outcomes[index];
-        table.add({cellPhrase(result, index), planCostCell(question, cell.cost),
+        table.add({cellPhrase(result, index), planCostCell(question, cell.comparedCost),
                    planTimeCell(question, cell.median(), result.outcomes[frontier.front()].median()), planShareCell(cell)});
     }
     return table;
@@ -190,7 +191,9 @@ ReportCell planShareCell(const PlanOutcome& cell) {
     return {cell.share(), !cell.fixed ? percentPhrase(cell.share()) : cell.enough ? Text("yes") : Text("no")};
 }
 
-ReportColumn planCostColumn(const PlanQuestion& question) { return {.title = Text("cost"), .unit = question.currency}; }
+ReportColumn planCostColumn(const PlanQuestion& question) {
+    return {.title = question.countsMonths() ? Text("monthly cost") : Text("cost"), .unit = question.currency};
+}
 
 ReportCell planCostCell(const PlanQuestion& question, double cost) { return {cost, planCostText(cost, question)}; }
 

@@ -62,15 +62,15 @@ Message otherSizeSentence(const PlanResult& result) {
     const PlanOutcome *cheapest = &result.answer(), *fastest = cheapest, *largest = cheapest;
     for (const PlanOutcome& cell : result.outcomes) {
         if (!hasUsualRun(cell)) continue;
-        if (cell.enough && cell.cost < cheapest->cost) cheapest = &cell;
+        if (cell.enough && cell.comparedCost < cheapest->comparedCost) cheapest = &cell;
         if (cell.median() < fastest->median()) fastest = &cell;
         if (cell.nodes > largest->nodes) largest = &cell;
     }
     const bool isCheapest = question.objective && question.objective->isCost();
-    if (!isCheapest && cheapest->cost * kNoticeableFactor < result.answer().cost)
+    if (!isCheapest && !result.dominating() && cheapest->comparedCost * kNoticeableFactor < result.answer().comparedCost)
         return Message(
             "With %1 the goals %select{seem to be|are}3 met too, and for less: %2.",
-            {nodesPhrase(cheapest->nodes), planCostText(cheapest->cost, question), cheapest->interval.low >= question.share});
+            {nodesPhrase(cheapest->nodes), costWithPeriod(question, *cheapest), cheapest->interval.low >= question.share});
     std::uint32_t knee = fastest->nodes;
     for (const PlanOutcome& cell : result.outcomes)
         if (hasUsualRun(cell) && cell.median() <= fastest->median() * kNoticeableFactor) knee = std::min(knee, cell.nodes);
@@ -113,6 +113,7 @@ Messages notesOnAnswer(const PlanResult& result) {
     const PlanSubject& subject = *question.subject;
     const PlanOutcome& answer = result.answer();
     Messages notes;
+    if (question.assumesGoals) notes.push_back(assumedGoalSentence(subject));
     if (const auto cores = ranges::find(question.settings, kClusterCores, &Setting::path); cores != question.settings.end())
         notes.push_back(Message("A node has %1 %plural{core|cores}1%select{.|, which the widest task needs.}2",
                                 {cores->value, settingNumber(cores->value) == subject.leastCores}));

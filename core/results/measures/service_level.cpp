@@ -1,0 +1,164 @@
+#include "core/results/measures/service_level.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "core/base/units.h"
+#include "core/model/record/record_scan.h"
+#include "core/results/measures/privacy_measures.h"
+#include "core/results/trace/checker/program_checks.h"
+#include "core/results/trace/metrics/overloaded_link.h"
+#include "core/systems/system.h"
+
+namespace loom {
+
+namespace {
+
+constexpr std::size_t kLeastArrivingJobs = 20;  // with fewer, the 95th percentile is the longest wait
+
+// The tasks without a successor. Each ends a job or a request.
+struct ExitTasks {
+    std::vector<TaskId> tasks;
+    std::size_t withDeadline = 0;
+    double first = 0, span = 0;  // s: the first release, and from there to the last
+
+    explicit ExitTasks(const TaskGraph& graph) {
+        double last = 0;
+        for (std::size_t t = 0; t < graph.taskCount(); ++t) {
+            const TaskId task(t);
+            if (!graph.successors(task).empty()) continue;
+            first = tasks.empty() ? graph.release(task) : std::min(first, graph.release(task));
+            last = std::max(last, graph.release(task));
+            withDeadline += graph.deadline(task) > 0 ? 1 : 0;
+            tasks.push_back(task);
+        }
+        span = last - first;
+    }
+};
+
+std::optional<RelativeGoal> goalOfRequests(const RunMeasures& today) {
+    const Result<MeasureValue> time = today.value("p99RequestTime");
+    if (!time) return std::nullopt;
+    return RelativeGoal{"p99RequestTime", "p99RequestTime <= ", time->value};
+}
+
+std::optional<RelativeGoal> goalOfJobQueue(const RunMeasures& today) {
+    const Scenario& scenario = *today.run().scenario;
+    if (!isJobQueue(*scenario.graph)) return std::nullopt;
+    const Result<MeasureValue> wait = today.value(kQueueWait);
+    if (!wait) return std::nullopt;
+    // Under an autoscaler more nodes need not shorten the waits.
+    return RelativeGoal{kQueueWait, "p95(wait) < ", wait->value, scenario.file.autoscaling.rule ? 1.05 : 0.5,
+                        std::min(60.0, today.metrics().makespan / 100)};
+}
+
+// The kinds of work that arrives over time. Each gives no goal for another kind.
+constexpr std::array kArrivingWork{goalOfRequests, goalOfJobQueue};
+
+std::optional<RelativeGoal> goalOfArrivingWork(const RunMeasures& today) {
+    for (const auto goalOf : kArrivingWork)
+        if (const std::optional<RelativeGoal> goal = goalOf(today)) return goal;
+    return std::nullopt;
+}
+
+Message missedDeadlinesIn(const RunMeasures& of) {
+    const JobCounts& counts = of.counts();
+    if (counts.missed == 0) return {};
+    return Message("%1 of %2 %plural{deadline|deadlines}2 %plural{is|are}1 missed", {counts.missed, counts.withDeadline});
+}
+
+Message droppedTasksIn(const RunMeasures& of) {
+    const TaskFates& fates = of.fates();
+    return fates.dropped == 0 ? Message() : Message("%1 of %2 tasks %plural{is|are}1 dropped", {fates.dropped, fates.tasks});
+}
+
+// Under a load of 1 + x times the capacity, the mean wait rises by x / 4 of the period from each quarter of it to the next.
+Message growingBacklogIn(const RunMeasures& of) {
+    constexpr double kLeastRise = 0.02;  // from the first quarter to the last, as a share of the period
+    const TaskGraph& graph = *of.run().scenario->graph;
+    const ExitTasks exits(graph);
+    if (exits.tasks.size() < kLeastArrivingJobs || exits.span <= 0 || !goalOfArrivingWork(of)) return {};
+    std::vector<Time> starts(graph.taskCount(), Time::never());
+    for (const Record& record : RecordScan(*of.run().trace, {RecordKind::computeBegin}))
+        if (record.subject < starts.size()) starts[record.subject] = std::min(starts[record.subject], record.time);
+    std::array<double, 4> waits{}, counts{};
+    for (const TaskId task : exits.tasks) {
+        if (starts[task.index()].isNever()) continue;
+        const auto quarter = static_cast<std::size_t>(std::min(3.0, 4 * (graph.release(task) - exits.first) / exits.span));
+        waits[quarter] += (starts[task.index()].seconds() - graph.release(task) - waits[quarter]) / ++counts[quarter];
+    }
+    if (!std::ranges::is_sorted(waits) || waits[1] == waits[0] || waits[3] < 2 * waits[0] + kLeastRise * exits.span) return {};
+    return Message("the backlog grows, and with it the mean wait from %1 to %2",
+                   {formatQuantity(waits[0], Dimension::time), formatQuantity(waits[3], Dimension::time)});
+}
+
+Message systemOverloadIn(const RunMeasures& of) {
+    const auto& system = of.run().scenario->system;
+    return system != nullptr ? system->overload(of.run().systemFigures) : Message();
+}
+
+Message overloadedLinkIn(const RunMeasures& of) { return overloadedLink(of.run()); }
+
+Message privacyViolationsIn(const RunMeasures& of) {
+    return of.privacy() != nullptr && of.privacy()->violations > 0 ? Message("a privacy rule is broken") : Message();
+}
+
+Message brokenProgramRuleIn(const RunMeasures& of) {
+    if (of.checks().empty() || of.checks().front().validity != Validity::invalid) return {};
+    return Message("the program '%1' breaks the rule '%2'", {of.checks().front().program, of.checks().front().rule});
+}
+
+constexpr std::pair<const char*, Message (*)(const RunMeasures&)> kShortcomings[]{
+    {"missedDeadlines", missedDeadlinesIn},
+    {"dropped", droppedTasksIn},
+    {"", growingBacklogIn},
+    {"", systemOverloadIn},
+    {"", overloadedLinkIn},
+    {"residencyViolations", privacyViolationsIn},
+    {"", brokenProgramRuleIn},
+};
+
+}  // namespace
+
+DefaultGoals defaultGoalsOf(const RunMeasures& today) {
+    const Scenario& scenario = *today.run().scenario;
+    if (scenario.system != nullptr && !scenario.system->defaultGoal.empty()) return {scenario.system->defaultGoal};
+    const double makespan = today.metrics().makespan;
+    const RelativeGoal relative = goalOfArrivingWork(today).value_or(RelativeGoal{.today = makespan > 0 ? makespan : 1});
+    if (!scenario.graph->hasDeadlines()) return {{}, relative};
+    DefaultGoals goals{"missedDeadlines <= 1 %", relative, relative.metric};
+    if (const ExitTasks exits(*scenario.graph); exits.withDeadline == exits.tasks.size()) goals.relative.reset();
+    return goals;
+}
+
+bool isJobQueue(const TaskGraph& graph) {
+    return statesReleases(graph) && graph.taskCount() >= kLeastArrivingJobs && 2 * graph.edgeCount() < graph.taskCount();
+}
+
+std::optional<double> loadPeriodOf(const RunMeasures& measures) {
+    const Scenario& scenario = *measures.run().scenario;
+    double period = 0;
+    if (scenario.system != nullptr && scenario.system->system->runsContinuously) {
+        period = measures.metrics().makespan;
+    } else if (goalOfArrivingWork(measures)) {
+        const ExitTasks exits(*scenario.graph);
+        const auto count = static_cast<double>(exits.tasks.size());
+        period = exits.span * count / std::max(count - 1, 1.0);  // the span holds one gap fewer than there are arrivals
+    }
+    return period > 0 ? std::optional(period) : std::nullopt;
+}
+
+std::vector<Shortcoming> shortcomingsOf(const RunMeasures& measures) {
+    std::vector<Shortcoming> found;
+    for (const auto& [metric, find] : kShortcomings)
+        if (Message clause = find(measures); !clause.empty()) found.push_back({metric, std::move(clause)});
+    return found;
+}
+
+RecordDetail detailForShortcomings(const Scenario& scenario) {
+    const bool communicates = scenario.graph->dataCount() > 0 || scenario.population != nullptr || scenario.system != nullptr;
+    return communicates ? RecordDetail::full : RecordDetail::tasks;
+}
+
+}  // namespace loom

@@ -1,0 +1,47 @@
+// What each kind of work needs of its cluster, and how a run can fall short of that. A planner knows no kind of work but through
+// this. A system declares its part in its SystemPlan, and every other kind is a row in service_level.cpp.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/results/measures/measures.h"
+
+namespace loom {
+
+inline constexpr const char* kQueueWait = "p95(wait)";
+
+// A limit on a time that follows from its value on today's cluster.
+struct RelativeGoal {
+    const char* metric = "makespan";
+    const char* wording = "end within ";  // the goal's text up to its limit
+    double today = 0;                     // s
+    double factor = 1.05;                 // the limit over `today`
+    double least = 0;                     // s, the lowest limit
+};
+
+// The goals of a plan for which the user gives none. At least one of `stated` and `relative` is set.
+struct DefaultGoals {
+    std::string stated{};  // separated by semicolons
+    std::optional<RelativeGoal> relative{};
+    const char* time = "makespan";  // the metric by which configurations are compared where no goal is a time
+};
+// The run must have the records of its tasks.
+DefaultGoals defaultGoalsOf(const RunMeasures& today);
+
+// Whether the tasks are jobs that arrive over time and mostly do not depend on each other.
+bool isJobQueue(const TaskGraph& graph);
+// Of a steady load, the time in s whose work the run contains. None for work that is done once.
+std::optional<double> loadPeriodOf(const RunMeasures& measures);
+
+struct Shortcoming {
+    const char* metric = "";  // a goal on this metric says how much of it the user accepts; may be empty
+    Message clause{};
+};
+// Missed deadlines, a growing backlog, dropped work, overloaded links and broken rules.
+std::vector<Shortcoming> shortcomingsOf(const RunMeasures& measures);
+// The least detail of records at which all of them are found.
+RecordDetail detailForShortcomings(const Scenario& scenario);
+
+}  // namespace loom
