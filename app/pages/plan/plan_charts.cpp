@@ -45,11 +45,23 @@ ReportColumn shareColumnOfPage(const PlanAnswer& answer) {
     return {.title = formLabel(PlanCharts::tr("In time"))};
 }
 
+// The bill of a run, also where costs are compared by the month.
 ReportColumn costColumnOfPage(const PlanAnswer& answer) {
-    ReportColumn column = planCostColumn(answer.question);
+    ReportColumn column{.title = Text("cost"), .unit = answer.question.currency};
     if (!answer.steady())
         column.title = formLabel(PlanCharts::tr("Cost per %1").arg(messageText(runNoun(answer.question, false))));
     return column;
+}
+
+FigureHeading costHeadingOf(const PlanAnswer& answer) {
+    const PlanQuestion& question = answer.question;
+    const Text period = question.countsMonths() ? runNoun(RunWord::month, false) : runNoun(question, false);
+    const QString title = answer.steady() && !question.countsMonths()
+                              ? PlanCharts::tr("What it costs")
+                              : PlanCharts::tr("What a %1 costs").arg(messageText(period));
+    if (question.byPrices) return {title, PlanCharts::tr("in %1, by the scenario's prices").arg(toQString(question.currency))};
+    if (question.currency.empty()) return {title, PlanCharts::tr("in node-hours")};
+    return {title, PlanCharts::tr("at %1 per node-hour").arg(messageText(planCostText(answer.inputs.price, question)))};
 }
 
 }  // namespace
@@ -64,8 +76,7 @@ CellTable PlanCharts::columns(const PlanAnswer& answer, std::size_t selected) {
     // Scripts expect the share and the cost directly after the times, whatever other columns the question has.
     const int afterTimes = answer.steady() ? 2 : 3;
     for (ReportColumn& column : table.columns)
-        if (column.title == planShareColumn().title || column.title == planCostColumn(answer.question).title)
-            column.title.reset();
+        if (column.title == planShareColumn().title || column.title == Message(Text("cost"))) column.title.reset();
     table.columns.insert(table.columns.begin() + afterTimes, {shareColumnOfPage(answer), costColumnOfPage(answer)});
     table.markedRow = selected;
     for (const std::size_t index : all) {
@@ -88,9 +99,7 @@ BandFigure PlanCharts::chart(const PlanAnswerPtr& answer, std::size_t selected) 
          answer->steady()         ? tr("nothing is random")
          : showsDarkBand(*answer) ? tr("band: 9 of 10 %1; dark band: the middle half; dots: the median").arg(runs)
                                   : tr("band: 9 of 10 %1; dots: the median").arg(runs)},
-        {answer->steady() ? tr("What it costs") : tr("What a %1 costs").arg(messageText(runNoun(question, false))),
-         question.byPrices ? tr("in %1, by the scenario's prices").arg(toQString(question.currency))
-                           : tr("at %1 per node-hour").arg(messageText(planCostText(inputs.price, question)))},
+        costHeadingOf(*answer),
         PlanLabels::axisName(inputs.axis.path, *answer->basis->file),
         question.timeGoal() != nullptr ? tr("must %1").arg(messageText(goalPhrase(*question.timeGoal(), question))) : QString(),
         limitOfTime(*answer),
@@ -99,9 +108,10 @@ BandFigure PlanCharts::chart(const PlanAnswerPtr& answer, std::size_t selected) 
     for (std::size_t i = 0; i < answer->outcomes.size(); ++i) {
         const PlanOutcome& outcome = answer->outcomes[i];
         const Message name = cellPhrase(*answer, i, PlanLabels::settingNames(*answer));
-        figure.columns.push_back({PlanLabels::tick(inputs.axis, answer->values[i]), messageText(name),
-                                  outcomeTip(*answer, name, outcome), outcome.time, outcome.cost,
-                                  std::isfinite(outcome.cost) ? toQString(moneyDigits(outcome.cost)) : QStringLiteral("–")});
+        figure.columns.push_back(
+            {PlanLabels::tick(inputs.axis, answer->values[i]), messageText(name), outcomeTip(*answer, name, outcome),
+             outcome.time, outcome.comparedCost,
+             std::isfinite(outcome.comparedCost) ? toQString(moneyDigits(outcome.comparedCost)) : QStringLiteral("–")});
     }
     if (ranges::any_of(answer->outcomes, [](const PlanOutcome& each) { return !std::isfinite(each.median()); }))
         figure.heading.note = tr("%1; ×: does not finish").arg(figure.heading.note);
@@ -154,6 +164,7 @@ CellTable PlanCharts::rates(const PlanAnswer& answer) {
                        {.title = Text("smallest sufficient size")},
                        shareColumnOfPage(answer),
                        costColumnOfPage(answer)});
+    if (answer.question.countsMonths()) table.columns.push_back(planCostColumn(answer.question));
     for (const auto& [mttf, outcome] : answer.rates) {
         if (mttf == answer.inputs.mttf) table.markedRow = table.size();
         const Message rate = formLabel(PlanLabels::rate(mttf));
@@ -161,9 +172,9 @@ CellTable PlanCharts::rates(const PlanAnswer& answer) {
                                                : ReportCell(outcome.share(), Message("%1 of %2", {outcome.met, outcome.runs}));
         if (outcome.enough)
             table.add({rate, ReportCell(outcome.nodes, nodesPhrase(outcome.nodes)), share,
-                       planCostCell(answer.question, outcome.cost)});
+                       planCostCell(answer.question, outcome.cost), planCostCell(answer.question, outcome.comparedCost)});
         else
-            table.add({rate, Text("none found"), ReportCell(), ReportCell()});
+            table.add({rate, Text("none found"), ReportCell(), ReportCell(), ReportCell()});
     }
     return cellTableOf(std::move(table));
 }

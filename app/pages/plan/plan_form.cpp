@@ -53,6 +53,7 @@ Result<double> readDeadlineField(const QString& text, const PlanInputs& inputs) 
 }
 
 Result<MoneyAmount> readPriceField(const QString& text) {
+    if (text.trimmed().isEmpty()) return MoneyAmount{};
     const Result<double> number = readField(text, kPlanPrice);
     if (number) return MoneyAmount{*number};
     const Result<MoneyAmount> money = parseMoneyAmount(text.toStdString());
@@ -73,13 +74,16 @@ PlanForm::PlanForm(Planner* planner)
     form_->addRow(lead);
     addTimes();
     addGoals();
-    addObjective();
-    addNodeSize();
     addPrice();
-    addRule();
+    form_->addRow(headingLabel(tr("What to try")));
+    addObjective();
     addAxis("planAxis", tr("Vary"), &PlanInputs::axis);
     addAxis("planSecond", tr("And also"), &PlanInputs::second);
-    addRule();
+    form_->addRow(headingLabel(tr("What is assumed")));
+    addAssumed();
+    nameByRuns(addNumber("planShare", tr("Nights on time"), kPlanShare, &PlanInputs::share), tr("Nights on time"),
+               tr("Runs within goals"));
+    addNodeSize();
     showRowWhile(addNumber("planNodes", tr("Nodes"), kPlanNodes, &PlanInputs::nodes),
                  [](const PlanInputs& inputs) { return inputs.axis.path != kClusterNodes && !inputs.variesPlatform(); });
     showRowWhile(addNumber("planLink", tr("Link"), kPlanBandwidth, &PlanInputs::bandwidth),
@@ -128,12 +132,17 @@ void PlanForm::showRowWhile(QWidget* field, const Function<bool(const PlanInputs
     refreshers_.emplace_back([this, field, shown](const PlanInputs& inputs) { form_->setRowVisible(field, shown(inputs)); });
 }
 
-void PlanForm::addRule() {
-    auto* rule = new QFrame;
-    rule->setFixedHeight(1);
-    rule->setBackgroundRole(QPalette::Mid);
-    rule->setAutoFillBackground(true);
-    form_->addRow(rule);
+void PlanForm::addAssumed() {
+    QLabel* label = mutedLabel();
+    label->setObjectName("planAssumed");
+    form_->addRow(label);
+    refreshers_.emplace_back([this, label](const PlanInputs& inputs) {
+        const PlanBasis& basis = *planner_->basis();
+        const bool hasGoal = inputs.deadline > 0 || !inputs.goals.empty();
+        label->setText(
+            messageText(joinSentences({hasGoal ? Message() : assumedGoalSentence(basis), assumedClusterSentence(basis)})));
+        label->setVisible(!label->text().isEmpty());
+    });
 }
 
 FieldEdit* PlanForm::addTextField(const char* name, const QString& label) {
@@ -172,7 +181,7 @@ void PlanForm::addTimes() {
         });
     });
     FieldEdit* deadline = addTextField("planDeadline", tr("Done within"));
-    deadline->setPlaceholderText(tr("any time"));
+    deadline->setPlaceholderText(tr("not given"));
     deadline->setCheck([this](const QString& text) {
         const Result<double> time = readDeadlineField(text, planner_->inputs());
         return time ? QString() : messageText(time.error().cause);
@@ -206,8 +215,6 @@ void PlanForm::addGoals() {
         planner_->edit([&](PlanInputs& inputs) { inputs.goals = text.trimmed().toStdString(); });
     });
     refreshers_.emplace_back([goals](const PlanInputs& inputs) { goals->setShown(toQString(inputs.goals)); });
-    nameByRuns(addNumber("planShare", tr("Nights on time"), kPlanShare, &PlanInputs::share), tr("Nights on time"),
-               tr("Runs that meet them"));
 }
 
 void PlanForm::addObjective() {
@@ -265,7 +272,9 @@ void PlanForm::addPrice() {
             if (!money.currency.empty()) inputs.currency = toQString(money.currency);
         });
     });
-    refreshers_.emplace_back([price](const PlanInputs& inputs) { price->setShown(fieldText(inputs.price, kPlanPrice)); });
+    refreshers_.emplace_back([price](const PlanInputs& inputs) {
+        price->setShown(inputs.price > 0 ? fieldText(inputs.price, kPlanPrice) : QString());
+    });
     QWidget* row = fieldsInARow({price, currency});
     form_->addRow(label, row);
     showRowWhile(row, [this](const PlanInputs&) { return !planner_->basis()->priced; });

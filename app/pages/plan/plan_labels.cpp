@@ -22,15 +22,6 @@ namespace loom {
 
 namespace {
 
-// Whether the file has the default cluster, which a workflow gets when none is named.
-bool hasAssumedCluster(const ScenarioFile& file) {
-    const auto* builder = std::get_if<Spec>(&file.platform);
-    if (builder == nullptr) return false;
-    Spec anyCores = *builder;
-    ranges::erase_if(anyCores.arguments, [](const auto& argument) { return argument.first == "cores"; });
-    return anyCores == std::get<Spec>(ScenarioFile{}.platform);
-}
-
 QString plannedTasksText(std::size_t tasks) { return messageText({Text("%1 %plural{task|tasks}1", "plan"), {tasks}}); }
 QString plannedCoresText(std::uint32_t cores) { return messageText({Text("%1 %plural{core|cores}1", "plan"), {cores}}); }
 
@@ -99,7 +90,7 @@ QString PlanLabels::workflow(const PlanBasis& basis) {
 }
 
 QString PlanLabels::job(const PlanBasis& basis) {
-    if (hasAssumedCluster(*basis.file)) return workflow(basis);
+    if (!assumedClusterSentence(basis).empty()) return workflow(basis);
     return tr("%1, today on %2, %3 in all")
         .arg(plannedTasksText(basis.tasks), messageText(nodesPhrase(basis.cluster.nodes)), plannedCoresText(basis.cores));
 }
@@ -123,14 +114,24 @@ QString PlanLabels::nodeSize(const PlanAnswer& answer) {
                              : tr("A node has %1.").arg(cores);
 }
 
-QStringList PlanLabels::addedNodes(const ScenarioFile& file) {
+QStringList PlanLabels::addedNodes(const PlanBasis& basis) {
+    const ScenarioFile& file = *basis.file;
     QStringList lines;
     if (ranges::any_of(file.failures.random, [](const RandomFailures& rule) { return rule.nodes != "*"; }))
         lines << tr("Added nodes are copies of the existing ones, with their failure rates.");
-    else if (!hasAssumedCluster(file))
+    else if (assumedClusterSentence(basis).empty())
         lines << tr("Added nodes are copies of the existing ones.");
     if (!file.failures.crashes.empty()) lines << tr("A crash at a stated time is not repeated on added nodes.");
     return lines;
+}
+
+QString PlanLabels::price(const PlanAnswer& answer) {
+    if (answer.basis->priced)
+        return usesExamples(*answer.basis->scenario) ? tr("The prices are examples.") : tr("The prices are the scenario's.");
+    if (answer.question.currency.empty()) return tr("No price was given, so costs are node-hours.");
+    return (answer.question.countsMonths() ? tr("A node costs %1 an hour.")
+                                           : tr("A node costs %1 an hour and is paid until the job is done."))
+        .arg(messageText(planCostText(answer.inputs.price, answer.question)));
 }
 
 QStringList PlanLabels::assumptions(const PlanAnswer& answer) {
@@ -139,18 +140,16 @@ QStringList PlanLabels::assumptions(const PlanAnswer& answer) {
     const QString goals = messageText(goalsPhrase(answer.question));
     QStringList lines{labelled(tr("Job"), workflow(*answer.basis)),
                       past(*answer.basis),
+                      messageText(assumedClusterSentence(*answer.basis)),
                       nodeSize(answer),
                       inputs.starts ? labelled(tr("Starts"), start(inputs)) : QString(),
                       labelled(tr("Goals"), answer.steady() ? goals
                                                             : tr("%1, in at least %2 of %3")
                                                                   .arg(goals, fieldText(inputs.share, kChanceRange),
                                                                        messageText(runNoun(answer.question, true)))),
-                      !answer.basis->priced ? tr("A node costs %1 an hour and is paid until the job is done.")
-                                                  .arg(messageText(planCostText(inputs.price, answer.question)))
-                      : usesExamples(*answer.basis->scenario) ? tr("The prices are examples.")
-                                                              : tr("The prices are the scenario's.")};
+                      price(answer)};
     if (inputs.axis.path == kClusterNodes)
-        lines << addedNodes(file);
+        lines << addedNodes(*answer.basis);
     else if (!inputs.variesPlatform())
         lines << labelled(tr("Nodes"), fieldText(inputs.nodes, kPlanNodes));
     if (inputs.axis.path != kClusterBandwidth && !inputs.variesPlatform())

@@ -38,7 +38,8 @@ public:
 private:
     static QString workflow(const PlanBasis& basis);
     static QString nodeSize(const PlanAnswer& answer);
-    static QStringList addedNodes(const ScenarioFile& file);
+    static QStringList addedNodes(const PlanBasis& basis);
+    static QString price(const PlanAnswer& answer);
 };
 
 }  // namespace loom

@@ -124,8 +124,9 @@ private:
 
     bool compareRates() {
         const bool ofSizes = answer_.inputs.axis.path == kClusterNodes;
-        const std::vector<std::string> sizes =
-            ofSizes ? answer_.values : axisValues(answer_.basis->defaults.axis, kMaxPlanColumns, answer_.inputs, *answer_.basis);
+        const std::vector<std::string> sizes = ofSizes ? answer_.values
+                                                       : axisValues(defaultAxis(kClusterNodes, answer_.inputs, *answer_.basis),
+                                                                    kMaxPlanColumns, answer_.inputs, *answer_.basis);
         const auto firstEnough = ranges::find_if(answer_.outcomes, &PlanOutcome::enough);
         const double own = answer_.inputs.mttf, middle = own > 0 ? own : answer_.basis->noticeableMttf;
         for (const double mttf : {0.0, roundedUpTime(3 * middle), middle, roundedUpTime(middle / 3)}) {
@@ -169,14 +170,15 @@ std::vector<std::string> planCommandOptions(const PlanAnswer& answer) {
             add("--set", setting.path + "=" + setting.value);
     if (const PlanGoal& end = question.goals.front(); inputs.deadline > 0)
         add("--goal", end.clock.empty() ? "end within " + settingText(end.limit) + " s" : "end before " + end.clock);
-    for (const std::string& goal : splitAtSemicolons(inputs.goals)) add("--goal", goal);
+    for (const std::string& goal : splitAtSemicolons(question.assumesGoals ? usualGoal(*answer.basis) : inputs.goals))
+        add("--goal", goal);
     add("--vary", axisText(inputs.axis.path, answer.values));
     if (!answer.cells.empty()) add("--vary", axisText(inputs.second.path, answer.secondValues));
     if (!inputs.scheduler.empty() && !inputs.varies(kPlanScheduler)) add("--vary", axisText(kPlanScheduler, {inputs.scheduler}));
     add("--minimise", question.objective ? question.objective->name : inputs.axis.path);
     add("--share", settingText(inputs.share));
     add("--runs", settingText(inputs.maxNights));
-    if (!question.byPrices) add("--price", settingText(inputs.price) + " " + question.currency);
+    if (!question.byPrices && inputs.price > 0) add("--price", settingText(inputs.price) + " " + question.currency);
     return words;
 }
 

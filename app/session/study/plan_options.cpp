@@ -33,6 +33,9 @@ constexpr std::pair<const char*, PlanAxis PlanInputs::*> kAxisOptions[]{{"axis",
 
 QStringList optionsOfTheWorkflow(const PlanBasis& basis) {
     QStringList names{"deadline", "goals", "nights"};
+    if (statedAxis(basis))
+        names << "axis"
+              << "vary";  // beside saved goals, the command line would vary the nodes
     if (basis.cluster.mttf == 0) names << "mttr";
     if (basis.leastCores > basis.cluster.cores) names << "cores";
     return names;
@@ -44,13 +47,8 @@ void readListedAxes(const std::string& vary, PlanInputs& inputs, const PlanBasis
     for (std::size_t i = 0; i < std::min(texts.size(), std::size(kAxisOptions)); ++i) {
         const Result<Axis> read = parsePlanAxis(texts[i]);
         if (!read) continue;
-        PlanAxis& axis = inputs.*kAxisOptions[i].second;
-        axis = defaultAxis(read->path, inputs, basis);
-        axis.path = read->path;
-        axis.listed = read->values;
-        if (axis.path == kPlanScheduler) inputs.schedulers = axis.listed;
-        if (const Result<double> from = parseQuantity(axis.listed.front(), axis.range.dimension)) axis.from = *from;
-        if (const Result<double> to = parseQuantity(axis.listed.back(), axis.range.dimension)) axis.to = *to;
+        inputs.*kAxisOptions[i].second = listedAxis(*read, inputs, basis);
+        if (read->path == kPlanScheduler) inputs.schedulers = read->values;
     }
 }
 
@@ -84,6 +82,7 @@ QMap<QString, QString> everyPlanOption(const PlanInputs& inputs) {
         options[name] = toQString(axis.path + ":" + settingText(axis.from) + ":" + settingText(axis.to));
     }
     if (inputs.deadline == 0) options.remove("deadline");
+    if (inputs.price == 0) options.remove("price");
     if (inputs.goals.empty()) options.remove("goals");
     if (!inputs.axis.listed.empty()) {
         options["vary"] = toQString(axisText(inputs.axis.path, inputs.axis.listed));
@@ -133,7 +132,6 @@ PlanInputs planInputsOf(const QMap<QString, QString>& options, const PlanBasis& 
     if (const Result<DueTime> due = parseDeadline(options.value("deadline").toStdString()); due && inputs.starts)
         if (const Result<double> later = due->after(*inputs.starts); later && *later > 0) inputs.deadline = *later;
     inputs.minimise = options.value("minimise").toStdString();
-    if (options.contains("goals") && !options.contains("deadline")) inputs.deadline = 0;
     if (options.contains("goals") || options.contains("deadline"))
         readGoalsOfOptions(options.value("goals").toStdString(), inputs, basis);
     return inputs;

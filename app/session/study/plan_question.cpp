@@ -27,8 +27,7 @@ PlanInputs defaultInputs(const PlanBasis& basis) {
     const ClusterMeasures& cluster = basis.cluster;
     const double nodes = cluster.nodes, makespan = basis.makespan;
     const std::size_t size = basis.tasks + basis.scenario->graph->edgeCount() + cluster.nodes;
-    PlanInputs inputs{.deadline = basis.p95Wait ? 0 : roundedUpTime(makespan * 1.05),
-                      .goals = basis.p95Wait ? usualGoal(basis) : "",
+    PlanInputs inputs{.goals = statedGoal(*basis.file),
                       .starts = basis.scenario->begins(),
                       .nodes = nodes,
                       .bandwidth = cluster.bandwidth,
@@ -40,6 +39,7 @@ PlanInputs defaultInputs(const PlanBasis& basis) {
         if (nights == 5 || nights * static_cast<double>(size) <= kWorkPerPoint) inputs.maxNights = nights;
     inputs.axis = defaultAxis(choosesDeploymentByDefault(basis) ? kDeploymentPath : kClusterNodes, inputs, basis);
     if (const std::optional<Axis> choice = usualSystemAxis(basis)) inputs.axis = defaultAxis(choice->path, inputs, basis);
+    if (const std::optional<Axis> stated = statedAxis(basis)) inputs.axis = listedAxis(*stated, inputs, basis);
     inputs.schedulers = splitList(basis.p95Wait ? kUsualBatchPolicies : kUsualSchedulers);
     const std::string own = schedulersInUse(*basis.file).front().text();
     std::erase(inputs.schedulers, own);
@@ -121,6 +121,15 @@ PlanAxis defaultAxis(const std::string& path, const PlanInputs& inputs, const Pl
         default:
             return within(number->range, 1e8, 1e10);
     }
+}
+
+PlanAxis listedAxis(const Axis& given, const PlanInputs& inputs, const PlanBasis& basis) {
+    PlanAxis axis = defaultAxis(given.path, inputs, basis);
+    axis.path = given.path;
+    axis.listed = given.values;
+    if (const Result<double> from = parseQuantity(axis.listed.front(), axis.range.dimension)) axis.from = *from;
+    if (const Result<double> to = parseQuantity(axis.listed.back(), axis.range.dimension)) axis.to = *to;
+    return axis;
 }
 
 std::vector<std::string> axisValues(const PlanAxis& axis, std::size_t most, const PlanInputs& inputs, const PlanBasis& basis) {

@@ -31,12 +31,12 @@ struct PlanAxis {
 
 // All quantities are in SI base units.
 struct PlanInputs {
-    double deadline = 1;     // 0 means no deadline
+    double deadline = 0;     // 0 means no deadline; without any goal, that of the kind of work is assumed
     std::string goals{};     // further goals, separated by semicolons
     std::string minimise{};  // a metric; if empty, the value on the axis
     std::optional<WallTime> starts{};
     double share = 0.95;  // the fraction of runs that must meet the goals
-    double price = 0.5;   // per node and hour
+    double price = 0;     // per node and hour; 0 means that it is not known
     QString currency = QStringLiteral("EUR");
     double nodes = 1, bandwidth = 1;        // used unless an axis varies them
     double cores = 1, memory = 0;           // per node; a memory of 0 is unlimited
@@ -78,6 +78,7 @@ Result<PlanBasisPtr> planBasisOf(const std::shared_ptr<const ScenarioFile>& file
 PlanInputs withNewDefaults(PlanInputs inputs, const PlanInputs& before, const PlanBasis& basis);
 // A range around the present value; no axis for a path that the scenario lacks.
 PlanAxis defaultAxis(const std::string& path, const PlanInputs& inputs, const PlanBasis& basis);
+PlanAxis listedAxis(const Axis& given, const PlanInputs& inputs, const PlanBasis& basis);
 // The values of the axis in ascending order, formatted for --set.
 std::vector<std::string> axisValues(const PlanAxis& axis, std::size_t most, const PlanInputs& inputs, const PlanBasis& basis);
 // "heft, min-min[ready=batch]": 1 to kMaxPlanRows schedulers.

@@ -86,6 +86,20 @@ private slots:
         QCOMPARE(studio_->part<Planner>().answer()->assumptions.size(), 4u);
     }
 
+    void whatIsAssumedIsNotShownAsKnown() {
+        open(twelveHours());
+        const auto* assumed = page_->findChild<QLabel*>("planAssumed");
+        for (const char* name : {"planDeadline", "planGoals", "planPrice"}) QCOMPARE(field(name)->text(), "");
+        QCOMPARE(assumed->text(), "No goal was given, so this assumes 'end within 4 h'.");
+        QVERIFY(page_->sentence().detail.startsWith(assumed->text()) && !said().contains("EUR"));
+        type("planPrice", "2");
+        QVERIFY(said().contains("24 EUR") && assumed->isVisible());
+        QCOMPARE(studio_->part<Planner>().stored("deadline"), "");
+        type("planDeadline", "4 h");
+        said();
+        QVERIFY(!assumed->isVisible() && !page_->sentence().detail.contains("No goal"));
+    }
+
     void aQuantumLoopVariesItsMode() {
         const Result<ScenarioFile> read = parseScenario(
             "{\"clusterloom\": 1, \"workload\": \"variational[iterations=10]\", \"platform\": \"quantum\","
@@ -100,6 +114,8 @@ private slots:
 
     void furtherGoalsTheObjectiveAndTheFrontier() {
         open(twelveHours());
+        type("planDeadline", "4 h");
+        type("planPrice", "0.5");
         type("planGoals", "max(wiat) < 1 h");
         QVERIFY(page_->findChild<QLabel*>("planMistakes")->text().contains("did you mean 'max(wait)'"));
         type("planGoals", "makespan = 1 s");

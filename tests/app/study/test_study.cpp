@@ -100,10 +100,10 @@ private slots:
 
     void theLeastSizeIsNamedAndEveryColumnOpens() {
         open<PlanPage>(twelveHours());
-        QCOMPARE(said(), "3 nodes finish within 4 h (4 h), for 6.00 EUR; 2 are done after 6 h.");
+        QCOMPARE(said(), "3 nodes finish within 4 h (4 h), for 12 node-hours; 2 are done after 6 h.");
         const QImage figure = figureOf(canvas("plan-chart"));
         click("plan-chart", 0);
-        QCOMPARE(said(), "2 nodes are done after 6 h, for 6.00 EUR.");
+        QCOMPARE(said(), "2 nodes are done after 6 h, for 12 node-hours.");
         QCOMPARE(figureOf(canvas("plan-chart")), figure);
         const PlanBasisPtr basis = studio_->part<Planner>().basis();
         press("watchBadNight");
@@ -180,6 +180,7 @@ private slots:
 
     void aSweepRepeatsTheNightsOfTheCommand() {
         open<PlanPage>(twelveHours());
+        type("planPrice", "0.5");
         type("planNights", "40");
         type("planMttf", "1 day");
         page_->reveal("plan-rates");
@@ -220,7 +221,7 @@ private slots:
         QCOMPARE(watchedSeconds(), 3 * 3600.0);  // 2 nodes of 2 cores
         open<PlanPage>(twelveHours());
         QTest::mouseClick(page_->findChild<Segments*>()->button(2), Qt::LeftButton);
-        QCOMPARE(said(), "3 nodes with fifo finish within 4 h (4 h), for 6.00 EUR, with the least makespan (4 h).");
+        QCOMPARE(said(), "3 nodes with fifo finish within 4 h (4 h), for 12 node-hours, with the least makespan (4 h).");
         QCOMPARE(studio_->part<Planner>().inputs().nodes, 3.0);
     }
 
