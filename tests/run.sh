@@ -24,11 +24,14 @@ part() {  # NAME COMMAND...: runs it, keeps how long it took, and goes on when i
 
 # A test of CTest is a whole file, so the cases are counted from what GoogleTest and Qt Test printed.
 run_tests() {  # PRESET [OPTION...]
-  local status=0
+  local status=0 log=build/$1/Testing/Temporary/LastTest.log
   ctest --progress -j $(($(nproc) + 1)) --preset "$@" || status=$?  # one more than the cores, as some tests mostly wait
   awk '/^\[ +OK \]/ { passed++ } /^\[  SKIPPED \].* ms\)$/ { skipped++ } /^\[  FAILED  \].* ms\)$/ { failed++ }
        /^Totals: / { passed += $2; failed += $4; skipped += $6 }
-       END { printf "cases in C++: %d passed, %d failed, %d skipped\n", passed, failed, skipped }' "build/$1/Testing/Temporary/LastTest.log"
+       END { printf "cases in C++: %d passed, %d failed, %d skipped\n", passed, failed, skipped }' "$log"
+  echo "the slowest tests:"
+  awk 'sub(/^[0-9]+\/[0-9]+ Test: /, "") { name = $0 } /^Test time = / { printf "%5d s  %s\n", $4 + 0.5, name }' "$log" |
+    sort -rn | sed -n 1,20p
   return $status
 }
 
@@ -51,12 +54,21 @@ sanitize() {  # RUNNER PRESET [-DNAME=VALUE...]
   part "$2: build" resources/cmake/build.sh "${@:2}" && part "$2: tests" "$1" "$2"
 }
 
+# Many tests wait, so these presets are built meanwhile at the lowest priority. A later build of the same preset waits for this one,
+# does what is left and reports the errors.
+build_in_background() {  # PRESET...
+  set -m  # a process group of its own lets the compilers end with this script
+  for preset; do nice -n 19 resources/cmake/build.sh "$preset" || true; done </dev/null &>/dev/null &
+  set +m
+  trap 'for job in $(jobs -pr); do kill -- "-$job" || true; done' EXIT
+}
+
 # shellcheck disable=SC2086
 part "packages" ensure_packages $LOOM_BUILD_PACKAGES $LOOM_RUN_PACKAGES $LOOM_TEST_PACKAGES ${ci:+$LOOM_CI_PACKAGES} || exit 1
 part "release: build" resources/cmake/build.sh release -DLOOM_TESTS=ON -DLOOM_QUICK_TESTS="$([ -n "$ci" ] && echo OFF || echo ON)" || exit 1
+if [ -n "$ci" ] && [ -z "${LOOM_ALL:-}" ]; then build_in_background asan tsan; fi
 part "release: tests" run_tests release || true
 if [ -n "$ci" ]; then
-  part "format and lint" python3 tests/ci/lint.py build/release || true
   if [ -n "${LOOM_ALL:-}" ]; then
     sanitize run_tests asan -DLOOM_GUI=ON -DLOOM_PYTHON=ON -DLOOM_SANITIZE_EXCEPT= || true
     sanitize run_tests_in_turn tsan -DLOOM_GUI=ON -DLOOM_PYTHON=ON || true
@@ -66,6 +78,7 @@ if [ -n "$ci" ]; then
     sanitize run_short_tests tsan || true
   fi
   part "fingerprints of g++ and clang" tests/compilers.sh || true
+  part "format and lint" python3 tests/ci/lint.py build/release || true  # last, since it needs as much memory as a build
 fi
 echo "== how long each part took"
 printf '%s\n' "${parts[@]}" "$(printf '%5d s  in all' "$SECONDS")"

@@ -20,6 +20,15 @@ def untracked() -> list[str]:
     return git("ls-files", "--others", "--exclude-standard")
 
 
+def differing_from(commit: str) -> list[str]:
+    return untracked() + git("diff", "--name-only", "--no-renames", commit)
+
+
+def unchanged_since(commit: str) -> set[str]:
+    """The files that have the path and the content that they had in `commit`; none if this clone lacks it."""
+    return set(git("ls-tree", "-r", "--name-only", commit)) - set(differing_from(commit))
+
+
 def latest_changes() -> list[str]:
     """The files that are not committed, and then those of the last 100 commits, the latest first. Deleted ones are left out."""
     paths = untracked() + git("diff", "--name-only", "HEAD") + git("log", "--format=", "--name-only", "--max-count=100")

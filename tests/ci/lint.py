@@ -6,6 +6,10 @@ usage: lint.py BUILD
 BUILD is a built folder with the window, the Python module and the tests. Files that are older than STYLE_SINCE, or were only
 moved since, keep their style. A unit that was found clean is not read again until one of its files or the settings change; the
 record of that is in ~/.cache/clusterloom/lint.
+
+Where that cache is empty, last_clean.txt saves most of the work. It names a commit that passed, and a hash of the settings and of
+clang-tidy's version. While that hash holds, clang-tidy reads only the files that differ from the commit, and those that include
+them. A run that passes on a commit prints the line to put there.
 """
 import hashlib
 import os
@@ -13,16 +17,19 @@ import re
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from functools import cache
 from pathlib import Path
 
-from changes import ROOT, added_since, has_commit, latest_changes
+from changes import ROOT, added_since, differing_from, git, has_commit, latest_changes, unchanged_since
 from units import Unit, files_read, units_of
 
 STYLE_SINCE = "d013941"
-EXEMPT = ("tests/compat/", "tests/compat-1.7/")  # frozen copies of what was released
+EXEMPT = ("tests/compat/", "tests/compat-1.7/", "tests/compat-1.8/")  # frozen copies of what was released
 COMPILED_ALONE = 12  # so many of the sources and headers that changed last
 CLEAN = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "clusterloom/lint")
+LAST_CLEAN = "tests/ci/last_clean.txt"
+SETTINGS = (".clang-tidy", "CMakeLists.txt", "tests/ci/lint.py", "tests/ci/units.py")  # the second lists the warnings
 DIAGNOSTIC = re.compile(r"^(\S.*?):\d+:\d+: (warning|error|fatal error): .*$", re.MULTILINE)
 
 
@@ -32,12 +39,25 @@ class Outcome:
 
     summary: str
     findings: list[str]
+    suspects: set[str] = field(default_factory=set)  # the sources of the units with findings
 
 
 def run(words: list[str]) -> subprocess.CompletedProcess[str]:
     environment = {**os.environ, "GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"}  # huge pages make clang faster
     return subprocess.run(words, cwd=ROOT, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                           errors="replace")
+
+
+@cache
+def settings_hash() -> str:
+    version = run(["clang-tidy", "--version"]).stdout.partition("Host CPU")[0]
+    return hashlib.sha256(version.encode() + b"".join((ROOT / path).read_bytes() for path in SETTINGS)).hexdigest()[:16]
+
+
+def known_clean(record: str) -> set[str]:
+    """The files that are as they were in the commit of `record`, a line of LAST_CLEAN. None if that had other settings."""
+    commit, settings = record.split()
+    return unchanged_since(commit) if settings == settings_hash() else set()
 
 
 def check_with(tool: list[str], files: list[str]) -> Outcome:
@@ -55,27 +75,31 @@ def findings_of(done: subprocess.CompletedProcess[str], new: set[str]) -> list[s
 
 def check_units(name: str, commands: list[tuple[Unit, list[str]]], new: set[str]) -> Outcome:
     """Runs the command of each unit on all cores, unless the same command has passed on the same content before."""
-    settings = run(["clang-tidy", "--version"]).stdout.partition("Host CPU")[0] + "".join(
-        (ROOT / path).read_text(encoding="utf-8") for path in (".clang-tidy", "tests/ci/lint.py"))
-
     def record(unit: Unit, words: list[str]) -> Path:
-        key = hashlib.sha256((settings + " ".join(words + unit.sources)).replace(str(ROOT), "").encode())
+        key = hashlib.sha256((settings_hash() + " ".join(words + unit.sources)).replace(str(ROOT), "").encode())
         for path in sorted(files_read(unit.sources)):
             key.update(f"{path} {path in new}".encode() + (ROOT / path).read_bytes())
         return CLEAN / key.hexdigest()
 
-    def check(job: tuple[Path, list[str]]) -> list[str]:
+    def check(job: tuple[Path, list[str], Unit]) -> list[str]:
         findings = findings_of(run(job[1]), new)
         if not findings:
             job[0].touch()
         return findings
 
     CLEAN.mkdir(parents=True, exist_ok=True)
-    jobs = [(record(unit, words), words) for unit, words in sorted(commands, key=lambda command: -len(command[0].sources))]
+    jobs = [(record(unit, words), words, unit) for unit, words in sorted(commands, key=lambda command: -len(command[0].sources))]
     todo = [job for job in jobs if not job[0].exists()]
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        findings = {finding for found in pool.map(check, todo) for finding in found}
-    return Outcome(f"{name}: {len(jobs)} units, of which {len(jobs) - len(todo)} were known to be clean", sorted(findings))
+        results = list(pool.map(check, todo))
+    return Outcome(f"{name}: {len(jobs)} units, of which {len(jobs) - len(todo)} were known to be clean",
+                   sorted({finding for found in results for finding in found}),
+                   {source for job, found in zip(todo, results) if found for source in job[2].sources})
+
+
+def written_unit(file: Path, sources: list[str], words: list[str]) -> Unit:
+    file.write_text("".join(f'#include "{source}"\n' for source in sources), encoding="utf-8")
+    return Unit(str(file), sources, words)
 
 
 def new_parts(units: list[Unit], new: set[str], folder: Path) -> list[Unit]:
@@ -95,14 +119,31 @@ def new_parts(units: list[Unit], new: set[str], folder: Path) -> list[Unit]:
                 read |= files_read([source])
         if sources:
             file = folder / f"{Path(unit.file).stem}_{hashlib.sha256(sources[0].encode()).hexdigest()[:8]}.cxx"
-            file.write_text("".join(f'#include "{source}"\n' for source in sources), encoding="utf-8")
-            parts.append(Unit(str(file), sources, [*unit.words, "-I."]))
+            parts.append(written_unit(file, sources, [*unit.words, "-I."]))
     return parts + [Unit(path, [path], ["-xc++", "-std=c++20", "-I.", "-Icore/include"]) for path in sorted(new - read)]
 
 
 def check_tidy(units: list[Unit], new: set[str]) -> Outcome:
     tidy = ["clang-tidy", "--quiet", "--config-file=.clang-tidy"]
     return check_units("clang-tidy", [(unit, [*tidy, unit.file, "--", *unit.words]) for unit in units], new)
+
+
+def check_changed(units: list[Unit], new: set[str], clean: set[str]) -> Outcome:
+    """Runs clang-tidy on the sources that read a file which is not `clean`.
+
+    A source may need what an earlier one of its unit includes, so a finding counts only if the whole unit has it, too.
+    """
+    whole, parts = [], []
+    for unit in units:
+        sources = [source for source in unit.sources if not files_read([source]) <= clean]
+        if sources == unit.sources:
+            whole.append(unit)
+        elif sources:
+            parts.append(written_unit(Path(unit.file).with_suffix(".changed.cxx"), sources, unit.words))
+    suspects = check_tidy(parts, new).suspects
+    findings = check_tidy(whole + [unit for unit in units if suspects.intersection(unit.sources)], new).findings
+    changed, total = (sum(len(unit.sources) for unit in some) for some in (whole + parts, units))
+    return Outcome(f"clang-tidy: {total} sources, of which {total - changed} are clean by {LAST_CLEAN}", findings)
 
 
 def check_alone(units: list[Unit]) -> Outcome:
@@ -129,14 +170,17 @@ def main() -> int:
     python = [path for path in new if path.endswith((".py", ".pyi"))]
     source = [path for path in python if not path.startswith("tests/")]
     units = units_of(Path(sys.argv[1]))
+    clean = known_clean((ROOT / LAST_CLEAN).read_text(encoding="utf-8"))
     passed = [
         report(check_with(["clang-format", "--dry-run", "--Werror"], cpp)),
         # A stub may use a name before its definition, and has a body on its line.
         report(check_with(["flake8", "--max-line-length=130", "--per-file-ignores=*.pyi:F821,E701,E704"], python)),
         report(check_with(["mypy", "--strict", "--ignore-missing-imports"], source)),
         report(check_alone(units)),
-        report(check_tidy(new_parts(units, set(cpp), Path(sys.argv[1], "lint").resolve()), set(cpp))),
+        report(check_changed(new_parts(units, set(cpp), Path(sys.argv[1], "lint").resolve()), set(cpp), clean)),
     ]
+    if all(passed) and not differing_from("HEAD"):
+        print(f"The line for {LAST_CLEAN}:", *git("rev-parse", "HEAD"), settings_hash())
     return int(not all(passed))
 
 

@@ -6,7 +6,7 @@ from unittest import mock
 import changes
 
 
-class AddedSince(unittest.TestCase):
+class Changes(unittest.TestCase):
     def setUp(self):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.enterContext(mock.patch.object(changes, "ROOT", self.root))
@@ -53,3 +53,15 @@ class AddedSince(unittest.TestCase):
         self.write("merged.cpp")
         self.commit()
         self.assertCountEqual(changes.added_since(self.start), ["side.cpp", "merged.cpp"])
+
+    def test_unchanged_files_have_their_path_and_content(self):
+        for path in ("committed.cpp", "edited.cpp", "moved.cpp"):
+            self.write(path)
+        clean = self.commit()
+        self.write("committed.cpp", "something else")
+        changes.git("mv", "moved.cpp", "elsewhere.cpp")
+        self.commit()
+        self.write("edited.cpp", "something else")
+        self.write("untracked.cpp")
+        self.assertEqual(changes.unchanged_since(clean), {"old.cpp"})
+        self.assertEqual(changes.unchanged_since("0" * 40), set())
