@@ -30,6 +30,11 @@ if(LOOM_LESS_OPTIMISED AND LOOM_LARGE_UNITS)
   # This saves 6 % of these units' compile time. An exception that reaches the window's code ends the program in any case.
   list(APPEND LOOM_COLD_LEVEL -fno-exceptions)
 endif()
+# Large units have no precompiled header, and no type's layout depends on NDEBUG, so they may differ in it from the engine.
+option(LOOM_GUI_ASSERTIONS "Keep the assertions in the window's large cold units of a release" OFF)
+if(LOOM_GUI_ASSERTIONS AND LOOM_LARGE_UNITS)
+  list(APPEND LOOM_COLD_LEVEL -UNDEBUG)
+endif()
 loom_unite(loom_gui)
 if(NOT LOOM_LARGE_UNITS)  # a few large units read Qt's headers faster than they are precompiled
   loom_precompile_headers(loom_gui <QtWidgets> <app/session/studio/studio.h>)

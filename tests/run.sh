@@ -65,7 +65,8 @@ build_in_background() {  # PRESET...
 
 # shellcheck disable=SC2086
 part "packages" ensure_packages $LOOM_BUILD_PACKAGES $LOOM_RUN_PACKAGES $LOOM_TEST_PACKAGES ${ci:+$LOOM_CI_PACKAGES} || exit 1
-part "release: build" resources/cmake/build.sh release -DLOOM_TESTS=ON -DLOOM_QUICK_TESTS="$([ -n "$ci" ] && echo OFF || echo ON)" || exit 1
+part "release: build" resources/cmake/build.sh release -DLOOM_TESTS=ON -DLOOM_QUICK_TESTS="$([ -n "$ci" ] && echo OFF || echo ON)" \
+  ${ci:+-DLOOM_GUI_ASSERTIONS=ON} || exit 1
 if [ -n "$ci" ] && [ -z "${LOOM_ALL:-}" ]; then build_in_background asan tsan; fi
 part "release: tests" run_tests release || true
 if [ -n "$ci" ]; then
