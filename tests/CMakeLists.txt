@@ -79,11 +79,13 @@ set_tests_properties("library: installed" "library: fetched" "packaging: install
 
 # What earlier releases did and saved. The suites name what they leave out, which only a build with LOOM_GUI or LOOM_PYTHON off may.
 add_test(NAME "compat: d013941" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat/check.sh $<TARGET_FILE:clusterloom>)
-add_test(NAME "compat: 1.7.0"
-         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat-1.7/check.sh --headers ${PROJECT_SOURCE_DIR}/core/include $<TARGET_FILE:clusterloom>)
-set_tests_properties("compat: d013941" "compat: 1.7.0" PROPERTIES COST 10)
+foreach(release 1.7 1.8)
+  add_test(NAME "compat: ${release}.0"
+           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat-${release}/check.sh --headers ${PROJECT_SOURCE_DIR}/core/include $<TARGET_FILE:clusterloom>)
+endforeach()
+set_tests_properties("compat: d013941" "compat: 1.7.0" "compat: 1.8.0" PROPERTIES COST 10)
 if(LOOM_GUI AND LOOM_PYTHON)
-  set_tests_properties("compat: d013941" "compat: 1.7.0" PROPERTIES FAIL_REGULAR_EXPRESSION "left out")
+  set_tests_properties("compat: d013941" "compat: 1.7.0" "compat: 1.8.0" PROPERTIES FAIL_REGULAR_EXPRESSION "left out")
 endif()
 add_test(NAME "compat: files are unchanged" COMMAND sha256sum --check --quiet compat.sha256 WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 
