@@ -54,6 +54,15 @@ TEST_F(MeasuresCli, ResponsesAreTheSameAtEveryDetail) {
     EXPECT_DOUBLE_EQ(jsonOf("sweep s.json --repeat 2" + queue)["rows"][0]["meanResponse"], mean);
 }
 
+TEST_F(MeasuresCli, WithoutRecordsEveryKeyStays) {
+    const std::string run = "run s.json --set workload=montage --fail 'n0 crashes at 1 s'";
+    const nlohmann::json full = jsonOf(run)["metrics"].flatten(), none = jsonOf(run + " --record none")["metrics"].flatten();
+    EXPECT_EQ(none.size(), full.size());
+    for (const auto& each : full.items()) EXPECT_TRUE(none.contains(each.key())) << each.key();
+    for (const char* key : {"/meanReady", "/peakReady", "/downSeconds", "/wastedSeconds", "/nodeUtilisation/n0"})
+        EXPECT_TRUE(none.at(key).is_null()) << key;
+}
+
 TEST_F(MeasuresCli, AProgramsFigureIsAveragedByName) {
     const std::string raft =
         R"( --set workload=null --set until=2s --set platform.nodes=3 --set 'programs.0={"name": "log", "run": "raft"}')"

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/results/measures/measures.h"
 #include "core/results/prediction/prediction_report.h"
 #include "core/results/sections/run_sections.h"
@@ -16,19 +17,30 @@ namespace {
 
 std::string metricPercent(double share) { return figure(share * 100, 4) + " %"; }
 
+// Scripts rely on these keys, which 1.7.0 printed for every run. They are null where a run without records cannot know them.
+bool isPromisedMetric(std::string_view name) {
+    constexpr std::string_view kNames[]{
+        "committed",   "stoppedAttempts", "busySeconds",     "wastedSeconds",     "stoppedSeconds",        "savePoints",
+        "savedBytes",  "restores",        "restoredSeconds", "schedulerFailures", "lostSchedulerMessages", "downSeconds",
+        "utilisation", "throughput",      "meanReady",       "peakReady"};
+    return ranges::count(kNames, name) > 0;
+}
+
 ReportValue listedMeasuresData(const RunSectionInput& input) {
     ReportValue data;
     for (const MeasureDef& measure : measureTable()) {
         if (measure.listing == MeasureListing::heading) continue;
         if (const std::optional<double> value = input.measures.listed(measure))
             data[measure.name] = measureValueData({*value, measure.unit});
+        else if (isPromisedMetric(measure.name) && !describesOnlyWorkers(input.scenario(), measure.name))
+            data[measure.name] = nullptr;
     }
-    if (!input.hasRecords()) return data;
     const Platform& platform = *input.scenario().platform;
     const std::vector<double>& utilisation = input.measures.metrics().nodeUtilisation;
     ReportValue& nodes = data["nodeUtilisation"] = ReportValue::object();
     for (std::size_t n = 0; n < utilisation.size(); ++n)
-        if (platform.computes(NodeId(n))) nodes[platform.node(NodeId(n)).name] = utilisation[n];
+        if (platform.computes(NodeId(n)))
+            nodes[platform.node(NodeId(n)).name] = input.hasRecords() ? ReportValue(utilisation[n]) : nullptr;
     return data;
 }
 
