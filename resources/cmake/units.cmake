@@ -34,7 +34,7 @@ loom_unit(files HOT core/io/text/{json_*,recognise,text_encoding,text_escape,tex
   core/import/workflows/{dot*,task_list,wfformat_build,wfformat_reader}
   core/import/{draft_*,workload_draft} core/io/fields/{fields,json_*} core/scenario/{check_terms,json_document}
   core/scenario/workload/task_fields core/files/runfile/{run_file_parts,run_file_records,run_file_tables,run_table_moves,run_table_tasks}
-  core/io/lua/lua_json core/domains/programs/{json_body,shown_log} core/domains/programs/script/script_node)
+  core/io/lua/{lua_json,portable_angles} core/domains/programs/{json_body,shown_log} core/domains/programs/script/script_node)
 loom_unit(engine HOT sim/loop sim/world/{virtual,flow} sim/logic/{booking,coordinator}
   sim/logic/script/{placing_functions,script_values,world_functions} sim/logic/fleet/{fleet,fleet_load,provider,scaler}
   sim/systems/{collective_run,fetch_list,object_table,shuffle*,system_runtime,system_waits} sim/systems/megatron/megatron_conditions

@@ -3,6 +3,7 @@
 #include <cstring>
 #include <string_view>
 
+#include "core/io/lua/lua_math.h"
 #include "core/io/lua/lua_sandbox.h"
 
 namespace loom {
@@ -276,6 +277,7 @@ void addDeterministicLibrary(lua_State* state) {
     lua_pop(state, 1);
 
     lua_getglobal(state, LUA_MATHLIBNAME);
+    addPortableMath(state);
     lua_pushcfunction(state, random);
     lua_setfield(state, -2, "random");
     lua_pushcfunction(state, seedRefused);

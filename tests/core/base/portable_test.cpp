@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "core/base/rng.h"
+#include "core/io/lua/portable_angles.h"
 
 namespace loom {
 namespace {
@@ -26,6 +27,23 @@ TEST(PortableMath, GivesTheClosestDouble) {
         compare(portablePow(x, y), std::pow(static_cast<long double>(x), static_cast<long double>(y)));
     }
     EXPECT_LT(others, 3 * kDraws / 1000);
+}
+
+TEST(PortableMath, GivesTheClosestDoubleForAngles) {
+    RandomStream stream(1, Purpose::test, 0);
+    const auto compare = [](double own, long double exact) {
+        EXPECT_LE(std::fabs(own - exact), 0.502L * (std::nextafter(std::fabs(own), HUGE_VAL) - std::fabs(own)));
+    };
+    for (int i = 0; i < 5000; ++i) {
+        const double x = std::ldexp(stream.uniform(), i % 81 - 40), y = stream.uniform(-10, 10);
+        const double angle = x * y, sine = y / 10;
+        compare(portableSin(angle), sinl(angle));
+        compare(portableCos(angle), cosl(angle));
+        compare(portableTan(angle), tanl(angle));
+        compare(portableAsin(sine), asinl(sine));
+        compare(portableAcos(sine), acosl(sine));
+        compare(portableAtan2(y, i % 2 == 0 ? x : -x), atan2l(y, i % 2 == 0 ? x : -x));
+    }
 }
 
 TEST(PortableMath, IsExactWhereTheResultIs) {

@@ -18,6 +18,19 @@ std::string textOf(const char* name) {
     return text.str();
 }
 
+TEST(LuaLibrary, PortableMathKeepsExactResultsAndIdentities) {
+    const auto made = makeLuaScheduler("my.lua", R"(
+        for n = -1000, 1000 do assert(math.log(2.0 ^ n, 2) == n, n) end
+        for n = 0, 22 do assert(math.log10(10.0 ^ n) == n, n) end
+        assert(math.pow(-2, 3) == -8 and math.pow(-2, 2) == 4 and math.atan2(0, -1) == math.pi and math.tanh(-800) == -1)
+        for x = -3, 3, 0.125 do
+          assert(math.abs(math.cosh(x) + math.sinh(x) - math.exp(x)) < 1e-14, x)
+          assert(math.abs(math.tanh(x) - 1 + 2 / (math.exp(2 * x) + 1)) < 1e-14, x)
+        end
+        function react() end)");
+    EXPECT_TRUE(made.ok()) << made.error().text();
+}
+
 // lua_54.txt holds what Debian's Lua 5.4.4 gives for each expression.
 TEST(LuaLibrary, GivesWhatLua54Gives) {
     std::string script = textOf("outcome.lua") + "local wrong = ''\n";
