@@ -98,18 +98,18 @@ public:
             return failure(
                 "sacct was not asked how long the jobs ran; run 'sacct -a -X -P -S YYYY-MM-DD -o "
                 "JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList'");
-        const Column command = table_.column({"SubmitLine"}), text = name_ ? name_ : command;
-        table_.allowSeparatorsIn(text);
+        // sacct escapes no bar, such as that of the constraint "a|b" or a pipe of the shell.
+        std::vector<Column> texts;
+        for (const char* title : {"Constraints", "SubmitLine", "JobName", "Comment", "AdminComment", "SystemComment", "Extra",
+                                  "WorkDir", "StdOut", "StdErr", "StdIn"})
+            texts.push_back(table_.column({title}));
+        table_.allowSeparatorsIn(texts, {id_, elapsed_, limit_, cores_, nodes_, priority_}, {submit_, eligible_, start_, end_});
         // sacct itself writes the year first; a spreadsheet in between may not.
         if (table_.next() && table_.cell(submit_ ? submit_ : start_).find('-') != 4) {
             table_.rewind();
             table_.survey({}, {submit_, start_, end_});
         }
-        for (table_.rewind(); table_.next(); table_.allowSeparatorsIn(text)) {
-            // sacct does not escape a pipe of the shell. The bars are the command's if the date moves when they are the name's.
-            if (command && !LogClock::looksLikeDate(table_.cell(submit_))) table_.allowSeparatorsIn(command);
-            addRow();
-        }
+        for (table_.rewind(); table_.next();) addRow();
         for (const auto& [id, job] : interrupted_) log_.add(job);
         if (Status finished = log_.finish(); !finished) return finished;
         table_.setClock();

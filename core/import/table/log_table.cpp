@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/base/typed_text.h"
 #include "core/import/workbook.h"
 #include "core/io/text/column_matcher.h"
@@ -88,6 +90,54 @@ void LogTable::survey(const std::vector<Column>& numbers, const std::vector<Colu
     rewind();
 }
 
+void LogTable::allowSeparatorsIn(const std::vector<Column>& texts, const std::vector<Column>& numbers,
+                                 const std::vector<Column>& moments) {
+    constexpr double kCostStep = 1e-6;  // so small that it only breaks ties
+    for (const Column& each : texts)
+        if (each) known_.push_back({KnownColumn::Kind::text, each.index, kCostStep * static_cast<double>(known_.size() + 1)});
+    if (known_.empty()) return;
+    for (const Column& each : numbers)
+        if (each) known_.push_back({KnownColumn::Kind::number, each.index});
+    for (const Column& each : moments)
+        if (each) known_.push_back({KnownColumn::Kind::moment, each.index});
+    stableSort(known_, [](const KnownColumn& a, const KnownColumn& b) { return a.index < b.index; });
+}
+
+// Dynamic programming over the known columns: best[s] is the cheapest reading in which the texts so far hold s separators.
+void LogTable::joinSplitTexts() {
+    constexpr double kEmptyPieceCost = 1e-3;  // a text seldom begins or ends with a separator
+    const std::size_t fewest = std::max(cells().size(), width_) - width_;
+    const std::size_t most = std::max(rows_.writtenCells(), heading_.writtenCells() + fewest) - heading_.writtenCells();
+    if (most == 0) return;
+    struct Reading {
+        double cost = std::numeric_limits<double>::infinity();
+        std::vector<std::size_t> separators;  // by known column
+    };
+    std::vector<Reading> best(most + 1, {.separators = std::vector<std::size_t>(known_.size())});
+    best[0].cost = 0;
+    for (std::size_t k = 0; k < known_.size(); ++k) {
+        const KnownColumn& known = known_[k];
+        for (std::size_t s = 0; s <= most; ++s) {
+            const std::string_view piece = cell({known.index + s});
+            if (known.kind != KnownColumn::Kind::text) {
+                const bool fits = known.kind == KnownColumn::Kind::moment
+                                      ? LogClock::looksLikeDate(piece)
+                                      : piece.find_first_not_of("0123456789:-._+") == std::string_view::npos;
+                if (piece.empty() || !(fits || logStatesNothing(piece))) best[s].cost += 1;
+            } else if (s > 0) {
+                const bool isBesideEmpty = piece.empty() || cell({known.index + s - 1}).empty();
+                const double cost = best[s - 1].cost + (isBesideEmpty ? kEmptyPieceCost : known.separatorCost);
+                if (cost >= best[s].cost) continue;
+                best[s] = {cost, best[s - 1].separators};
+                ++best[s].separators[k];
+            }
+        }
+    }
+    const auto chosen =
+        std::ranges::min_element(best.begin() + static_cast<std::ptrdiff_t>(fewest), best.end(), {}, &Reading::cost);
+    for (std::size_t k = 0; k < known_.size(); ++k) rows_.joinCells(known_[k].index, chosen->separators[k]);
+}
+
 bool LogTable::next() {
     const auto isRule = [](const std::string& cell) { return cell.find_first_not_of("-:") == std::string::npos; };
     while (!draft_.failed() && rows_.next()) {
@@ -95,12 +145,9 @@ bool LogTable::next() {
         if (cells() == titles() || (cells().size() == 1 && cells()[0].find_first_of("#`") == 0) ||
             ranges::all_of(cells(), isRule))
             continue;
-        surplus_ = free_ < width_ && cells().size() > width_ ? cells().size() - width_ : 0;
-        joined_.clear();
-        for (std::size_t i = 0; surplus_ > 0 && i <= surplus_; ++i)
-            joined_ += (i > 0 ? std::string(1, rows_.separator()) : "") + cells()[free_ + i];
+        if (!known_.empty()) joinSplitTexts();
         // A note beside the table stands behind an empty cell; a cell right behind the last column is one too many.
-        if (surplus_ == 0 && cells().size() > width_ && finiteNumber(cells()[width_]))
+        if (cells().size() > width_ && finiteNumber(cells()[width_]))
             draft_.fail(std::to_string(line()),
                         Message("the row has more cells than the heading; put a cell with separators in quotation marks"));
         return !draft_.failed();
@@ -109,10 +156,7 @@ bool LogTable::next() {
 }
 
 std::string_view LogTable::cell(const Column& column) const {
-    if (!column) return {};
-    if (surplus_ > 0 && column.index == free_) return joined_;
-    const std::size_t index = column.index + (column.index > free_ ? surplus_ : 0);
-    return index < cells().size() ? std::string_view(cells()[index]) : std::string_view();
+    return column.index < cells().size() ? std::string_view(cells()[column.index]) : std::string_view();
 }
 
 std::string_view LogTable::text(const Column& column) const {

@@ -51,8 +51,10 @@ public:
     // Passes over repeated headings, rules and comments. False at the end, and once the draft has failed.
     bool next();
     void rewind() { rows_ = heading_; }
-    // Where cells are not quoted, separators in the text of this column make more cells: they are joined again.
-    void allowSeparatorsIn(const Column& column) { free_ = column.index; }
+    // Where cells are not quoted, separators in the columns of `texts` make more cells. They are joined again so that most of
+    // `numbers` and `moments` hold what they should. Where that leaves a choice, the earlier of `texts` has the separators.
+    void allowSeparatorsIn(const std::vector<Column>& texts, const std::vector<Column>& numbers,
+                           const std::vector<Column>& moments);
 
     [[nodiscard]] const std::vector<std::string>& cells() const { return rows_.cells(); }
     [[nodiscard]] std::string_view cell(const Column& column) const;
@@ -73,13 +75,19 @@ public:
     void setClock();
 
 private:
+    struct KnownColumn {
+        enum class Kind { text, number, moment } kind = Kind::text;
+        std::size_t index = 0;
+        double separatorCost = 0;  // of a text; a cell that holds the wrong kind of value costs 1
+    };
+    void joinSplitTexts();
+
     SheetRows heading_, rows_;
     WorkloadDraft& draft_;
     SheetNumbers numbers_;
     LogClock clock_;
-    std::size_t width_ = titles().size(), free_ = std::string::npos;
-    std::size_t surplus_ = 0;  // how many more cells this row has than the heading
-    std::string joined_;       // the rejoined text of the column that may hold separators
+    std::size_t width_ = titles().size();
+    std::vector<KnownColumn> known_;  // in the order of the heading; empty unless a text may hold separators
     bool timesOfDay_ = false;
     bool dayNumbers_ = true, dayFractions_ = false;  // all moments could be a spreadsheet's numbers of days; some are not whole
 };

@@ -57,10 +57,19 @@ bool SheetRows::next() {
             more = rest_.starts_with(separator_);
             if (!rest_.empty()) rest_.remove_prefix(1);
         }
+        written_ = count;
         while (count > 0 && cells_[count - 1].empty()) --count;
     }
     cells_.resize(count);
     return count > 0;
+}
+
+void SheetRows::joinCells(std::size_t index, std::size_t count) {
+    if (index >= cells_.size()) return;
+    const auto first = cells_.begin() + static_cast<std::ptrdiff_t>(index);
+    const auto end = cells_.begin() + static_cast<std::ptrdiff_t>(std::min(index + count + 1, cells_.size()));
+    for (auto piece = first + 1; piece != end; ++piece) *first += separator_ + *piece;
+    cells_.erase(first + 1, end);
 }
 
 bool looksLikeTable(std::string_view text) {

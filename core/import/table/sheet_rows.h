@@ -21,6 +21,10 @@ public:
     bool next();
     // The trimmed cells of the row, without trailing empty ones.
     [[nodiscard]] const std::vector<std::string>& cells() const { return cells_; }
+    // The number of cells with the trailing empty ones.
+    [[nodiscard]] std::size_t writtenCells() const { return written_; }
+    // Appends the `count` cells behind that at `index` to it, with their separators.
+    void joinCells(std::size_t index, std::size_t count);
     // The line on which the row begins, counted from 1.
     [[nodiscard]] std::size_t line() const { return line_; }
     // Makes the next row line 1, after a heading that was prepended to the text.
@@ -36,7 +40,7 @@ private:
     char separator_;
     Quotes quotes_;
     std::vector<std::string> cells_;
-    std::size_t line_ = 0, nextLine_ = 1;
+    std::size_t line_ = 0, nextLine_ = 1, written_ = 0;
     bool unclosed_ = false;
 };
 

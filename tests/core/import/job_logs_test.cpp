@@ -63,6 +63,16 @@ TEST(Sacct, BarsInTheNameOrInTheCommand) {
               "job1@0+60x2 job2@0+120x4");
 }
 
+TEST(Sacct, BarsInSeveralTextsOfARow) {
+    EXPECT_EQ(jobsOf(imported(kSacctImporter,
+                              "Constraints|Elapsed|JobID|JobName|NCPUS|SubmitLine|Submit|Comment\n"
+                              "40gb|80gb|01:00|1|a|2|sbatch -C 40gb|80gb|2026-03-02T09:00:00|\n"
+                              "x|y|02:00|2|a|4|sbatch|2026-03-02T09:00:10|\n"
+                              "|03:00|3|a|b|6|sbatch --wrap=a || b|2026-03-02T09:00:20|c|d\n"
+                              "|04:00|4|a|8|sbatch|2026-03-02T09:00:30||\n")),
+              "job1@0+60x2 job2@10+120x4 job3@20+180x6 job4@30+240x8");
+}
+
 TEST(JobTable, ColumnsOfPublicTraces) {
     const auto table = [](const char* text) { return imported(kJobTableImporter, text); };
     EXPECT_EQ(jobsOf(table("job_id,processors_req,submit_time,run_time\n1,36,0,60\n")), "job1@0+60x36");
