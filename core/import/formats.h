@@ -14,6 +14,8 @@ Result<std::string> unpackContent(std::string packed, const ImportLimits& limits
 
 // The files of a rolled Spark event log that count, in order. Errors name the folder.
 Result<std::vector<std::string>> partsOfRolledLog(const std::string& folder);
+// A warning that names the first part that is missing among these, or an empty message.
+Message gapInRolledLog(const std::vector<std::string>& parts);
 // All parts of a rolled Spark event log, unpacked, one behind the other. Errors name the folder or the part.
 Result<std::string> readRolledLog(const std::string& folder, const ImportLimits& limits);
 

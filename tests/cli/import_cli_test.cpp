@@ -97,6 +97,10 @@ TEST(ImportCli, ARolledSparkLogIsAFolder) {
     folder.write("eventlog_v2_app/events_10_app", end(1) + "\n" + end(2) + "\n");
     EXPECT_EQ(parsed(clusterloom("info --json eventlog_v2_app/", folder.path()))["tasks"], 3);
     EXPECT_EQ(parsed(clusterloom("run --json eventlog_v2_app", folder.path()))["tasks"], 3);
+    const auto warnings = [&] { return clusterloom("run eventlog_v2_app", folder.path()).errors; };
+    EXPECT_NE(warnings().find("part 3 of the rolled log is missing"), std::string::npos);
+    std::filesystem::rename(folder.path() / "eventlog_v2_app/events_10_app", folder.path() / "eventlog_v2_app/events_3_app");
+    EXPECT_EQ(warnings().find("of the rolled log is missing"), std::string::npos);
     EXPECT_EQ(clusterloom("info .", folder.path()).status, 2);
 }
 

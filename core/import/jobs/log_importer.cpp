@@ -92,8 +92,9 @@ private:
     std::size_t next_ = 0;  // index into `paths_`
 };
 
-// Returns nothing if the text is not a log, or must be decoded first.
-std::optional<Result<ImportedWorkload>> readLog(TextPieces& pieces, const Assumptions& assume, const ImportLimits& limits) {
+// Returns nothing if the text is not a log, or must be decoded first. `missing` says what the text is known to lack.
+std::optional<Result<ImportedWorkload>> readLog(TextPieces& pieces, const Assumptions& assume, const ImportLimits& limits,
+                                                const Message& missing = {}) {
     TextWindow text(pieces);
     if (text.rest().starts_with("\xEF\xBB\xBF")) text.pass(3);
     // The streaming reader cannot split lines that end in a carriage return alone.
@@ -101,6 +102,7 @@ std::optional<Result<ImportedWorkload>> readLog(TextPieces& pieces, const Assump
     const WorkloadImporter* importer = importerOf(text.rest());
     if (importer == nullptr || importer->stream == nullptr) return {};
     WorkloadDraft draft(importer->name, limits, assume);
+    if (!missing.empty()) draft.tellDropped(missing);
     if (const Status filled = importer->stream(text, draft); !filled) return filled.error();
     return draft.build();
 }
@@ -113,8 +115,9 @@ std::optional<Result<ImportedWorkload>> importLog(const std::string& path, const
     if (std::filesystem::is_directory(path, failed)) {
         Result<std::vector<std::string>> parts = partsOfRolledLog(path);
         if (!parts) return parts.error();
+        const Message gap = gapInRolledLog(*parts);
         RolledLog log(std::move(*parts), limits);
-        return readLog(log, assume, limits);
+        return readLog(log, assume, limits, gap);
     }
     if (!std::filesystem::is_regular_file(path, failed) || std::filesystem::file_size(path, failed) < kLong || failed) return {};
     const Result<std::unique_ptr<LogFile>> log = LogFile::open(path, limits);

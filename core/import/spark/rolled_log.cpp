@@ -74,6 +74,20 @@ Result<std::vector<std::string>> partsOfRolledLog(const std::string& folder) {
     return paths;
 }
 
+// Spark numbers the parts from 1, and refuses a log with a gap (EventLogFileReaders.scala).
+Message gapInRolledLog(const std::vector<std::string>& parts) {
+    std::uint64_t expected = 1;
+    for (const std::string& path : parts) {
+        const std::string name = fs::path(path).filename().string();
+        if (!name.starts_with("events_")) continue;
+        const std::uint64_t number = partNumber(name).value_or(expected);
+        if (number > expected && name.find(".compact") == std::string::npos)
+            return Message("part %1 of the rolled log is missing, and with it the jobs and tasks that it recorded", {expected});
+        expected = number + 1;
+    }
+    return {};
+}
+
 Result<std::string> readRolledLog(const std::string& folder, const ImportLimits& limits) {
     const Result<std::vector<std::string>> parts = partsOfRolledLog(folder);
     if (!parts) return parts.error();

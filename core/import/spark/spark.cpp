@@ -19,6 +19,8 @@ namespace {
 // Beyond this many dependencies between two stages, or between all, a task without work stands between two stages.
 constexpr std::uint64_t kMostPairs = 1'000'000, kMostPairsInAll = 4'000'000;
 
+constexpr Text kUnfinishedSparkLog("the log stops before the application ended; its last event counts as the end");
+
 class SparkJudge {
 public:
     SparkJudge(SparkLog log, WorkloadDraft& draft) : log_(std::move(log)), draft_(draft) {}
@@ -70,12 +72,13 @@ void SparkJudge::span() {
     wall_ = std::max(0.0, end - begin) / 1000;
     draft_.declareSpan(begin / 1000, wall_);
     if (std::isnan(log_.end))
-        draft_.tellAssumed(Message("the log stops before the application ended; its last event counts as the end"));
+        draft_.tellAssumed(kUnfinishedSparkLog);
 }
 
 void SparkJudge::addDataflow() {
     Messages warnings;
     DataflowSpec dataflow = dataflowOfLog(log_, begin_, warnings);
+    if (std::isnan(log_.end)) warnings.emplace_back(kUnfinishedSparkLog);
     if (draft_.assume().sizeFactor != 1)
         warnings.push_back(Message("sizeFactor is not used under a system, which takes the log's own sizes"));
     if (log_.asksForGpus) {

@@ -189,6 +189,10 @@ private:
             imports_ != nullptr ? imports_->read(path, reference.assume) : importWorkload(path, reference.assume);
         if (!imported) return imported.error();
         if (file_.system && imported->dataflow != nullptr) return loadRecordedJob(*imported, path);
+        if (imported->dataflow != nullptr && imported->dataflow->actions.size() > 1)
+            imported->warnings.emplace_back(
+                Text("the jobs of this log keep their recorded submission times; to predict another cluster, use the system "
+                     "'spark', under which each job follows the earlier ones"));
         SharedGraph graph = fitted(imported->graph, imported->spansNodes, imported->warnings);
         for (const Message& warning : imported->warnings)
             scenario_.warnings.push_back(hasOneSource(file_) ? warning : Message("%1: %2", {reference.path, warning}));

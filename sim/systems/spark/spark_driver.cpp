@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "core/model/record/recovery_records.h"
+#include "core/scenario/operations/recorded_stays.h"
 #include "sim/systems/drivers.h"
 #include "sim/systems/spark/spark_scheduler.h"
 
@@ -52,7 +53,7 @@ private:
 };
 
 void SparkDriver::start() {
-    if (plan_.flow->spec.recorded)
+    if (plan_.flow->spec.recorded && keepsRecordedStays(runtime_.scenario().file))
         for (const RecordedExecutor& executor : plan_.flow->spec.recorded->executors) followLog(executor);
     for (const NodeId node : settings_.killed)
         runtime_.after(
