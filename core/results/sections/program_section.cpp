@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/results/sections/cause_section.h"
 #include "core/results/sections/check_sections.h"
 #include "core/results/sections/run_sections.h"
@@ -14,7 +15,12 @@ namespace {
 
 std::vector<ExpectedFigure> lawsOfProgram(const Scenario& scenario, const ProgramInstance& instance) {
     if (instance.program->laws == nullptr) return {};
-    return instance.program->laws(*scenario.population, instance, *scenario.platform);
+    std::vector<ExpectedFigure> laws = instance.program->laws(*scenario.population, instance, *scenario.platform);
+    const auto delays = [](const MessageFault& fault) { return fault.delay > 0 || fault.jitter > 0; };
+    if (ranges::none_of(scenario.file.failures.messages, delays)) return laws;
+    const Message note("the formula leaves out the delays that the failure plan adds to messages");
+    for (ExpectedFigure& law : laws) law.note = law.note.empty() ? note : Message("%1; %2", {law.note, note});
+    return laws;
 }
 
 std::string programFigureText(const Figure& value) {
