@@ -3,6 +3,7 @@
 #include "core/base/function.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/io/archive/run_schema.h"
 #include "core/schedule/batch/batch_options.h"
 #include "core/schedule/batch/batch_rules.h"
 #include "core/schedule/registry_row.h"
@@ -46,7 +47,8 @@ std::vector<ParamDef> multifactorParams() {
             timeOf("half-life", "7 d", 1e-3, 1e9, "half-life of past usage"),
             timeOf("period", "5 min", 1e-3, 1e9, "time between two computations of all priorities"),
             choiceParam("fairshare", {"classic", "tree"},
-                        "the algorithm of fair share; tree is Fair Tree, the default of Slurm since 19.05"),
+                        "the algorithm of fair share; tree is Fair Tree, the default of Slurm since 19.05")
+                .since(kWithSites),
             choiceParam("backfill", "easy-count", kBackfillWords, "the kind of backfilling"),
             preemptParam(),
             depthParam()};
@@ -84,8 +86,8 @@ SchedulerRow batchRow(RegistryEntry entry, Function<BatchOptions(const Params&)>
 SchedulerRow easyRow(const char* name, const char* summary, const char* source, Backfill backfill) {
     std::vector<ParamDef> params{jobOrderParam(), preemptParam()};
     if (backfill != Backfill::none)
-        params.push_back(
-            booleanParam("reserve", true, "the first job has a reservation; without it, any job that fits may pass"));
+        params.push_back(booleanParam("reserve", true, "the first job has a reservation; without it, any job that fits may pass")
+                             .since(kWithSites));
     return batchRow({name, summary, source, std::move(params)}, [backfill](const Params& p) {
         return BatchOptions{.backfill = backfill,
                             .order = chosenAmong<JobOrder>(kOrderWords, p.text("order")),
@@ -135,7 +137,8 @@ void addBatchRows(std::vector<SchedulerRow>& rows) {
                   "batch: Kubernetes; pods that fit start by priority, on the node with the best score",
                   "Kubernetes, pkg/scheduler/framework/plugins/noderesources",
                   {choiceParam("scoring", {"least-allocated", "most-allocated"}, "spread the pods over the nodes, or pack them"),
-                   preemptParam()}},
+                   preemptParam()},
+                  kWithSites},
                  [](const Params& p) {
                      return BatchOptions{.backfill = Backfill::easyCount,
                                          .order = JobOrder::priority,

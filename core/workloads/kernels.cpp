@@ -2,6 +2,7 @@
 #include <string>
 
 #include "core/base/ranges.h"
+#include "core/io/archive/run_schema.h"
 #include "core/model/cost/device_cost.h"
 #include "core/workloads/generator.h"
 
@@ -60,7 +61,8 @@ Generator deviceKernelsGenerator() {
           numberParam("intensity", "0", 0, 1e6, "flop for each byte of memory traffic; 0 = memory never limits"),
           bytesParam("input", "1 MB", "bytes that a kernel reads"), bytesParam("output", "1 MB", "bytes that a kernel writes"),
           bytesParam("deviceMemory", "0 B", "device memory that a kernel needs"),
-          textParam("devices", "cpu;gpu", "kinds of processor that may run a kernel, separated by ';'")}},
+          textParam("devices", "cpu;gpu", "kinds of processor that may run a kernel, separated by ';'")},
+         kWithSites},
         buildDeviceKernels};
 }
 

@@ -11,6 +11,7 @@
 #include "core/domains/scaling/queue_rule.h"
 #include "core/domains/scaling/spark_allocation.h"
 #include "core/domains/scaling/weekly_hours.h"
+#include "core/io/archive/run_schema.h"
 
 namespace loom {
 
@@ -161,9 +162,11 @@ const std::vector<RegistryEntry>& autoscalerRegistry() {
         {"alerts", "keeps its nodes until the action of an alert scales them", "", withScalingLimits("15s", {}, 1)},
         {"burst", "cloud bursting: rents its nodes while too many tasks wait for the other nodes", "",
          withScalingLimits("10s", {integerParam("above", "0", 0, 1e9, "tasks that may wait before nodes are rented"),
-                                   scalingTimeParam("idle", "60s", "how long a node is idle before it is removed")})},
+                                   scalingTimeParam("idle", "60s", "how long a node is idle before it is removed")}),
+         kWithSites},
         {"failover", "a standby: its nodes replace the cores of the other nodes while those are down", "",
-         withScalingLimits("1s", {scalingTimeParam("after", "60s", "time to detect the outage and redirect the work")})},
+         withScalingLimits("1s", {scalingTimeParam("after", "60s", "time to detect the outage and redirect the work")}),
+         kWithSites},
     };
     return table;
 }

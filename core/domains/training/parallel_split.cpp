@@ -1,6 +1,7 @@
 #include "core/domains/training/parallel_split.h"
 
 #include "core/base/param_defs.h"
+#include "core/io/archive/run_schema.h"
 
 namespace loom {
 
@@ -82,7 +83,8 @@ std::vector<ParamDef> splitParams() {
         booleanParam("fusedAttention", true, "attention is one kernel that keeps no scores in memory (FlashAttention)"),
         choiceParam("precision", {"16", "8"}, "bits of the numbers in the layers' products"),
         numberParam("efficiency", "", 1e-3, 1, "share of the peak that matrix products sustain; empty = the GPU's"),
-        numberParam("attentionEfficiency", "", 1e-3, 1, "share of the peak that fused attention reaches; empty = the GPU's"),
+        numberParam("attentionEfficiency", "", 1e-3, 1, "share of the peak that fused attention reaches; empty = the GPU's")
+            .since(kWithSites),
         numberParam("overlap", "0.9", 0, 1, "share of the exchange of gradients and weights that computing may hide"),
         numberParam("imbalance", "1", 1, 1000, "tokens of the fullest expert over the mean"),
         choiceParam("counting", {"causal", "whole"},

@@ -15,6 +15,7 @@
 #include "core/files/runfile/run_file_parts.h"
 #include "core/files/runfile/run_file_records.h"
 #include "core/files/runfile/run_input_files.h"
+#include "core/io/fields/saved_format.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/platform/gpu_cluster.h"
 #include "core/results/bill/bill.h"
@@ -25,6 +26,7 @@
 #include "core/scenario/cluster/former_gpu_memory.h"
 #include "core/scenario/inline_form.h"
 #include "core/scenario/operations/billing_tariff.h"
+#include "core/scenario/scenario_fields.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/workload/shapes_in_use.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -76,20 +78,12 @@ bool hasKeysOfFormat8(const Scenario& scenario) {
            hasNewerFailures(file.failures, *scenario.platform);
 }
 
-// Whether it names a registry row or a parameter that readers of format 10 do not know. `spec` may be null.
+// Whether it names something that readers of format 10 do not know, and whose row does not say so. `spec` may be null.
 bool isOfFormat11(const Spec* spec) {
     if (spec == nullptr) return false;
-    for (const char* name : {"device-eft", "requests", "kernels", "variational", "burst", "failover"})
-        if (spec->name == name) return true;
-    for (const auto& [key, value] : spec->arguments)
-        if (key == "fogNodes") return true;
-    return spec->name.starts_with("offload-");
-}
-
-bool isOfFormat11(const WorkloadSource& workload, const std::vector<AdditionSpec>& additions) {
-    bool newer = isOfFormat11(std::get_if<Spec>(&workload));
-    for (const AdditionSpec& each : additions) newer |= isOfFormat11(std::get_if<Spec>(&each.workload));
-    return newer;
+    if (const std::string* order = spec->find("order"); order != nullptr && *order == "expansion") return true;
+    return spec->name == "requests" || spec->name == "variational" || spec->name.starts_with("offload-") ||
+           spec->find("fogNodes") != nullptr;
 }
 
 // Keys that readers of format 10 do not know.
@@ -102,10 +96,15 @@ bool hasKeysOfFormat11(const Scenario& scenario) {
     newer |= std::holds_alternative<SitePlatform>(file.platform) || !file.deployment.empty();
     newer |= usesDeviceModel(*scenario.graph, *scenario.platform);
     newer |= isOfFormat11(&file.scheduler) || isOfFormat11(std::get_if<Spec>(&file.platform));
-    newer |= file.autoscaling.rule && isOfFormat11(&*file.autoscaling.rule);
-    newer |= isOfFormat11(file.workload, file.additions);
-    for (const WorkloadSpec& each : file.workloads)
-        newer |= isOfFormat11(each.workload, each.additions) || (each.scheduler && isOfFormat11(&*each.scheduler));
+    newer |= file.batch.usable != 1;
+    const auto isTimed = [](const auto& rule) { return rule.timing != RuleTiming(); };
+    if (file.monitoring) newer |= ranges::any_of(file.monitoring->rules, isTimed) || ranges::any_of(file.monitoring->series, isTimed);
+    for (const TaskTerms& terms : scenario.graph->distinctTerms()) newer |= terms.partsPerNode > 1;
+    forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string&) {
+        newer |= isOfFormat11(std::get_if<Spec>(&source));
+        if (const auto* log = std::get_if<FileReference>(&source)) newer |= log->assume.demand != Assumptions::Demand();
+    });
+    for (const WorkloadSpec& each : file.workloads) newer |= each.scheduler && isOfFormat11(&*each.scheduler);
     if (scenario.tariff != nullptr && scenario.tariff->prices)
         for (const TrafficPrice& row : scenario.tariff->prices->traffic) newer |= !row.across.empty();
     return newer;
@@ -147,6 +146,9 @@ std::uint32_t formatFor(const Run& run) {
     if (hasKeysOfFormat11(scenario)) format = kWithSites;
     if (hasKeysOfFormat12(scenario)) format = kWithJsonPrograms;
     if (hasGpuOfFormat13(scenario)) format = kWithServing;
+    if (scenario.file.question && !scenario.file.question->goal.empty()) format = kWithSlotSharing;
+    const auto describe = [&](Fields& f) { describeScenarioFile(f, const_cast<ScenarioFile&>(scenario.file)); };
+    format = std::max(format, savedFormatOfSpecs(describe));
     if (scenario.system != nullptr) format = std::max(format, scenario.system->system->savedFormat);
     for (std::size_t i = 0; i < run.trace->size(); ++i) format = std::max(format, formatOfRecord((*run.trace)[i]));
     return format;

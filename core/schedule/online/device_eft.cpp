@@ -7,6 +7,7 @@
 #include <set>
 
 #include "core/base/ranges.h"
+#include "core/io/archive/run_schema.h"
 #include "core/model/cost/device_cost.h"
 #include "core/schedule/online/ready_book.h"
 #include "core/schedule/registry_row.h"
@@ -265,7 +266,8 @@ void addDeviceRows(std::vector<SchedulerRow>& rows) {
           "online: each task queues for the CPU, GPU or FPGA that is expected to finish it first, with copies and setup",
           "Augonnet et al., ICPADS 2010",
           {integerParam("skips", "32", 0, 1e9,
-                        "tasks of the loaded kind that may pass an older task at a device; 0 = first come first served")}},
+                        "tasks of the loaded kind that may pass an older task at a device; 0 = first come first served")},
+          kWithSites},
          [](const Params& p) -> SchedulerPtr {
              return std::make_unique<DeviceEft>(static_cast<std::uint64_t>(p.integer("skips")));
          }});

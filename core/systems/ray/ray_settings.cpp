@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/param_defs.h"
+#include "core/io/archive/run_schema.h"
 
 namespace loom {
 
@@ -53,7 +54,8 @@ RegistryEntry rayEntry() {
          rayTime("putCost", "", "What storing one object costs, besides copying it; by version."),
          quantityParam("putRate", "", Dimension::bandwidth, 1, 1e18, "Rate of copying into the object store; by version."),
          quantityParam("firstPutRate", "", Dimension::bandwidth, 1, 1e18,
-                       "The same into memory that the store has not used yet; empty: 3 GB/s, or putRate where that is given."),
+                       "The same into memory that the store has not used yet; empty: 3 GB/s, or putRate where that is given.")
+             .since(kWithSites),
          rayTime("getCost", "", "What ray.get of stored objects costs; by version."),
          rayTime("actorCost", "1.52 ms", "What creating one actor costs the GCS, which does one at a time."),
          numberParam("spreadThreshold", "0.5", 0, 1, "Utilisation up to which nodes are packed (scheduler_spread_threshold)."),

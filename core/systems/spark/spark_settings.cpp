@@ -11,6 +11,7 @@
 #include "core/base/param_defs.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/io/archive/run_schema.h"
 
 namespace loom {
 
@@ -197,11 +198,13 @@ std::vector<ParamDef> sparkDataParams() {
             "multiple of the median above which a partition is large (spark.sql.adaptive.skewJoin.skewedPartitionFactor)"),
         sparkSize("skewThreshold", "256MiB", 0,
                   "smaller partitions stay whole (spark.sql.adaptive.skewJoin.skewedPartitionThresholdInBytes)"),
-        numberParam("dataScale", "1", 1e-3, 1e6, "for a log: the factor by which the input is scaled"),
+        numberParam("dataScale", "1", 1e-3, 1e6, "for a log: the factor by which the input is scaled").since(kWithSites),
         choiceParam("partitions", {"auto", "fixed"},
-                    "for a log: with auto, a stage that had a task for each core or executor follows the cluster"),
+                    "for a log: with auto, a stage that had a task for each core or executor follows the cluster")
+            .since(kWithSites),
         numberParam("contention", "0.25", 0, 1,
-                    "for a log: tasks that shuffle slow down with the number that run at once, to this power")};
+                    "for a log: tasks that shuffle slow down with the number that run at once, to this power")
+            .since(kWithSites)};
 }
 
 }  // namespace

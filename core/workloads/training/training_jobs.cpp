@@ -148,37 +148,43 @@ Result<SystemJob> buildTransformerJob(const std::string& /*name*/, const Params&
 
 RegistryEntry transformerEntry() {
     const std::vector<std::string> yesOrNo{"auto", "true", "false"};
-    return {"transformer",
-            "the training of a transformer language model, by its shape",
-            "Narayanan et al., SC 2021",
-            {choiceParam("model", modelNamesAfter({"own"}, knownTransformers()),
-                         "a known shape, which the other parameters change; own is like GPT's"),
-             textParam("weights", "", "in place of a shape: one like Llama 3's with so many weights, such as 70B"),
-             integerParam("steps", "", 1, kMaxTrainingSteps, "steps of the optimiser; empty = 10"),
-             textParam("tokens", "", "in place of steps: the tokens to train on, such as 15T"),
-             integerParam("batch", "", 1, kLargestBatch,
-                          "batch size in sequences; empty = about as many tokens as is usual for the model"),
-             integerParam("sequence", "", 1, 1 << 24, "tokens of a sequence"),
-             integerParam("layers", "", 1, 4096, "layers of attention and feed-forward block"),
-             integerParam("width", "", 1, 1 << 20, "hidden size of the model"),
-             integerParam("heads", "", 1, 1 << 14, "attention heads"),
-             integerParam("keyHeads", "", 1, 1 << 14, "heads of keys and values"),
-             integerParam("feedForward", "", 1, 1 << 22, "inner width of a feed-forward block"),
-             integerParam("vocabulary", "", 1, 1 << 24, "vocabulary size"),
-             integerParam("experts", "", 1, 4096, "feed-forward blocks of a layer"),
-             integerParam("expertsPerToken", "", 1, 4096, "experts to which each token is routed (top-k)"),
-             integerParam("headWidth", "", 0, 1 << 14, "dimension of a query or key in one head; empty = width / heads"),
-             integerParam("valueHeadWidth", "", 0, 1 << 14, "dimension of a value in one head; empty = headWidth"),
-             integerParam("queryRank", "", 0, 1 << 20, "latent attention: dimension of the compressed queries"),
-             integerParam("keyValueRank", "", 0, 1 << 20, "latent attention: dimension of the compressed keys and values"),
-             integerParam("sharedExperts", "", 0, 4096, "shared experts, to which every token is routed"),
-             integerParam("denseLayers", "", 0, 4096, "layers that have one feed-forward block in place of experts"),
-             integerParam("denseFeedForward", "", 0, 1 << 22, "inner width of the block of such a layer"),
-             integerParam("slidingWindow", "", 0, 1 << 24, "tokens that a layer with a sliding window attends to"),
-             integerParam("slidingLayers", "", 0, 4096, "layers with a sliding window; empty = all, if there is a window"),
-             choiceParam("gated", yesOrNo, "a feed-forward block has three matrices, not two"),
-             choiceParam("tied", yesOrNo, "input and output share one embedding"),
-             textParam("config", "", "in place of a shape: the path of a model's config.json, as Hugging Face has it")}};
+    return {
+        "transformer",
+        "the training of a transformer language model, by its shape",
+        "Narayanan et al., SC 2021",
+        {choiceParam("model", modelNamesAfter({"own"}, knownTransformers()),
+                     "a known shape, which the other parameters change; own is like GPT's"),
+         textParam("weights", "", "in place of a shape: one like Llama 3's with so many weights, such as 70B"),
+         integerParam("steps", "", 1, kMaxTrainingSteps, "steps of the optimiser; empty = 10"),
+         textParam("tokens", "", "in place of steps: the tokens to train on, such as 15T"),
+         integerParam("batch", "", 1, kLargestBatch,
+                      "batch size in sequences; empty = about as many tokens as is usual for the model"),
+         integerParam("sequence", "", 1, 1 << 24, "tokens of a sequence"),
+         integerParam("layers", "", 1, 4096, "layers of attention and feed-forward block"),
+         integerParam("width", "", 1, 1 << 20, "hidden size of the model"),
+         integerParam("heads", "", 1, 1 << 14, "attention heads"),
+         integerParam("keyHeads", "", 1, 1 << 14, "heads of keys and values"),
+         integerParam("feedForward", "", 1, 1 << 22, "inner width of a feed-forward block"),
+         integerParam("vocabulary", "", 1, 1 << 24, "vocabulary size"),
+         integerParam("experts", "", 1, 4096, "feed-forward blocks of a layer"),
+         integerParam("expertsPerToken", "", 1, 4096, "experts to which each token is routed (top-k)"),
+         integerParam("headWidth", "", 0, 1 << 14, "dimension of a query or key in one head; empty = width / heads")
+             .since(kWithSites),
+         integerParam("valueHeadWidth", "", 0, 1 << 14, "dimension of a value in one head; empty = headWidth").since(kWithSites),
+         integerParam("queryRank", "", 0, 1 << 20, "latent attention: dimension of the compressed queries").since(kWithSites),
+         integerParam("keyValueRank", "", 0, 1 << 20, "latent attention: dimension of the compressed keys and values")
+             .since(kWithSites),
+         integerParam("sharedExperts", "", 0, 4096, "shared experts, to which every token is routed").since(kWithSites),
+         integerParam("denseLayers", "", 0, 4096, "layers that have one feed-forward block in place of experts")
+             .since(kWithSites),
+         integerParam("denseFeedForward", "", 0, 1 << 22, "inner width of the block of such a layer").since(kWithSites),
+         integerParam("slidingWindow", "", 0, 1 << 24, "tokens that a layer with a sliding window attends to").since(kWithSites),
+         integerParam("slidingLayers", "", 0, 4096, "layers with a sliding window; empty = all, if there is a window")
+             .since(kWithSites),
+         choiceParam("gated", yesOrNo, "a feed-forward block has three matrices, not two"),
+         choiceParam("tied", yesOrNo, "input and output share one embedding"),
+         textParam("config", "", "in place of a shape: the path of a model's config.json, as Hugging Face has it")
+             .since(kWithSites)}};
 }
 
 // Images a second on one P100, from TensorFlow's benchmarks of 2017 (docs_src/performance/benchmarks.md, DGX-1, synthetic data).

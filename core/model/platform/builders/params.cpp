@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/rng.h"
+#include "core/io/archive/run_schema.h"
 #include "core/model/platform/topologies.h"
 
 namespace loom {
@@ -48,10 +49,10 @@ ParamDefs nodeParams(StorageNode storage) {
         speedParam("gpuSpeed", "10Tf", "speed of one gpu, flop/s"),
         bandwidthParam("gpuBandwidth", "0", "bandwidth between a node and one gpu, B/s; 0 = copies are free", 0),
         quantityParam("gpuSetup", "0", Dimension::time, 0, kLongest, "time a gpu needs before it runs another kind of task, s"),
-        integerParam("gpuStreams", "1", 1, 128, "tasks that a gpu holds at once; their copies overlap with a kernel"),
-        quantityParam("gpuMemory", "0", Dimension::memory, 0, kMostMemory, "memory of one gpu, B; 0 = unlimited"),
-        bandwidthParam("gpuMemoryBandwidth", "0", "bandwidth of a gpu's memory, B/s; 0 = no limit", 0),
-        quantityParam("gpuLaunch", "0", Dimension::time, 0, kLongest, "time to launch a kernel on a gpu, s"),
+        integerParam("gpuStreams", "1", 1, 128, "tasks that a gpu holds at once; their copies overlap with a kernel").since(kWithSites),
+        quantityParam("gpuMemory", "0", Dimension::memory, 0, kMostMemory, "memory of one gpu, B; 0 = unlimited").since(kWithSites),
+        bandwidthParam("gpuMemoryBandwidth", "0", "bandwidth of a gpu's memory, B/s; 0 = no limit", 0).since(kWithSites),
+        quantityParam("gpuLaunch", "0", Dimension::time, 0, kLongest, "time to launch a kernel on a gpu, s").since(kWithSites),
     };
     if (storage == StorageNode::none) return params;
     params.push_back({"storage", ParamType::boolean, "false", "a storage node that holds the workflow's inputs", 0, 0, {},

@@ -130,6 +130,10 @@ TEST_F(SavedRun, RegistryRowsThatFormat10LacksNeedFormat11) {
          {R"("scheduler": "offload-local")", R"("scheduler": "device-eft")", R"("workload": "variational[iterations=1]", "platform": "quantum")",
           R"("system": "federated", "workload": "training[steps=1]")", R"("platform": "edge-fog-cloud[fogNodes=2]")",
           R"("platform": "edge-fog-cloud", "workloads": [{"name": "a", "workload": "requests[count=1]"}])",
+          R"("scheduler": "kube-scheduler")", R"("scheduler": "easy-count[reserve=false]")", R"("scheduler": "fcfs[order=expansion]")",
+          R"("workloads": [{"name": "a", "workload": "chain", "scheduler": "multifactor[fairshare=tree]"}])",
+          R"("scheduler": "fcfs", "usable": 0.5)", R"("scheduler": "fifo", "autoscaler": "burst[nodes=n1]")", R"("platform": "star[gpuStreams=1]")",
+          R"("system": "ray[firstPutRate=1GBps]")", R"("workload": "transformer[steps=1,slidingWindow=128]", "platform": "gpu-cluster")",
           R"("workload": {"tasks": [{"id": "a", "work": 1, "intensity": 2}]})"}) {
         SCOPED_TRACE(keys);
         const ScenarioFile file = parseScenario(R"({"clusterloom": 1, )" + keys + "}", "").value();
@@ -145,6 +149,20 @@ TEST_F(SavedRun, StreamsNeedFormat14AndKeepTheirModelRevision) {
     ASSERT_TRUE(saveRun(*simulate(resolveScenario(file).value(), control).value(), path_.string()).ok());
     EXPECT_EQ(askSql(path_, "PRAGMA user_version"), 14);
     EXPECT_EQ(askSql(path_, "SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'modelRevision'"), 4);
+}
+
+TEST_F(SavedRun, OnlyWhatIsStatedRaisesTheFormat) {
+    ScenarioFile file = parseScenario(R"({"clusterloom": 1, "scheduler": "easy-count[order=widest]"})", "").value();
+    const auto format = [&] {
+        RunControl control;
+        EXPECT_TRUE(saveRun(*simulate(resolveScenario(file).value(), control).value(), path_.string()).ok());
+        return askSql(path_, "PRAGMA user_version");
+    };
+    EXPECT_EQ(format(), 4);
+    file.question = ScenarioQuestion{"How many?", "Two.", "Assumed.", "cluster.nodes", {"1", "2"}, {"makespan"}};
+    EXPECT_EQ(format(), 11);
+    file.question->goal = "makespan < 1 h";
+    EXPECT_EQ(format(), 14);
 }
 
 TEST_F(SavedRun, ServingAndItsGpusNeedFormat13) {
