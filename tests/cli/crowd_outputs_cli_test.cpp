@@ -77,9 +77,9 @@ TEST(CrowdBillCli, PeopleAreRentedOnlyIfARowNamesThem) {
         return std::stod(run.output);
     };
     const double makespan = measured("--metric makespan");
-    EXPECT_NEAR(measured("--prices all.json --metric cost"), makespan, 0.01);
+    EXPECT_NEAR(measured("--prices all.json --metric nodeCost"), makespan, 0.01);
     EXPECT_NEAR(measured("--prices all.json --metric nodeSeconds"), makespan, 0.01);
-    EXPECT_NEAR(measured("--prices named.json --metric cost"), 20 * makespan, 0.01);
+    EXPECT_NEAR(measured("--prices named.json --metric nodeCost"), 20 * makespan, 0.01);
 }
 
 TEST(CrowdBillCli, AnAutoscalerWarnsUnlessItNamesItsNodes) {
