@@ -4,6 +4,7 @@
 #include <span>
 
 #include "core/model/platform/gpu_cluster.h"
+#include "core/scenario/operations/recorded_stays.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -22,7 +23,8 @@ Time billedLength(Time length, const NodePrice& price) {
 }
 
 std::span<const NodeStay> staysOf(const Scenario& scenario) {
-    return scenario.system != nullptr ? scenario.system->stays : std::span<const NodeStay>();
+    if (scenario.system == nullptr || !keepsRecordedStays(scenario.file)) return {};
+    return scenario.system->stays;
 }
 
 bool givesNodeBack(Reason why) { return why == Reason::scaledIn || why == Reason::reclaimed || why == Reason::switchedOff; }
