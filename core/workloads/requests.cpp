@@ -103,7 +103,8 @@ Generator requestsGenerator() {
                                    "standard deviation over mean of a lognormal, Weibull, Pareto or log-uniform distribution"),
                        textParam("prefix", "device", "the devices' names without their numbers, which count from 0"),
                        textParam("accelerator", "", "a kind of accelerator, such as gpu, that can do the work in place of a core")
-                           .since(kWithSlotSharing)}},
+                           .since(kWithSlotSharing)},
+                      kWithSites},
             .build = buildRequests,
             .usualPlatform = platformOfRequests};
 }

@@ -1,4 +1,5 @@
 // The builder `quantum`: classical hosts and remote quantum processors.
+#include "core/io/archive/run_schema.h"
 #include "core/model/platform/qpu_label.h"
 
 #include "core/model/platform/builders/params.h"
@@ -36,7 +37,8 @@ PlatformBuilder quantumBuilder() {
               integerParam("cores", "1", 1, 1024, "cores of a host"), speedParam("speed", "1Gf", "speed of a host's core"),
               bandwidthParam("bandwidth", "1Gbps",
                              "bandwidth between a host and a QPU; it does not delay a loop, whose messages have no size"),
-              latencyParam("latency", "100ms", "one-way latency between a host and a QPU")}},
+              latencyParam("latency", "100ms", "one-way latency between a host and a QPU")},
+             kWithSites},
             buildQuantumPlatform};
 }
 

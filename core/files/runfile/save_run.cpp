@@ -78,12 +78,10 @@ bool hasKeysOfFormat8(const Scenario& scenario) {
            hasNewerFailures(file.failures, *scenario.platform);
 }
 
-// Whether it names something that readers of format 10 do not know, and whose row does not say so. `spec` may be null.
-bool isOfFormat11(const Spec* spec) {
-    if (spec == nullptr) return false;
-    if (const std::string* order = spec->find("order"); order != nullptr && *order == "expansion") return true;
-    return spec->name == "requests" || spec->name == "variational" || spec->name.starts_with("offload-") ||
-           spec->find("fogNodes") != nullptr;
+// Readers of format 10 know the parameter, but not this choice.
+bool ordersByExpansion(const Spec& scheduler) {
+    const std::string* order = scheduler.find("order");
+    return order != nullptr && *order == "expansion";
 }
 
 // Keys that readers of format 10 do not know.
@@ -95,16 +93,15 @@ bool hasKeysOfFormat11(const Scenario& scenario) {
     newer |= file.question.has_value();
     newer |= std::holds_alternative<SitePlatform>(file.platform) || !file.deployment.empty();
     newer |= usesDeviceModel(*scenario.graph, *scenario.platform);
-    newer |= isOfFormat11(&file.scheduler) || isOfFormat11(std::get_if<Spec>(&file.platform));
+    newer |= ordersByExpansion(file.scheduler);
     newer |= file.batch.usable != 1;
     const auto isTimed = [](const auto& rule) { return rule.timing != RuleTiming(); };
     if (file.monitoring) newer |= ranges::any_of(file.monitoring->rules, isTimed) || ranges::any_of(file.monitoring->series, isTimed);
     for (const TaskTerms& terms : scenario.graph->distinctTerms()) newer |= terms.partsPerNode > 1;
     forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string&) {
-        newer |= isOfFormat11(std::get_if<Spec>(&source));
         if (const auto* log = std::get_if<FileReference>(&source)) newer |= log->assume.demand != Assumptions::Demand();
     });
-    for (const WorkloadSpec& each : file.workloads) newer |= each.scheduler && isOfFormat11(&*each.scheduler);
+    for (const WorkloadSpec& each : file.workloads) newer |= each.scheduler && ordersByExpansion(*each.scheduler);
     if (scenario.tariff != nullptr && scenario.tariff->prices)
         for (const TrafficPrice& row : scenario.tariff->prices->traffic) newer |= !row.across.empty();
     return newer;

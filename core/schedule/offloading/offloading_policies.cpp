@@ -1,6 +1,7 @@
 // The offloading policies that decide task by task, and the rows of all offloading policies.
 #include <cmath>
 
+#include "core/io/archive/run_schema.h"
 #include "core/schedule/offloading/offloading_scheduler.h"
 #include "core/schedule/registry_row.h"
 
@@ -73,18 +74,19 @@ class NearestOffloading final : public OffloadingScheduler {
 
 void addOffloadingRows(std::vector<SchedulerRow>& rows) {
     const ParamDef energy = numberParam("energy", "0", 0, 1e4, "seconds that one joule of a device is worth");
-    rows.push_back({{"offload-local", "online: every task stays on the device from which it originates", "", {}},
+    rows.push_back({{"offload-local", "online: every task stays on the device from which it originates", "", {}, kWithSites},
                     [](const Params&) -> SchedulerPtr { return std::make_unique<LocalOffloading>(); }});
-    rows.push_back({{"offload-cloud", "online: every task that may leave its device goes to the cloud", "", {}},
+    rows.push_back({{"offload-cloud", "online: every task that may leave its device goes to the cloud", "", {}, kWithSites},
                     [](const Params&) -> SchedulerPtr { return std::make_unique<CloudOffloading>(); }});
-    rows.push_back({{"offload-nearest", "online: the nearest server that meets the task's deadline", "", {}},
+    rows.push_back({{"offload-nearest", "online: the nearest server that meets the task's deadline", "", {}, kWithSites},
                     [](const Params&) -> SchedulerPtr { return std::make_unique<NearestOffloading>(); }});
-    rows.push_back({{"offload-fastest", "online: the device or server with the least estimated time", "", {energy}},
+    rows.push_back({{"offload-fastest", "online: the device or server with the least estimated time", "", {energy}, kWithSites},
                     [](const Params& p) -> SchedulerPtr { return std::make_unique<FastestOffloading>(p.number("energy")); }});
     rows.push_back({{"offload-cut",
                      "online: a minimum cut divides the task graph between its device and a server",
                      "Stone, IEEE TSE 3(1), 1977",
-                     {energy}},
+                     {energy},
+                     kWithSites},
                     [](const Params& p) { return makeCutOffloading(p.number("energy")); }});
 }
 

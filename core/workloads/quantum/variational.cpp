@@ -4,6 +4,7 @@
 #include <numbers>
 
 #include "core/domains/quantum/quantum_job.h"
+#include "core/io/archive/run_schema.h"
 #include "core/workloads/generator.h"
 
 namespace loom {
@@ -73,7 +74,8 @@ Generator variationalGenerator() {
                    booleanParam("communication", false,
                                 "subcircuits exchange classical messages, so a wire cut multiplies the shots by 4"),
                    integerParam("subcircuits", "", 1, 201, "equal parts into which the cuts divide a circuit; 2 unless given"),
-                   timeParam("recombination", "1us", "classical time per shot to recombine the results of a cut circuit")}},
+                   timeParam("recombination", "1us", "classical time per shot to recombine the results of a cut circuit")},
+                  kWithSites},
         .buildJob = buildVariationalJob,
         .defaults = {.system = "quantum", .platform = "quantum"}};
 }

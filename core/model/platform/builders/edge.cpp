@@ -89,7 +89,7 @@ PlatformBuilder edgeBuilder() {
                    choiceParam("heterogeneity", "none", {"none", "uniform", "log-normal"},
                                "how speeds vary around their tier's, drawn from the seed"),
                    numberParam("spread", "0.3", 0, 0.99, "uniform: speed times 1 - spread to 1 + spread; log-normal: sigma"),
-                   integerParam("fogNodes", "1", 0, kMostNodes - 1, "fog nodes of a site"),
+                   integerParam("fogNodes", "1", 0, kMostNodes - 1, "fog nodes of a site").since(kWithSites),
                    speedParam("fogGpu", "", "speed of a fog node's GPU, flop/s; unset: it has none").since(kWithSlotSharing),
                    speedParam("cloudGpu", "", "speed of a cloud node's GPU, flop/s; unset: it has none").since(kWithSlotSharing)}},
         buildEdge, nullptr, /*sharesLinks=*/true};
