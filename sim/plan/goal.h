@@ -14,7 +14,7 @@ namespace loom {
 
 inline constexpr const char* kPlanEnd = "makespan";
 inline constexpr const char* kPlanAccuracy = "system.accuracy";
-// The cost is what people are paid; else by the scenario's prices, else by a price of a node for an hour, else in node-hours.
+// The cost is the run's bill. Without one, it follows from the price of a node for an hour, or else is in node-hours.
 inline constexpr const char* kPlanCost = "cost";
 // The same for a month of a steady load.
 inline constexpr const char* kPlanMonthlyCost = "monthlyCost";

@@ -232,12 +232,10 @@ void RunCache::openFor(const PlanQuestion& question) {
     for (const PlanGoal& goal : question.goals) wanted.insert(goal.measure.name);
     if (question.objective) wanted.insert(question.objective->name);
     for (const PlanMeasure& measure : question.observed) wanted.insert(measure.name);
-    wanted.insert({question.timeMeasure().name, question.costMeasure().name});
-    if (!question.byPrices) wanted.erase(kPlanMonthlyCost);
+    wanted.insert({question.timeMeasure().name, kPlanCost, question.costMeasure().name});
     wanted.erase(kPlanEnd);
-    wanted.erase(kPlanCost);
-    if (question.byPrices)
-        for (const std::string& name : question.subject->costMeasures()) wanted.insert(name);
+    if (!question.byPrices)
+        for (const char* cost : {kPlanCost, kPlanMonthlyCost}) wanted.erase(cost);
     if (std::ranges::includes(measures_, wanted) && points_.size() <= kMaxCachedPoints) return;
     measures_.assign(wanted.begin(), wanted.end());
     points_.clear();
@@ -337,14 +335,9 @@ double RunCache::value(const RunSample& sample, const PlanMeasure& measure, cons
     if (measure.isEnd()) return sample.makespan;
     if (measure.isCost() && !question.byPrices)
         return sample.nodeSeconds / 3600 * question.price * (measure.isMonthlyCost() ? kSecondsInMonth / sample.makespan : 1);
-    const auto valueOf = [&](const std::string& name) {
-        return sample.values[static_cast<std::size_t>(ranges::find(measures_, name) - measures_.begin())];
-    };
-    if (!measure.isCost()) return measure.complement ? 1 - valueOf(measure.name) : valueOf(measure.name);
-    if (measure.isMonthlyCost()) return valueOf(measure.name) * question.price;
-    double cost = 0;
-    for (const std::string& name : question.subject->costMeasures()) cost += valueOf(name);
-    return cost * question.price;
+    const double value = sample.values[static_cast<std::size_t>(ranges::find(measures_, measure.name) - measures_.begin())];
+    if (measure.isCost()) return value * question.price;
+    return measure.complement ? 1 - value : value;
 }
 
 }  // namespace loom

@@ -51,12 +51,14 @@ void readDemandsOfTasks(PlanSubject& subject, const TaskGraph& graph) {
     subject.leastCores = std::min(subject.leastCores, kMaxClusterCores);
 }
 
+bool systemPays(const Scenario& scenario) { return scenario.system != nullptr && !scenario.system->currency.empty(); }
+
 void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     if (measures.metrics().makespan > 0) subject.makespan = measures.metrics().makespan;
     subject.longestChain = measures.metrics().criticalPathSeconds;
     subject.killedJobs = jobCounts(measures.run()).killed;
     subject.ofPeople = asksPeople(*subject.file);
-    subject.priced = !subject.costMeasures().empty();
+    subject.priced = !subject.file->billing.prices.empty() || systemPays(*subject.scenario);
     if (subject.priced) subject.currency = currencyOf(*subject.scenario);
     subject.defaultGoals = defaultGoalsOf(measures);
     subject.isSteadyLoad = !subject.ofPeople && loadPeriodOf(measures).has_value();
@@ -68,13 +70,6 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
 }
 
 }  // namespace
-
-std::vector<std::string> PlanSubject::costMeasures() const {
-    std::vector<std::string> names;
-    if (!ofPeople && !file->billing.prices.empty()) names.emplace_back("cost");
-    if (scenario->system != nullptr && !scenario->system->currency.empty()) names.emplace_back("system.cost");
-    return names;
-}
 
 bool asksPeople(const ScenarioFile& file) {
     const System* system = file.system ? findSystem(file.system->name) : nullptr;
@@ -108,7 +103,7 @@ Result<PlanSubject> planSubjectOfRun(const std::shared_ptr<const ScenarioFile>& 
                       (nodeKindsOf(*scenario.platform).size() > 1 || !instanceTypesOf(scenario).empty());
     readDemandsOfTasks(subject, *scenario.graph);
     readFiguresOfRun(subject, RunMeasures(*run));
-    if ((subject.ofPeople || subject.costMeasures().size() > 1) && subject.scenario->system->currency != subject.currency)
+    if (systemPays(scenario) && subject.scenario->system->currency != subject.currency)
         return failureAt("system.currency", "the system pays in %1 and the prices are in %2; a plan needs one currency",
                          {subject.scenario->system->currency, subject.currency});
     return subject;

@@ -41,7 +41,7 @@ struct PlanSubject {
     double taskMemory = 0;                           // B, the most that a task needs
     std::size_t killedJobs = 0;                      // jobs killed at their estimate in the unchanged scenario
     bool ofPeople = false;                           // people label the items, and their pay is the cost
-    bool priced = false;                             // the scenario has prices or its system pays, so runs have costMeasures()
+    bool priced = false;                             // the scenario has prices or its system pays, so runs have a cost
     std::string currency{};                          // of those prices
     std::map<std::string, MeasureUnit> partUnits{};  // the figures of its programs and workloads
     DefaultGoals defaultGoals{};
@@ -53,9 +53,6 @@ struct PlanSubject {
     std::shared_ptr<const LogRecord> record{};  // null: simulated waits need no correction, or none is known
     Evidence evidence{};
     std::vector<RecordedRatio> recordedRatios{};  // of several Spark logs
-
-    // The metrics that add up to the cost of a run: the bill, and what its system pays.
-    [[nodiscard]] std::vector<std::string> costMeasures() const;
 };
 using PlanSubjectPtr = std::shared_ptr<const PlanSubject>;
 
