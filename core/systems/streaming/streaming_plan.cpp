@@ -192,6 +192,15 @@ void warnOfStreamLatency(StreamingPlan& plan, bool hasFailures) {
                     {op->name}));
 }
 
+// Whether a chained operator cannot take `peak` events/s, and has inherited shares that are clearly uneven.
+bool inheritsHarmfulSkew(const OperatorCapacity& capacity, double peak) {
+    constexpr double kClearSkew = 1.2;
+    const auto busiest = static_cast<std::size_t>(std::ranges::max_element(capacity.shares) - capacity.shares.begin());
+    const double share = capacity.shares[busiest];
+    return capacity.isChained && peak * share > capacity.rates[busiest] &&
+           share * static_cast<double>(capacity.shares.size()) > kClearSkew;
+}
+
 // Warns of keys that have no effect, and of jobs for which the fluid model is known to be inexact.
 void warnOfStreamOperators(const StreamJob& job, const std::vector<OperatorCapacity>& capacities, Messages& warnings) {
     const std::vector<double> peaks = job.peakRates();
@@ -214,6 +223,11 @@ void warnOfStreamOperators(const StreamJob& job, const std::vector<OperatorCapac
                 Message("streaming: '%1' has so few keys that their hashes decide its capacity; its busiest subtask gets %2 % of "
                         "the events, and other keys may give another share",
                         {op.name, formatNumber(100 * std::ranges::max(shares), 3)}));
+        if (inheritsHarmfulSkew(capacities[o], peaks[o]))
+            warnings.push_back(
+                Message("streaming: '%1' is chained to its input, whose keys overload one of its subtasks; `rebalance` would "
+                        "spread its events evenly",
+                        {op.name}));
         if (job.isExponential && op.buffer < kLeastFluidBuffer)
             warnings.push_back(
                 Message("streaming: random bursts would often fill the small buffer of '%1', so its real throughput is lower "

@@ -70,7 +70,8 @@ TEST(StatedTimes, OfCircuitsShrinkWithTheSpeedOfTheQpu) {
     const auto secondsAt = [](const std::string& speed) {
         return endOf(runOn(
             {"quantum[wait=0]", "variational[iterations=1,classical=0]"},
-            R"({"bandwidth": "1Gbps", "nodes": [{"id": "h"}, {"id": "q", "labels": ["qpu"], "speed": ")" + speed + "\"}]}"));
+            R"({"links": {"star": {"bandwidth": "1Gbps"}}, "nodes": [{"id": "h"}, {"id": "q", "labels": ["qpu"], "speed": ")" +
+                speed + "\"}]}"));
     };
     EXPECT_NEAR(secondsAt("2Gf"), secondsAt("1Gf") / 2, 0.01);
 }

@@ -62,6 +62,14 @@ TEST(SlotSharing, AChainNeedsNeitherNetworkNorBuffers) {
     EXPECT_NEAR(run->scenario->system->expected("meanLatency").value_or(0), 5e-3, 1e-9);
 }
 
+TEST(SlotSharing, AChainInheritsSkewAndSaysSo) {
+    const std::string job = "{'name': 'a', 'rate': 2000}, {'name': 'b', 'keys': 1}, {'name': 'c', 'time': '1ms'";
+    const RunPtr run = runOf("nodes=4", "", job + "}");
+    expectMetric(run, "throughput", 1000);
+    EXPECT_THAT(inEnglish(run->scenario->warnings), testing::Contains(HasSubstr("`rebalance`")));
+    expectMetric(runOf("nodes=4", "", job + ", 'rebalance': true}"), "throughput", 2000);
+}
+
 TEST(SlotSharing, ManyStarvedSubtasksStillKeepTheBottleneckBusy) {
     StreamJob job =
         *makeStreamJob({.duration = 1, .operators = {{.name = "a", .rate = 1e4}, {.name = "b"}, {.name = "c"}}}).value();
