@@ -139,10 +139,12 @@ class Trial:
         self.accepted["failures"] = failures
 
     def prices(self) -> None:
-        """The cost is the price of a node times the node time."""
+        """The nodes cost the price of a node times the node time."""
         prices = {"currency": "USD", "nodes": [{"perHour": 3600}]}
-        cost, seconds = map(float, self.text("run", {"prices": prices}, "--metric=cost", "--metric=nodeSeconds").split())
-        assert cost > 0 and math.isclose(cost, seconds)
+        metrics = ("--metric=cost", "--metric=nodeCost", "--metric=nodeSeconds")
+        cost, of_nodes, seconds = map(float, self.text("run", {"prices": prices}, *metrics).split())
+        paid = sum(item["cost"] for item in self.data("run", {"prices": prices})["bill"]["items"] if item["part"] == "system")
+        assert of_nodes > 0 and math.isclose(of_nodes, seconds) and math.isclose(cost, of_nodes + paid)
         self.accepted["prices"] = prices
 
     def autoscaling(self) -> None:

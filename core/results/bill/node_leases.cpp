@@ -4,6 +4,7 @@
 #include <span>
 
 #include "core/model/platform/gpu_cluster.h"
+#include "core/scenario/managed_nodes.h"
 #include "core/scenario/operations/recorded_stays.h"
 #include "core/systems/system.h"
 
@@ -49,6 +50,7 @@ NodeRate rateOf(const Scenario& scenario, NodeId node) {
 NodeLeases::NodeLeases(const Scenario& scenario)
     : scenario_(&scenario),
       prices_(priceListOf(scenario)),
+      isClient_(clientNodes(scenario)),
       nodes_(scenario.platform->nodeCount()),
       sums_(prices_ == nullptr ? 1 : prices_->nodes.size() + 1) {
     for (std::size_t n = 0; n < nodes_.size(); ++n) {
@@ -101,7 +103,9 @@ void NodeLeases::close(NodeId node, Time now, Reason why) {
     const Time length = now - state.since;
     if (length == Time::zero()) return;  // for example a node that is off from the start
     if (why == Reason::reclaimed && length < price.freeIfReclaimed) return;
-    if (&price == &free_ && (!scenario_->platform->computes(node) || scenario_->platform->node(node).person)) return;
+    if (&price == &free_ &&
+        (!scenario_->platform->computes(node) || scenario_->platform->node(node).person || isClient_[node.index()]))
+        return;
     const double seconds = billedLength(length, price).seconds();
     Sum& sum = sumOf(node);
     sum.seconds += seconds;

@@ -47,6 +47,7 @@ private:
     const Scenario* scenario_;
     const PriceList* prices_;  // may be null
     NodePrice free_;           // the zero rate of nodes without a price row
+    std::vector<bool> isClient_;
     std::vector<Node> nodes_;
     std::vector<Sum> sums_;  // by row; the last is of the nodes without one
     std::uint32_t nodesUp_ = 0;

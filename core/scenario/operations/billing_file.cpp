@@ -77,7 +77,13 @@ Status loadSheet(const char* key, const SheetSource& source, const std::string& 
 // them.
 bool isOfKind(const NodeInfo& node, bool isClient, const SheetNodes& kind) {
     if (node.cores == 0) return ranges::find(kind.on, node.name) != kind.on.end();
-    return kind.on.empty() ? !node.person && !isClient : !nameAnswering(node, kind.on).empty();
+    if (!isClient) return kind.on.empty() ? !node.person : !nameAnswering(node, kind.on).empty();
+    // A client inherits the region and the continent of its server, so these do not name it.
+    const NodeLocation at = locationOf(node);
+    return ranges::any_of(kind.on, [&](const std::string& word) {
+        const std::string_view name = placeOfLabel(nameAnswering(node, {word}));
+        return !name.empty() && (name == at.zone || (name != at.region && name != at.continent));
+    });
 }
 
 // The nodes selected by "spot", "gpu" or "FIRST..LAST", which their own words do not tell. Empty if there are none.
