@@ -75,7 +75,7 @@ public:
             bar = before;
         }
         std::reverse(chain.begin(), chain.end());
-        discountRepeatedWork(chain);
+        if (scenario_.file.modelRevision > ModelRevision::version18) discountRepeatedWork(chain);
         return chain;
     }
 
