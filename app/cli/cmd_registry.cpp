@@ -107,13 +107,14 @@ const char* typeName(ParamType type) {
 }
 
 ReportValue registryParamsData(const std::vector<ParamDef>& params) {
-    ReportTable table({{"name"}, {"type"}, {"default"}, {"range"}, {"choices"}, {"help"}});
+    ReportTable table({{"name"}, {"type"}, {"default"}, {"range"}, {"choices"}, {"help"}, {"mayHaveNoEffect"}});
     for (const ParamDef& param : params) {
         const bool isNumber =
             param.type == ParamType::integer || param.type == ParamType::number || param.type == ParamType::quantity;
         table.add({param.name, typeName(param.type), param.defaultValue,
                    isNumber ? ReportValue::list({param.low, param.high}) : ReportCell::absent(),
-                   param.choices.empty() ? ReportCell::absent() : param.choices, param.help});
+                   param.choices.empty() ? ReportCell::absent() : param.choices, param.help,
+                   param.whyNoEffect == nullptr ? ReportCell::absent() : ReportCell(param.whyNoEffect)});
     }
     return table.data();
 }

@@ -56,9 +56,15 @@ struct ParamDef {
     std::vector<std::string> choices;  // for choice
     Dimension dimension = Dimension::number;  // for quantity
     std::uint32_t savedFormat = 0;            // the oldest format of saved runs whose readers know it; 0: that of its row
+    const char* whyNoEffect = nullptr;
 
     [[nodiscard]] ParamDef since(std::uint32_t format) && {
         savedFormat = format;
+        return std::move(*this);
+    }
+    // Exempts the parameter from the test that changing it changes the run or its report, or gives a warning.
+    [[nodiscard]] ParamDef mayHaveNoEffect(const char* reason) && {
+        whyNoEffect = reason;
         return std::move(*this);
     }
 };

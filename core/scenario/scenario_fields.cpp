@@ -274,6 +274,7 @@ void describeScenarioWork(Fields& f, ScenarioFile& file) {
         .objects("program", file.programs, describeProgramSpec);
     f.key("search",
           "how 'clusterloom search' and 'clusterloom grade' test the programs; with it, 'run' also checks Raft and the like")
+        .mayHaveNoEffect("its members steer only search and grade")
         .presentIf(file.search != SearchSettings())
         .object("search", file.search, describeSearchSettings);
 }
@@ -284,10 +285,12 @@ void describeScenarioFile(Fields& f, ScenarioFile& file) {
     static const ScenarioFile absent;
     declareScenarioVersion(f.key("clusterloom", "version of the format"));
     f.key("name").text(file.name);
-    f.key("description").text(file.description);
+    f.key("description").mayHaveNoEffect("it is text for readers").text(file.description);
     f.key("question", "what the scenario was written to find out, with a slider and the answer; no run depends on it")
+        .mayHaveNoEffect("only sweep, plan and the window read it")
         .object("question", file.question, describeScenarioQuestion);
     f.key("translations", "name, description and question in other languages, by code such as zh")
+        .mayHaveNoEffect("it is text for readers")
         .expects(Text("an object with one member per language, such as \"zh\""))
         .map(file.translations,
              [](FieldDef& each, ScenarioWords& words) { each.object("translation", words, describeScenarioWords); });
@@ -323,7 +326,11 @@ void describeScenarioFile(Fields& f, ScenarioFile& file) {
     f.key("disks")
         .writtenIf(file.disks.inputsOnDisk || file.disks.transfers != absent.disks.transfers || file.disks.encryption > 0)
         .object("disks", file.disks, describeDiskModel);
-    f.key("real").writtenIf(file.real != absent.real).title(Text("Real run")).object("real", file.real, describeRealSpec);
+    f.key("real")
+        .mayHaveNoEffect("only real runs read it")
+        .writtenIf(file.real != absent.real)
+        .title(Text("Real run"))
+        .object("real", file.real, describeRealSpec);
     describeRecovery(f, file);
     describeStorage(f, file.storage);
     if (f.reads() && !f.has("workload") && worksWithoutWorkload(file)) file.workload = InlineWorkload{};
@@ -337,7 +344,7 @@ void describeScenarioFile(Fields& f, ScenarioFile& file) {
     describeMonitoring(f, file.monitoring);
     f.key("yourAnswers", "the answers of the person of kind 'you', in order")
         .objects("givenAnswer", file.yourAnswers, describeGivenAnswer);
-    declareCapacityQuestion(f.key("plan"), file.plan);
+    declareCapacityQuestion(f.key("plan").mayHaveNoEffect("only plans read it"), file.plan);
 }
 
 const FormatOutline& scenarioOutline() {

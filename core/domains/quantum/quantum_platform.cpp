@@ -36,7 +36,8 @@ PlatformBuilder quantumBuilder() {
               integerParam("hosts", "1", 1, 10000, "classical nodes, which share the optimiser's step"),
               integerParam("cores", "1", 1, 1024, "cores of a host"), speedParam("speed", "1Gf", "speed of a host's core"),
               bandwidthParam("bandwidth", "1Gbps",
-                             "bandwidth between a host and a QPU; it does not delay a loop, whose messages have no size"),
+                             "bandwidth between a host and a QPU; it does not delay a loop, whose messages have no size")
+                  .mayHaveNoEffect("the messages of a loop have no size"),
               latencyParam("latency", "100ms", "one-way latency between a host and a QPU")},
              kWithSites},
             buildQuantumPlatform};

@@ -347,7 +347,9 @@ void describeInlinePlatform(Fields& f, InlinePlatform& platform) {
     f.key("links")
         .writtenIf(platform.graph.has_value() || !platform.bandwidth.empty())
         .object("links", platform, describeInlineLinks);
-    f.key("positions").objects("position", platform.positions, describeInlinePosition);
+    f.key("positions")
+        .mayHaveNoEffect("only the editor reads them")
+        .objects("position", platform.positions, describeInlinePosition);
 }
 
 void declarePlatformSource(FieldDef field, PlatformSource& source) {

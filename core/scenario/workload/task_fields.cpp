@@ -78,7 +78,9 @@ void describeInlineTask(Fields& f, InlineTask& task) {
     f.key("memory", "memory that the task needs").slider(Text("memory"), kMemoryRange).quantity(task.memory, Dimension::memory);
     f.key("accelerator", "kind of device needed").text(task.accelerator);
     describeKernelTerms(f, task.terms.kernel);
-    f.key("firstItem", "first item (image, record) the task works on").whole(task.firstItem, 0, kMaxTaskItems);
+    f.key("firstItem", "first item (image, record) the task works on")
+        .mayHaveNoEffect("only the kernel of a real run reads the items")
+        .whole(task.firstItem, 0, kMaxTaskItems);
     f.key("itemCount", "number of items").whole(task.itemCount, 0, kMaxTaskItems);
     f.key("release", "the task may not start before this time from the start of the run (a job's submit time)")
         .slider(Text("release time"))

@@ -65,6 +65,7 @@ public:
             Json& property = properties[each.alias.empty() ? each.key : each.alias] = each.schema;
             if (!each.usual.is_null()) property["default"] = each.usual;
             if (*each.help != '\0') property["description"] = each.help;
+            if (each.whyNoEffect != nullptr) property["$comment"] = std::string("may have no effect: ") + each.whyNoEffect;
             if (each.alias.empty()) {
                 if (each.isRequired) schema["required"].push_back(each.key);
                 continue;
@@ -92,6 +93,7 @@ private:
         bool isRequired = false;
         Json schema = {}, usual = {};
         std::string alias = {};
+        const char* whyNoEffect = nullptr;
     };
 
     void open(FieldOptions& field) override { properties_.push_back({std::string(field.key), field.help}); }
@@ -109,6 +111,7 @@ private:
         for (const char* word : field.words)
             if (word != nullptr) addSchemaForm(schema, {{"const", word}});
         if (items_ != nullptr) return;
+        if (field.whyNoEffect != nullptr) property.whyNoEffect = field.whyNoEffect;
         property.isRequired = field.isRequired;
         if (!field.isRequired) property.usual = std::move(usual);
     }
