@@ -191,6 +191,10 @@
         <translation>公式算出 %1，仿真得到 %2。</translation>
     </message>
     <message>
+        <source>The formula and the simulation both say %1.</source>
+        <translation>公式和仿真的结果都是 %1。</translation>
+    </message>
+    <message>
         <source>The simulation says %1.</source>
         <translation>仿真结果为 %1。</translation>
     </message>
@@ -217,10 +221,6 @@
     <message>
         <source>It did not finish</source>
         <translation>没有跑完</translation>
-    </message>
-    <message>
-        <source>No kernel fits this job</source>
-        <translation>没有适合这个作业的计算程序</translation>
     </message>
     <message>
         <source>Not measured yet</source>
@@ -3455,6 +3455,10 @@
         <translation>单位 %1，按场景中的价格</translation>
     </message>
     <message>
+        <source>in node-hours</source>
+        <translation>以节点·小时计</translation>
+    </message>
+    <message>
         <source>must %1</source>
         <translation>必须%1</translation>
     </message>
@@ -3552,6 +3556,14 @@
     <message>
         <source>A crash at a stated time is not repeated on added nodes.</source>
         <translation>指定时刻的崩溃不会在新增节点上重复。</translation>
+    </message>
+    <message>
+        <source>No price was given, so costs are node-hours.</source>
+        <translation>未给出价格，因此费用以节点·小时计。</translation>
+    </message>
+    <message>
+        <source>A node costs %1 an hour.</source>
+        <translation>每个节点每小时的费用为 %1。</translation>
     </message>
     <message>
         <source>Job</source>
@@ -5177,6 +5189,10 @@
     <message>
         <source>On average %L1 nodes are up.</source>
         <translation>平均有 %L1 个节点在线。</translation>
+    </message>
+    <message>
+        <source>The accelerators are %1 busy.</source>
+        <translation>加速器的利用率为 %1。</translation>
     </message>
     <message numerus="yes">
         <source>%Ln job(s)</source>
@@ -13887,8 +13903,20 @@ every %2</source>
         <translation>变量</translation>
     </message>
     <message>
+        <source>What to try</source>
+        <translation>要尝试的配置</translation>
+    </message>
+    <message>
         <source>And also</source>
         <translation>第二变量</translation>
+    </message>
+    <message>
+        <source>What is assumed</source>
+        <translation>假设条件</translation>
+    </message>
+    <message>
+        <source>Runs within goals</source>
+        <translation>达到目标的运行</translation>
     </message>
     <message>
         <source>Nodes</source>
@@ -13927,20 +13955,12 @@ every %2</source>
         <translation>请写一个时刻，如 22:00。</translation>
     </message>
     <message>
-        <source>any time</source>
-        <translation>不限</translation>
-    </message>
-    <message>
         <source>Done by</source>
         <translation>截止时间</translation>
     </message>
     <message>
         <source>Other goals</source>
         <translation>其他目标</translation>
-    </message>
-    <message>
-        <source>Runs that meet them</source>
-        <translation>达标比例</translation>
     </message>
     <message>
         <source>Choose the</source>
@@ -14017,6 +14037,10 @@ every %2</source>
     <message>
         <source>Repair time</source>
         <translation>修复时间</translation>
+    </message>
+    <message>
+        <source>not given</source>
+        <translation>未给出</translation>
     </message>
     <message>
         <source>Metrics with limits, separated by semicolons: %1</source>

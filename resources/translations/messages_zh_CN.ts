@@ -638,6 +638,8 @@
   <translation>%1 对该节点做故障切换</translation></message>
 <message><source>%1 file %plural{size is negative and counts|sizes are negative and count}1 as unknown</source>
   <translation>%1 个文件大小为负，按未知计</translation></message>
+<message><source>%1 for the simulated period</source>
+  <translation>%1（仿真时段内）</translation></message>
 <message><source>%1 given up for the deadline</source>
   <translation>%1 个因截止时间而放弃</translation></message>
 <message><source>%1 gold items</source>
@@ -872,6 +874,8 @@
   <translation>%1 / %2</translation></message>
 <message><source>%1 of %2 %3 do not finish: %4.</source>
   <translation>仿真的 %3 中有 %1 / %2 未能完成：%4。</translation></message>
+<message><source>%1 of %2 %plural{deadline|deadlines}2 %plural{is|are}1 missed</source>
+  <translation>%2 个截止时间中有 %1 个未能满足</translation></message>
 <message><source>%1 of %2 %plural{item|items}2 labelled for %3 in %4.</source>
   <translation>%2 道题中有 %1 道得到标注，花费 %3，用时 %4。</translation></message>
 <message><source>%1 of %2 are shown; choose a row to see its neighbours.</source><comment>player</comment>
@@ -886,10 +890,14 @@
   <translation>%2 个节点中有 %1 个在计算，%3 个宕机。</translation></message>
 <message><source>%1 of %2 requests are answered.</source>
   <translation>%2 个请求中有 %1 个得到应答。</translation></message>
+<message><source>%1 of %2 requests are rejected or never answered</source>
+  <translation>%2 个请求中有 %1 个被拒绝或始终未获应答</translation></message>
 <message><source>%1 of %2 rows are shown.</source>
   <translation>共 %2 行，显示 %1 行。</translation></message>
 <message><source>%1 of %2 starts agree within %3</source>
   <translation>%2 个开始时间中有 %1 个相差不到 %3</translation></message>
+<message><source>%1 of %2 tasks %plural{is|are}1 dropped</source>
+  <translation>%2 个任务中有 %1 个被丢弃</translation></message>
 <message><source>%1 of %2 tasks finished</source>
   <translation>%2 个任务中完成了 %1 个</translation></message>
 <message><source>%1 of %2 tasks remain; %3</source>
@@ -1254,6 +1262,8 @@
   <translation>%1；最后一个在 %2 写完</translation></message>
 <message><source>%1; the system's metric is called 'system.%2'</source>
   <translation>%1；系统的这项指标名为 'system.%2'</translation></message>
+<message><source>%1; under the network model max-min, transfers share it</source>
+  <translation>%1；在网络模型 max-min 下，各传输会共享该链路</translation></message>
 <message><source>%1=%2</source>
   <translation>%1=%2</translation></message>
 <message><source>%1a machine that can run the model</source>
@@ -1456,8 +1466,8 @@
   <translation>%select{“%2”的结构未知|文件未指明模型}1，因此假定为 %3；可用“model”给出 config.json 的路径</translation></message>
 <message><source>%select{truth|model-labelled truth}1</source>
   <translation>%select{真值|真值（模型标注）}1</translation></message>
-<message><source>%select{|starts|traffic|storage|requests|electricity}1</source>
-  <translation>%select{|节点启动|流量|存储|存储请求|电费}1</translation></message>
+<message><source>%select{|starts|traffic|storage|requests|electricity|paid by the system}1</source>
+  <translation>%select{|节点启动|流量|存储|存储请求|电费|系统支付}1</translation></message>
 <message><source>%select{|weights: }1%2</source>
   <translation>%select{|weights：}1%2</translation></message>
 <message><source>%task begins on %node, where worker %other is: the master has ordered this superstep of all workers.</source>
@@ -1614,8 +1624,12 @@
   <translation>%task 已有 %1 个回答，仍无定论，至少还需要 %other 个。</translation></message>
 <message><source>%task is not needed: its operator ends with a parallelism of %1.</source>
   <translation>不需要 %task：它的算子结束时的并行度为 %1。</translation></message>
+<message><source>%task is not needed: the job ends with a highest parallelism of %1.</source>
+  <translation>不需要 %task：作业结束时的最高并行度为 %1。</translation></message>
 <message><source>%task is offered %1 after the launch of the task before it, as in the log.</source>
   <translation>%task 按日志在前一个任务启动 %1 之后才开始分配。</translation></message>
+<message><source>%task is on %node, the next node with a free core. The operators share slots, so the job needs %1.</source>
+  <translation>%task 位于 %node，这是下一个有空闲核心的节点。各算子共享槽位，所以作业需要 %1 个。</translation></message>
 <message><source>%task is open again: its decision does not stand without the answer of %node, who is banned.</source>
   <translation>%task 重新开放：%node 已被封禁，去掉其回答后原结论不再成立。</translation></message>
 <message><source>%task is placed on %node.</source>
@@ -2208,6 +2222,8 @@
   <translation>，%1 内存</translation></message>
 <message><source>, %1 of them with a wrong result that nobody noticed</source>
   <translation>，其中 %1 个的结果有错而未被发现</translation></message>
+<message><source>, %select{and|but}2 %select{in a typical run |}3%1</source>
+  <translation>，%select{而且|但是}2%select{在典型的运行中，|}3 %1</translation></message>
 <message><source>, %select{selective|full}1 recomputation</source>
   <translation>，%select{选择性|完全}1重计算</translation></message>
 <message><source>, GPUs: %1</source>
@@ -2244,6 +2260,8 @@
   <translation>，分区 '%1'</translation></message>
 <message><source>, so perhaps less than the %1 % asked for</source>
   <translation>，因此可能低于所要求的 %1%</translation></message>
+<message><source>, though %1 %select{may|would}4 cost %2 % less and do better (%3)</source>
+  <translation>，不过 %1 的费用%select{可能|}4低 %2%，效果也更好（%3）</translation></message>
 <message><source>, vocabulary %1</source>
   <translation>，词表 %1</translation></message>
 <message><source>, with a backoff of %1</source>
@@ -2428,6 +2446,8 @@
   <translation>有一个批次失败：%1</translation></message>
 <message><source>A checkpoint begins before step %1. It blocks the ranks for %2.</source>
   <translation>在第 %1 步之前开始写检查点，各进程暂停 %2。</translation></message>
+<message><source>A checkpoint expires, because it is not complete after %1.</source>
+  <translation>检查点经过 %1 仍未完成，因此超时作废。</translation></message>
 <message><source>A checkpoint is written before superstep %1: %2 have passed without one, and the best interval is %3 where saving takes %4 and failures are %5 apart.</source>
   <translation>在超步 %1 之前写检查点：已有 %2 没有保存；保存耗时 %4、故障间隔 %5 时，最佳间隔为 %3。</translation></message>
 <message><source>A checkpoint is written before superstep %1: checkpointEvery is %2.</source>
@@ -2536,6 +2556,8 @@
   <translation>回答</translation></message>
 <message><source>Any loss in the cluster within %1</source>
   <translation>%1 内集群中发生丢失</translation></message>
+<message><source>Assumed: a GPU costs %1 %2 an hour%hint{; --price gives yours}.</source>
+  <translation>假设：每个 GPU 每小时的费用为 %1 %2%hint{；可用 --price 给出实际价格}。</translation></message>
 <message><source>Assumed: all experts get equally many tokens.</source>
   <translation>假设：所有专家分到的词元一样多。</translation></message>
 <message><source>Assumed: all logs are of the same job on the same data.</source>
@@ -2762,8 +2784,8 @@
   <translation>检查</translation></message>
 <message><source>Checksums</source>
   <translation>校验和</translation></message>
-<message><source>Choose %select{edge boxes|the cloud|both edge boxes and the cloud|%2}1.</source>
-  <translation>应选择%select{边缘服务器|云|边缘服务器与云并用|“%2”}1。</translation></message>
+<message><source>Choose %select{edge boxes|the cloud|both edge boxes and the cloud|%2}1</source>
+  <translation>应选择%select{边缘服务器|云|边缘服务器与云并用|“%2”}1</translation></message>
 <message><source>Chosen at %1 by the rule for plans that lose a node: %2.</source><comment>player</comment>
   <translation>调度方案失去节点后，在 %1 按恢复规则选定：%2。</translation></message>
 <message><source>Chosen at %1 by the rule: %2.</source><comment>player</comment>
@@ -3310,20 +3332,22 @@
   <translation>没有找到满足目标（%1）的配置。最接近的配置%2：%3。</translation></message>
 <message><source>No decision is recorded for this attempt.</source><comment>player</comment>
   <translation>这次尝试没有决策记录。</translation></message>
-<message><source>No deployment that was tried meets the goals.</source>
-  <translation>试过的部署方式都达不到目标。</translation></message>
+<message><source>No deployment that was tried can %1</source>
+  <translation>尝试过的部署方式都不能做到 %1</translation></message>
 <message><source>No event has reached a sink.</source>
   <translation>还没有事件到达输出端。</translation></message>
 <message><source>No formula is known for the programs of this scenario.</source>
   <translation>本场景的程序没有已知的公式。</translation></message>
 <message><source>No formula is known for this job under its system.</source>
   <translation>这个作业在该系统下没有已知的公式。</translation></message>
-<message><source>No goal was given, so this is for --goal '%1'.</source>
-  <translation>没有给出目标，因此这里按 --goal '%1' 计算。</translation></message>
+<message><source>No goal was given, so this assumes %hint{--goal }'%1'.</source>
+  <translation>未给出目标，因此假设目标为“%1”。</translation></message>
 <message><source>No ground truth is given, so accuracies are estimates. The three methods differ on %1 of %2 %plural{item|items}2.</source>
   <translation>没有给出真值，正确率是估计值。三种方法在 %2 道题中的 %1 道上不一致。</translation></message>
 <message><source>No item has two answers, so workers cannot be compared.</source>
   <translation>没有一道题有两个回答，无法比较标注员。</translation></message>
+<message><source>No link joins %1 and %2 directly. Name a link, or say “%1 cannot reach %2”.</source>
+  <translation>%1 和 %2 之间没有直连链路。请指定链路名称，或写“%1 与 %2 失联”。</translation></message>
 <message><source>No message was sent and nothing was checked. Clients send requests only if you name their 'workload'.</source>
   <translation>没有发送任何消息，也没有进行任何检查。只有用“workload”指定了工作负载，客户端才会发送请求。</translation></message>
 <message><source>No number of nodes can run the job: a task needs %1 of memory.</source>
@@ -4292,6 +4316,8 @@
   <translation>真值是模型标注，所以正确的意思是与该模型一致。</translation></message>
 <message><source>The whole job restarts, because %task has failed on %node.</source>
   <translation>%task 在 %node 上失败，整个作业因此重启。</translation></message>
+<message><source>The whole job restarts, because more checkpoints have expired in a row than it tolerates.</source>
+  <translation>连续超时的检查点超过了容许的数量，整个作业重启。</translation></message>
 <message><source>The work begins %1, %2 before the deadline.</source>
   <translation>工作从%1 开始，距截止 %2。</translation></message>
 <message><source>The worker is a rank of </source>
@@ -4394,6 +4420,8 @@
   <translation>跳到结尾</translation></message>
 <message><source>To the start</source><comment>player</comment>
   <translation>回到开头</translation></message>
+<message><source>Today's cluster is assumed to have %1 %plural{node|nodes}1, with %2 %plural{core|cores}2 in all.</source>
+  <translation>假设现有集群有 %1 个节点，共 %2 个核心。</translation></message>
 <message><source>Too many attempts or lanes to draw one by one: the darker, the busier the nodes of the row were.</source>
   <translation>尝试或槽位太多，无法逐条绘制：颜色越深，该行的节点越忙。</translation></message>
 <message><source>Training diverges: the loss has grown from %3 to %2 by update %1. The rate is too large for this model, or for gradients so stale.</source>
@@ -4636,6 +4664,8 @@
   <translation>Wifi 区域要在属性 'access_point' 中指明它的一台主机或路由器，写的是 '%1'</translation></message>
 <message><source>a backbone cannot be SPLITDUPLEX</source>
   <translation>主干不能是 SPLITDUPLEX</translation></message>
+<message><source>a backlog of %1 events is left when the input ends</source>
+  <translation>输入结束时仍积压 %1 个事件</translation></message>
 <message><source>a batch must take some time; give 'work', 'time' or 'batchTime'</source>
   <translation>一个批次的耗时不能为零；请给出“work”、“time”或“batchTime”</translation></message>
 <message><source>a batch of %1 leaves some of the %2 workers without a sample; raise the workload's `batch`, or take fewer `workers`</source>
@@ -4972,6 +5002,8 @@
   <translation>规划会自行选择种子；第一个是场景的种子</translation></message>
 <message><source>a plan for a crowd minimises a metric, such as cost or end</source>
   <translation>对人员做规划时，要最小化的应是一个指标，如 cost 或 end</translation></message>
+<message><source>a plan has a monthly cost only for requests of devices, streams and job queues; use 'cost'</source>
+  <translation>只有设备请求、数据流和作业队列的规划才有每月费用；请使用“cost”</translation></message>
 <message><source>a platform</source>
   <translation>平台</translation></message>
 <message><source>a platform has at most %1 computing nodes</source>
@@ -4980,6 +5012,8 @@
   <translation>一个平台只能有一个最外层区域</translation></message>
 <message><source>a platform; it is given with --platform</source>
   <translation>平台；请用 --platform 给出</translation></message>
+<message><source>a privacy rule is broken</source>
+  <translation>违反了一条隐私规则</translation></message>
 <message><source>a probe ends before its timeout: timeout must not be above probe</source>
   <translation>探测在超时之前就已结束：timeout 不能大于 probe</translation></message>
 <message><source>a process computes</source><comment>player</comment>
@@ -5034,6 +5068,8 @@
   <translation>某个进程发来了无法读取的结果</translation></message>
 <message><source>a rank may split %1 times at most</source>
   <translation>一个进程最多只能划分通信域 %1 次</translation></message>
+<message><source>a rate has no effect, because no task has operations of the class '%1'%2</source>
+  <translation>有一项速率不起作用，因为没有任务包含“%1”类运算%2</translation></message>
 <message><source>a read</source>
   <translation>一次读取</translation></message>
 <message><source>a read from a file system</source>
@@ -5626,6 +5662,8 @@
   <translation>任意进程</translation></message>
 <message><source>any region</source>
   <translation>任意区域</translation></message>
+<message><source>applies neither to a source nor with 'keys'</source>
+  <translation>不适用于数据源，也不能与 'keys' 同用</translation></message>
 <message><source>applies only to a source</source>
   <translation>只适用于数据源</translation></message>
 <message><source>applies only to a source or a shuffle; '%1' inherits the partitions of its parents</source>
@@ -5650,6 +5688,8 @@
   <translation>该工作负载转为 MapReduce 作业后超过 %1 个任务；增大输入分片或 'block' 可减少任务数</translation></message>
 <message><source>as found</source>
   <translation>发现时</translation></message>
+<message><source>as in the version that saved the run, executors keep their recorded lifetimes despite the autoscaler</source>
+  <translation>与保存这次运行的版本一致，即使有自动伸缩器，执行器仍按记录的时间加入和退出</translation></message>
 <message><source>as last of all</source>
   <translation>作为最后到达者</translation></message>
 <message><source>as plan() of %1 decides%select{|; gaps included}2</source>
@@ -6072,6 +6112,10 @@
   <translation>按规则写的检查点位于所有进程共有的循环的迭代之间，而这个程序没有这样的循环</translation></message>
 <message><source>checkpoints by formula</source>
   <translation>按公式计算的检查点</translation></message>
+<message><source>checkpoints expire, because they take longer than %1</source>
+  <translation>检查点用时超过 %1，因而超时作废</translation></message>
+<message><source>checkpoints expired</source>
+  <translation>超时的检查点</translation></message>
 <message><source>checkpoints that cost nothing</source>
   <translation>写检查点不花时间</translation></message>
 <message><source>checkpoints, and nodes that crash at random and come back or have spares</source>
@@ -8056,6 +8100,8 @@
   <translation>个月</translation></message>
 <message><source>month</source><comment>the simulated</comment>
   <translation>这个月</translation></message>
+<message><source>monthly cost</source>
+  <translation>每月费用</translation></message>
 <message><source>months</source><comment>many runs</comment>
   <translation>月份</translation></message>
 <message><source>months in %1 differ in length; write days: 30 d</source>
@@ -8884,6 +8930,8 @@
   <translation>一个处理函数最多发送和显示 %1 MB</translation></message>
 <message><source>one in five turns spammer</source>
   <translation>五分之一的人改为乱答</translation></message>
+<message><source>one key brings the operator '%1' more events than a subtask can process</source>
+  <translation>单个键给算子 '%1' 带来的事件超过了一个实例的处理能力</translation></message>
 <message><source>one of lowest priority</source>
   <translation>优先级最低的任务</translation></message>
 <message><source>one of the images that are read</source>
@@ -9058,6 +9106,8 @@
   <translation>部分</translation></message>
 <message><source>part</source><comment>training</comment>
   <translation>项目</translation></message>
+<message><source>part %1 of the rolled log is missing, and with it the jobs and tasks that it recorded</source>
+  <translation>滚动日志缺少第 %1 部分，其中记录的作业和任务也随之缺失</translation></message>
 <message><source>part of an optimal schedule, proved after %1</source>
   <translation>属于已证明最短的调度方案，查看了 %1</translation></message>
 <message><source>part of the best heuristic schedule, as the graph is too large to search</source>
@@ -9212,6 +9262,8 @@
   <translation>接收功率（W）</translation></message>
 <message><source>power to send (W)</source>
   <translation>发送功率（W）</translation></message>
+<message><source>power: devices such as '%1' draw nothing, unless a row or 'edgeDevices' names them</source>
+  <translation>power：“%1”等设备不计功耗，除非某一行或“edgeDevices”指定了它们</translation></message>
 <message><source>power: mean, peak</source>
   <translation>功率：平均、峰值</translation></message>
 <message><source>power: node '%1' has no watts for its GPUs or other devices, so they draw nothing; state 'devicePeak'</source>
@@ -9248,16 +9300,24 @@
   <translation>价格（%hint{--prices 或}键“prices”）以及计费项目的记录</translation></message>
 <message><source>prices and a served language model</source>
   <translation>价格和一个提供推理服务的语言模型</translation></message>
+<message><source>prices and a steady load, such as requests, a stream or a job queue</source>
+  <translation>价格和持续的负载，例如请求、数据流或作业队列</translation></message>
 <message><source>prices, all records and an answered request of a device</source>
   <translation>价格、完整记录和已应答的设备请求</translation></message>
 <message><source>prices, and all that privacyDelay needs</source>
   <translation>价格，以及 privacyDelay 所需的全部条件</translation></message>
 <message><source>prices: electricity is not on the bill without the key 'power'</source>
   <translation>prices：没有键 'power' 时，电费不计入账单</translation></message>
+<message><source>prices: no row of 'traffic' is for data from '%1' to '%2', so this egress costs nothing</source>
+  <translation>prices：“traffic”中没有适用于从“%1”到“%2”的数据的行，因此这部分出站流量不计费</translation></message>
 <message><source>prices: node '%1' has no price for its GPUs or other devices, so they cost nothing; state 'perDeviceHour'</source>
   <translation>prices：节点 '%1' 的 GPU 或其他设备没有价格，因此不产生费用；请写明 'perDeviceHour'</translation></message>
 <message><source>prices: node '%1' has only a price for devices, and no device, so it costs nothing; state 'perHour'</source>
   <translation>prices：节点 '%1' 只有设备的价格，却没有设备，因此不产生费用；请写明 'perHour'</translation></message>
+<message><source>prices: the example has no price for the GPU of node '%1', and assumes %2 %3 an hour</source>
+  <translation>prices：示例中没有节点“%1”的 GPU 的价格，假设为每小时 %2 %3</translation></message>
+<message><source>prices: they are in %1 and the system pays in %2, so the bill leaves out system.cost; set system.currency</source>
+  <translation>prices：价格以 %1 计，而系统以 %2 支付，因此账单不含 system.cost；请设置 system.currency</translation></message>
 <message><source>printed %1 without ending the line; print a newline and flush after each message</source>
   <translation>输出了 %1，但没有换行；请在每条消息后换行并刷新缓冲区</translation></message>
 <message><source>printed %1, which %2</source>
@@ -9592,6 +9652,8 @@
   <translation>批次中的请求</translation></message>
 <message><source>requests need %select{a column or key such as 'arrival'|columns or keys such as 'arrival', 'prompt_tokens' and 'output_tokens'}1</source>
   <translation>请求需要%select{“arrival”|“arrival”、“prompt_tokens”和“output_tokens”}1这样的列或键</translation></message>
+<message><source>requests pile up, because %1 arrive a second and %2 are answered</source>
+  <translation>请求不断积压，因为每秒到达 %1 个，却只应答 %2 个</translation></message>
 <message><source>requests to steal</source>
   <translation>窃取请求</translation></message>
 <message><source>requests waiting</source>
@@ -10162,6 +10224,8 @@
   <translation>状态</translation></message>
 <message><source>state saved</source>
   <translation>保存状态</translation></message>
+<message><source>stated times follow the version that saved the run; in a new scenario they refer to a fixed speed, and faster nodes shorten them</source>
+  <translation>给定的时间沿用保存该运行的版本的含义；在新场景中，它们以固定速度为基准，节点越快用时越短</translation></message>
 <message><source>statement</source>
   <translation>语句</translation></message>
 <message><source>states a serial fraction and a table of efficiencies</source>
@@ -10212,12 +10276,20 @@
   <translation>结束时的存储量</translation></message>
 <message><source>storing output</source>
   <translation>写出结果</translation></message>
+<message><source>streaming: '%1' has so few keys that their hashes decide its capacity; its busiest subtask gets %2 % of the events, and other keys may give another share</source>
+  <translation>streaming：'%1' 的键很少，处理能力取决于它们的哈希值；最忙的实例分到 %2% 的事件，换一组键，比例可能不同</translation></message>
+<message><source>streaming: '%1' is chained to its input, whose keys overload one of its subtasks; `rebalance` would spread its events evenly</source>
+  <translation>streaming：'%1' 与其输入组成算子链，输入的键使它的一个实例过载；`rebalance` 可以均匀分配它的事件</translation></message>
 <message><source>streaming: '%1' would need more than thirty years for its events</source>
   <translation>streaming：“%1”处理完它的事件需要三十年以上</translation></message>
 <message><source>streaming: `%1` has no effect without an `autoscaler`</source>
   <translation>streaming：没有 `autoscaler` 时，`%1` 不起作用</translation></message>
 <message><source>streaming: `checkpointPause` must be shorter than `checkpointInterval`</source>
   <translation>streaming：`checkpointPause` 必须短于 `checkpointInterval`</translation></message>
+<message><source>streaming: `keyGroups` has no effect, because no operator has `keys`</source>
+  <translation>streaming：没有算子设置 `keys`，所以 `keyGroups` 不起作用</translation></message>
+<message><source>streaming: a checkpoint needs %1 and expires after %2; spread the state over more nodes, or raise `stateBandwidth` or `checkpointTimeout`</source>
+  <translation>streaming：一个检查点需要 %1，但 %2 后就会超时；请把状态分散到更多节点，或调高 `stateBandwidth` 或 `checkpointTimeout`</translation></message>
 <message><source>streaming: a run of %1 would have more than %2 checkpoints; lengthen `checkpointInterval`</source>
   <translation>streaming：长达 %1 的运行将有超过 %2 个检查点；请加大 `checkpointInterval`</translation></message>
 <message><source>streaming: latency and throughput may be more than 3 % off, because events of several sources compete for the full buffers of '%1'</source>
@@ -10236,10 +10308,18 @@
   <translation>streaming：没有 `swing` 时，“%1”的 `period` 不起作用</translation></message>
 <message><source>streaming: the duration may hold at most %1 of the autoscaler's `window`</source>
   <translation>streaming：持续时间最多包含 %1 个自动伸缩器的 `window`</translation></message>
+<message><source>streaming: the job follows the model of the version that saved the run, which has no slot sharing, key groups, or timeouts of buffers and checkpoints; a new scenario has them</source>
+  <translation>streaming：作业沿用保存该运行的版本的模型，其中没有槽位共享、键组以及缓冲区和检查点的超时；新场景包含这些机制</translation></message>
 <message><source>streaming: the job has %1 subtasks, which need a core each, and the cluster has only %2</source>
   <translation>streaming：作业有 %1 个实例，各需一个核心，而集群只有 %2 个核心</translation></message>
+<message><source>streaming: the job's highest parallelism needs %1 slots with a core each, and the cluster has only %2</source>
+  <translation>streaming：作业的最高并行度需要 %1 个槽位，各占一个核心，而集群只有 %2 个</translation></message>
 <message><source>streaming: the network may limit '%1' more than in reality, because the model divides links by the mean traffic of the sources</source>
   <translation>streaming：模型按各数据源的平均流量划分链路，因此网络对“%1”的限制可能比实际更大</translation></message>
+<message><source>streaming: the parallelism of '%1' is higher than the number of `keyGroups`</source>
+  <translation>streaming：'%1' 的并行度超过了键组数 `keyGroups`</translation></message>
+<message><source>streaming: throughput under a backlog may be more than 3 % off, because events of several sources compete for the cores of '%1'</source>
+  <translation>streaming：多个数据源的事件争用 '%1' 的核心，有积压时吞吐量的误差可能超过 3%</translation></message>
 <message><source>streaming: with a `checkpointInterval` of 0, `checkpointPause` applies only to rescaling</source>
   <translation>streaming：`checkpointInterval` 为 0 时，`checkpointPause` 只在调整并行度时起作用</translation></message>
 <message><source>streams</source><comment>of a device</comment>
@@ -10382,8 +10462,8 @@
   <translation>任务 '%1' 没有在节点 '%2' 上的运行时间</translation></message>
 <message><source>task '%1' names %select{child|parent}2 '%3', which does not exist</source>
   <translation>任务 '%1' 的%select{后继|前驱}2 '%3' 不存在</translation></message>
-<message><source>task '%1' needs %2 cores of one node, but a worker has one; run as many workers as the platform has slots, shaped</source>
-  <translation>任务 '%1' 需要同一节点的 %2 个核心，而一个工作线程只有一个；请让工作线程数等于平台的槽位数，并启用 shaped</translation></message>
+<message><source>task '%1' needs %2 cores of one node, but a worker thread has one%hint{; set real.shaped=true, and as many workers as the cluster has cores}</source>
+  <translation>任务“%1”需要同一节点的 %2 个核心，但一个工作线程只有一个核心%hint{；请设置 real.shaped=true，并使工作线程数等于集群的核心数}</translation></message>
 <message><source>task '%1' needs either 'work' or 'runtimes'</source>
   <translation>任务 '%1' 需要 'work' 和 'runtimes' 二者之一</translation></message>
 <message><source>task '%1' runs on node '%2' without an enclave (privacy.rules[%3])</source>
@@ -10598,6 +10678,10 @@
   <translation>自动扩缩容最多只能有一个副本；上限由 `replicas` 和平台决定</translation></message>
 <message><source>the autoscaler starts and stops people as if they were machines; name the machines in its 'nodes', or write nodes=people if you intend this</source>
   <translation>自动伸缩器会把人员当作机器来启停；请在它的 'nodes' 中指明机器，若确有此意则写 nodes=people</translation></message>
+<message><source>the backlog grows, and with it the mean wait from %1 to %2</source>
+  <translation>积压不断增加，平均等待时间从 %1 升至 %2</translation></message>
+<message><source>the backlog grows, because %1</source>
+  <translation>积压不断增长，因为%1</translation></message>
 <message><source>the bandwidth must be positive</source>
   <translation>带宽必须为正数</translation></message>
 <message><source>the bandwidth of link '%1' must be positive and finite</source>
@@ -10618,6 +10702,8 @@
   <translation>基准测试测量的是 '%1'，而规划针对的是权重为 %3 的 %2；请给出相同的模型和量化方式</translation></message>
 <message><source>the benchmark: %1</source>
   <translation>基准测试：%1</translation></message>
+<message><source>the bill follows the rules of the version that saved the run; a new scenario has today's rules</source>
+  <translation>账单沿用保存该运行的版本的规则；新场景使用当前规则</translation></message>
 <message><source>the bill includes nodes that no replica uses</source>
   <translation>账单包含未被任何副本使用的节点</translation></message>
 <message><source>the bill needs --record %1</source>
@@ -10704,6 +10790,8 @@
   <translation>其主节点的延迟是系统的参数</translation></message>
 <message><source>the device '%1' moves to another region, but for the privacy rules it stays in its first one</source>
   <translation>设备“%1”会移动到另一个区域，但隐私规则仍把它算在最初的区域</translation></message>
+<message><source>the devices would make %1 handovers, and at most %2 are accepted; raise 'dwell', shorten the run, or set 'handover' to 0</source>
+  <translation>设备将切换 %1 次，而最多允许 %2 次；请增大“dwell”、缩短运行，或把“handover”设为 0</translation></message>
 <message><source>the difference lies in running, not in waiting</source>
   <translation>差异出在运行，而不在等待</translation></message>
 <message><source>the difference lies in waiting, not in running</source>
@@ -10858,6 +10946,8 @@
   <translation>公式未计入 %1</translation></message>
 <message><source>the formula leaves out that further answers wait for earlier ones</source>
   <translation>公式没有考虑追加的回答要等先前的回答</translation></message>
+<message><source>the formula leaves out the delays that the failure plan adds to messages</source>
+  <translation>公式没有计入故障设置给消息增加的延迟</translation></message>
 <message><source>the formula leaves out the failure plan</source>
   <translation>公式没有考虑故障设置</translation></message>
 <message><source>the formula leaves out those who deserve a ban, with their cost, and bans nobody else</source>
@@ -10986,6 +11076,8 @@
   <translation>作业的调度池只在 spark[mode=fair] 下起作用</translation></message>
 <message><source>the jobs of the log fit on '%1'</source>
   <translation>日志中的作业可以放进 '%1'</translation></message>
+<message><source>the jobs of this log keep their recorded submission times; to predict another cluster, use the system 'spark', under which each job follows the earlier ones</source>
+  <translation>此日志中的作业保持记录的提交时间；要预测其他集群，请使用系统“spark”，其中每个作业都接在先前的作业之后</translation></message>
 <message><source>the kernel gives no answers</source>
   <translation>计算程序没有给出答案</translation></message>
 <message><source>the key %1 must be in double quotes</source>
@@ -11042,6 +11134,8 @@
   <translation>就整课而言，%1；最慢的运行是 %2</translation></message>
 <message><source>the line is not a complete record of Grid Engine's accounting</source>
   <translation>这一行不是完整的 Grid Engine 记账记录</translation></message>
+<message><source>the link '%1' is overloaded, as it carried %2 times what its bandwidth allows</source>
+  <translation>链路“%1”过载，传输量是其带宽所允许的 %2 倍</translation></message>
 <message><source>the link of a Wifi zone has the sharing_policy WIFI</source>
   <translation>Wifi 区域中链路的 sharing_policy 必须是 WIFI</translation></message>
 <message><source>the links of a cluster with sharing_policy FATPIPE are read as SHARED, as SimGrid 3.32 does</source>
@@ -11106,6 +11200,8 @@
   <translation>模型必须以大小和用时给出；请使用工作负载“training”</translation></message>
 <message><source>the model votes</source>
   <translation>模型参与投票</translation></message>
+<message><source>the model's times are taken to hold at %1, so a node of %2 shortens them; if they were measured on such a node, give the workload that 'speed'</source>
+  <translation>模型的用时以 %1 为基准，因此在 %2 的节点上会缩短；如果它们就是在这种节点上测得的，请把工作负载的 'speed' 设为该速度</translation></message>
 <message><source>the modifier '@' is not supported; use 'offset'</source>
   <translation>不支持修饰符 '@'；请用 'offset'</translation></message>
 <message><source>the name %1 is also in %2; both are counted</source>
@@ -11136,6 +11232,8 @@
   <translation>连不上 NameNode，或连不上足够多的数据节点</translation></message>
 <message><source>the names of all files and blocks take %1, more than the memory of node %2</source>
   <translation>所有文件和数据块的名称共占 %1，超过了节点 %2 的内存</translation></message>
+<message><source>the network before the operator '%1' is the bottleneck</source>
+  <translation>算子 '%1' 之前的网络是瓶颈</translation></message>
 <message><source>the network gives %1 scores; 2 to 100000 classes are accepted</source>
   <translation>网络给出 %1 个分数；只接受 2 到 100000 个类别</translation></message>
 <message><source>the network is partitioned permanently, and processes such as '%1' have sent %2 messages without progress; give the partition a 'duration', or the run a time limit ("until")</source>
@@ -11200,6 +11298,10 @@
   <translation>试验次数必须在 1 到 %1 之间</translation></message>
 <message><source>the objects may not fit into the store of %1, which has no disk: spilling takes no time there</source>
   <translation>%1 的对象存储可能放不下这些对象，而该节点没有磁盘：在那里溢写不花时间</translation></message>
+<message><source>the operator '%1' is limited by its stated parallelism of %2, where %3%select{| for all operators}4 would do</source>
+  <translation>算子 '%1' 受限于给定的并行度 %2，%select{|所有算子都}4改为 %3 即可</translation></message>
+<message><source>the operator '%1' is the bottleneck</source>
+  <translation>算子 '%1' 是瓶颈</translation></message>
 <message><source>the optimiser</source>
   <translation>优化器</translation></message>
 <message><source>the output of task '%1'</source>
@@ -11290,6 +11392,8 @@
   <translation>进程“%1”等待的事件永远不会发生</translation></message>
 <message><source>the profile holds no point</source>
   <translation>变化曲线中没有数据点</translation></message>
+<message><source>the program '%1' breaks the rule '%2'</source>
+  <translation>程序“%1”违反了规则“%2”</translation></message>
 <message><source>the program declares no metric '%1' that takes samples</source>
   <translation>程序没有声明可接收样本的指标“%1”</translation></message>
 <message><source>the program has more than 4,000,000 tasks</source>
@@ -11458,6 +11562,8 @@
   <translation>运行 %1 还没有执行</translation></message>
 <message><source>the run begins at %1 of the log; 'begins' with a date chooses another time</source>
   <translation>运行从日志中的 %1 开始；给 'begins' 指定日期可另选时间</translation></message>
+<message><source>the run could not be examined: %1</source>
+  <translation>无法检查这次运行：%1</translation></message>
 <message><source>the run did not complete</source>
   <translation>运行未完成</translation></message>
 <message><source>the run did not end within %1 s</source>
@@ -11598,8 +11704,8 @@
   <translation>存储节点不存在</translation></message>
 <message><source>the store is empty: it lists no 'files', and the workflow has nothing that 'inputs' or 'outputs' would put there</source>
   <translation>存储是空的：它没有列出 'files'，工作流中也没有会由 'inputs' 或 'outputs' 放入的内容</translation></message>
-<message><source>the stream job has failed more often than `maxRestarts` allows (%1)</source>
-  <translation>流作业的失败次数超过了 `maxRestarts` 的限制（%1）</translation></message>
+<message><source>the stream job has failed more often than `maxRestarts` allows (%1)%select{|; its checkpoints take longer than `checkpointTimeout`}2</source>
+  <translation>流作业的失败次数超过了 `maxRestarts` 的限制（%1）%select{|；其检查点的用时超过了 `checkpointTimeout`}2</translation></message>
 <message><source>the stream job has restarted %1 times</source>
   <translation>流作业已重启 %1 次</translation></message>
 <message><source>the stream job has waited for cores for longer than `resourceTimeout`</source>
@@ -13140,6 +13246,8 @@
   <translation>量子线路与经典优化器的混合循环，如 VQE 和 QAOA</translation></message>
 <message><source>a hybrid loop on quantum processors (QPUs) that are shared with other tenants</source>
   <translation>在与其他租户共享的量子处理器（QPU）上运行混合循环</translation></message>
+<message><source>a kind of accelerator, such as gpu, that can do the work in place of a core</source>
+  <translation>可代替核心完成计算的加速器类别，如 gpu</translation></message>
 <message><source>a known shape, which the other parameters change; own is like GPT's</source>
   <translation>已知的模型结构，可由其他参数修改；own 与 GPT 相仿</translation></message>
 <message><source>a larger message waits for its receive; unset: 128 KiB, with Open MPI 64 KiB and on one node 4 KiB, with NCCL 0</source>
@@ -13188,6 +13296,8 @@
   <translation>供其他程序使用的服务：最终一致、以最后写入为准的键值存储</translation></message>
 <message><source>a set number of nodes at stated hours of the week, and the minimum at other times</source>
   <translation>在一周的指定时段保持指定的节点数，其余时间保持下限</translation></message>
+<message><source>a slot holds one subtask of every operator; otherwise each subtask takes a core</source>
+  <translation>一个槽位容纳每个算子的一个实例；否则每个实例各占一个核心</translation></message>
 <message><source>a small model that really learns in the steps of the timed one</source>
   <translation>随计时模型的训练步真正学习的小模型</translation></message>
 <message><source>a standby: its nodes replace the cores of the other nodes while those are down</source>
@@ -13516,6 +13626,8 @@
   <translation>检查点间隔</translation></message>
 <message><source>checkpoints much shorter than M</source>
   <translation>检查点远短于 M</translation></message>
+<message><source>checkpoints that may expire in a row before the job restarts</source>
+  <translation>作业重启前容许连续超时的检查点数</translation></message>
 <message><source>children of a vertex in a tree</source>
   <translation>树中每个顶点的子顶点数</translation></message>
 <message><source>children;parents;cables of the levels, as 4x4;1x2;1x2; replaces k</source>
@@ -13900,6 +14012,8 @@
   <translation>梯度按固定大小分桶传输、全部放入一个桶，或逐层传输</translation></message>
 <message><source>group or label of the nodes that hold records; unset: all but the server</source>
   <translation>持有数据的节点的分组或标签；未设置：服务器以外的所有节点</translation></message>
+<message><source>groups into which keys are hashed: pipeline.max-parallelism; unset: at least 128; 0: keys are dealt out in turn</source>
+  <translation>键经哈希后分入的键组数：pipeline.max-parallelism；未设置：至少 128；0：轮流分配各键</translation></message>
 <message><source>groups of chassis of routers; every two groups share one long cable; minimal routes</source>
   <translation>路由器装在机箱里，若干机箱为一组；任意两组之间有一条长链路；按最短路径路由</translation></message>
 <message><source>groups of chunks with a mean of their own</source>
@@ -14210,6 +14324,8 @@
   <translation>空闲副本为凑满一批而让请求等待的最长时间，秒</translation></message>
 <message><source>longest time in doubt</source>
   <translation>处于不确定状态的最长时间</translation></message>
+<message><source>longest wait of an event in a network buffer: execution.buffer-timeout</source>
+  <translation>事件在网络缓冲区中的最长等待时间：execution.buffer-timeout</translation></message>
 <message><source>lower bound: restricted work spread over the cores that may do it</source>
   <translation>下界：受限的工作分摊到允许的核心上</translation></message>
 <message><source>makes the autoscaler add or remove nodes</source>
@@ -14984,8 +15100,8 @@
   <translation>负载按多少个服务台计算</translation></message>
 <message><source>servers under one leaf switch</source>
   <translation>一台叶交换机下的服务器数</translation></message>
-<message><source>service time of an event at the keyed operator</source>
-  <translation>按键分区的算子处理一个事件的服务时间</translation></message>
+<message><source>service time of an event at the keyed operator, on a core of 1 Gflop/s</source>
+  <translation>按键分区的算子在 1 Gflop/s 的核心上处理一个事件的服务时间</translation></message>
 <message><source>sessionLimit</source>
   <translation>会话时限</translation></message>
 <message><source>sets what is not given: 2022.8 has saturation inf and steals every 100 ms</source>
@@ -15192,12 +15308,16 @@
   <translation>speculation=remaining：map 或 reduce 只剩多大比例时开始推测执行</translation></message>
 <message><source>speculative execution: for all that remain near the end (Google), for those 20 % behind (Hadoop 1), or by estimated gain (Hadoop 2 and 3); true: the version's rule</source>
   <translation>推测执行：针对临近结束时的所有剩余任务（Google），针对落后 20% 的任务（Hadoop 1），或按预计收益（Hadoop 2 和 3）；true：该版本的规则</translation></message>
+<message><source>speed of a cloud node's GPU, flop/s; unset: it has none</source>
+  <translation>云节点 GPU 的速度，flop/s；不设置则没有 GPU</translation></message>
 <message><source>speed of a cloud node's core, flop/s</source>
   <translation>云节点每个核心的速度，flop/s</translation></message>
 <message><source>speed of a core that the run times refer to, flop/s</source>
   <translation>运行时间按多快的核心计算，flop/s</translation></message>
 <message><source>speed of a device's core, flop/s</source>
   <translation>设备每个核心的速度，flop/s</translation></message>
+<message><source>speed of a fog node's GPU, flop/s; unset: it has none</source>
+  <translation>雾节点 GPU 的速度，flop/s；不设置则没有 GPU</translation></message>
 <message><source>speed of a fog node's core, flop/s</source>
   <translation>雾节点每个核心的速度，flop/s</translation></message>
 <message><source>speed of a host's core</source>
@@ -15210,6 +15330,8 @@
   <translation>每个核心的速度，flop/s</translation></message>
 <message><source>speed of one gpu, flop/s</source>
   <translation>每个 gpu 的速度，flop/s</translation></message>
+<message><source>speed of the node to which the times refer; empty = 1 Gflop/s, or the peak of the cluster's type of GPU</source>
+  <translation>各项用时所对应的节点速度；留空 = 1 Gflop/s，或集群所用 GPU 型号的峰值</translation></message>
 <message><source>speeds of the nodes in order, separated by ';' and repeated as needed; replaces speed</source>
   <translation>各节点依次的速度，以 ';' 分隔，不够时循环使用；取代 speed</translation></message>
 <message><source>spine switches</source>
@@ -15290,8 +15412,8 @@
   <translation>严格可串行化</translation></message>
 <message><source>subcircuits exchange classical messages, so a wire cut multiplies the shots by 4</source>
   <translation>子线路交换经典消息，因此每次线切割使采样次数乘以 4</translation></message>
-<message><source>subtasks of the keyed operator; unset: by its load</source>
-  <translation>按键分区的算子的实例数；未设置时按负载确定</translation></message>
+<message><source>subtasks of the keyed operator; unset: as many as the cores allow</source>
+  <translation>按键分区的算子的实例数；未设置时取核心数所允许的最大值</translation></message>
 <message><source>sufferage</source>
   <translation>次优节点的损失</translation></message>
 <message><source>superstep 3</source>
@@ -15550,6 +15672,8 @@
   <translation>作业应在提交后多久之内完成，s；0 表示没有截止时间</translation></message>
 <message><source>time after that over which the nodes join a job, s; unset: by version</source>
   <translation>此后各节点陆续加入作业所用的时间，s；不填：由版本决定</translation></message>
+<message><source>time after which a checkpoint expires: execution.checkpointing.timeout</source>
+  <translation>检查点的超时时间：execution.checkpointing.timeout</translation></message>
 <message><source>time after which a node that hangs is declared dead</source>
   <translation>无响应的节点经过这段时间被判定为失效</translation></message>
 <message><source>time after which a process that does not react is stopped, in s</source>
@@ -15650,8 +15774,8 @@
   <translation>优化器的一步在一个 1 Gflop/s 的核上所需的时间</translation></message>
 <message><source>time over which the autoscaler measures; unset: 1 min, with flink 15 min</source>
   <translation>自动伸缩器的测量时长；未设置时为 1 min，flink 为 15 min</translation></message>
-<message><source>time per active vertex on the fastest core; unset: by the job's work, with 2010 3.34 us</source>
-  <translation>一个活跃顶点在最快核心上的耗时；未设置：按作业的计算量，2010 为 3.34 us</translation></message>
+<message><source>time per active vertex on a core of 1 Gflop/s; unset: by the job's work, with 2010 3.34 us</source>
+  <translation>一个活跃顶点在 1 Gflop/s 的核心上的耗时；未设置：按作业的计算量，2010 为 3.34 us</translation></message>
 <message><source>time running attempts waited for a device</source>
   <translation>运行中的尝试等待设备的时间</translation></message>
 <message><source>time that a checkpoint takes, s</source>
@@ -15696,8 +15820,8 @@
   <translation>启动一次尝试的时间，s；不填：由版本决定</translation></message>
 <message><source>time to load one circuit</source>
   <translation>加载一条线路的时间</translation></message>
-<message><source>time to read a message on the fastest core; unset: by the job's work, with 2010 1.67 us</source>
-  <translation>在最快核心上读取一条消息的耗时；未设置：按作业的计算量，2010 为 1.67 us</translation></message>
+<message><source>time to read a message on a core of 1 Gflop/s; unset: by the job's work, with 2010 1.67 us</source>
+  <translation>在 1 Gflop/s 的核心上读取一条消息的耗时；未设置：按作业的计算量，2010 为 1.67 us</translation></message>
 <message><source>time to restart or rescale the job, without reading its state (assumed)</source>
   <translation>重启或伸缩作业的时间，不含读取状态（假设值）</translation></message>
 <message><source>time to start a replica's engine, without loading its weights (assumed)</source>

@@ -11,12 +11,11 @@
 #include "core/base/join.h"
 #include "core/base/packed_fields.h"
 #include "core/base/ranges.h"
-#include "core/model/cost/task_origins.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/platform/computing_nodes.h"
-#include "core/results/edge/edge_summary.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "core/scenario/cluster/fold_cores.h"
+#include "core/scenario/managed_nodes.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/own_schedulers.h"
@@ -162,11 +161,9 @@ Result<ScenarioPtr> resolvedRun(const PlanSubject& subject, PlanPoint point, std
 // Devices that send requests are clients, which nobody rents.
 double serverCountOf(const Scenario& scenario) {
     const Platform& platform = *scenario.platform;
-    if (!isEdgeScenario(scenario)) return computingNodeCount(platform);
-    const TaskOrigins origins(*scenario.graph, platform);
+    const std::vector<bool> isClient = clientNodes(scenario);
     double count = 0;
-    for (std::size_t n = 0; n < platform.nodeCount(); ++n)
-        count += platform.computes(NodeId(n)) && !origins.isDevice(NodeId(n)) ? 1 : 0;
+    for (std::size_t n = 0; n < platform.nodeCount(); ++n) count += platform.computes(NodeId(n)) && !isClient[n] ? 1 : 0;
     return count;
 }
 

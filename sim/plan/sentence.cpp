@@ -75,8 +75,9 @@ Message rivalPhrase(const PlanResult& result, const SettingNames& names) {
     return {Text("; %1 %2", "fewer nodes"), {size, shortOfGoalsPhrase(result.question, rival, size == "1")}};
 }
 
+// The number of nodes would mislead where it changes in the run, or counts clients.
 bool hasNoFixedSize(const PlanQuestion& question) {
-    return question.sizeAxis() == nullptr && question.subject->file->autoscaling.rule;
+    return question.sizeAxis() == nullptr && (question.subject->file->autoscaling.rule || question.subject->hasClients);
 }
 
 Message enoughSentence(const PlanResult& result, const SettingNames& names) {
@@ -183,6 +184,7 @@ Message goalPhrase(const PlanGoal& goal, const PlanQuestion& question, bool sing
         const std::string exact = formatNumber(goal.limit, 12);
         limit = question.currency.empty() ? Message(kInNodeHours, {exact}) : Message::verbatim(exact + " " + question.currency);
     }
+    if (goal.measure.name == kPlanCost && question.countsMonths()) limit = Message("%1 for the simulated period", {limit});
     if (goal.isDeadline())
         return Message("%select{finish|finishes}2 %select{by|within}3 %1", {limit, singular, goal.clock.empty()});
     return Message("%select{keep|keeps}4 %1 %select{below|at most|at|at least|above}3 %2",

@@ -4,9 +4,11 @@
 #include <cmath>
 #include <filesystem>
 
+#include "core/base/ranges.h"
 #include "core/model/graph/job_cores.h"
 #include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/cluster/node_kinds.h"
+#include "core/scenario/managed_nodes.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
@@ -97,6 +99,7 @@ Result<PlanSubject> planSubjectOfRun(const std::shared_ptr<const ScenarioFile>& 
     const Result<MeasuredCluster>& cluster = subject.variation->cluster(imports.get());
     if (!cluster) return cluster.error();
     subject.cluster = cluster->measures;
+    subject.hasClients = ranges::count(clientNodes(scenario), true) > 0;
     subject.tasks = scenario.graph->taskCount();
     subject.cores = scenario.platform->totalCores();
     subject.isMixed = !std::holds_alternative<Spec>(file->platform) &&

@@ -45,6 +45,7 @@ struct PlanSubject {
     std::string currency{};                          // of those prices
     std::map<std::string, MeasureUnit> partUnits{};  // the figures of its programs and workloads
     DefaultGoals defaultGoals{};
+    bool hasClients = false;    // some of its nodes are edge devices
     bool isSteadyLoad = false;  // a run is a sample of work that goes on
     Messages importWarnings{};
     bool isMixed = false;  // its platform lists its nodes, and there are several kinds or instance types to add

@@ -220,7 +220,9 @@ Status applyAssumptions(const std::vector<std::string>& words, ScenarioFile& fil
 bool Overrides::sets(std::string_view key) const {
     return ranges::any_of(settings, [key](const std::string& word) {
         const Result<Setting> setting = parseSetting(word);
-        return setting && topKeyOf(canonicalPath(setting->path)) == key;
+        if (!setting) return false;
+        const std::string path = canonicalPath(setting->path);
+        return path == key || topKeyOf(path) == key;
     });
 }
 

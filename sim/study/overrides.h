@@ -31,7 +31,7 @@ struct Overrides {
     std::string system{};
     bool besideSystems = false;  // a run without a system gets the network and platform that one would have by default
 
-    // Whether some setting's path begins with this key of the scenario file.
+    // Whether some setting's path is this one, or begins with this key of the scenario file.
     [[nodiscard]] bool sets(std::string_view key) const;
     [[nodiscard]] bool namesNetwork() const { return !network.empty() || sets("network"); }
     // Whether some setting does more than anonymise.

@@ -173,7 +173,7 @@ class Help(unittest.TestCase):
     def test_suggests_synonyms(self) -> None:
         for typed, meant in [("simulate tasks.json", "run"), ("run tasks.json --cluster star", "--platform"),
                              ("run tasks.json --metric completionTime", "makespan")]:
-            self.assertIn(f"did you mean '{meant}'", outcome(typed.split())[2][0])
+            self.assertIn(f"did you mean '{meant}'", outcome(typed.split())[2][-1])
 
 
 class Options(unittest.TestCase):

@@ -65,7 +65,8 @@ TEST_F(PlanCli, AKeptQuestionIsAskedAgain) {
     const std::string sentence = first.output.substr(0, first.output.find('\n'));
     EXPECT_THAT(sentence, testing::StartsWith("4 nodes"));
     EXPECT_EQ(nlohmann::json::parse(readFile(folder_.path() / "s.json"))["plan"]["answer"], sentence);
-    EXPECT_THAT(call("plan s.json").output, testing::StartsWith(sentence + "\n\n"));
+    EXPECT_THAT(call("plan s.json").output,
+                testing::StartsWith(sentence + "\nToday's cluster is assumed to have 4 nodes, with 4 cores in all.\n\n"));
     EXPECT_THAT(call("plan s.json --keep --network max-min").errors, HasSubstr("--keep-as"));
     EXPECT_THAT(call("plan '" + sourcePath("tests/cli/saved-question.json") + "' --runs 5 --csv").output,
                 HasSubstr("cluster.cores=16"));

@@ -80,7 +80,6 @@ PlanForm::PlanForm(Planner* planner)
     addAxis("planAxis", tr("Vary"), &PlanInputs::axis);
     addAxis("planSecond", tr("And also"), &PlanInputs::second);
     form_->addRow(headingLabel(tr("What is assumed")));
-    addAssumed();
     nameByRuns(addNumber("planShare", tr("Nights on time"), kPlanShare, &PlanInputs::share), tr("Nights on time"),
                tr("Runs within goals"));
     addNodeSize();
@@ -130,19 +129,6 @@ QuantityEdit* PlanForm::addNumber(const char* name, const QString& label, const 
 
 void PlanForm::showRowWhile(QWidget* field, const Function<bool(const PlanInputs&)>& shown) {
     refreshers_.emplace_back([this, field, shown](const PlanInputs& inputs) { form_->setRowVisible(field, shown(inputs)); });
-}
-
-void PlanForm::addAssumed() {
-    QLabel* label = mutedLabel();
-    label->setObjectName("planAssumed");
-    form_->addRow(label);
-    refreshers_.emplace_back([this, label](const PlanInputs& inputs) {
-        const PlanBasis& basis = *planner_->basis();
-        const bool hasGoal = inputs.deadline > 0 || !inputs.goals.empty();
-        label->setText(
-            messageText(joinSentences({hasGoal ? Message() : assumedGoalSentence(basis), assumedClusterSentence(basis)})));
-        label->setVisible(!label->text().isEmpty());
-    });
 }
 
 FieldEdit* PlanForm::addTextField(const char* name, const QString& label) {

@@ -42,7 +42,6 @@ private:
     void addNodeSize();
     void addSchedulers();
     void addAxis(const QString& name, const QString& label, PlanAxis PlanInputs::*axis);
-    void addAssumed();
     void showMistakes();
     void listNumbers(QComboBox* combo, bool optional) const;
 

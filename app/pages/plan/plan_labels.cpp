@@ -140,7 +140,6 @@ QStringList PlanLabels::assumptions(const PlanAnswer& answer) {
     const QString goals = messageText(goalsPhrase(answer.question));
     QStringList lines{labelled(tr("Job"), workflow(*answer.basis)),
                       past(*answer.basis),
-                      messageText(assumedClusterSentence(*answer.basis)),
                       nodeSize(answer),
                       inputs.starts ? labelled(tr("Starts"), start(inputs)) : QString(),
                       labelled(tr("Goals"), answer.steady() ? goals

@@ -165,7 +165,7 @@ QWidget* PlanPage::makeTables() {
                        6);
     static_cast<QBoxLayout*>(column->layout())->addStretch(1);
     QScrollArea* area = squeezable(column);
-    area->setFixedWidth(560);
+    area->setFixedWidth(640);
     return area;
 }
 

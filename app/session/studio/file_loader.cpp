@@ -1,13 +1,13 @@
 #include "app/session/studio/file_loader.h"
 
-#include "core/scenario/cluster/default_network.h"
-
 #include <cassert>
 #include <memory>
 #include <utility>
 #include <variant>
 
 #include <QFileInfo>
+
+#include "core/scenario/cluster/default_network.h"
 
 namespace loom {
 

@@ -33,9 +33,6 @@ constexpr std::pair<const char*, PlanAxis PlanInputs::*> kAxisOptions[]{{"axis",
 
 QStringList optionsOfTheWorkflow(const PlanBasis& basis) {
     QStringList names{"deadline", "goals", "nights"};
-    if (statedAxis(basis))
-        names << "axis"
-              << "vary";  // beside saved goals, the command line would vary the nodes
     if (basis.cluster.mttf == 0) names << "mttr";
     if (basis.leastCores > basis.cluster.cores) names << "cores";
     return names;
@@ -50,19 +47,6 @@ void readListedAxes(const std::string& vary, PlanInputs& inputs, const PlanBasis
         inputs.*kAxisOptions[i].second = listedAxis(*read, inputs, basis);
         if (read->path == kPlanScheduler) inputs.schedulers = read->values;
     }
-}
-
-// A deadline goes into its own field; the other goals stay text.
-void readGoalsOfOptions(const std::string& goals, PlanInputs& inputs, const PlanBasis& basis) {
-    std::vector<std::string> further;
-    for (const std::string& text : splitAtSemicolons(goals)) {
-        const Result<PlanGoal> goal = parsePlanGoal(text, basis, inputs.starts, {});
-        if (inputs.deadline == 0 && goal && goal->measure.isEnd() && goal->relation == GoalRelation::atMost)
-            inputs.deadline = goal->limit;
-        else
-            further.push_back(text);
-    }
-    inputs.goals = joinTexts(further, "; ");
 }
 
 }  // namespace
@@ -132,8 +116,8 @@ PlanInputs planInputsOf(const QMap<QString, QString>& options, const PlanBasis& 
     if (const Result<DueTime> due = parseDeadline(options.value("deadline").toStdString()); due && inputs.starts)
         if (const Result<double> later = due->after(*inputs.starts); later && *later > 0) inputs.deadline = *later;
     inputs.minimise = options.value("minimise").toStdString();
-    if (options.contains("goals") || options.contains("deadline"))
-        readGoalsOfOptions(options.value("goals").toStdString(), inputs, basis);
+    if (options.contains("goals") && !options.contains("deadline")) inputs.deadline = 0;
+    if (options.contains("goals") || options.contains("deadline")) takeGoals(options.value("goals").toStdString(), inputs, basis);
     return inputs;
 }
 

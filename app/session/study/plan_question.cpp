@@ -7,6 +7,7 @@
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "core/base/function.h"
+#include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/files/tournament/tournament.h"
 #include "core/scenario/scheduler_choice.h"
@@ -27,14 +28,14 @@ PlanInputs defaultInputs(const PlanBasis& basis) {
     const ClusterMeasures& cluster = basis.cluster;
     const double nodes = cluster.nodes, makespan = basis.makespan;
     const std::size_t size = basis.tasks + basis.scenario->graph->edgeCount() + cluster.nodes;
-    PlanInputs inputs{.goals = statedGoal(*basis.file),
-                      .starts = basis.scenario->begins(),
+    PlanInputs inputs{.starts = basis.scenario->begins(),
                       .nodes = nodes,
                       .bandwidth = cluster.bandwidth,
                       .cores = std::max<double>(cluster.cores, basis.leastCores),
                       .memory = cluster.memory,
                       .mttf = cluster.mttf,
                       .mttr = cluster.mttf > 0 ? cluster.mttr : roundedUpTime(makespan / 10)};
+    takeGoals(statedGoal(*basis.file), inputs, basis);
     for (const double nights : {5, 20, 100, 200, 500, 1000})
         if (nights == 5 || nights * static_cast<double>(size) <= kWorkPerPoint) inputs.maxNights = nights;
     inputs.axis = defaultAxis(choosesDeploymentByDefault(basis) ? kDeploymentPath : kClusterNodes, inputs, basis);
@@ -121,6 +122,18 @@ PlanAxis defaultAxis(const std::string& path, const PlanInputs& inputs, const Pl
         default:
             return within(number->range, 1e8, 1e10);
     }
+}
+
+void takeGoals(const std::string& goals, PlanInputs& inputs, const PlanBasis& basis) {
+    std::vector<std::string> further;
+    for (const std::string& text : splitAtSemicolons(goals)) {
+        const Result<PlanGoal> goal = parsePlanGoal(text, basis, inputs.starts, {});
+        if (inputs.deadline == 0 && goal && goal->measure.isEnd() && goal->relation == GoalRelation::atMost)
+            inputs.deadline = goal->limit;
+        else
+            further.push_back(text);
+    }
+    inputs.goals = joinTexts(further, "; ");
 }
 
 PlanAxis listedAxis(const Axis& given, const PlanInputs& inputs, const PlanBasis& basis) {

@@ -76,6 +76,8 @@ Result<PlanBasisPtr> planBasisOf(const std::shared_ptr<const ScenarioFile>& file
                                  const Function<void(const Message&)>& preview = {});
 // After an edit of the scenario, inputs that were at their old default take the new default.
 PlanInputs withNewDefaults(PlanInputs inputs, const PlanInputs& before, const PlanBasis& basis);
+// A deadline goes into its own field; the other goals stay text.
+void takeGoals(const std::string& goals, PlanInputs& inputs, const PlanBasis& basis);
 // A range around the present value; no axis for a path that the scenario lacks.
 PlanAxis defaultAxis(const std::string& path, const PlanInputs& inputs, const PlanBasis& basis);
 PlanAxis listedAxis(const Axis& given, const PlanInputs& inputs, const PlanBasis& basis);

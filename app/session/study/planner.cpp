@@ -104,7 +104,10 @@ void Planner::store(StoredPlan plan, const QString& what) {
 void Planner::take(PlanInputs inputs) {
     inputs.cores = std::max(inputs.cores, basis_->leastCores);
     inputs.nodes = std::ceil(inputs.nodes / basis_->cluster.nodeStep) * basis_->cluster.nodeStep;
-    if (inputs.deadline == 0 && inputs.goals.empty()) inputs.goals = defaults_.goals;
+    if (inputs.deadline == 0 && inputs.goals.empty()) {
+        inputs.deadline = defaults_.deadline;
+        inputs.goals = defaults_.goals;
+    }
     if (inputs.axis.path.empty()) inputs.axis = defaults_.axis;
     if (inputs.second.path == inputs.axis.path) inputs.second = {};
     inputs == inputs_ ? repeat() : invalidate();

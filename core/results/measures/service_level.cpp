@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <utility>
 
 #include "core/base/units.h"
+#include "core/model/cost/task_origins.h"
 #include "core/model/record/record_scan.h"
 #include "core/results/measures/privacy_measures.h"
 #include "core/results/trace/checker/program_checks.h"
@@ -36,6 +38,26 @@ struct ExitTasks {
         span = last - first;
     }
 };
+
+// The mean gap between two arrivals of one source, times the mean number of them. Each device is a source, and all other work is
+// one. The last arrival of all would be that of the slowest device, and understate the rate.
+double arrivalPeriodOf(const Scenario& scenario) {
+    const TaskGraph& graph = *scenario.graph;
+    const TaskOrigins origins(graph, *scenario.platform);
+    const ExitTasks exits(graph);
+    std::map<NodeId, std::pair<double, double>> spans;  // by source: its first and its last release
+    for (const TaskId task : exits.tasks) {
+        const double release = graph.release(task);
+        auto& [first, last] =
+            spans.try_emplace(origins.endsRequest(task) ? origins.pin(task) : NodeId::none(), release, release).first->second;
+        first = std::min(first, release);
+        last = std::max(last, release);
+    }
+    double sum = 0;
+    for (const auto& [source, span] : spans) sum += span.second - span.first;
+    const auto arrivals = static_cast<double>(exits.tasks.size()), sources = static_cast<double>(spans.size());
+    return arrivals > sources ? sum / (arrivals - sources) * arrivals / sources : 0;
+}
 
 std::optional<RelativeGoal> goalOfRequests(const RunMeasures& today) {
     const Result<MeasureValue> time = today.value("p99RequestTime");
@@ -126,7 +148,11 @@ DefaultGoals defaultGoalsOf(const RunMeasures& today) {
     if (scenario.system != nullptr && !scenario.system->defaultGoal.empty()) return {scenario.system->defaultGoal};
     const double makespan = today.metrics().makespan;
     const RelativeGoal relative = goalOfArrivingWork(today).value_or(RelativeGoal{.today = makespan > 0 ? makespan : 1});
-    if (!scenario.graph->hasDeadlines()) return {{}, relative};
+    if (!scenario.graph->hasDeadlines()) {
+        // A cluster that drops work has short waits.
+        const bool drops = scenario.file.shedding != Shedding{} || scenario.file.retry.dropsFailed;
+        return {drops ? "dropped <= " + std::to_string(scenario.graph->taskCount() / 100) : "", relative};
+    }
     DefaultGoals goals{"missedDeadlines <= 1 %", relative, relative.metric};
     if (const ExitTasks exits(*scenario.graph); exits.withDeadline == exits.tasks.size()) goals.relative.reset();
     return goals;
@@ -142,9 +168,7 @@ std::optional<double> loadPeriodOf(const RunMeasures& measures) {
     if (scenario.system != nullptr && scenario.system->system->runsContinuously) {
         period = measures.metrics().makespan;
     } else if (goalOfArrivingWork(measures)) {
-        const ExitTasks exits(*scenario.graph);
-        const auto count = static_cast<double>(exits.tasks.size());
-        period = exits.span * count / std::max(count - 1, 1.0);  // the span holds one gap fewer than there are arrivals
+        period = arrivalPeriodOf(scenario);
     }
     return period > 0 ? std::optional(period) : std::nullopt;
 }

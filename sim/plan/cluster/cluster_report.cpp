@@ -186,7 +186,6 @@ Messages notesOfStudy(const ClusterStudy& study, const PlanResult& result) {
 Report answerOfStudy(const ClusterStudy& study, const PlanResult& result) {
     const Messages notes = notesOfStudy(study, result);
     Report report = describeAnswer(result, study.limit, notes, study.evidence);
-    report.back().lines({assumedClusterSentence(*result.question.subject)});
     report.back().lines(caveatsOnAnswer(result));
     ReportValue& data = report.front().data;
     data = planHeadData(result, planSentence(result));

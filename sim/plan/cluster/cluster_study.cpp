@@ -134,11 +134,10 @@ private:
         if (!study_.preliminary.empty()) listener_(PlanStage::previewed);
     }
 
-    void askUsualQuestion(const PlanSubject& subject) {
+    void varyStatedAxis(const PlanSubject& subject) {
         PlanKeys& keys = study_.keys;
-        keys["goals"] = usualGoal(subject);
         const std::optional<Axis> axis = statedAxis(subject);
-        if (!axis || keys.contains("vary") || keys.contains("axis")) return;
+        if (!axis || keys.contains("vary") || keys.contains("axis") || request_.input.overrides.sets(axis->path)) return;
         keys["vary"] = axisText(axis->path, axis->values);
         if (request_.minimise.empty() && !subject.file->plan.contains("minimise")) keys.erase("minimise");
     }
@@ -160,7 +159,7 @@ private:
         study_.keys = keysOfRequest(request_, *plain.file);
         study_.keptGoals = request_.goals.empty();
         study_.usualGoal = !study_.keys.contains("goals") && !study_.keys.contains("deadline");
-        if (study_.usualGoal) askUsualQuestion(*subject);
+        varyStatedAxis(*subject);
         if (!learns && subject->priced && !request_.price.empty())
             host_.warn(Message("--price is not used: the scenario has prices"));
         const auto shared = std::make_shared<const PlanSubject>(std::move(*subject));
@@ -169,7 +168,6 @@ private:
         if (!question && isStated && question.error().place == "goals")
             return Error{request_.input.name, "question.goal", question.error().cause};
         if (!question) return errorOfQuestion(question.error(), request_);
-        question->assumesGoals = study_.usualGoal && !isStated;
         question->leastRuns = question->cellCount() <= kCellsOfSmallGrid ? kRunsOfRow : 1;
         return question;
     }

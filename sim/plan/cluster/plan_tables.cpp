@@ -87,6 +87,7 @@ Report describeAnswer(const PlanResult& result, const std::optional<PlanLimit>& 
     answer.line(planSentence(result, names));
     if (limit) answer.line(limitSentence(result, *limit));
     answer.lines(notes);
+    answer.line(assumedClusterSentence(*result.question.subject));
     answer.details(evidence.sentences());
     remarks.lines(remarksOnAnswer(result, names));
     return {answer, remarks};

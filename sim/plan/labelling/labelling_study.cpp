@@ -61,7 +61,7 @@ Status qualifyLabelling(const PlanRequest& request, RunCache& cache, PlanHost& h
 Status studyLabelling(const PlanRequest& request, const ScenarioPtr& scenario, PlanHost& host, LabellingStudy& study,
                       const PlanListener& listener) {
     if (Status suited = checkSuitsPeople(request); !suited) return suited;
-    if (scenario->tariff != nullptr) host.warn(kOnlyPayCounts);
+    if (scenario->tariff != nullptr && !scenario->tariff->prices) host.warn(kOnlyPayCounts);
     Progress& progress = host.progress();
     const std::shared_ptr<const ScenarioFile> file(scenario, &scenario->file);
     Result<PlanSubject> subject = host.step("simulating", [&] { return planSubjectOf(file, progress); });

@@ -145,6 +145,7 @@ private:
         const Result<MoneyAmount> price = parseMoneyAmount(*member("price"));
         if (!price) return failureAt("price", price.error().cause);
         question_.price = price->amount;
+        question_.assumesPrice = false;
         if (!price->currency.empty()) question_.currency = price->currency;
         return Done{};
     }

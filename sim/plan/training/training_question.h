@@ -25,6 +25,7 @@ struct TrainingQuestion {
     std::optional<double> deadline = {};  // s
     std::optional<double> budget = {};
     double price = 3;  // of a GPU for an hour
+    bool assumesPrice = true;
     std::string currency = "USD";
     std::optional<double> measured = {};  // model flop/s of a GPU, to which the method's efficiency has been fitted
     Messages warnings = {};               // of the job and the cluster

@@ -253,10 +253,12 @@ private slots:
 
     void thePlanSaysOnlyWhatApplies() {
         QVERIFY(openPlan("task,minutes,memory (GB),after\na,70,24\nb,70,1\nc,70,1\nd,1,1,a\n") && ask("planMemory", "8"));
-        QCOMPARE(window_->page().sentence().detail, "No number of nodes can run the job: a task needs 24 GB of memory.");
+        QCOMPARE(window_->page().sentence().detail,
+                 "No number of nodes can run the job: a task needs 24 GB of memory. No goal was given, so this assumes "
+                 "'end within 90 min'. Today's cluster is assumed to have 4 nodes, with 4 cores in all.");
         QVERIFY(ask("planShare", "5h"));
         QTRY_VERIFY(child<QLabel>("planMistakes")->isVisible());
-        QCOMPARE(child<QLabel>("planMistakes")->text(), "Runs that meet them: Write a percentage, such as 95 %.");
+        QCOMPARE(child<QLabel>("planMistakes")->text(), "Runs within goals: Write a percentage, such as 95 %.");
         QCoreApplication::processEvents();
         for (const QWidget* field : child<QLabel>("planMistakes")->parentWidget()->findChildren<QComboBox*>())
             QVERIFY2(field->parentWidget()->height() >= field->sizeHint().height(), qPrintable(field->objectName()));

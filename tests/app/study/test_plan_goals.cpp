@@ -78,7 +78,8 @@ private slots:
         type("planDeadline", "3:30");
         type("planNights", "100");
         type("planMttf", "every 3 days");
-        QVERIFY2(said().startsWith("4 nodes finish by 3:30 in ") && said().contains(" USD a night; 3 are late one night in "),
+        QVERIFY2(said().startsWith("4 nodes finish by 3:30 in ") && said().contains(" USD a night, though 6 nodes ") &&
+                     said().contains("; 3 are late one night in "),
                  qPrintable(said()));
         QVERIFY(PlanLabels::assumptions(*studio_->part<Planner>().answer()).contains("Starts: 23:00"));
         page_->reveal("plan-assumptions");
@@ -88,16 +89,16 @@ private slots:
 
     void whatIsAssumedIsNotShownAsKnown() {
         open(twelveHours());
-        const auto* assumed = page_->findChild<QLabel*>("planAssumed");
+        const QString assumed = "No goal was given, so this assumes 'end within 4 h'.";
         for (const char* name : {"planDeadline", "planGoals", "planPrice"}) QCOMPARE(field(name)->text(), "");
-        QCOMPARE(assumed->text(), "No goal was given, so this assumes 'end within 4 h'.");
-        QVERIFY(page_->sentence().detail.startsWith(assumed->text()) && !said().contains("EUR"));
+        QVERIFY(page_->sentence().detail.startsWith(assumed) && !said().contains("EUR"));
         type("planPrice", "2");
-        QVERIFY(said().contains("24 EUR") && assumed->isVisible());
+        QVERIFY(said().contains("24 EUR") && page_->sentence().detail.startsWith(assumed));
+        QCOMPARE(planCommandOptions(*studio_->part<Planner>().answer()).back(), "2 EUR");
         QCOMPARE(studio_->part<Planner>().stored("deadline"), "");
         type("planDeadline", "4 h");
         said();
-        QVERIFY(!assumed->isVisible() && !page_->sentence().detail.contains("No goal"));
+        QVERIFY(!page_->sentence().detail.contains("No goal"));
     }
 
     void aQuantumLoopVariesItsMode() {
@@ -228,7 +229,8 @@ private slots:
         file.platform = *parseSpec("star[nodes=4,speed=0.5Gf]");
         open(std::make_shared<const ScenarioFile>(file));
         QVERIFY2(said().contains("nodes keep p95(wait) below") && !said().contains("night"), qPrintable(said()));
-        QVERIFY2(page_->sentence().detail.startsWith("With today's 4 nodes p95(wait) is 24 min; with 10 more"),
+        QVERIFY2(page_->sentence().detail.startsWith("No goal was given, so this assumes 'p95(wait) < 12 min'. With today's 4 "
+                                                     "nodes p95(wait) is 24 min; with 10 more"),
                  qPrintable(page_->sentence().detail));
         const auto* past = page_->findChild<QLabel*>("planPast");
         QVERIFY2(past->isVisible() && past->text().contains("later"), qPrintable(past->text()));
@@ -236,7 +238,8 @@ private slots:
         QTest::mouseClick(page_->findChild<QPushButton*>("planFit"), Qt::LeftButton);
         said();
         QVERIFY2(past->text().contains("cluster.speed") && !past->text().contains("later"), qPrintable(past->text()));
-        QVERIFY2(page_->sentence().detail.startsWith("With today's 4 nodes p95(wait) is 9 min"),
+        QVERIFY2(page_->sentence().detail.startsWith(
+                     "No goal was given, so this assumes 'p95(wait) < 5 min'. With today's 4 nodes p95(wait) is 9 min"),
                  qPrintable(page_->sentence().detail));
         QVERIFY2(!page_->sentence().detail.contains(". 4 nodes"), qPrintable(page_->sentence().detail));
     }

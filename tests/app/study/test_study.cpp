@@ -180,7 +180,6 @@ private slots:
 
     void aSweepRepeatsTheNightsOfTheCommand() {
         open<PlanPage>(twelveHours());
-        type("planPrice", "0.5");
         type("planNights", "40");
         type("planMttf", "1 day");
         page_->reveal("plan-rates");
@@ -192,7 +191,7 @@ private slots:
         SweepPlan plan{*resolveScenario(*twelveHours()), {}, {}, {}, 40};
         QVERIFY(page_->findChild<QPlainTextEdit*>("planCommand")
                     ->toPlainText()
-                    .contains("--minimise cluster.nodes --share 0.95 --runs 40 --price '0.5 EUR'"));
+                    .contains("--minimise cluster.nodes --share 0.95 --runs 40  #"));
         for (const QString& word : page_->findChild<QPlainTextEdit*>("planCommand")->toPlainText().split(' '))
             if (word.contains('=')) plan.axes.push_back(*parseAxis(word.toStdString()));
         Progress progress;

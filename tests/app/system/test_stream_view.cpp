@@ -16,10 +16,8 @@ class TestStreamView : public QObject {
 
     static RunPtr runOf(const std::string& workload) {
         RunControl control;
-        const ScenarioFile file =
-            parseScenario(
-                "{\"clusterloom\": 1, \"system\": \"streaming[slotSharing=false]\", \"workload\": \"" + workload + "\"}", "test")
-                .value();
+        ScenarioFile file = parseScenario("{\"clusterloom\": 1, \"workload\": \"" + workload + "\"}", "test").value();
+        if (file.system) file.system->set("slotSharing", "false");
         return simulate(resolveScenario(file).value(), control).value();
     }
 

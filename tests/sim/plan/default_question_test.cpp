@@ -52,6 +52,10 @@ TEST_F(OwnQuestion, DeadlinesAreTheGoal) {
     EXPECT_EQ(answer["answer"]["p95(wait)"], 0);
 }
 
+TEST_F(OwnQuestion, SheddingDoesNotPassForShortWaits) {
+    EXPECT_EQ(plan(queue() + R"(, "shedding": 0)", "--vary nodes=1..4")["answer"]["nodes"], 3);
+}
+
 TEST_F(OwnQuestion, WhatAnotherGoalOverlooksStandsInTheSentence) {
     const std::string late = queue(R"("deadline": 3, )");
     EXPECT_THAT(sentence(late, "--deadline 1h --vary nodes=1"),
@@ -74,7 +78,7 @@ TEST_F(OwnQuestion, ACheaperAndFasterSizeIsNamed) {
 TEST_F(OwnQuestion, TheCostOfAMonthDoesNotDependOnTheSample) {
     const std::string priced = kCamera + std::string(R"(, "prices": {"currency": "USD",
         "nodes": [{"on": "west", "perHour": 1, "minimum": "1 h", "perStart": 5}],
-        "traffic": [{"from": "west", "tiers": [{"size": "100 GB", "perGigabyte": 0}, {"perGigabyte": 0.1}]}]})");
+        "traffic": [{"from": "west-0", "tiers": [{"size": "100 GB", "perGigabyte": 0}, {"perGigabyte": 0.1}]}]})");
     for (const std::string count : {"--set workload.count=5", "--set workload.count=500"}) {
         const nlohmann::json answer = plan(priced, count + " --vary platform.sites.west.cores=1")["answer"];
         EXPECT_NEAR(answer["monthlyCost"].get<double>(), 730 + 252.8, 1e-6);
@@ -94,6 +98,7 @@ TEST_F(OwnQuestion, AStatedNeedIsMetByTheSlider) {
     const nlohmann::json answer = plan(asked + R"("meanWait < 1 s"})");
     EXPECT_EQ(answer["answer"]["platform.cores"], 2);
     EXPECT_TRUE(answer["notes"].empty());
+    EXPECT_EQ(plan(asked + R"("meanWait < 1 s"})", "--goal 'meanWait < 1 h'")["answer"]["platform.cores"], 1);
     EXPECT_THAT(command("plan", asked + R"("soon"})", "").errors, HasSubstr("question.goal"));
 }
 

@@ -177,7 +177,9 @@ TEST(PlanSentences, RemarksNameACheaperSizeOrTheOneBeyondWhichNothingIsGained) {
         const Planned plan(hoursOfWork(12), {{"deadline", "3h"}, {"vary", "nodes=" + sizes}, {"price", "1"}});
         return joinSentences(remarksOnAnswer(plan.result)).english();
     };
-    EXPECT_EQ(remarks("5,6"), "With 6 nodes the goals are met too, and for less: 12.00 EUR.");
+    EXPECT_EQ(remarks("5,6"), "");  // the answer's own sentence names a size that is both cheaper and faster
+    const Planned fastest(hoursOfWork(12), {{"deadline", "4h"}, {"vary", "nodes=3,5"}, {"price", "1"}, {"minimise", "end"}});
+    EXPECT_EQ(joinSentences(remarksOnAnswer(fastest.result)), "With 3 nodes the goals are met too, and for less: 12.00 EUR.");
     EXPECT_EQ(remarks("4,6,7,8"), "Beyond 6 nodes, no size tried gains over 5 %.");
     EXPECT_EQ(remarks("4,6"), "");
 }
@@ -188,9 +190,11 @@ TEST(PlanSearch, ThreadsChangeNothingAndFreshSeedsAgree) {
     Planned one(hoursOfWork(12, R"("begins": "22:00", )"), keys), three(one.result.question.subject, keys, 3);
     EXPECT_EQ(planSentence(one.result), planSentence(three.result));
     EXPECT_EQ(one.book.simulated(), three.book.simulated());
-    EXPECT_THAT(planSentence(one.result).english(),
-                testing::MatchesRegex("4 nodes finish by 2:30 in [0-9.]+ % of nights .95 % interval [0-9.]+ to [0-9.]+., "
-                                      "[0-9.]+ EUR a night; 3 are late one night in [0-9]+."));
+    EXPECT_THAT(
+        planSentence(one.result).english(),
+        testing::MatchesRegex(
+            "4 nodes finish by 2:30 in [0-9.]+ % of nights .95 % interval [0-9.]+ to [0-9.]+., "
+            "[0-9.]+ EUR a night, though 6 nodes may cost [0-9.]+ % less and do better .0:00.; 3 are late one night in [0-9]+."));
     PlanRunner runner(one.result.question, one.book, one.progress);
     EXPECT_TRUE(checkPlan(one.result, 1000, runner).value_or(PlanCheck{}).holds);
 }

@@ -36,6 +36,7 @@ TEST(RecordDetail, AMeasureIsTheSameOrAbsent) {
                 if (!found) continue;
                 const Result<MeasureValue> right = full->measures.value(name);
                 const double expected = right ? right->value : NAN;
+                if (right && std::isnan(expected) && std::isnan(found->value)) continue;  // both say that it has no value
                 EXPECT_TRUE(found->value == expected || std::fabs(found->value - expected) <= 1e-9 * (1 + std::fabs(expected)))
                     << "seed " << seed << " with " << wordOf(detail) << ": " << name << " is " << found->value << ", not "
                     << expected;
