@@ -176,7 +176,7 @@ constexpr std::pair<const char*, const char*> kRefusals[]{
     {"n1 is down every 2:30 for 1 min", "2:30"},
     {"n0 is 2x faster", "faster"},
     {"n0 runs at 2x speed", "2x"},
-    {"the link between n1 and n2 is cut at 5 s", "between"},
+    {"the link between n1 and n2 is cut at 5 s", "No link joins n1 and n2"},
     {"n0, n1 and n2 cannot reach each other", "other"},
     {"a node restarts at 5 s", "which node"},
     {"n1 is taken back at 5 s and n2 at 9 s", "n2"},
