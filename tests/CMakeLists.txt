@@ -72,6 +72,11 @@ if(LOOM_TEST_PYTHON)
   set(combinations ${CMAKE_COMMAND} -E env PYTHONPATH=${PROJECT_BINARY_DIR}/python ${LOOM_TEST_PYTHON} ${combinations} --python)
 endif()
 add_test(NAME "manual: every kind of work with every feature" COMMAND ${combinations})
+set(properties ${CMAKE_CURRENT_SOURCE_DIR}/properties/properties_test.py $<TARGET_FILE:clusterloom>)
+if(LOOM_TEST_PYTHON)
+  set(properties ${CMAKE_COMMAND} -E env PYTHONPATH=${PROJECT_BINARY_DIR}/python ${LOOM_TEST_PYTHON} ${properties})
+endif()
+add_test(NAME "properties: every kind of work" COMMAND ${properties})
 
 # The library as another project uses it, and the programs as they are installed.
 add_test(NAME "library: installed" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/build.sh installed ${PROJECT_BINARY_DIR})
