@@ -536,8 +536,8 @@
   <translation>%1 / 每词元 %2</translation></message>
 <message><source>%1 GET, %2 PUT</source>
   <translation>%1 次 GET，%2 次 PUT</translation></message>
-<message><source>%1 GPU-hours with the spares, at %2 %3; the GPUs use %4</source>
-  <translation>含备用服务器共 %1 GPU 小时，单价 %2 %3；GPU 耗电 %4</translation></message>
+<message><source>%1 GPU-hours with the spares, at %2 %3%select{| (assumed)}5; the GPUs use %4</source>
+  <translation>含备用服务器共 %1 GPU 小时，单价 %2 %3%select{|（假设值）}5；GPU 耗电 %4</translation></message>
 <message><source>%1 GPUs divide better, and are both faster and cheaper: %2 for %3.</source>
   <translation>%1 个 GPU 更好划分，既更快又更便宜：用时 %2，费用 %3。</translation></message>
 <message><source>%1 It has not completed %2 of %3 requests.</source>
@@ -2556,8 +2556,6 @@
   <translation>回答</translation></message>
 <message><source>Any loss in the cluster within %1</source>
   <translation>%1 内集群中发生丢失</translation></message>
-<message><source>Assumed: a GPU costs %1 %2 an hour%hint{; --price gives yours}.</source>
-  <translation>假设：每个 GPU 每小时的费用为 %1 %2%hint{；可用 --price 给出实际价格}。</translation></message>
 <message><source>Assumed: all experts get equally many tokens.</source>
   <translation>假设：所有专家分到的词元一样多。</translation></message>
 <message><source>Assumed: all logs are of the same job on the same data.</source>

@@ -216,9 +216,6 @@ Result<TrainingPlan> planTraining(const TrainingQuestion& question) {
     plan.low = trainingBandEnd(plan, sizes, errors.low);
     plan.high = trainingBandEnd(plan, sizes, errors.high);
     plan.evidence = trainingEvidence(plan.answer.setup, errors);
-    if (question.assumesPrice)
-        plan.evidence.assumptions.push_back(Message("Assumed: a GPU costs %1 %2 an hour%hint{; --price gives yours}.",
-                                                    {formatNumber(question.price), question.currency}));
     plan.shares = trainingSharesOf(plan.answer);
     plan.sensitivities = trainingSensitivitiesOf(question, plan.answer);
     plan.sparesNeeded = sparesNeeded(question.stops, plan.answer.servers, question.waiting);

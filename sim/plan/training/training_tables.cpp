@@ -87,9 +87,9 @@ ReportTable trainingFactsTable(const TrainingPlan& plan, const TrainingOption& o
                                       {option.steps, setup.split.batch, setup.model.sequence, seconds(option.step.time)})});
     table.add({Text("speed"), trainingSpeedFact(question, option)});
     table.add({Text("interruptions"), trainingStopsFact(question.stops, option)});
-    table.add({Text("cost"), Message("%1 GPU-hours with the spares, at %2 %3; the GPUs use %4",
+    table.add({Text("cost"), Message("%1 GPU-hours with the spares, at %2 %3%select{| (assumed)}5; the GPUs use %4",
                                      {largeNumberText(option.gpuHours), formatNumber(question.price), question.currency,
-                                      wattHoursText(option.energy)})});
+                                      wattHoursText(option.energy), question.assumesPrice})});
     return table;
 }
 
