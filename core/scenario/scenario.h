@@ -71,10 +71,16 @@ struct InlineFile {  // a data object several tasks read
     std::vector<std::string> consumers;  // task ids
     friend bool operator==(const InlineFile&, const InlineFile&) = default;
 };
+struct InlinePosition {  // where the editor draws a task, a node or a switch; no run depends on it
+    std::string id{};
+    double x = 0, y = 0;
+    friend bool operator==(const InlinePosition&, const InlinePosition&) = default;
+};
 struct InlineWorkload {
     std::vector<InlineTask> tasks;
     std::vector<InlineEdge> edges;
     std::vector<InlineFile> files;
+    std::vector<InlinePosition> positions;
 
     LOOM_DECLARE_SPECIAL_MEMBERS(InlineWorkload);
     bool operator==(const InlineWorkload& other) const;
@@ -119,11 +125,6 @@ struct InlineLinkGraph {
     std::vector<InlineSwitch> switches{};
     std::vector<InlineCable> cables{};
     friend bool operator==(const InlineLinkGraph&, const InlineLinkGraph&) = default;
-};
-struct InlinePosition {  // where the editor draws a node or a switch; no run depends on it
-    std::string id{};
-    double x = 0, y = 0;
-    friend bool operator==(const InlinePosition&, const InlinePosition&) = default;
 };
 struct InlinePlatform {
     std::vector<InlineNode> nodes;
@@ -256,6 +257,7 @@ struct ScenarioFile {
     Spec scheduler{"heft", {}};
     std::optional<Spec> system;  // systemRegistry(): it runs the workload, in place of `scheduler`
     Spec network{"unshared", {}};
+    bool statesUnshared = false;  // the user chose the unshared network, so it stays on a platform that shares its links by default
     Spec compute{"slots", {}};
     WorkloadSource workload = Spec{"chain", {}};
     PlatformSource platform = Spec{"star", {{"nodes", "4"}}};

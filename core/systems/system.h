@@ -105,6 +105,7 @@ public:
     Evidence evidence;
     std::vector<NodeId> pinnedNodes;  // nodes that an autoscaler must keep, such as the head of the cluster
     std::vector<NodeId> inputNodes;   // by data object, the node on which it starts; empty unless the plan decides that
+    std::uint32_t savedFormat = 0;    // the oldest format of saved runs whose readers make this same plan; 0: any
     bool failsNodes = false;          // its parameters make nodes fail, apart from the failure plan
     bool dependsOnNetwork = false;    // it was made from SystemSetting::network
     bool dependsOnFailures = false;   // it was made from SystemSetting::crashesOf
