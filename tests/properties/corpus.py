@@ -69,6 +69,14 @@ def kinds():
             + [inline(f"workload {name}", {"workload": name}) for name in rows_of("workloads")])
 
 
+@functools.cache
+def purpose_made():
+    """Each JSON file in `scenarios` holds scenarios by name. The files that they read lie in folders below it."""
+    folder = shutil.copytree(Path(__file__).with_name("scenarios"), FOLDER / "scenarios")
+    return [replace(inline(f"{path.stem}: {name}", scenario), folder=folder) for path in sorted(folder.glob("*.json"))
+            for name, scenario in json.loads(path.read_text()).items()]
+
+
 def examples():
     return cases_in("examples")
 

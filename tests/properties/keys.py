@@ -1,15 +1,22 @@
-"""Looks for a scenario in which a key of the schema, or a parameter of a registry, has an effect."""
+#!/usr/bin/env python3
+"""keys.py PROGRAM [PATTERN] [--own] [--verbose]: prints the keys and parameters whose effect no scenario shows.
+
+PATTERN is a regular expression, searched in labels such as "crash repeat" and "platforms star spread". --own tries only the
+folder `scenarios`, and --verbose prints the change that shows each effect.
+
+The search draws nothing at random and stops at no count, so a further scenario cannot hide an effect.
+"""
 import collections
 import functools
 import json
-import random
 import re
+import sys
 from dataclasses import dataclass
 
-from corpus import REGISTRIES, ROOT, all_cases, inline, rows_of
+from corpus import REGISTRIES, ROOT, all_cases, inline, purpose_made, rows_of
 
 SCHEMA = json.loads((ROOT / "resources/schema/scenario.schema.json").read_text())
-TRIALS = 60  # runs for one key, at most
+NAMES = ("name", "id")  # these keys exist to be shown or referred to
 MAX_RECORDS = 30_000  # larger runs are too slow to be repeated so often
 NUMBER = re.compile(r"(\d+\.?\d*(?:e[-+]?\d+)?)( ?[A-Za-z%/]*)")
 SIZES = {"time": [0.002, 1, 60, 1e4], "bytes": [1e3, 1e8, 1e11], "bandwidth": [1e5, 1e11], "speed": [1e8, 1e13],
@@ -40,6 +47,13 @@ class Key:
     owner: str
     name: str
 
+    def __str__(self):
+        return f"{self.owner or 'scenario'} {self.name}"
+
+    @staticmethod
+    def arguments(holder):
+        return holder
+
     def siblings(self):
         members = (SCHEMA["$defs"][self.owner] if self.owner else SCHEMA)["properties"]
         return {name: each for name, each in members.items() if not each.get("description", "").startswith("another name of")}
@@ -59,7 +73,7 @@ class Key:
         for name, form in forms_of(schema):
             by_type = {"boolean": [True, False], "integer": [1, 2, 0, 50], "number": SIZES["number"], "string": ["n1"]}
             values += SIZES.get(name) or form.get("enum") or by_type.get(str(form.get("type")), [])
-        return values + [None] + survey().values[self][:3]
+        return values + ([now[:-1]] if isinstance(now, list) else [])
 
 
 class Parameter(Key):
@@ -81,12 +95,20 @@ class Parameter(Key):
 
     def written(self, holder, value):
         arguments = {**self.arguments(holder), self.name: value}
-        return holder.partition("[")[0] + "[" + ",".join(f"{name}={each}" for name, each in arguments.items()) + "]"
+        return self.text_of(arguments)
+
+    def text_of(self, arguments):
+        listed = ",".join(f"{name}={each}" for name, each in arguments.items() if each is not None)
+        return self.owner.split()[1] + (f"[{listed}]" if listed else "")
+
+    def borrowed(self, text):
+        """This row with those arguments of another row that it has too."""
+        return self.text_of({name: each for name, each in self.arguments(text).items() if name in self.siblings()})
 
     def values(self, holder):
         row = self.siblings()[self.name]
         if "range" not in row:
-            return row.get("choices") or (["true", "false"] if row["type"] == "boolean" else survey().values[self][:3] + ["n1"])
+            return row.get("choices") or (["true", "false"] if row["type"] == "boolean" else ["n1"])
         low, high = row["range"]
         sizes = {"integer": [1, 2, 0, 8, 1000], "number": [0.5, 2, 0, 1, 0.05, 100],
                  "quantity": [1, 1e9, 0.002, 0, 100, 1e6, 1e12]}
@@ -96,11 +118,10 @@ class Parameter(Key):
 class Survey:
     """Where the scenarios have each kind of object and each row, and the values that they give each key."""
 
-    def __init__(self):
+    def __init__(self, cases):
         self.places, self.values = collections.defaultdict(list), collections.defaultdict(list)
         self.slots = collections.defaultdict(list)  # by registry: the places of its rows
-        protocols = [inline(name, {"programs": [{"name": "p", "run": name}], "until": 10}) for name in rows_of("protocols")]
-        for case in all_cases() + protocols:
+        for case in cases:
             self.visit(case, (), case.scenario, SCHEMA)
 
     def note(self, kind, owner, case, path, members):
@@ -117,7 +138,7 @@ class Survey:
                 self.slots[registry].append((case, path))
         for name, form in forms_of(schema):
             if isinstance(value, list) and "items" in form:
-                for index, each in enumerate(value[:6]):
+                for index, each in enumerate(value[:12]):
                     self.visit(case, (*path, index), each, form["items"])
             elif isinstance(value, dict) and "properties" in form and set(value) <= set(form["properties"]):
                 self.note(Key, name, case, path, value)
@@ -127,7 +148,15 @@ class Survey:
                 return
 
 
-survey = functools.cache(Survey)
+@functools.cache
+def own_survey():
+    return Survey(purpose_made())
+
+
+@functools.cache
+def survey():
+    protocols = [inline(name, {"programs": [{"name": "p", "run": name}], "until": 10}) for name in rows_of("protocols")]
+    return Survey(all_cases() + protocols)
 
 
 def owners_below(schema, found):
@@ -173,50 +202,64 @@ def outcome(case):
     return {**report, "said": done.stderr}
 
 
-def without_echo(report):
-    """A report repeats the registry texts of its scenario, which proves no effect."""
-    return re.sub(r'(?<=\w)\[[^"]*\]', "", json.dumps(report))
+def without_echo(report, key):
+    """A report repeats registry texts, and settings under their own names, which proves no effect."""
+    if isinstance(report, dict):
+        return {name: without_echo(each, key) for name, each in report.items() if name != key.name or name in NAMES}
+    if isinstance(report, list):
+        return [without_echo(each, key) for each in report]
+    return re.sub(r"(?<=\w)\[.*\]", "", report) if isinstance(report, str) else report
 
 
-def places_of(key, rng):
-    """Those that state the key come first. A row also takes the place of others of its registry."""
-    places = sorted(survey().places[key.owner], key=lambda place: (key.name not in str(at(*place)), rng.random()))[:8]
+def places_of(key, found):
+    """Those that state the key, also for another row of its registry, and then one more place in each scenario."""
+    def states(place):
+        return key.name in key.arguments(at(*place))
+
+    yield from filter(states, found.places[key.owner])
     if isinstance(key, Parameter):
-        registry, row = key.owner.split()
-        slots = rng.sample(survey().slots[registry], len(survey().slots[registry]))
-        slots.sort(key=lambda place: key.name not in at(*place))
-        places += [(replaced(case, path, row), path) for case, path in slots[:max(0, 8 - len(places))]]
-    return places
+        for case, path in filter(states, own_survey().slots[key.owner.split()[0]]):
+            yield replaced(case, path, key.borrowed(at(case, path))), path
+    yield from dict(found.places[key.owner]).items()
 
 
-def disturbed(case, path, key, rng):
-    """Many keys matter only beside others, or once a node fails."""
-    seconds = outcome(case).get("makespan") or 2
-    for name in rng.sample(sorted(key.siblings()), min(3, len(key.siblings()))):
-        other, holder = type(key)(key.owner, name), at(case, path)
-        changed = replaced(case, path, other.written(holder, rng.choice(other.values(holder))))
-        case = changed if outcome(changed) else case
-    failures = {"random": [{"mttf": seconds * 2, "mttr": seconds / 4}]}
-    return case.having({"failures": failures, **case.scenario}) if rng.random() < 0.5 else case
+def is_referred_to(name, renamed):
+    """Whether the scenario is refused because the old name is missing."""
+    done = renamed.command("run", seconds=2)
+    return done.returncode == 2 and f"'{name}'" in done.stderr
 
 
-def effect_of(key):
-    """Gives "seen", "none", or "untried" where no scenario has a place for the key or every change was refused."""
-    rng = random.Random(f"{key.owner} {key.name}")
-    places, verdict, trials = places_of(key, rng), "untried", 0
-    for turn, (case, path) in enumerate(places * 20):
-        if trials > TRIALS:
-            break
-        if not outcome(case) or outcome(case)["records"] > MAX_RECORDS:
+def effect_of(key, surveys=(own_survey, survey)):
+    """Says which change of the key alters a run, its report or its warnings; None if no change does."""
+    for case, path in (place for found in surveys for place in places_of(key, found())):
+        if not (before := outcome(case)) or before["records"] > MAX_RECORDS:
             continue
-        if turn >= len(places):
-            case, trials = disturbed(case, path, key, rng), trials + 4
         holder = at(case, path)
-        values = [value for value in key.values(holder) if value != key.read(holder)]
-        for value in (values if turn < 2 else rng.sample(values, min(3, len(values)))) if outcome(case) else []:
-            trials += 1
-            if after := outcome(replaced(case, path, key.written(holder, value))):
-                if without_echo(after) != without_echo(outcome(case)):
-                    return "seen"
-                verdict = "none"
-    return verdict
+        left_out = [None] if key.name in key.arguments(holder) else []
+        for value in left_out + key.values(holder) + own_survey().values[key]:
+            if value == key.read(holder):
+                continue
+            changed = replaced(case, path, key.written(holder, value))
+            if after := outcome(changed):
+                is_seen = without_echo(after, key) != without_echo(before, key)
+            else:
+                is_seen = key.name in NAMES and value and is_referred_to(key.read(holder), changed)
+            if is_seen:
+                return f"{'left out' if value is None else json.dumps(value)} in {case.name}"
+    return None
+
+
+def main():
+    pattern = next((word for word in sys.argv[2:] if not word.startswith("--")), "")
+    keys = [key for key in all_keys() if re.search(pattern, str(key))]
+    for case in dict.fromkeys(case for key in keys for case, _ in own_survey().places[key.owner]):
+        if not outcome(case) or outcome(case)["records"] > MAX_RECORDS:
+            print(f"{case.name}: refused or too long. {case.command('run', seconds=2).stderr.strip()}")
+    for key in keys:
+        effect = effect_of(key, [own_survey]) if "--own" in sys.argv else effect_of(key)
+        if not effect or "--verbose" in sys.argv:
+            print(f"{key}: {effect or 'NOT SEEN'}", flush=True)
+
+
+if __name__ == "__main__":
+    main()

@@ -15,7 +15,6 @@ import subprocess
 import sys
 import unittest
 import warnings
-from pathlib import Path
 
 from corpus import FOLDER, PROGRAM, examples, kinds
 from keys import NUMBER, all_keys, at, effect_of, outcome, replaced, survey
@@ -64,12 +63,7 @@ def times(value, factor):
 
 class Properties(unittest.TestCase):
     def test_every_key_matters(self):
-        unproven = set(Path(__file__).with_name("unproven_keys.txt").read_text().splitlines())
-        verdicts = {label(key): effect_of(key) for key in sample(all_keys(), 60) if label(key) not in unproven}
-        untried = [name for name, verdict in verdicts.items() if verdict == "untried"]
-        print(f"{len(untried)} of {len(verdicts)} keys had no scenario that accepts a change: {', '.join(untried)}")
-        self.assertEqual([name for name, verdict in verdicts.items() if verdict == "none"], [])
-        self.assertLess(len(untried), len(verdicts) / 4)
+        self.assertEqual([str(key) for key in sample(all_keys(), 200) if not effect_of(key)], [])
 
     def test_faster_nodes_and_links_do_no_harm(self):
         compared = 0
