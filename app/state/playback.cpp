@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 
+#include "app/picture/pace.h"
 #include "app/style/theme.h"
 #include "app/text/job_traits.h"
 #include "core/base/ranges.h"
@@ -46,6 +47,7 @@ void Playback::setPlaying(bool playing) {
     playing_ = playing;
     if (playing) watch();
     emit playingChanged(playing);
+    emit speedChanged();
 }
 
 void Playback::setGear(int gear) {
@@ -59,8 +61,14 @@ double Playback::speed() const {
     if (!state_->run()) return 0;
     const double factor = std::pow(2.0, gear_);
     if (state_->run()->world == WorldKind::real && !runEnded()) return factor;
+    if (playing_ && followsPace()) return state_->pace().speedAt(state_->cursor()) * factor;
     const auto [begin, end] = playedRange(*state_);
-    return std::max(1e-9, (end - begin).seconds() / kNaturalSeconds) * factor;
+    return std::max(1e-9, (end - begin).seconds() / Pace::kEvenSeconds) * factor;
+}
+
+bool Playback::followsPace() const {
+    return isAdaptive_ && runEnded() && state_->cursor() < state_->run()->trace->end() &&
+           playedRange(*state_) == TimeInterval{Time::zero(), state_->end()};
 }
 
 void Playback::watch() {
@@ -92,8 +100,12 @@ void Playback::tick() {
     noticeGrowth();
     if (playing_ && state_->run()) {
         const Time end = playedRange(*state_).end;
-        const Time next = gear_ >= kMax ? end : state_->cursor() + Time::fromSeconds(elapsed * speed());
+        const double before = speed();
+        const Time next = gear_ >= kMax   ? end
+                          : followsPace() ? state_->pace().after(state_->cursor(), std::ldexp(elapsed, gear_))
+                                          : state_->cursor() + Time::fromSeconds(elapsed * before);
         if (next != state_->cursor()) state_->setCursor(std::min(next, end));
+        if (speed() != before) emit speedChanged();
         if (state_->cursor() >= end && runEnded()) setPlaying(false);
     }
     if (!playing_ && runEnded()) timer_.stop();

@@ -27,9 +27,12 @@ public:
 
     [[nodiscard]] int gear() const { return gear_; }
     void setGear(int gear);
-    // Seconds of the run shown in one second: at gear 0 the whole run takes `kNaturalSeconds`; a real run still going
+    // Seconds of the run shown in one second: at gear 0 the whole run takes Pace::kEvenSeconds; a real run still going
     // is shown as it happens.
     [[nodiscard]] double speed() const;
+    // Whether playing follows the run's Pace, which slows down for short events and hurries through idle time.
+    [[nodiscard]] bool isAdaptive() const { return isAdaptive_; }
+    void setAdaptive(bool adaptive) { isAdaptive_ = adaptive; }
 
     // One record, one placement, or one node failure or repair; direction +1 or -1. Stops playing. False at the end.
     bool stepEvent(int direction);
@@ -52,9 +55,9 @@ signals:
     void speedChanged();
 
 private:
-    static constexpr double kNaturalSeconds = 16;
     void tick();
     void noticeGrowth();
+    [[nodiscard]] bool followsPace() const;
     [[nodiscard]] bool runEnded() const;
     template <class Match>
     bool stepTo(int direction, Match match);
@@ -63,6 +66,7 @@ private:
     QTimer timer_;
     QElapsedTimer clock_;
     bool playing_ = false;
+    bool isAdaptive_ = false;
     int gear_ = 0;
     std::size_t seenRecords_ = 0;
 };

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "app/state/failure_history.h"
+#include "app/picture/failure_history.h"
+#include "app/picture/pace.h"
 #include "core/base/stable_sort.h"
 #include "core/domains/programs/program.h"
 
@@ -25,6 +26,7 @@ void ViewState::setRun(RunPtr run) {
     run_ = std::move(run);
     replay_.reset();
     failures_.reset();
+    pace_.reset();
     if (run_) replay_ = std::make_unique<Replay>(*run_->scenario->graph, *run_->scenario->platform, *run_->trace);
     wantedTime_ = sameGraph ? std::min(std::max(cursor_, journeyEnd), end()) : Time::zero();
     wantedRecord_.reset();
@@ -46,6 +48,11 @@ const FailureHistory& ViewState::failures() const {
     if (!failures_) failures_ = std::make_shared<FailureHistory>(run_);
     failures_->readUntil(replay_->position());
     return *failures_;
+}
+
+const Pace& ViewState::pace() const {
+    if (!pace_ || pace_->records() != run_->trace->size()) pace_ = std::make_shared<const Pace>(*run_->trace);
+    return *pace_;
 }
 
 void ViewState::setGhost(RunPtr ghost) {

@@ -8,8 +8,8 @@
 
 #include <QObject>
 
+#include "app/picture/selection.h"
 #include "app/state/catch_up.h"
-#include "app/state/selection.h"
 #include "core/results/trace/replay.h"
 #include "core/results/trace/run.h"
 
@@ -27,10 +27,10 @@ struct Bookmark {
     friend bool operator==(const Bookmark&, const Bookmark&) = default;
 };
 
-// What a person breaks in the run: nodes, else links, else a task.
+// What a person breaks in the run: nodes, else links, else a message or a task.
 struct FaultRequest {
-    // Of links, `crash` and `crashAndRepair` are cuts.
-    enum class Kind : std::uint8_t { crash, crashAndRepair, slowDown, pause, failDisk, cutOff, taskError, corruptResult };
+    // Of links, `crash` and `crashAndRepair` are cuts, and `crash` drops a message. `repair` ends a crash, a slowdown or a cut.
+    enum class Kind : std::uint8_t { crash, crashAndRepair, slowDown, pause, failDisk, cutOff, taskError, corruptResult, repair };
     // `node` alone, or all that share its rack or its region.
     enum class Reach : std::uint8_t { node, rack, region };
     NodeId node;
@@ -40,9 +40,11 @@ struct FaultRequest {
     std::vector<LinkId> links = {};
     QString switchName = {};  // of which `links` are all links; empty: they are one cable
     TaskId task = {};
+    MessageKey message = {};
 };
 
 class FailureHistory;
+class Pace;
 
 // GUI thread only.
 class ViewState : public QObject {
@@ -84,6 +86,8 @@ public:
     [[nodiscard]] const Replay* replay() const { return replay_.get(); }  // null without a run
     // What failed and what was made again, at least up to the cursor; read when first asked for. There is a run.
     [[nodiscard]] const FailureHistory& failures() const;
+    // Made when first asked for. There is a run.
+    [[nodiscard]] const Pace& pace() const;
     // Of what is published so far; or the horizon, or the end of the recorded run, where that is later.
     [[nodiscard]] Time end() const;
     // end() as it was last read for the range; the engine's thread may have moved it since.
@@ -140,6 +144,7 @@ private:
     RunPtr recorded_;
     std::unique_ptr<Replay> replay_;
     mutable std::shared_ptr<FailureHistory> failures_;  // of run_
+    mutable std::shared_ptr<const Pace> pace_;
     Time cursor_;
     // Where the cursor is going: after every record of a time, or after so many records.
     Time wantedTime_;

@@ -8,7 +8,7 @@
 
 #include "app/frame/page.h"
 #include "app/pages/watch/side_column.h"
-#include "app/state/selection.h"
+#include "app/picture/selection.h"
 #include "core/base/function.h"
 
 class QComboBox;

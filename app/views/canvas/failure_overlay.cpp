@@ -6,7 +6,7 @@
 #include <QPainter>
 #include <QPainterPath>
 
-#include "app/state/failure_history.h"
+#include "app/picture/failure_history.h"
 #include "app/style/theme.h"
 #include "app/text/marks.h"
 #include "app/views/canvas/paint_helpers.h"

@@ -24,6 +24,7 @@ public:
     [[nodiscard]] virtual Selection twinThing(int row) const = 0;
     // Off for a run that cannot be forked, such as a recorded one.
     void setFaultsOffered(bool offered) { faultsOffered_ = offered; }
+    [[nodiscard]] bool offersFaults() const { return faultsOffered_; }
 
     [[nodiscard]] QString tipAt(QPointF position) const override { return describe(at(position)); }
     [[nodiscard]] QString summary() const override;

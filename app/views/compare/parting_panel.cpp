@@ -8,7 +8,7 @@
 #include <QToolButton>
 
 #include "app/models/decision_model.h"
-#include "app/state/selection.h"
+#include "app/picture/selection.h"
 #include "app/views/inspector/decision_table.h"
 #include "app/text/run_messages.h"
 #include "app/text/system_text.h"

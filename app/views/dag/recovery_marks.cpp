@@ -7,7 +7,7 @@
 #include <QPainter>
 #include <QPainterPath>
 
-#include "app/state/failure_history.h"
+#include "app/picture/failure_history.h"
 #include "app/views/canvas/failure_overlay.h"
 #include "core/base/function.h"
 #include "core/base/ranges.h"

@@ -15,6 +15,7 @@
 namespace loom {
 
 class ShownLog;
+class TimerLog;
 
 class MessageLog {
 public:
@@ -30,6 +31,8 @@ public:
 
     // The names and variables of JSON programs; null without such programs. It is set before the first record.
     std::shared_ptr<ShownLog> shown;
+    // It is set before the first record, too. Null in a saved run.
+    std::shared_ptr<TimerLog> timers;
 
 private:
     using Chunk = std::array<const std::uint64_t*, kChunkMessages>;  // each entry points to a count, which the words follow

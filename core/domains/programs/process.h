@@ -146,6 +146,11 @@ private:
     Requests* requests_;
 };
 
+struct Countdown {
+    Time begin, due = Time::never();  // never(): no timer runs
+    friend bool operator==(const Countdown&, const Countdown&) = default;
+};
+
 // A process from its start to its crash. Every repair of its node creates a new object, so only saved data survives.
 class Process {
 public:
@@ -162,6 +167,9 @@ public:
     [[nodiscard]] virtual bool isNeeded() const { return !finished(); }
     // Units of work done since the process started. They distinguish progress from a livelock.
     [[nodiscard]] virtual std::uint64_t done() const { return 0; }
+    // The timeout that pictures show, for a process that postpones one without setting a new timer. By default they show the
+    // timer that is due first.
+    [[nodiscard]] virtual Countdown countdown() const { return {}; }
 };
 
 }  // namespace loom

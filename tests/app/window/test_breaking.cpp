@@ -4,7 +4,7 @@
 #include <QtWidgets>
 
 #include "app/pages/watch/watch_page.h"
-#include "app/state/failure_history.h"
+#include "app/picture/failure_history.h"
 #include "app/style/theme.h"
 #include "app/views/canvas/failure_overlay.h"
 #include "app/views/cluster/cluster_view.h"

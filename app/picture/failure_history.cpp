@@ -1,4 +1,4 @@
-#include "app/state/failure_history.h"
+#include "app/picture/failure_history.h"
 
 #include <utility>
 
