@@ -77,7 +77,7 @@ std::multimap<std::size_t, double> slowdownsOf(const Trace& trace, std::size_t r
 
 }  // namespace
 
-Pace::Pace(const Trace& trace) : records_(trace.size()) {
+PlaybackPace::PlaybackPace(const Trace& trace) : records_(trace.size()) {
     const double even = std::max(1e-9, trace.end().seconds() / kEvenSeconds);
     segments_.push_back({Time::zero(), 0, even});
     if (records_ == 0 || records_ > kMaxPacedRecords || trace[records_ - 1].kind != RecordKind::runEnd) return;
@@ -94,16 +94,16 @@ Pace::Pace(const Trace& trace) : records_(trace.size()) {
     }
 }
 
-const Pace::Segment& Pace::segmentAt(Time time) const {
+const PlaybackPace::Segment& PlaybackPace::segmentAt(Time time) const {
     return *(ranges::upper_bound(segments_, std::max(time, Time::zero()), {}, &Segment::begin) - 1);
 }
 
-double Pace::playedAt(Time time) const {
+double PlaybackPace::playedAt(Time time) const {
     const Segment& segment = segmentAt(time);
     return segment.played + (time - segment.begin).seconds() / segment.speed;
 }
 
-Time Pace::after(Time time, double seconds) const {
+Time PlaybackPace::after(Time time, double seconds) const {
     const double played = std::max(0.0, playedAt(time) + seconds);
     const Segment& segment = *(ranges::upper_bound(segments_, played, {}, &Segment::played) - 1);
     const Time found = segment.begin + Time::fromSeconds((played - segment.played) * segment.speed);

@@ -9,11 +9,11 @@ namespace loom {
 
 // A piecewise linear map between the time of a run and the seconds of its playback. The speed is even for a run that has not
 // ended, or that has too many records for single events to be seen.
-class Pace {
+class PlaybackPace {
 public:
     static constexpr double kEvenSeconds = 16;  // the length of a playback at even speed
 
-    explicit Pace(const Trace& trace);
+    explicit PlaybackPace(const Trace& trace);
 
     [[nodiscard]] std::size_t records() const { return records_; }
     // The seconds of playback from the start until `time`.

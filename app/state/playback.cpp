@@ -63,7 +63,7 @@ double Playback::speed() const {
     if (state_->run()->world == WorldKind::real && !runEnded()) return factor;
     if (playing_ && followsPace()) return state_->pace().speedAt(state_->cursor()) * factor;
     const auto [begin, end] = playedRange(*state_);
-    return std::max(1e-9, (end - begin).seconds() / Pace::kEvenSeconds) * factor;
+    return std::max(1e-9, (end - begin).seconds() / PlaybackPace::kEvenSeconds) * factor;
 }
 
 bool Playback::followsPace() const {

@@ -27,10 +27,10 @@ public:
 
     [[nodiscard]] int gear() const { return gear_; }
     void setGear(int gear);
-    // Seconds of the run shown in one second: at gear 0 the whole run takes Pace::kEvenSeconds; a real run still going
+    // Seconds of the run shown in one second: at gear 0 the whole run takes PlaybackPace::kEvenSeconds; a real run still going
     // is shown as it happens.
     [[nodiscard]] double speed() const;
-    // Whether playing follows the run's Pace, which slows down for short events and hurries through idle time.
+    // Whether playing follows the run's PlaybackPace, which slows down for short events and hurries through idle time.
     [[nodiscard]] bool isAdaptive() const { return isAdaptive_; }
     void setAdaptive(bool adaptive) { isAdaptive_ = adaptive; }
 

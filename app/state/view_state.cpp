@@ -50,8 +50,8 @@ const FailureHistory& ViewState::failures() const {
     return *failures_;
 }
 
-const Pace& ViewState::pace() const {
-    if (!pace_ || pace_->records() != run_->trace->size()) pace_ = std::make_shared<const Pace>(*run_->trace);
+const PlaybackPace& ViewState::pace() const {
+    if (!pace_ || pace_->records() != run_->trace->size()) pace_ = std::make_shared<const PlaybackPace>(*run_->trace);
     return *pace_;
 }
 

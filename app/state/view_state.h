@@ -44,7 +44,7 @@ struct FaultRequest {
 };
 
 class FailureHistory;
-class Pace;
+class PlaybackPace;
 
 // GUI thread only.
 class ViewState : public QObject {
@@ -87,7 +87,7 @@ public:
     // What failed and what was made again, at least up to the cursor; read when first asked for. There is a run.
     [[nodiscard]] const FailureHistory& failures() const;
     // Made when first asked for. There is a run.
-    [[nodiscard]] const Pace& pace() const;
+    [[nodiscard]] const PlaybackPace& pace() const;
     // Of what is published so far; or the horizon, or the end of the recorded run, where that is later.
     [[nodiscard]] Time end() const;
     // end() as it was last read for the range; the engine's thread may have moved it since.
@@ -144,7 +144,7 @@ private:
     RunPtr recorded_;
     std::unique_ptr<Replay> replay_;
     mutable std::shared_ptr<FailureHistory> failures_;  // of run_
-    mutable std::shared_ptr<const Pace> pace_;
+    mutable std::shared_ptr<const PlaybackPace> pace_;
     Time cursor_;
     // Where the cursor is going: after every record of a time, or after so many records.
     Time wantedTime_;
