@@ -1,7 +1,6 @@
 """The scenarios on which the properties are tried, and the program that runs them."""
 import functools
 import json
-import resource
 import shutil
 import subprocess
 import sys
@@ -40,8 +39,8 @@ class Case:
 
     def command(self, verb, *options, seconds=600):
         """A command that takes more processor time than `seconds` ends with a negative status."""
-        return subprocess.run([PROGRAM, verb, self.write().name, *options], cwd=self.folder, capture_output=True, text=True,
-                              errors="replace", preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds)))
+        limited = ["sh", "-c", f'ulimit -t {seconds} && exec "$@"', "sh", PROGRAM, verb, self.write().name, *options]
+        return subprocess.run(limited, cwd=self.folder, capture_output=True, text=True, errors="replace")
 
 
 def inline(name, scenario):

@@ -16,7 +16,9 @@ from dataclasses import dataclass
 from corpus import REGISTRIES, ROOT, all_cases, inline, purpose_made, rows_of
 
 SCHEMA = json.loads((ROOT / "resources/schema/scenario.schema.json").read_text())
-NAMES = ("name", "id")  # these keys exist to be shown or referred to
+UNCOMPARED = ("wall", "cpu", "peakMemory", "models")  # the last only words the settings
+NAMES = ("name", "id", "as", "put")  # these keys exist to be shown or referred to
+SECONDS = 2  # of processor time for one run
 MAX_RECORDS = 30_000  # larger runs are too slow to be repeated so often
 NUMBER = re.compile(r"(\d+\.?\d*(?:e[-+]?\d+)?)( ?[A-Za-z%/]*)")
 SIZES = {"time": [0.002, 1, 60, 1e4], "bytes": [1e3, 1e8, 1e11], "bandwidth": [1e5, 1e11], "speed": [1e8, 1e13],
@@ -59,7 +61,7 @@ class Key:
         return {name: each for name, each in members.items() if not each.get("description", "").startswith("another name of")}
 
     def is_exempt(self):
-        return "$comment" in self.siblings()[self.name]
+        return bool({"$comment", "const"} & set(self.siblings()[self.name]))
 
     def read(self, holder):
         return holder.get(self.name)
@@ -71,7 +73,7 @@ class Key:
         schema, now = self.siblings()[self.name], self.read(holder)
         values = scaled(schema.get("default") if now is None else now)
         for name, form in forms_of(schema):
-            by_type = {"boolean": [True, False], "integer": [1, 2, 0, 50], "number": SIZES["number"], "string": ["n1"]}
+            by_type = {"boolean": [True, False], "integer": [1, 2, 0, 50], "number": SIZES["number"], "string": ["n1", "other"]}
             values += SIZES.get(name) or form.get("enum") or by_type.get(str(form.get("type")), [])
         return values + ([now[:-1]] if isinstance(now, list) else [])
 
@@ -194,18 +196,19 @@ def replaced(case, path, value):
 @functools.lru_cache(20_000)
 def outcome(case):
     """The report and the warnings of a run; None if it is refused or runs for long."""
-    done = case.command("run", "--json", seconds=2)
+    done = case.command("run", "--json", seconds=SECONDS)
     assert done.returncode in (0, 1, 2, -9, -24), f"status {done.returncode} for {case.text}"
     if done.returncode not in (0, 1) or not done.stdout:
         return None
-    report = {key: value for key, value in json.loads(done.stdout).items() if key not in ("wall", "cpu", "peakMemory")}
+    report = {key: value for key, value in json.loads(done.stdout).items() if key not in UNCOMPARED}
     return {**report, "said": done.stderr}
 
 
 def without_echo(report, key):
     """A report repeats registry texts, and settings under their own names, which proves no effect."""
     if isinstance(report, dict):
-        return {name: without_echo(each, key) for name, each in report.items() if name != key.name or name in NAMES}
+        return {name: each if name == "metrics" else without_echo(each, key)
+                for name, each in report.items() if name != key.name or name in NAMES}
     if isinstance(report, list):
         return [without_echo(each, key) for each in report]
     return re.sub(r"(?<=\w)\[.*\]", "", report) if isinstance(report, str) else report
@@ -223,10 +226,11 @@ def places_of(key, found):
     yield from dict(found.places[key.owner]).items()
 
 
-def is_referred_to(name, renamed):
-    """Whether the scenario is refused because the old name is missing."""
-    done = renamed.command("run", seconds=2)
-    return done.returncode == 2 and f"'{name}'" in done.stderr
+def is_referred_to(key, old, changed):
+    """Whether the scenario is refused because the key no longer defines a name that another key uses."""
+    objects = [each for each in old if isinstance(each, dict)] if isinstance(old, list) else [{key.name: old}]
+    names = [rf"""['"]{re.escape(each[word])}['"./ ]""" for each in objects for word in NAMES if each.get(word)]
+    return any(re.search(name, changed.command("run", seconds=SECONDS).stderr) for name in names)
 
 
 def effect_of(key, surveys=(own_survey, survey)):
@@ -243,7 +247,7 @@ def effect_of(key, surveys=(own_survey, survey)):
             if after := outcome(changed):
                 is_seen = without_echo(after, key) != without_echo(before, key)
             else:
-                is_seen = key.name in NAMES and value and is_referred_to(key.read(holder), changed)
+                is_seen = is_referred_to(key, key.read(holder), changed)
             if is_seen:
                 return f"{'left out' if value is None else json.dumps(value)} in {case.name}"
     return None
@@ -254,7 +258,7 @@ def main():
     keys = [key for key in all_keys() if re.search(pattern, str(key))]
     for case in dict.fromkeys(case for key in keys for case, _ in own_survey().places[key.owner]):
         if not outcome(case) or outcome(case)["records"] > MAX_RECORDS:
-            print(f"{case.name}: refused or too long. {case.command('run', seconds=2).stderr.strip()}")
+            print(f"{case.name}: refused or too long. {case.command('run', seconds=SECONDS).stderr.strip()}")
     for key in keys:
         effect = effect_of(key, [own_survey]) if "--own" in sys.argv else effect_of(key)
         if not effect or "--verbose" in sys.argv:

@@ -1,0 +1,1 @@
+return {broken = function() return false end}
