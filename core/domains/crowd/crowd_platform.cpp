@@ -10,6 +10,14 @@
 namespace loom {
 namespace {
 
+Messages unusedVisitParams(const Params& params) {
+    Messages warnings;
+    if (params.numberOr("visits", 0) > 0 || params.has("arrivals")) return warnings;
+    for (const char* name : {"stay", "staySigma", "swing", "peak"})
+        if (params.isGiven(name)) warnings.push_back(Message("'%1' has no effect without '%2'", {name, "visits"}));
+    return warnings;
+}
+
 // The machine comes first, so that every node keeps its number, and with it its random failures, when people are added.
 Result<Platform> crowdPlatformOf(Result<std::vector<NamedPerson>> people, const Params& params, std::string description) {
     if (!people) return people.error();
@@ -21,7 +29,9 @@ Result<Platform> crowdPlatformOf(Result<std::vector<NamedPerson>> people, const 
     for (NamedPerson& person : *people)
         nodes.push_back({.name = std::move(person.name), .group = "people", .person = std::move(person.traits)});
     const std::vector<PortInfo> ports(nodes.size(), nodePort(params));
-    return starPlatform(std::move(nodes), ports, {}, NodeId::none(), std::move(description));
+    Result<Platform> platform = starPlatform(std::move(nodes), ports, {}, NodeId::none(), std::move(description));
+    if (platform) platform->setWarnings(unusedVisitParams(params));
+    return platform;
 }
 
 Result<Platform> buildCrowdPlatform(const Params& params, std::uint64_t seed, std::string description) {

@@ -1,4 +1,5 @@
 // The table of platform builders. To add one: a file in builders/, a declaration in builders/builder.h, a row here.
+#include "core/base/ranges.h"
 #include "core/model/platform/builders/builder.h"
 
 namespace loom {
@@ -12,6 +13,27 @@ const std::vector<PlatformBuilder>& builders() {
         crowdBuilder(), quantumBuilder(),
     };
     return table;
+}
+
+// Of the parameters that several builders share: each with the one that switches its part of the platform on.
+constexpr std::pair<const char*, const char*> kNeededPlatformParams[]{
+    {"spread", "heterogeneity"}, {"diskPenalty", "disk"}, {"storageBandwidth", "storage"}, {"loopbackLatency", "loopback"},
+    {"backboneLatency", "backboneBandwidth"}, {"backboneSharing", "backboneBandwidth"},
+    {"gpuSpeed", "gpus"}, {"gpuBandwidth", "gpus"}, {"gpuSetup", "gpus"}, {"gpuStreams", "gpus"}, {"gpuMemory", "gpus"},
+    {"gpuMemoryBandwidth", "gpus"}, {"gpuLaunch", "gpus"}};
+
+void warnOfLoneParams(const RegistryEntry& entry, const Params& params, Platform& platform) {
+    const Params defaults = *checkParams({entry.name, {}}, entry);
+    const auto isDefault = [&](const char* name) {
+        return ranges::find(entry.params, name, &ParamDef::name)->type == ParamType::boolean
+                   ? params.boolean(name) == defaults.boolean(name)
+                   : params.number(name) == defaults.number(name);
+    };
+    Messages warnings = platform.warnings();
+    for (const auto& [name, needed] : kNeededPlatformParams)
+        if (defaults.has(name) && defaults.has(needed) && !isDefault(name) && isDefault(needed))
+            warnings.push_back(Message("'%1' has no effect without '%2'", {name, needed}));
+    platform.setWarnings(std::move(warnings));
 }
 
 }  // namespace
@@ -36,7 +58,9 @@ Result<Platform> buildPlatform(const Spec& spec, std::uint64_t seed) {
     const Result<Params> params = checkParams(spec, **entry);
     if (!params) return params.error();
     const auto index = static_cast<std::size_t>(*entry - platformRegistry().data());
-    return builders()[index].build(*params, seed, spec.text());
+    Result<Platform> platform = builders()[index].build(*params, seed, spec.text());
+    if (platform) warnOfLoneParams(**entry, *params, *platform);
+    return platform;
 }
 
 }  // namespace loom

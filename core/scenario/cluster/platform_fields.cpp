@@ -244,7 +244,9 @@ void describeRegularNetwork(Fields& f, InlinePlatform& platform, bool isStar) {
 
 void describeInlineSwitch(Fields& f, InlineSwitch& each) {
     f.key("id").required().notEmpty(Text("a switch needs a name")).text(each.id);
-    f.key("group", "rack of the switch").text(each.group);
+    f.key("group", "the editor draws such a switch as a rack, and gives this group to the nodes put into it")
+        .mayHaveNoEffect("only the editor reads it")
+        .text(each.group);
 }
 
 void describeInlineCable(Fields& f, InlineCable& cable) {

@@ -107,8 +107,8 @@ void declareNodeWords(FieldDef field, std::vector<std::string>& words) {
     if (ranges::find(words, "*") != words.end()) words.clear();
 }
 
+// The key "name" must have been declared.
 void describeSheetNodes(Fields& f, SheetNodes& kind) {
-    f.key("name", "name of the row on the bill").text(kind.name);
     declareNodeWords(
         f.key("on", "the nodes of this row; default: all that compute. A node takes the first row that has room for it"),
         kind.on);
@@ -118,6 +118,7 @@ void describeSheetNodes(Fields& f, SheetNodes& kind) {
 
 void describeSheetOrigin(Fields& f, SheetOrigin& origin) {
     f.key("date", "month or day of the values, such as 2026-03 or 2026-03-02")
+        .mayHaveNoEffect("it is text for readers")
         .schemaPatch(R"({"pattern": "^[0-9]{4}-[0-9]{2}(-[0-9]{2})?$"})")
         .text(origin.date);
     if (f.has("date")) {
@@ -126,19 +127,28 @@ void describeSheetOrigin(Fields& f, SheetOrigin& origin) {
         if (day.size() != 10 || !date || !date->dated)
             f.fail("date", Message("expected a month or a day, such as \"2026-03\" or \"2026-03-02\""));
     }
-    f.key("source", "where the values come from").text(origin.source);
-    f.key("example", "marks the values as an example wherever they are shown").boolean(origin.example);
+    f.key("source", "where the values come from").mayHaveNoEffect("it is text for readers").text(origin.source);
+    f.key("example", "marks the values as an example wherever they are shown")
+        .mayHaveNoEffect("it only labels the values")
+        .boolean(origin.example);
 }
 
 // `common` has what the list says for all rows.
 void describeNodePrice(Fields& f, NodePrice& price, const NodePrice& common) {
     if (f.reads()) price = common;
+    f.key("name", "name of the row on the bill").text(price.kind.name);
     describeSheetNodes(f, price.kind);
+    const char* const onlyForPlans = "only plans add nodes of an instance type";
     f.key("cores", "cores of an instance type that 'plan' may add; such a row has a name and no 'on'")
+        .mayHaveNoEffect(onlyForPlans)
         .schemaPatch(kSchemaWithoutMaximum)
         .whole(price.type.cores, 1, 1'000'000);
-    f.key("gpus", "GPUs of the instance type").schemaPatch(kSchemaWithoutMaximum).whole(price.type.gpus, 0, 10'000);
+    f.key("gpus", "GPUs of the instance type")
+        .mayHaveNoEffect(onlyForPlans)
+        .schemaPatch(kSchemaWithoutMaximum)
+        .whole(price.type.gpus, 0, 10'000);
     f.key("memory", "memory of the instance type, in bytes or with a unit")
+        .mayHaveNoEffect(onlyForPlans)
         .schema(R"({"type": ["number", "string"]})")
         .quantity(price.type.memory, Dimension::memory, 1);
     if (f.has("cores") || f.has("gpus") || f.has("memory")) {
@@ -250,6 +260,9 @@ void describePowerCurve(Fields& f, NodePower& power, std::vector<std::string>& c
 }
 
 void describeNodePower(Fields& f, NodePower& power, const PowerSheet& sheet, std::vector<std::string>& credits) {
+    f.key("name", "name of the row, for readers of the sheet")
+        .mayHaveNoEffect("the bill sums the energy of all rows")
+        .text(power.kind.name);
     describeSheetNodes(f, power.kind);
     describePowerCurve(f, power, credits);
     declareWatts(f.key("deviceIdle", "power of each idle accelerator"), power.deviceIdle);

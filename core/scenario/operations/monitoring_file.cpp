@@ -127,7 +127,7 @@ void describeAlertRule(Fields& f, AlertRuleSpec& rule) {
         rule.clear);
     f.key("severity", "absent: warning").text(rule.severity);
     f.key("labels", "labels added to the alerts").map(rule.labels, declareAlertLabel);
-    f.key("summary", "may hold {{ $labels.NAME }} and {{ $value }}").text(rule.summary);
+    f.key("summary", "may hold {{ $labels.NAME }} and {{ $value }}").mayHaveNoEffect("it is text for readers").text(rule.summary);
     declareAlertActions(f, rule.actions);
     f.key("truth", "ground truth against which alerts are scored, such as fault{kind=\"crash\"} for 1m").text(rule.truth);
     describeRuleTiming(f, rule.timing);

@@ -32,6 +32,7 @@
 #include "core/scenario/resolve/resolve_graph.h"
 #include "core/scenario/resolve/resolve_platform.h"
 #include "core/scenario/resolve/resolve_system.h"
+#include "core/scenario/resolve/unused_keys.h"
 #include "core/scenario/workload/shapes_in_use.h"
 #include "core/scenario/cluster/stock_platforms.h"
 #include "core/scenario/operations/storage_file.h"
@@ -294,6 +295,7 @@ Result<ScenarioPtr> resolve(ScenarioFile file, const Scenario* like, ImportCache
     if (const Status status = checkDataAtRest(**scenario); !status) return status.error();
     warnOfUnusedCipher(**scenario);
     if (const Status status = resolveMonitoring(**scenario); !status) return status.error();
+    warnOfUnusedKeys(**scenario);
     return ScenarioPtr(std::move(*scenario));
 }
 

@@ -87,7 +87,8 @@ PlatformBuilder gpuClusterBuilder() {
         numberParam("efficiency", "", 1e-3, 1, "share of the peak that matrix products sustain"),
         numberParam("memoryEfficiency", "", 1e-3, 1, "share of the memory's bandwidth that is reached"),
         latencyParam("launch", "", "time that a matrix product takes at least, s"),
-        numberParam("watts", "", 0, 1e6, "power of a GPU at full load, W")};
+        numberParam("watts", "", 0, 1e6, "power of a GPU at full load, W")
+            .mayHaveNoEffect("only plans of training read it; a run takes its watts from 'power'")};
     return {{kGpuClusterName, "servers of GPUs, with a switch inside each and a leaf-spine network between them", "", params},
             buildGpuCluster};
 }

@@ -1,0 +1,104 @@
+#include "core/scenario/resolve/unused_keys.h"
+
+#include "core/base/ranges.h"
+#include "core/scenario/failures/attempts_file.h"
+#include "core/scenario/failures/fault_targets.h"
+#include "core/scenario/operations/billing_tariff.h"
+#include "core/scenario/scheduler_choice.h"
+#include "core/schedule/own_schedulers.h"
+#include "core/schedule/scheduler.h"
+
+namespace loom {
+
+namespace {
+
+class UnusedKeyCheck {
+public:
+    explicit UnusedKeyCheck(Scenario& scenario) : scenario_(scenario), file_(scenario.file) {}
+
+    void run() {
+        checkScheduling();
+        checkRetries();
+        checkFaultTolerance();
+        checkCluster();
+    }
+
+private:
+    void warnIf(bool isUnused, const Message& warning) {
+        std::erase(scenario_.warnings, warning);
+        if (isUnused) scenario_.warnings.push_back(warning);
+    }
+
+    void warnIf(bool isUnused, const char* key, const char* needed) {
+        warnIf(isUnused, Message("'%1' has no effect without '%2'", {key, needed}));
+    }
+
+    // A scheduler with a host hears late by `viewDelay`, even if it is static.
+    [[nodiscard]] bool followsFixedPlan() const {
+        if (!file_.workloads.empty() || file_.schedulerHost != SchedulerHost() || !namesBuiltInScheduler(file_.scheduler))
+            return false;
+        const Result<std::unique_ptr<Scheduler>> scheduler = makeScheduler(file_.scheduler);
+        return scheduler && (*scheduler)->isStatic();
+    }
+
+    void checkScheduling() {
+        const BatchRules& batch = file_.batch;
+        for (const auto& [key, isStated] :
+             {std::pair("queues", !batch.queues.empty()), {"users", !batch.users.empty()}, {"usable", batch.usable != 1}})
+            warnIf(isStated && ranges::none_of(schedulersInUse(file_), isBatchPolicy),
+                   Message("'%1' has no effect without a batch policy such as fcfs", {key}));
+        for (const auto& [key, isStated] : {std::pair("viewDelay", file_.viewDelay > 0), {"fetch", file_.fetchAhead}})
+            warnIf(isStated && followsFixedPlan(), Message("'%1' has no effect without an online scheduler such as fifo", {key}));
+        warnIf(file_.sharing != GraphSharing::fair && file_.workloads.empty(), "sharing", "workloads");
+        warnIf(file_.secondAttempts.samples != SpeculationPolicy().samples && file_.secondAttempts.percentile == 0,
+               "speculativeExecution.samples", "percentile");
+    }
+
+    void checkRetries() {
+        const RetryPolicy& retry = file_.retry;
+        const auto preset = ranges::find(retryPresets(), retry.preset, &RetryPolicy::preset);
+        const RetryPolicy usual = preset != retryPresets().end() ? *preset : RetryPolicy();
+        warnIf(retry.backoff == 0 && retry.multiplier != usual.multiplier, "retry.multiplier", "backoff");
+        warnIf(retry.backoff == 0 && retry.cap != usual.cap, "retry.cap", "backoff");
+        warnIf(retry.backoff == 0 && retry.jitter != usual.jitter, "retry.jitter", "backoff");
+        warnIf(retry.jitter != Jitter::proportional && retry.spread != usual.spread, "retry.spread", "jitter=proportional");
+        warnIf(retry.timeout == 0 && retry.abandonedRuns, "retry.abandoned", "timeout");
+    }
+
+    void checkFaultTolerance() {
+        const Standby& standby = file_.schedulerHost.standby;
+        warnIf(standby.boot != Standby().boot && standby.kind != Standby::Kind::cold, "standby.boot", "kind=cold");
+        const auto burstsAlone = [this](const RandomFailures& each) {
+            if (each.burst.chance == 0) return false;
+            const auto targets = faultTargets(each.scope, each.nodes, file_.failures, *scenario_.platform);
+            return targets && targets->size() == 1;
+        };
+        warnIf(ranges::any_of(file_.failures.random, burstsAlone),
+               Message("'burst' has no effect, because it spreads only among the targets of its entry, which has just one"));
+    }
+
+    void checkCluster() {
+        const Platform& platform = *scenario_.platform;
+        bool hasPenalty = false, hasGroups = false;
+        for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
+            const NodeInfo& node = platform.node(NodeId(n));
+            hasPenalty = hasPenalty || ranges::any_of(node.disks, [](const auto& disk) { return disk.penalty > 0; });
+            hasGroups = hasGroups || node.group != platform.node(NodeId(0)).group;
+        }
+        warnIf(hasPenalty && file_.network.name == "unshared",
+               Message("the penalty of a disk has no effect under the network 'unshared'; use max-min"));
+        const Tariff* tariff = scenario_.tariff.get();
+        const auto needsGroups = [](const TrafficPrice& row) { return row.from.empty() && row.to.empty() && row.across.empty(); };
+        warnIf(!hasGroups && tariff != nullptr && tariff->prices && ranges::any_of(tariff->prices->traffic, needsGroups),
+               Message("prices: a row of 'traffic' without 'from' or 'to' has no effect, because all nodes are in one group"));
+    }
+
+    Scenario& scenario_;
+    const ScenarioFile& file_;
+};
+
+}  // namespace
+
+void warnOfUnusedKeys(Scenario& scenario) { UnusedKeyCheck(scenario).run(); }
+
+}  // namespace loom
