@@ -39,30 +39,38 @@ Result<TaskGraph> buildArrivals(const Params& params, std::uint64_t seed) {
 
 }  // namespace
 
+Messages unusedArrivalSpread(const Params& params) {
+    if (!params.isGiven("spread") || UnitDistribution::takesSpread(params.text("gaps")) ||
+        UnitDistribution::takesSpread(params.text("sizes")))
+        return {};
+    return {Message("`spread` has no effect unless `gaps` or `sizes` is lognormal, weibull, pareto or log-uniform")};
+}
+
 Generator arrivalsGenerator() {
-    return {{"arrivals",
-             "Independent jobs that arrive at random: the input of a queue",
-             "",
-             {integerParam("tasks", "1000", 1, kMostTasks, "number of tasks"),
-              numberParam("load", "0.8", 0.001, 1000,
-                          "share of the time that the servers would be busy; above 1 the queue keeps growing"),
-              integerParam("servers", "1", 1, 1e6, "servers that the load refers to"),
-              workParam("work", "1 Gflop", "mean work of a job, flop"),
-              {"speed",
-               ParamType::quantity,
-               "1 Gf",
-               "speed of a server that the load refers to, flop/s",
-               1,
-               1e18,
-               {},
-               Dimension::speed},
-              timeParam("gap", "", "mean time between two arrivals, s; replaces the load"),
-              choiceParam("gaps", UnitDistribution::words(), "distribution of the time between two arrivals"),
-              choiceParam("sizes", UnitDistribution::words(), "distribution of the work of a job"),
-              numberParam("spread", "2", 0, 100,
-                          "standard deviation over mean of a lognormal, Weibull, Pareto or log-uniform distribution"),
-              integerParam("cores", "1", 1, 1e6, "cores that a job takes")}},
-            buildArrivals};
+    return {.entry = {"arrivals",
+                      "Independent jobs that arrive at random: the input of a queue",
+                      "",
+                      {integerParam("tasks", "1000", 1, kMostTasks, "number of tasks"),
+                       numberParam("load", "0.8", 0.001, 1000,
+                                   "share of the time that the servers would be busy; above 1 the queue keeps growing"),
+                       integerParam("servers", "1", 1, 1e6, "servers that the load refers to"),
+                       workParam("work", "1 Gflop", "mean work of a job, flop"),
+                       {"speed",
+                        ParamType::quantity,
+                        "1 Gf",
+                        "speed of a server that the load refers to, flop/s",
+                        1,
+                        1e18,
+                        {},
+                        Dimension::speed},
+                       timeParam("gap", "", "mean time between two arrivals, s; replaces the load"),
+                       choiceParam("gaps", UnitDistribution::words(), "distribution of the time between two arrivals"),
+                       choiceParam("sizes", UnitDistribution::words(), "distribution of the work of a job"),
+                       numberParam("spread", "2", 0, 100,
+                                   "standard deviation over mean of a lognormal, Weibull, Pareto or log-uniform distribution"),
+                       integerParam("cores", "1", 1, 1e6, "cores that a job takes")}},
+            .build = buildArrivals,
+            .warnings = unusedArrivalSpread};
 }
 
 }  // namespace loom

@@ -29,6 +29,7 @@ struct Generator {
     bool drawsBesideFiles = false;  // the seed matters even if files are named
     bool ignoresSeed = false;       // every seed gives the same job, so runs may share it
     std::optional<Spec> (*usualPlatform)(const Params& params) = nullptr;  // for tasks that name the nodes of a builder
+    Messages (*warnings)(const Params& params) = nullptr;  // for `build` and `buildJobs`; a job carries its own
 };
 
 Generator chainGenerator();
@@ -59,6 +60,9 @@ std::vector<Generator> servingGenerators();
 
 // The graph of fork-join, with the parameters `work`, `join-work` and `bytes`.
 Result<TaskGraph> forkJoinStages(const Params& params, std::int64_t width, std::int64_t stages);
+
+// Warns if `spread` is given and neither `gaps` nor `sizes` takes one.
+Messages unusedArrivalSpread(const Params& params);
 
 // Largest graph a generator makes; also the range of parameters that count tasks.
 inline constexpr double kMostTasks = 4e6;

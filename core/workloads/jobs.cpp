@@ -4,11 +4,13 @@
 #include <limits>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "core/base/rng.h"
 #include "core/base/time.h"
+#include "core/base/unused_params.h"
 #include "core/workloads/generator.h"
 #include "core/workloads/job_draws.h"
 #include "core/workloads/week_pattern.h"
@@ -134,6 +136,20 @@ Result<TaskGraph> buildDrawnJobs(const Params& params, std::uint64_t seed, WallT
     return builder.build();
 }
 
+Messages unusedParamsOfDrawnJobs(const Params& params) {
+    Messages warnings;
+    if (params.number("burst") == 1) warnOfUnusedParams(params, {"burst-gap"}, "`burst`", warnings);
+    if (params.number("daily") == 0) warnOfUnusedParams(params, {"peak"}, "`daily`", warnings);
+    const std::string &estimates = params.text("estimates"), &widths = params.text("widths");
+    for (const auto& [name, choice, isUsed] :
+         {std::tuple{"factor", "estimates", estimates.starts_with("too-long") || estimates == "scaled"},
+          {"spread", "times", UnitDistribution::takesSpread(params.text("times"))},
+          {"width-spread", "widths", widths == "lognormal" || widths == "weibull" || widths == "pareto"}})
+        if (!isUsed && params.isGiven(name))
+            warnings.push_back(Message("`%1` has no effect with %2=%3", {name, choice, params.text(choice)}));
+    return warnings;
+}
+
 std::vector<ParamDef> paramsOfDrawnJobs() {
     return {integerParam("tasks", "", 1, kMostTasks, "number of jobs; 1000 without a span"),
             timeParam("span", "", "time during which jobs arrive, s; with a number of jobs it gives the rate"),
@@ -178,7 +194,8 @@ std::vector<ParamDef> paramsOfDrawnJobs() {
 Generator jobsGenerator() {
     return {
         .entry = {"jobs", "Jobs of a batch system, with widths, users, estimates and a daily pattern", "", paramsOfDrawnJobs()},
-        .buildJobs = buildDrawnJobs};
+        .buildJobs = buildDrawnJobs,
+        .warnings = unusedParamsOfDrawnJobs};
 }
 
 }  // namespace loom

@@ -86,6 +86,13 @@ std::optional<Spec> usualPlatformOfGenerator(const Spec& spec) {
     return params ? (*generator)->usualPlatform(*params) : std::nullopt;
 }
 
+Messages warningsOfGenerator(const Spec& spec) {
+    const Result<const Generator*> generator = generatorOf(spec);
+    if (!generator || (*generator)->warnings == nullptr) return {};
+    const Result<Params> params = checkParams(spec, (*generator)->entry);
+    return params ? (*generator)->warnings(*params) : Messages();
+}
+
 std::optional<Spec> generatorOfFile(std::string_view beginning, const std::string& path) {
     for (const Generator& generator : generators())
         if (generator.readsFile != nullptr && generator.readsFile(beginning))

@@ -16,6 +16,8 @@ const std::vector<RegistryEntry>& workloadRegistry();
 // Random generators draw from (seed, Purpose::workload, task). At most 4 M tasks and 32 M edges.
 // `begins` is what the clock shows at the graph's time 0. Not for what makesJobAlone().
 Result<TaskGraph> buildWorkload(const Spec& spec, std::uint64_t seed, WallTime begins = {});
+// Warnings of the parameters that buildWorkload() does not use.
+Messages warningsOfGenerator(const Spec& spec);
 // Whether its tasks are jobs that take their cores on several nodes where one has too few.
 bool drawsBatchJobs(const Spec& spec);
 

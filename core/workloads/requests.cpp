@@ -106,7 +106,8 @@ Generator requestsGenerator() {
                            .since(kWithSlotSharing)},
                       kWithSites},
             .build = buildRequests,
-            .usualPlatform = platformOfRequests};
+            .usualPlatform = platformOfRequests,
+            .warnings = unusedArrivalSpread};
 }
 
 }  // namespace loom

@@ -14,6 +14,7 @@ class UnitDistribution {
 public:
     // exponential, fixed, uniform, lognormal, weibull, pareto, log-uniform.
     static std::vector<std::string> words();
+    static bool takesSpread(const std::string& word) { return word != "exponential" && word != "fixed" && word != "uniform"; }
 
     // `spread` is standard deviation over mean; it decides the last four. A `shape` above 0 is Weibull's k or Pareto's alpha
     // (above 1) in its place.

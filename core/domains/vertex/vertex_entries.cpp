@@ -11,18 +11,17 @@ namespace {
 
 using VertexParams = std::vector<ParamDef>;
 
-VertexParams vertexGraphParams() {
-    return {
-        textParam("graph", "power-law", "power-law, road, ring, random, tree, grid, or a file of edges"),
-        integerParam("vertices", "1000", 2, 1e12, "vertices of the graph"),
-        numberParam("degree", "10", 0.01, 1e4,
-                    "mean number of neighbours in a power-law or random graph; of out-edges if directed"),
-        numberParam("exponent", "2.5", 2.05, 10, "exponent of the power law of degrees; the lower, the larger the hubs"),
-        integerParam("shortcuts", "0", 0, 1e8, "further edges between random vertices"),
-        integerParam("children", "2", 2, 100, "children of a vertex in a tree"),
-        choiceParam("directed", {"auto", "true", "false"}, "auto: as the file says, else files and trees are directed"),
-        choiceParam("format", {"auto", "edges", "adjacency", "metis"}, "format of the file; auto: by its content and name"),
-        booleanParam("synthetic", false, "count the supersteps by a formula and compute no values, as for very large graphs")};
+VertexParams vertexGraphParams(const ParamDef& synthetic) {
+    return {textParam("graph", "power-law", "power-law, road, ring, random, tree, grid, or a file of edges"),
+            integerParam("vertices", "1000", 2, 1e12, "vertices of the graph"),
+            numberParam("degree", "10", 0.01, 1e4,
+                        "mean number of neighbours in a power-law or random graph; of out-edges if directed"),
+            numberParam("exponent", "2.5", 2.05, 10, "exponent of the power law of degrees; the lower, the larger the hubs"),
+            integerParam("shortcuts", "0", 0, 1e8, "further edges between random vertices"),
+            integerParam("children", "2", 2, 100, "children of a vertex in a tree"),
+            choiceParam("directed", {"auto", "true", "false"}, "auto: as the file says, else files and trees are directed"),
+            choiceParam("format", {"auto", "edges", "adjacency", "metis"}, "format of the file; auto: by its content and name"),
+            synthetic};
 }
 
 VertexParams vertexCostParams() {
@@ -49,7 +48,11 @@ const std::vector<RegistryEntry>& vertexJobEntries() {
     static const std::vector<RegistryEntry> entries = [] {
         const char* ldbc = "Iosup et al., LDBC Graphalytics, VLDB 2016";
         const char* pregel = "Malewicz et al., SIGMOD 2010";
-        const VertexParams graph = vertexGraphParams();
+        ParamDef synthetic =
+            booleanParam("synthetic", false, "count the supersteps by a formula and compute no values, as for very large graphs");
+        const VertexParams graph = vertexGraphParams(synthetic);
+        const VertexParams withoutFormula =
+            vertexGraphParams(std::move(synthetic).mayHaveNoEffect("this algorithm has no formula, so true is refused"));
         const ParamDef source =
             textParam("source", "", "id of the vertex to start from; unset: as the data set says, else the lowest");
         return std::vector<RegistryEntry>{
@@ -62,11 +65,11 @@ const std::vector<RegistryEntry>& vertexJobEntries() {
                                       "number of iterations; unset: as the data set says, else 30, or 1000 with a tolerance"),
                          numberParam("damping", "", 0, 1, "damping factor; unset: as the data set says, else 0.85"),
                          numberParam("tolerance", "0", 0, 2, "stop when the total change of all ranks is below this")}),
-            vertexEntry("wcc", "Weakly connected components of a graph", ldbc, graph, {}),
+            vertexEntry("wcc", "Weakly connected components of a graph", ldbc, withoutFormula, {}),
             vertexEntry("cdlp", "Communities of a graph by label propagation", ldbc, graph,
                         {integerParam("iterations", "", 1, kMaxSupersteps - 1,
                                       "number of iterations; unset: as the data set says, else 10")}),
-            vertexEntry("max-value", "The greatest value spreads through a graph", pregel, graph, {}),
+            vertexEntry("max-value", "The greatest value spreads through a graph", pregel, withoutFormula, {}),
             vertexEntry("frontiers", "Supersteps given as counts, such as those of a recorded run", pregel,
                         {textParam("active", "1000000:20:400:8000:160000:900000",
                                    "active vertices of each superstep, separated by colons")},

@@ -140,7 +140,7 @@ Status adoptFile(const Params& params, const GraphFileReader& read, VertexJob& j
     const auto format = static_cast<GraphFormat>(ranges::find(formats, params.text("format")) - formats.begin());
     Result<GraphFile> file = readGraphFile(name, {format, askedDirection(params), job.algorithm == VertexAlgorithm::sssp}, read);
     if (!file) return file.error();
-    job.warnings = std::move(file->warnings);
+    job.warnings.insert(job.warnings.end(), file->warnings.begin(), file->warnings.end());
     return adoptGraph(std::move(file->graph), params, file->properties, job);
 }
 
@@ -173,14 +173,27 @@ Status adoptFrontiers(const Params& params, VertexJob& job) {
     return Done{};
 }
 
+// `family` is empty for a graph that is read from a file or written in the scenario.
+void warnOfUnusedGraphParams(const Params& params, std::optional<GraphFamily> family, bool isFile, Messages& warnings) {
+    for (const auto& [name, isUsed] : {std::pair{"vertices", family.has_value()},
+                                       {"shortcuts", family.has_value()},
+                                       {"degree", family == GraphFamily::powerLaw || family == GraphFamily::random},
+                                       {"exponent", family == GraphFamily::powerLaw},
+                                       {"children", family == GraphFamily::tree},
+                                       {"max-weight", family && family != GraphFamily::road},
+                                       {"format", isFile}})
+        if (!isUsed && params.isGiven(name)) warnings.push_back(Message("`%1` has no effect on this kind of graph", {name}));
+}
+
 Status adoptAnyGraph(const Params& params, const InlineGraph* graph, const VertexSources& sources, VertexJob& job) {
     if (job.algorithm == VertexAlgorithm::frontiers)
         return graph == nullptr ? adoptFrontiers(params, job) : failure("frontiers takes counts, not a graph");
     const std::vector<std::string>& families = graphFamilyNames();
-    const auto family = ranges::find_if(families, [&](const std::string& name) { return sameWord(name, params.text("graph")); });
-    if (graph == nullptr && family != families.end())
-        return adoptRecipe(graphRecipeOf(static_cast<GraphFamily>(family - families.begin()), params, job.algorithm), params,
-                           sources.seed, job);
+    const auto named = ranges::find_if(families, [&](const std::string& name) { return sameWord(name, params.text("graph")); });
+    std::optional<GraphFamily> family;
+    if (graph == nullptr && named != families.end()) family = static_cast<GraphFamily>(named - families.begin());
+    warnOfUnusedGraphParams(params, family, graph == nullptr && !family, job.warnings);
+    if (family) return adoptRecipe(graphRecipeOf(*family, params, job.algorithm), params, sources.seed, job);
     if (params.boolean("synthetic")) return failure("synthetic: only a generated graph has a formula");
     if (graph == nullptr) return adoptFile(params, sources.read, job);
     for (std::size_t at = 0; job.algorithm == VertexAlgorithm::sssp && at < graph->edges.size(); ++at)

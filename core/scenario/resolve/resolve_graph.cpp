@@ -139,6 +139,7 @@ private:
         const Spec& spec = std::get<Spec>(source);
         Result<TaskGraph> graph = buildWorkload(spec, seed, file_.begins.value_or(WallTime{}).plus(at));
         if (!graph) return failureAt(place + "workload", graph.error().message());
+        for (Message& warning : warningsOfGenerator(spec)) addOnce(scenario_.warnings, std::move(warning));
         SharedGraph drawn = std::make_shared<const TaskGraph>(std::move(*graph));
         return drawsBatchJobs(spec) ? fitted(std::move(drawn), true, scenario_.warnings) : drawn;
     }

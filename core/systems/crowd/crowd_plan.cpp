@@ -219,6 +219,7 @@ void warnOfIdleParameters(CrowdPlan& plan) {
     warnIf(settings.lead != usual.lead, "lead", "lead");
     warnIf(settings.confidence != usual.confidence, "confidence", "posterior");
     warnIf(settings.points != usual.points, "points", "points");
+    warnIf(settings.modelPoints != usual.modelPoints, "modelPoints", "points");
     warnIf(settings.trustAfter != usual.trustAfter, "trustAfter", "trust");
 }
 

@@ -67,7 +67,7 @@ RegistryEntry quantumEntry() {
          duration("loadTime", "100ms", 0, "time to load one circuit"),
          duration("repetitionDelay", "250us", 0, "delay between two shots"),
          integerParam("maxCircuits", "300", 1, 1e9, "maximum number of circuits in a job"),
-         integerParam("qubits", "127", 1, 1e6, "qubits of a QPU"),
+         integerParam("qubits", "127", 1, 1e6, "qubits of a QPU").mayHaveNoEffect("it only decides whether a circuit is refused"),
          duration("calibration", "2min", 0, "length of the regular calibration window, in which no job starts"),
          duration("calibrationEvery", "1h", 1, "period of the regular calibration"),
          duration("dailyCalibration", "30min", 0, "length of a further calibration window every 24 h"),

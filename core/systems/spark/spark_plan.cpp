@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/unused_params.h"
 #include "core/domains/dataflow/stage_graph.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/import/importer.h"
@@ -165,6 +166,33 @@ bool changesCache(const SparkPlan& plan) {
     });
 }
 
+void warnOfUnusedSparkSettings(const Params& params, SparkPlan& plan) {
+    if (!plan.settings.fair && !plan.flow->spec.pools.empty())
+        plan.warnings.push_back(Message("the job's pools count only with spark[mode=fair]"));
+    const bool ofLog = plan.flow->spec.recorded.has_value();
+    for (const std::string name : {"storageFraction", "expansion"})
+        if (ofLog && params.isGiven(name))
+            plan.warnings.push_back(
+                Message("%1 is not used for a log: its tasks spill as they did when it was recorded", {name}));
+    for (const std::string name : {"executorMemory", "memoryFraction"})
+        if (ofLog && params.isGiven(name) && !changesCache(plan))
+            plan.warnings.push_back(
+                Message("%1 is not used for this log: only a cache of a known size follows a stated heap", {name}));
+    for (const std::string name : {"dataScale", "partitions", "contention"})
+        if (plan.evidence.recorded.empty() && params.isGiven(name))
+            plan.warnings.push_back(
+                Message("%1 is not used: it is for a Spark log on another cluster or with other data", {name}));
+    if (!plan.settings.speculation.on)
+        warnOfUnusedParams(params,
+                           {"quantile", "multiplier", "speculationInterval", "minTaskRuntime", "durationThreshold", "efficiency"},
+                           "speculation=true", plan.warnings);
+    if (!plan.settings.adaptive)
+        warnOfUnusedParams(
+            params, {"coalesce", "advisorySize", "minPartitionSize", "parallelism", "skewJoin", "skewFactor", "skewThreshold"},
+            "adaptive=true", plan.warnings);
+    if (params.text("killExecutor").empty()) warnOfUnusedParams(params, {"killAt"}, "`killExecutor`", plan.warnings);
+}
+
 Result<std::shared_ptr<SystemPlan>> planSpark(const SystemInput& input) {
     Result<std::shared_ptr<const Dataflow>> flow = input.job.dataflow.get();
     if (!flow) return flow.error();
@@ -179,21 +207,7 @@ Result<std::shared_ptr<SystemPlan>> planSpark(const SystemInput& input) {
     if (!graph) return graph.error();
     plan->graph = std::make_shared<const TaskGraph>(std::move(*graph));
     for (const DataflowAction& action : plan->flow->actions) plan->jobs.push_back(action.name);
-    if (!plan->settings.fair && !plan->flow->spec.pools.empty())
-        plan->warnings.push_back(Message("the job's pools count only with spark[mode=fair]"));
-    const bool ofLog = plan->flow->spec.recorded.has_value();
-    for (const std::string name : {"storageFraction", "expansion"})
-        if (ofLog && input.params.isGiven(name))
-            plan->warnings.push_back(
-                Message("%1 is not used for a log: its tasks spill as they did when it was recorded", {name}));
-    for (const std::string name : {"executorMemory", "memoryFraction"})
-        if (ofLog && input.params.isGiven(name) && !changesCache(*plan))
-            plan->warnings.push_back(
-                Message("%1 is not used for this log: only a cache of a known size follows a stated heap", {name}));
-    for (const std::string name : {"dataScale", "partitions", "contention"})
-        if (plan->evidence.recorded.empty() && input.params.isGiven(name))
-            plan->warnings.push_back(
-                Message("%1 is not used: it is for a Spark log on another cluster or with other data", {name}));
+    warnOfUnusedSparkSettings(input.params, *plan);
     return std::shared_ptr<SystemPlan>(std::move(plan));
 }
 

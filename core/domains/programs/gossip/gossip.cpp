@@ -1,5 +1,7 @@
 #include "core/domains/programs/gossip/gossip.h"
 
+#include "core/base/unused_params.h"
+
 namespace loom {
 namespace {
 
@@ -12,6 +14,14 @@ Status checkGossipParameters(const Population& /*population*/, const ProgramInst
     if (instance.params.text("stop") != "never" && mode != "push" && mode != "pull")
         return failure("a rumour stops in mode push or pull only");
     return Done{};
+}
+
+Messages unusedGossipParams(const ProgramInstance& instance) {
+    const Params& params = instance.params;
+    Messages warnings;
+    if (params.text("stop") == "never") warnOfUnusedParams(params, {"k"}, "`stop`", warnings);
+    if (params.text("mode") != "average") warnOfUnusedParams(params, {"rounds"}, "mode=average", warnings);
+    return warnings;
 }
 
 }  // namespace
@@ -77,6 +87,7 @@ Program gossipProgram() {
     program.figures = gossip::makeFigures;
     program.laws = gossip::laws;
     program.check = checkGossipParameters;
+    program.warnings = unusedGossipParams;
     return program;
 }
 
