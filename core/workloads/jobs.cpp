@@ -138,8 +138,8 @@ Result<TaskGraph> buildDrawnJobs(const Params& params, std::uint64_t seed, WallT
 
 Messages unusedParamsOfDrawnJobs(const Params& params) {
     Messages warnings;
-    if (params.number("burst") == 1) warnOfUnusedParams(params, {"burst-gap"}, "`burst`", warnings);
-    if (params.number("daily") == 0) warnOfUnusedParams(params, {"peak"}, "`daily`", warnings);
+    if (params.number("burst") == 1) warnOfUnusedParams(params, {"burst-gap"}, "burst", warnings);
+    if (params.number("daily") == 0) warnOfUnusedParams(params, {"peak"}, "daily", warnings);
     const std::string &estimates = params.text("estimates"), &widths = params.text("widths");
     for (const auto& [name, choice, isUsed] :
          {std::tuple{"factor", "estimates", estimates.starts_with("too-long") || estimates == "scaled"},

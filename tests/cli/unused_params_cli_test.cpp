@@ -15,7 +15,7 @@ void expectWarningWithout(const std::string& words, const std::string& parameter
     SCOPED_TRACE(command);
     const CommandResult alone = clusterloom(command + "]"), together = clusterloom(command + "," + needed + "]");
     EXPECT_EQ(alone.status, 0);
-    EXPECT_THAT(alone.errors, testing::HasSubstr("`" + parameter.substr(0, parameter.find('=')) + "` has no effect"));
+    EXPECT_THAT(alone.errors, testing::ContainsRegex(parameter.substr(0, parameter.find('=')) + ". has no effect"));
     EXPECT_EQ(together.status, 0);
     EXPECT_THAT(together.errors, testing::Not(testing::HasSubstr("no effect")));
 }

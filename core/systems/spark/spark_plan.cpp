@@ -190,7 +190,7 @@ void warnOfUnusedSparkSettings(const Params& params, SparkPlan& plan) {
         warnOfUnusedParams(
             params, {"coalesce", "advisorySize", "minPartitionSize", "parallelism", "skewJoin", "skewFactor", "skewThreshold"},
             "adaptive=true", plan.warnings);
-    if (params.text("killExecutor").empty()) warnOfUnusedParams(params, {"killAt"}, "`killExecutor`", plan.warnings);
+    if (params.text("killExecutor").empty()) warnOfUnusedParams(params, {"killAt"}, "killExecutor", plan.warnings);
 }
 
 Result<std::shared_ptr<SystemPlan>> planSpark(const SystemInput& input) {

@@ -19,7 +19,7 @@ Status checkGossipParameters(const Population& /*population*/, const ProgramInst
 Messages unusedGossipParams(const ProgramInstance& instance) {
     const Params& params = instance.params;
     Messages warnings;
-    if (params.text("stop") == "never") warnOfUnusedParams(params, {"k"}, "`stop`", warnings);
+    if (params.text("stop") == "never") warnOfUnusedParams(params, {"k"}, "stop", warnings);
     if (params.text("mode") != "average") warnOfUnusedParams(params, {"rounds"}, "mode=average", warnings);
     return warnings;
 }
