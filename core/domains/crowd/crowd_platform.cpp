@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "core/base/typed_text.h"
+#include "core/base/unused_params.h"
 #include "core/domains/crowd/crowd_platform.h"
 #include "core/domains/crowd/person.h"
 #include "core/model/platform/builders/params.h"
@@ -12,9 +13,8 @@ namespace {
 
 Messages unusedVisitParams(const Params& params) {
     Messages warnings;
-    if (params.numberOr("visits", 0) > 0 || params.has("arrivals")) return warnings;
-    for (const char* name : {"stay", "staySigma", "swing", "peak"})
-        if (params.isGiven(name)) warnings.push_back(Message("'%1' has no effect without '%2'", {name, "visits"}));
+    if (params.numberOr("visits", 0) == 0 && !params.has("arrivals"))
+        warnOfUnusedParams(params, {"stay", "staySigma", "swing", "peak"}, "visits", warnings);
     return warnings;
 }
 

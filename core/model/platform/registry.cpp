@@ -1,5 +1,6 @@
 // The table of platform builders. To add one: a file in builders/, a declaration in builders/builder.h, a row here.
 #include "core/base/ranges.h"
+#include "core/base/unused_params.h"
 #include "core/model/platform/builders/builder.h"
 
 namespace loom {
@@ -32,7 +33,7 @@ void warnOfLoneParams(const RegistryEntry& entry, const Params& params, Platform
     Messages warnings = platform.warnings();
     for (const auto& [name, needed] : kNeededPlatformParams)
         if (defaults.has(name) && defaults.has(needed) && !isDefault(name) && isDefault(needed))
-            warnings.push_back(Message("'%1' has no effect without '%2'", {name, needed}));
+            warnOfUnusedParams(params, {name}, needed, warnings);
     platform.setWarnings(std::move(warnings));
 }
 
