@@ -18,7 +18,6 @@ struct ScenarioHistory {
     // Changes since then, in their order and as `--set` would say them. A value without a short text is "...".
     const std::vector<loom::Setting>& changes;
     bool namesPlatform;  // its text or a change does; whether `source` does is not looked into
-    bool namesNetwork;   // likewise
 };
 
 struct ScenarioAccess {
@@ -34,7 +33,6 @@ struct RunOrigin {
     std::string file = {};       // path that the run or its scenario was read from; may be empty
     std::string savedForm = {};  // of an unpacked run: the bytes of its .loom, which alone still hold its input files
     std::string scheduler = {};  // of an unpacked run: its text before a script got its name among those files
-    bool namesNetwork = false;   // as in ScenarioHistory
 };
 
 struct RunAccess {

@@ -15,7 +15,6 @@
 #include "core/results/trace/metrics/overloaded_link.h"
 #include "core/results/trace/metrics/workload_figures.h"
 #include "core/results/trace/transfer_table.h"
-#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/named_files.h"
 
@@ -221,8 +220,7 @@ std::vector<std::string> Run::nodes() const {
 
 std::vector<std::string> Run::warnings() const {
     std::vector<std::string> all = loom::inEnglish(state_->run->scenario->warnings);
-    const loom::Message sharing = state_->origin.namesNetwork ? loom::Message() : loom::sharingWarning(*state_->run);
-    if (!sharing.empty() && !loom::statesNetwork(state_->origin.file)) all.push_back(sharing.english());
+    if (const loom::Message sharing = loom::sharingWarning(*state_->run); !sharing.empty()) all.push_back(sharing.english());
     if (state_->origin.file.empty()) return all;
     const loom::Message outside = loom::warningOfFilesOutside(state_->origin.file, loom::namedFiles(*state_->run->scenario));
     if (!outside.empty()) all.push_back("the scenario " + outside.english());

@@ -30,8 +30,7 @@ struct Scenario::State {
           faults(other.faults),
           source(other.source),
           changes(other.changes),
-          textHasPlatform(other.textHasPlatform),
-          textHasNetwork(other.textHasNetwork) {
+          textHasPlatform(other.textHasPlatform) {
         const std::lock_guard lock(other.mutex);
         resolved = other.resolved;
         isCurrent = other.isCurrent;
@@ -42,7 +41,6 @@ struct Scenario::State {
     std::string source;                                // path of the file that it was read from; empty: none
     std::vector<loom::Setting> changes;                // see ScenarioHistory
     bool textHasPlatform = false;                      // the text given to parse() names a platform
-    bool textHasNetwork = false;
 
     // Records that `path` is set to `value`.
     void change(std::string_view path, std::string_view value) {
@@ -57,16 +55,6 @@ struct Scenario::State {
         return std::ranges::any_of(changes, [&](const loom::Setting& each) { return loom::topKeyOf(each.path) == key; });
     }
     [[nodiscard]] bool namesPlatform() const { return textHasPlatform || changed("platform") || changed("cluster"); }
-    [[nodiscard]] bool namesNetwork() const { return textHasNetwork || changed("network"); }
-    // Undoes what a new platform has made of a network that the user has stated.
-    void keepStatedNetwork(const loom::Spec& before) {
-        if (file.network != before && !file.system && (namesNetwork() || loom::statesNetwork(source))) file.network = before;
-    }
-    void followPlatform(const loom::PlatformSource& before) {
-        const loom::Spec network = file.network;
-        loom::followPlatform(file, before);
-        keepStatedNetwork(network);
-    }
     // Adds the file's name to the error, unless a later change may have caused it.
     [[nodiscard]] Error placed(const loom::Error& error) const {
         const std::string key = error.place.substr(0, error.place.find_first_of(".[, "));
@@ -104,10 +92,15 @@ void takeWorkload(State& state, std::string_view text, loom::Result<Value> read)
     }
     state.file.workloads.clear();
     if (!state.changed("platform")) before.platform = state.file.platform;
-    const loom::Spec network = state.file.network;
     loom::followWorkload(state.file, before);
-    state.keepStatedNetwork(network);
     state.textHasPlatform = state.textHasPlatform && state.file.platform == before.platform;
+}
+
+template <class State, class Value>
+void takePlatform(State& state, std::string_view text, loom::Result<Value> read) {
+    const loom::PlatformSource before = state.file.platform;
+    take(state, "platform", text, std::move(read), state.file.platform);
+    loom::followPlatform(state.file, before);
 }
 
 }  // namespace
@@ -141,8 +134,7 @@ Result<Scenario> Scenario::parse(std::string_view json, const std::string& folde
         scenario.state_->file = std::move(*file);
         scenario.state_->file.baseFolder = folder;
         scenario.state_->textHasPlatform = loom::hasTopLevelKey(json, "platform");
-        scenario.state_->textHasNetwork = loom::hasTopLevelKey(json, "network");
-        loom::followPlatformFile(scenario.state_->file, json);
+        loom::settleNetwork(scenario.state_->file, json);
         if (loom::recogniseJobFile(scenario.state_->file)) loom::followWorkloadFile(scenario.state_->file, json);
         return scenario;
     });
@@ -165,9 +157,7 @@ Scenario& Scenario::setWorkload(std::string_view text) {
 }
 
 Scenario& Scenario::setPlatform(std::string_view text) {
-    const loom::PlatformSource before = state_->file.platform;
-    take(*state_, "platform", text, loom::parsePlatformSource(text), state_->file.platform);
-    state_->followPlatform(before);
+    takePlatform(*state_, text, loom::parsePlatformSource(text));
     return *this;
 }
 
@@ -177,9 +167,7 @@ Scenario& Scenario::setWorkload(const Workload& workload) {
 }
 
 Scenario& Scenario::setPlatform(const Platform& platform) {
-    const loom::PlatformSource before = state_->file.platform;
-    take(*state_, "platform", {}, inlineForm(platform), state_->file.platform);
-    state_->followPlatform(before);
+    takePlatform(*state_, {}, inlineForm(platform));
     return *this;
 }
 
@@ -223,6 +211,7 @@ Scenario& Scenario::setSystem(std::string_view text) {
 
 Scenario& Scenario::setNetwork(std::string_view text) {
     take(*state_, "network", text, loom::parseSpec(text), state_->file.network);
+    loom::useNetwork(state_->file, state_->file.network);
     return *this;
 }
 
@@ -234,10 +223,8 @@ Scenario& Scenario::setSeed(std::uint64_t seed) {
 
 Scenario& Scenario::set(std::string_view key, std::string_view json) {
     state_->change(key, json);
-    const loom::PlatformSource before = state_->file.platform;
     if (const loom::Status replaced = loom::replaceKey(state_->file, key, json); !replaced)
         state_->faults.emplace(key, errorOf(replaced.error()));
-    if (key == "platform") state_->followPlatform(before);
     return *this;
 }
 
@@ -260,7 +247,6 @@ Scenario& Scenario::setPaths(const std::vector<std::pair<std::string, std::strin
     if (keepsPlatform && !sets("platform") && !sets("cluster")) changed->platform = state_->file.platform;
     if (state_->changed("network") && !sets("network")) changed->network = state_->file.network;
     state_->file = std::move(*changed);
-    if (!sets("network")) state_->keepStatedNetwork(before.network);
     for (const loom::Setting& each : settings) state_->change(each.path, each.value);
     return *this;
 }
@@ -300,7 +286,7 @@ Scenario ScenarioAccess::made(loom::ScenarioFile file) {
 Result<ScenarioHistory> ScenarioAccess::history(const Scenario& scenario) {
     const Scenario::State& state = *scenario.state_;
     if (!state.faults.empty()) return state.faults.begin()->second;
-    return ScenarioHistory{state.file, state.source, state.changes, state.namesPlatform(), state.namesNetwork()};
+    return ScenarioHistory{state.file, state.source, state.changes, state.namesPlatform()};
 }
 
 Result<loom::ScenarioPtr> ScenarioAccess::resolved(const Scenario& scenario) {

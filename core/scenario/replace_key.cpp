@@ -1,4 +1,5 @@
 #include "core/scenario/replace_key.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/editing/protocol_scenario.h"
 #include "core/scenario/json_paths.h"
 
@@ -24,7 +25,10 @@ Status replaceKey(ScenarioFile& file, std::string_view key, std::string_view jso
                                          : Result<ScenarioFile>(whole.error());
     if (changed) changed->baseFolder = std::exchange(file.baseFolder, {});
     if (changed) keepOwnCode(file, *changed);
+    if (changed) keepNetworkChoice(file, *changed);
     if (changed) file = std::move(*changed);
+    if (changed && key == "network") useNetwork(file, file.network);
+    if (changed && key == "platform") followPlatform(file, platform);
     if (!changed || (key != "workload" && key != "workloads")) {  // "workload" and "workloads" replace each other
         file.workload = std::move(workload);
         file.workloads = std::move(workloads);

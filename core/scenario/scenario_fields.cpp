@@ -244,7 +244,7 @@ void followSystemDefaults(const Fields& f, ScenarioFile& file) {
     const bool fitsUnread = workloadPathOf(file.workload).empty() || ownPlatformOf(file.workload) != nullptr;
     if (file.system && !f.has("platform") && fitsUnread) fitPlatform(file);
     if (!f.has("platform")) useUsualPlatform(file);
-    // The folder of a platform file is not known here; see followPlatformFile().
+    // The folder of a platform file is not known here; see settleNetwork().
     if (!f.has("network") && !std::holds_alternative<FileReference>(file.platform)) followPlatform(file, ScenarioFile{}.platform);
 }
 

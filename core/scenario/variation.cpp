@@ -156,6 +156,7 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
     if (!file) return blamed(settings, file.error());
     file->baseFolder = base_.baseFolder;
     keepOwnCode(base_, *file);
+    if (json.contains("network") && (base_.statesUnshared || concerns(settings, "network"))) useNetwork(*file, file->network);
     if (ranges::count(settings, "programs", &Setting::path) == 0) dropReplacedSources(*file, base_);
     if (!whole) {
         file->workload = base_.workload;
@@ -166,7 +167,7 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
     if (concerns(settings, "workload") || concerns(settings, "system")) followSettings(*file, base_, settings);
     if (!json.contains("network"))
         followPlatform(*file, ScenarioFile{}.platform);
-    else if (concerns(settings, "platform") && !concerns(settings, "network"))
+    else if (concerns(settings, "platform"))
         followPlatform(*file, base_.platform);
     if (file->system && concerns(settings, "scheduler") && !concerns(settings, "system"))
         return failureAt(settingsText(settings), "the system takes the place of the scheduler; system=none gives it back");

@@ -37,8 +37,7 @@ Result<Run> answer(const Scenario& scenario, const RunOptions& options, Simulate
         const loom::Result<loom::RunPtr> made = run(*resolved, control, detailOf(options.recording));
         if (control.progress.cancelled()) return stoppedError();
         if (!made) return errorOf(made.error());
-        const Result<ScenarioHistory> history = ScenarioAccess::history(scenario);
-        return RunAccess::made(*made, {.file = history->source, .namesNetwork = history->namesNetwork});
+        return RunAccess::made(*made, {ScenarioAccess::history(scenario)->source});
     } catch (const std::exception& thrown) {
         return Error{{}, "simulation", thrown.what()};
     }

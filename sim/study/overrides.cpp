@@ -137,6 +137,7 @@ Status overrideSurroundings(ScenarioFile& file, const Overrides& overrides, cons
         if (!spec) return spec.error();
         *model = *spec;
     }
+    if (!overrides.network.empty()) useNetwork(file, file.network);
     if (overrides.seed) file.seed = *overrides.seed;
     return applyAssumptions(overrides.assume, file, caller);
 }
@@ -263,12 +264,9 @@ Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides
     std::vector<NamedFile> named = namedFiles(file);
     const bool keepsWorkload = !overrides.sets("workload");
     Status changed = overrideDecider(file, overrides, schedulers, caller);
-    const Spec network = file.network;
     if (changed) changed = overrideSurroundings(file, overrides, caller);
     if (changed) changed = overridePaths(file, input, overrides, !schedulers.empty(), caller);
     if (!changed) return changed.error();
-    if (file.network != network && !file.system && !overrides.namesNetwork() && (input.namesNetwork || statesNetwork(input.path)))
-        file.network = network;
     Result<ScenarioPtr> scenario = resolveScenario(std::move(file));
     if (!scenario) return saidBy(overrides, scenario.error(), input.path, caller);
     for (const Spec& scheduler : schedulersInUse((*scenario)->file))

@@ -33,7 +33,6 @@ struct Overrides {
 
     // Whether some setting's path is this one, or begins with this key of the scenario file.
     [[nodiscard]] bool sets(std::string_view key) const;
-    [[nodiscard]] bool namesNetwork() const { return !network.empty() || sets("network"); }
     // Whether some setting does more than anonymise.
     [[nodiscard]] bool changesScenario() const;
 };
@@ -47,7 +46,6 @@ struct ScenarioInput {
     std::string label;           // what rows and warnings call it
     Result<ScenarioFile> file;   // an error is reported when its turn comes
     bool namesPlatform = false;  // apart from what the file at `path` says; see named_platform.h
-    bool namesNetwork = false;   // likewise
 };
 
 // Applies the overrides and resolves the scenario, which is to run under each of `schedulers`, if there are any. A script is

@@ -7,7 +7,6 @@
 #include "core/io/text/lines.h"
 #include "core/io/text/shell_text.h"
 #include "core/scenario/cluster/cluster_settings.h"
-#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/fold_cores.h"
 #include "core/scenario/cluster/named_platform.h"
 #include "core/scenario/failures/fault_targets.h"
@@ -49,8 +48,6 @@ Result<SweepPlan> planSweep(ScenarioInput input, GridRequest request, std::vecto
     given.besideSystems = ranges::any_of(axes, [](const Axis& axis) { return axis.path == "system"; });
     const std::string path = input.path;
     const bool namesPlatform = input.namesPlatform || !given.platform.empty() || given.sets("platform") || given.sets("cluster");
-    const bool keepsNetwork = given.besideSystems || (ranges::count(axes, "platform", &Axis::path) > 0 &&
-                                                      (given.namesNetwork() || input.namesNetwork || statesNetwork(path)));
     const Result<ScenarioPtr> scenario = resolveInput(std::move(input), given, *schedulers, caller);
     if (!scenario) return scenario.error();
     for (const Axis& axis : axes) warnOfNarrowNodes((*scenario)->file, axis, caller);
@@ -62,8 +59,8 @@ Result<SweepPlan> planSweep(ScenarioInput input, GridRequest request, std::vecto
                    std::move(*networks),
                    request.repeat,
                    std::move(request.measures)};
-    // A system or a platform that is set takes the default network for one that nobody chose.
-    if (keepsNetwork && plan.networks.empty() && plan.base->file.network == ScenarioFile{}.network &&
+    // A system that is set takes the default network for one that nobody chose.
+    if (given.besideSystems && plan.networks.empty() && plan.base->file.network == ScenarioFile{}.network &&
         ranges::none_of(plan.axes, [](const Axis& axis) { return axis.path.starts_with("network"); }))
         plan.networks = {plan.base->file.network};
     warnOfSavedQuestion(plan, !given.scheduler.empty(), caller);

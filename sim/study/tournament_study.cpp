@@ -20,22 +20,17 @@ Result<ScenarioFile> askedWorkflow(ScenarioInput input, const std::vector<Tourna
     ScenarioFile& file = *input.file;
     if (const Message outside = warningOfFilesOutside(input.path, namedFiles(file)); !outside.empty())
         caller.warn(Message("%1: %2", {input.label, outside}));
-    // A workflow has one network model on all clusters.
-    for (const TournamentCluster& cluster : clusters) {
-        if (!cluster.platform || input.namesNetwork || statesNetwork(input.path)) continue;
-        PlatformSource own = file.platform;
-        usePlatform(file, *cluster.platform);
-        file.platform = std::move(own);
-    }
     for (const auto& [name, text, model] :
          {std::tuple("network", &request.network, &file.network), {"compute", &request.compute, &file.compute}}) {
         const Result<Spec> spec = caller.parse(name, text->empty() ? model->text() : *text);
         if (!spec) return spec.error();
         *model = *spec;
     }
+    if (!request.network.empty()) useNetwork(file, file.network);
     if (const Status assumed = applyAssumptions(request.overrides.assume, file, caller); !assumed)
         return failure(assumed.error().message()).in(input.path);
     if (const Status set = applySettings(request.overrides, file, caller); !set) return set.error();
+    followClusters(file, clusters);
     return asTournamentWorkflow(std::move(file));
 }
 

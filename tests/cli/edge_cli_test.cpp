@@ -55,12 +55,27 @@ TEST_F(EdgeCli, LinksAreSharedHoweverThePlatformIsChosen) {
     EXPECT_EQ(data("run cameras.json --network unshared --save run.loom")["network"], "unshared");
     EXPECT_EQ(data("run run.loom")["network"], "unshared");
     EXPECT_THAT(call("tournament chain --platforms edge-fog-cloud").output, HasSubstr("max-min"));
+    EXPECT_THAT(call("tournament stated.json --platforms edge-fog-cloud").output, HasSubstr("unshared"));
+    EXPECT_EQ(data("sweep stated.json --vary workload=requests")["rows"][0]["network"], "unshared");
+    EXPECT_EQ(data("sweep chain --set network=unshared" + axis)["rows"][1]["network"], "unshared");
+    EXPECT_EQ(data("sweep chain --set seed=2" + axis)["rows"][1]["network"], "max-min");
+}
+
+TEST_F(EdgeCli, APlanKeepsAStatedNetworkOnEveryPlatform) {
+    scenario("stated.json", R"("network": "unshared", "workload": "fork-join[bytes=100MB]", "scheduler": "round-robin")");
+    const double unshared = metric("makespan", "stated.json --platform edge-fog-cloud");
+    EXPECT_LT(unshared, metric("makespan", "stated.json --platform edge-fog-cloud --network max-min"));
+    EXPECT_EQ(data("plan stated.json --deadline 1d --vary platform=edge-fog-cloud")["answer"]["time"], unshared);
+    scenario("unstated.json", R"("workload": "chain")");
+    EXPECT_EQ(call("plan unstated.json --platform edge-fog-cloud --deadline 1d --no-assumptions --keep-as kept.json").status, 0);
+    EXPECT_EQ(data("run kept.json")["network"], "max-min");
 }
 
 TEST_F(EdgeCli, OnlyAClearOverloadOfAnUnstatedNetworkIsReported) {
     const std::string run = "run 'requests[prefix=n,devices=4,gap=0,input=100MB]' --scheduler round-robin --platform ";
     EXPECT_THAT(call(run + "star[bandwidth=1MBps,cores=9]").errors, HasSubstr("is overloaded"));
     EXPECT_EQ(call(run + "star[bandwidth=100GBps,cores=9]").errors, "");
+    EXPECT_EQ(call(run + "star[bandwidth=1MBps,cores=9] --network unshared --set seed=2").errors, "");
 }
 
 TEST_F(EdgeCli, RequestsBringTheirPlatformAndPolicies) {

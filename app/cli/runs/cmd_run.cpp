@@ -18,7 +18,6 @@
 #include "core/results/sections/run_sections.h"
 #include "core/results/trace/metrics/overloaded_link.h"
 #include "core/results/trace/run.h"
-#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/systems/system.h"
@@ -30,9 +29,9 @@ namespace loom::cli {
 namespace {
 
 // A user who has chosen the unshared model knows what it leaves out.
-void adviseOnSharing(const std::string& path, const Overrides& overrides, const Run& run) {
-    const Message overload = overrides.namesNetwork() ? Message() : overloadedLink(run);
-    if (!overload.empty() && !statesNetwork(path))
+void adviseOnSharing(const std::string& path, const Run& run) {
+    if (run.scenario->file.statesUnshared) return;
+    if (const Message overload = overloadedLink(run); !overload.empty())
         reportWarning(Message("%1: %2; --network max-min lets transfers share it", {path, overload}));
 }
 
@@ -205,7 +204,7 @@ int run(const RunOptions& options) {
     // First the files, as who reads may have enough early; what was simulated is said even where one could not be written.
     const Status kept = keep(finished, options.kept);
     printProgramOutput(finished);
-    adviseOnSharing(options.input, options.overrides, finished);
+    adviseOnSharing(options.input, finished);
     const Status printed = options.measures.empty() ? printWholeRun(result->measures, options) : printChosen(result->measures, options);
     if (!kept) return reportError(kept.error());
     const int status = runStatus(finished, options.input, &result->measures);

@@ -22,6 +22,7 @@
 #include "core/base/function.h"
 #include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
@@ -181,12 +182,12 @@ Result<ScenarioFile> withOverrides(const ScenarioFile& given, const Overrides& o
     if (!overrides.platform.empty()) {
         const Result<PlatformSource> platform = platformSource(overrides.platform);
         if (!platform) return failure("--platform: %1", {platform.error().cause});
-        file.platform = *platform;
+        usePlatform(file, *platform);
     }
     if (!overrides.network.empty()) {
         const Result<Spec> network = parseOption("--network", overrides.network);
         if (!network) return network.error();
-        file.network = *network;
+        useNetwork(file, *network);
     }
     file.seed = overrides.seed.value_or(file.seed);
     if (const Status set = applySettings(overrides, file); !set) return set.error();

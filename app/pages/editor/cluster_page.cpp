@@ -19,6 +19,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/scenario/cluster/compute_models.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/network_models.h"
 #include "core/scenario/cluster/stock_platforms.h"
 
@@ -160,6 +161,7 @@ QWidget* ClusterPage::makeModels() {
         connect(editor, &LiveSpecEditor::specEdited, this, [this, member](const Spec& spec) {
             const auto change = [member, spec](ScenarioFile& edited, const Draft&, const NamedParts&) {
                 edited.*member = spec;
+                if (member == &ScenarioFile::network) useNetwork(edited, spec);
                 return NamedParts{};
             };
             submit({.what = tr("model %1").arg(toQString(spec.text())), .change = change, .direct = false});

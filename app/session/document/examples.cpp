@@ -7,6 +7,7 @@
 
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/scenario/cluster/default_network.h"
 #include "sim/session/session.h"
 
 namespace loom {
@@ -80,7 +81,9 @@ QString exampleTitle(const QString& path) {
 FilePtr readCompiledIn(const QString& path) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) return nullptr;
-    Result<ScenarioFile> parsed = parseScenario(file.readAll().toStdString(), path.toStdString());
+    const std::string text = file.readAll().toStdString();
+    Result<ScenarioFile> parsed = parseScenario(text, path.toStdString());
+    if (parsed) settleNetwork(*parsed, text);
     return parsed ? std::make_shared<const ScenarioFile>(std::move(*parsed)) : nullptr;
 }
 

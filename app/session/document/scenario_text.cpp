@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "app/text/text.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/editing/unfinished.h"
 #include "core/scenario/failures/failure_lists.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -154,6 +155,7 @@ Result<ScenarioFile> readTypedScenario(const TypedScenario& typed, const Scenari
     if (const Status restored = restoreNotShown(*file, *typed.base); !restored) return restored.error();
     file->baseFolder = typed.base->baseFolder;
     if (typed.base.get() != &current) mergeScenario(*file, *typed.base, current);
+    keepNetworkChoice(current, *file);
     return file;
 }
 

@@ -91,19 +91,20 @@ Result<TournamentQuestion> questionOf(const TournamentChoice& choice, const File
         if (!spec) return spec.error();
         question.schedulers.push_back(std::move(*spec));
     }
-    for (const TournamentEntry& entry : choice.workflows) {
-        if (!entry.chosen) continue;
-        Result<ScenarioFile> workflow = chosenWorkflow(entry, open);
-        if (!workflow) return workflow.error();
-        if (question.workflows.empty()) question.name = workflow->name;
-        question.workflows.push_back(std::move(*workflow));
-    }
     for (const TournamentEntry& entry : choice.clusters) {
         if (!entry.chosen) continue;
         Result<TournamentCluster> cluster =
             entry.held ? TournamentCluster{entry.held->platform} : parseTournamentCluster(entry.word.toStdString(), {});
         if (!cluster) return cluster.error();
         question.clusters.push_back(std::move(*cluster));
+    }
+    for (const TournamentEntry& entry : choice.workflows) {
+        if (!entry.chosen) continue;
+        Result<ScenarioFile> workflow = chosenWorkflow(entry, open);
+        if (!workflow) return workflow.error();
+        if (!entry.held) followClusters(*workflow, question.clusters);
+        if (question.workflows.empty()) question.name = workflow->name;
+        question.workflows.push_back(std::move(*workflow));
     }
     return question;
 }
@@ -123,8 +124,9 @@ TournamentChoice choiceOf(const std::shared_ptr<const Tournament>& tournament) {
     return choice;
 }
 
-bool isWorkflowOf(const ScenarioFile& workflow, const ScenarioFile& open) {
+bool isWorkflowOf(const ScenarioFile& workflow, const ScenarioFile& open, const std::vector<TournamentCluster>& clusters) {
     ScenarioFile same = asTournamentWorkflow(open);
+    followClusters(same, clusters);
     same.name = workflow.name;
     return settleRegistryTexts(same) && same == workflow;
 }
@@ -369,7 +371,7 @@ void TournamentStudy::watch(const TournamentReportPtr& report, const TournamentC
         const Status inputs = report->runsDone > 0 ? checkInputs(report->tournament) : Done{};
         Result<ScenarioFile> file = inputs ? question.scenarioOf(cell) : inputs.error();
         if (!file) return post([this, error = file.error()] { emit studio_->failed(errorText(error)); });
-        const FilePtr of = open && isWorkflowOf(question.workflowOf(cell.caseIndex), *open) ? open : nullptr;
+        const FilePtr of = open && isWorkflowOf(question.workflowOf(cell.caseIndex), *open, question.clusters) ? open : nullptr;
         file->baseFolder = of ? of->baseFolder : QFileInfo(report->path).absolutePath().toStdString();
         forEachPath(*file, [&](std::string& path) {
             if (const std::string below = relativePath(path, file->baseFolder); !below.starts_with("..")) path = below;

@@ -8,6 +8,7 @@
 #include "core/base/file.h"
 #include "core/domains/programs/program_figures.h"
 #include "core/io/archive/run_schema.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/systems/system_figures.h"
 #include "core/files/runfile/restore_run.h"
 #include "core/files/runfile/run_file.h"
@@ -106,6 +107,7 @@ Result<ScenarioFile> scenarioFileOf(const RunParts& parts, const std::string& pa
     if (!file) return file;
     if (const Status found = findInputFiles(*file, path); !found) return found.error();
     file->baseFolder = folderOf(path);
+    useNetwork(*file, file->network);
     return file;
 }
 

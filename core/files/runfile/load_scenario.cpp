@@ -87,7 +87,7 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path) {
     Result<ScenarioFile> file = parseScenario(*text, path);
     if (file.ok()) file->baseFolder = isPipe(path) ? "" : folderOf(path);
     if (file.ok()) followWorkloadFile(*file, *text);
-    if (file.ok()) followPlatformFile(*file, *text);
+    if (file.ok()) settleNetwork(*file, *text);
     return file;
 }
 

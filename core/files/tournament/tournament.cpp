@@ -9,6 +9,8 @@
 #include "core/files/runfile/load_scenario.h"
 #include "core/import/importer.h"
 #include "core/scenario/cluster/cluster_settings.h"
+#include "core/scenario/cluster/default_network.h"
+#include "core/scenario/own_system.h"
 #include "core/scenario/scenario_paths.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/sites.h"
@@ -132,6 +134,14 @@ ScenarioFile asTournamentWorkflow(ScenarioFile file) {
     return file;
 }
 
+void followClusters(ScenarioFile& workflow, const std::vector<TournamentCluster>& clusters) {
+    const PlatformSource own = workflow.platform;
+    for (const TournamentCluster& cluster : clusters) {
+        if (cluster.platform) usePlatform(workflow, *cluster.platform);
+        workflow.platform = own;
+    }
+}
+
 Result<ScenarioFile> loadTournamentWorkflow(const std::string& word) {
     std::error_code failed;
     if (!std::filesystem::exists(word, failed)) {
@@ -141,6 +151,8 @@ Result<ScenarioFile> loadTournamentWorkflow(const std::string& word) {
             ScenarioFile file;
             file.name = spec->text();
             file.workload = *spec;
+            useUsualPlatform(file);
+            followPlatform(file, ScenarioFile{}.platform);
             return file;
         }
     }

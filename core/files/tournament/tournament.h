@@ -92,6 +92,8 @@ std::string clusterName(const TournamentCluster& cluster);
 std::vector<OwnCluster> ownClusters(const TournamentQuestion& question);
 // The scenario with absolute paths, and without the seed and the schedulers that a tournament replaces.
 ScenarioFile asTournamentWorkflow(ScenarioFile file);
+// Gives the workflow its one network model for all clusters. Unless the user chose it, links are shared if any cluster's are.
+void followClusters(ScenarioFile& workflow, const std::vector<TournamentCluster>& clusters);
 // Loads a workflow from a scenario, a workload's file, a saved run, or a generator's text. What names no cluster has a scenario's
 // default.
 Result<ScenarioFile> loadTournamentWorkflow(const std::string& word);

@@ -5,7 +5,6 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/io/archive/run_file_open.h"
 #include "core/model/platform/builders/builder.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/cluster/named_platform.h"
@@ -46,10 +45,18 @@ bool sharesLinksByDefault(const PlatformSource& source, const std::string& folde
     return listed && statesTiers(*listed);
 }
 
+bool isUnshared(const Spec& network) { return sameWord(network.name, "unshared"); }
+
 }  // namespace
 
+void useNetwork(ScenarioFile& file, Spec network) {
+    file.network = std::move(network);
+    file.statesUnshared = isUnshared(file.network);
+}
+
 void followPlatform(ScenarioFile& file, const PlatformSource& before) {
-    if (file.system || file.network != ScenarioFile{}.network) return;  // under a system, unshared is never the default
+    // Under a system, unshared is never the default.
+    if (file.statesUnshared || file.system || file.network != ScenarioFile{}.network) return;
     if (sharesLinksByDefault(file.platform, file.baseFolder) && !sharesLinksByDefault(before, file.baseFolder))
         file.network = networkOfSystems();
 }
@@ -59,14 +66,13 @@ void usePlatform(ScenarioFile& file, PlatformSource platform) {
     followPlatform(file, before);
 }
 
-void followPlatformFile(ScenarioFile& file, std::string_view text) {
-    if (std::holds_alternative<FileReference>(file.platform) && !hasTopLevelKey(text, "network"))
-        followPlatform(file, ScenarioFile{}.platform);
+void settleNetwork(ScenarioFile& file, std::string_view text) {
+    file.statesUnshared = isUnshared(file.network) && hasTopLevelKey(text, "network");
+    if (std::holds_alternative<FileReference>(file.platform)) followPlatform(file, ScenarioFile{}.platform);
 }
 
-bool statesNetwork(const std::string& path) {
-    const std::string text = peekJsonFile(path);
-    return text.empty() ? looksLikeRun(path) : hasTopLevelKey(text, "network") && hasTopLevelKey(text, "clusterloom");
+void keepNetworkChoice(const ScenarioFile& before, ScenarioFile& file) {
+    file.statesUnshared = isUnshared(file.network) && (before.statesUnshared || file.network != before.network);
 }
 
 }  // namespace loom

@@ -88,6 +88,13 @@ private slots:
         QCOMPARE(study().choice().clusters.size(), 3u);
     }
 
+    void anEdgeClusterSharesItsLinks() {
+        study().choice().workflows = {{"chain"}};
+        study().choice().clusters = {{"edge-fog-cloud"}};
+        press("startTournament");
+        QCOMPARE(study().report()->tournament.question.workflows.at(0).network.name, std::string("max-min"));
+    }
+
     void aWorkflowsOwnClusterIsThatOfTheCommandLineAndIsNamed() {
         study().choice().workflows.push_back({"montage"});
         press("startTournament");

@@ -10,7 +10,7 @@ struct Run;
 // A clause that names the most overloaded link. Empty if links are shared, if transfers were not recorded, or if every overload
 // is slight or brief in relation to the run.
 Message overloadedLink(const Run& run);
-// The same clause with its cause and remedy, or empty.
+// The same clause with its cause and remedy. Also empty if the user chose the unshared model.
 Message sharingWarning(const Run& run);
 
 }  // namespace loom
