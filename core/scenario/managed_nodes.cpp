@@ -113,15 +113,25 @@ Result<std::vector<NodeId>> selectNodes(const std::string& words, const Platform
     return nodes;
 }
 
-std::vector<bool> clientNodes(const Scenario& scenario) {
-    const Platform& platform = *scenario.platform;
+std::vector<bool> clientNodes(const Platform& platform, std::span<const EdgeDeviceSpec> devices) {
     std::vector<bool> isClient(platform.nodeCount());
-    if (scenario.file.modelRevision <= ModelRevision::version18) return isClient;
     for (std::size_t n = 0; n < isClient.size(); ++n) isClient[n] = locationOf(platform.node(NodeId(n))).tier == NodeTier::device;
-    for (const EdgeDeviceSpec& spec : scenario.file.edgeDevices)
+    for (const EdgeDeviceSpec& spec : devices)
         if (const Result<std::vector<NodeId>> nodes = selectNodes(spec.on, platform))
             for (const NodeId node : *nodes) isClient[node.index()] = true;
     return isClient;
+}
+
+std::vector<bool> clientNodes(const Scenario& scenario) {
+    return scenario.file.modelRevision > ModelRevision::version18 ? clientNodes(*scenario.platform, scenario.file.edgeDevices)
+                                                                  : std::vector<bool>(scenario.platform->nodeCount());
+}
+
+std::uint32_t serverCount(const Scenario& scenario) {
+    const std::vector<bool> isClient = clientNodes(scenario);
+    std::uint32_t count = 0;
+    for (std::size_t n = 0; n < isClient.size(); ++n) count += scenario.platform->computes(NodeId(n)) && !isClient[n] ? 1 : 0;
+    return count > 0 ? count : static_cast<std::uint32_t>(computingNodeCount(*scenario.platform));
 }
 
 std::span<const std::vector<NodeId>> replicasOf(const Scenario& scenario) {

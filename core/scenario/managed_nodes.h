@@ -16,7 +16,11 @@ namespace loom {
 Result<std::vector<NodeId>> selectNodes(const std::string& words, const Platform& platform);
 
 // By node, whether it is a client and no server: it is of the tier "device", or the key "edgeDevices" names it.
+std::vector<bool> clientNodes(const Platform& platform, std::span<const EdgeDeviceSpec> devices);
+// The same for a scenario. A run that 1.8.0 saved has no clients.
 std::vector<bool> clientNodes(const Scenario& scenario);
+// The size of the cluster: its computing nodes without the clients, or the clients if there is nothing else.
+std::uint32_t serverCount(const Scenario& scenario);
 
 // The nodes of each replica of the scenario's service; empty without one. To an autoscaler, a replica is its first node.
 std::span<const std::vector<NodeId>> replicasOf(const Scenario& scenario);

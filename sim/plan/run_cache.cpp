@@ -12,7 +12,6 @@
 #include "core/base/packed_fields.h"
 #include "core/base/ranges.h"
 #include "core/model/graph/graph_builder.h"
-#include "core/model/platform/computing_nodes.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "core/scenario/cluster/fold_cores.h"
 #include "core/scenario/managed_nodes.h"
@@ -158,15 +157,6 @@ Result<ScenarioPtr> resolvedRun(const PlanSubject& subject, PlanPoint point, std
     return density == 1 ? scenario : withDenserArrivals(*last, density);
 }
 
-// Devices that send requests are clients, which nobody rents.
-double serverCountOf(const Scenario& scenario) {
-    const Platform& platform = *scenario.platform;
-    const std::vector<bool> isClient = clientNodes(scenario);
-    double count = 0;
-    for (std::size_t n = 0; n < platform.nodeCount(); ++n) count += platform.computes(NodeId(n)) && !isClient[n] ? 1 : 0;
-    return count;
-}
-
 bool rentsNodes(const Scenario& scenario) {
     return scenario.file.autoscaling.rule || (scenario.system != nullptr && !scenario.system->stays.empty());
 }
@@ -194,7 +184,7 @@ TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const s
     const Result<RunPtr> simulated = simulate(scenario, control, {}, detail, baselineFor(names));
     if (!simulated) return {.failure = simulated.error().message()};
     const Run& run = **simulated;
-    TriedRun tried{.nodes = static_cast<std::uint32_t>(computingNodeCount(*scenario->platform))};
+    TriedRun tried{.nodes = serverCount(*scenario)};
     if (!run.complete()) {
         tried.failure = run.failure.empty() ? Message("the run did not finish") : run.failure;
         return tried;
@@ -206,7 +196,7 @@ TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const s
         return tried;
     }
     tried.sample.makespan = run.totals.lastCommit.seconds();
-    tried.sample.nodeSeconds = serverCountOf(*scenario) * tried.sample.makespan;
+    tried.sample.nodeSeconds = tried.nodes * tried.sample.makespan;
     if (scales || !names.empty()) readMeasuresInto(tried, RunMeasures(run), names);
     return tried;
 }

@@ -75,7 +75,7 @@ Message rivalPhrase(const PlanResult& result, const SettingNames& names) {
     return {Text("; %1 %2", "fewer nodes"), {size, shortOfGoalsPhrase(result.question, rival, size == "1")}};
 }
 
-// The number of nodes would mislead where it changes in the run, or counts clients.
+// The number of nodes would mislead where it changes in the run, or adds up the tiers of an edge platform.
 bool hasNoFixedSize(const PlanQuestion& question) {
     return question.sizeAxis() == nullptr && (question.subject->file->autoscaling.rule || question.subject->hasClients);
 }

@@ -99,9 +99,12 @@ Result<PlanSubject> planSubjectOfRun(const std::shared_ptr<const ScenarioFile>& 
     const Result<MeasuredCluster>& cluster = subject.variation->cluster(imports.get());
     if (!cluster) return cluster.error();
     subject.cluster = cluster->measures;
-    subject.hasClients = ranges::count(clientNodes(scenario), true) > 0;
+    const std::vector<bool> isClient = clientNodes(scenario);
+    subject.hasClients = ranges::count(isClient, true) > 0;
     subject.tasks = scenario.graph->taskCount();
     subject.cores = scenario.platform->totalCores();
+    for (std::size_t n = 0; n < isClient.size() && !cluster->clients.empty(); ++n)
+        if (isClient[n]) subject.cores -= scenario.platform->node(NodeId(n)).cores;
     subject.isMixed = !std::holds_alternative<Spec>(file->platform) &&
                       (nodeKindsOf(*scenario.platform).size() > 1 || !instanceTypesOf(scenario).empty());
     readDemandsOfTasks(subject, *scenario.graph);

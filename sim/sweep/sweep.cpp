@@ -12,9 +12,9 @@
 #include "core/base/hash.h"
 #include "core/base/ranges.h"
 #include "core/base/statistics.h"
-#include "core/model/platform/computing_nodes.h"
 #include "core/results/edge/edge_summary.h"
 #include "core/scenario/failures/attempts_file.h"
+#include "core/scenario/managed_nodes.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/shapes_in_use.h"
 #include "core/systems/system.h"
@@ -131,7 +131,7 @@ private:
         Result<ScenarioPtr> scenario = resolveScenario(std::move(*file), *last_);
         if (!scenario) return fail(slot, scenario.error().message());
         last_ = *scenario;
-        row.nodes = computingNodeCount(*last_->platform);
+        row.nodes = static_cast<int>(serverCount(*last_));
         RecordDetail later = totalsFallShort_ || shapesInUse(*last_).any() ? RecordDetail::tasks : RecordDetail::none;
         const std::vector<std::string> measures = measuresToSweep(*work_->plan, *last_);
         for (const std::string& name : measures) later = std::min(later, detailToMeasure(*last_, name));

@@ -84,6 +84,18 @@ TEST_F(EdgeCli, RequestsBringTheirPlatformAndPolicies) {
     EXPECT_THAT(call("compare cameras.json").output, HasSubstr("offload-nearest"));
 }
 
+TEST_F(EdgeCli, ResizingTheClusterLeavesTheDevices) {
+    scenario("tiers.json", R"("workload": "requests", "platform": "edge-fog-cloud[deviceCores=1]")");
+    scenario("named.json", R"("platform": "star[nodes=10]", "edgeDevices": [{"on": "n2..n9"}])");
+    for (const std::string file : {"tiers.json", "named.json"})
+        for (const int servers : {1, 5}) {
+            const std::string resized = file + " --set cluster.cores=10 --set cluster.nodes=" + std::to_string(servers);
+            EXPECT_EQ(metric("nodes", resized), servers) << resized;
+            EXPECT_EQ(metric("cores", resized), 8 + 10 * servers) << resized;
+        }
+    EXPECT_EQ(data("plan tiers.json --deadline 1d --vary nodes=1..3")["answer"]["nodes"], 1);
+}
+
 TEST_F(EdgeCli, DevicesAreClients) {
     EXPECT_LE(metric("meanPower", "cameras.json --power example:server"), 3 * 350 * 1.4);
     const std::string priced = R"(cameras.json --prices '{"currency": "EUR", "nodes": [{"perHour": 3600}]}')";

@@ -5,6 +5,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/model/platform/location.h"
 #include "core/scenario/cluster/adjustable_platform.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/sites/sites.h"
@@ -45,6 +46,14 @@ void scaleParam(Spec& spec, const ParamDef& param, double factor) {
 std::size_t computingNodes(const InlinePlatform& platform) {
     return static_cast<std::size_t>(
         ranges::count_if(platform.nodes, [](const InlineNode& node) { return node.cores > 0; }));
+}
+
+bool listsClients(const ScenarioFile& file) {
+    const auto* listed = std::get_if<InlinePlatform>(&file.platform);
+    const auto isDevice = [](const InlineNode& node) {
+        return locationOf({.name = node.id, .group = node.group, .labels = node.labels}).tier == NodeTier::device;
+    };
+    return !file.edgeDevices.empty() || (listed != nullptr && ranges::any_of(listed->nodes, isDevice));
 }
 
 bool allTasksInline(const ScenarioFile& file) {
@@ -131,6 +140,11 @@ WhatIfLimits whatIfLimits(const ScenarioFile& file) {
         limits.nodesWhy = limits.bandwidthWhy = Why::platformFile;
         if (!allTasksInline(file)) limits.costWhy = Why::platformFile;
     }
+    if (limits.nodesWhy == Why::works && listsClients(file))
+        if (const Result<ClusterMeasures> cluster = measureCluster(file)) {
+            limits.nodes = cluster->nodes / cluster->nodeStep;
+            limits.perRack = cluster->nodeStep > 1;
+        }
     return limits;
 }
 

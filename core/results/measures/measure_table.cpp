@@ -2,7 +2,6 @@
 #include <utility>
 
 #include "core/model/graph/graph_measures.h"
-#include "core/model/platform/computing_nodes.h"
 #include "core/results/measures/alert_measures.h"
 #include "core/results/measures/measures.h"
 #include "core/results/measures/monthly_cost.h"
@@ -14,6 +13,7 @@
 #include "core/results/trace/metrics/device_usage.h"
 #include "core/results/trace/scaling_history.h"
 #include "core/scenario/failures/checkpoint_plan.h"
+#include "core/scenario/managed_nodes.h"
 #include "core/scenario/workload/shapes_in_use.h"
 
 namespace loom {
@@ -65,7 +65,7 @@ std::optional<double> meanOfJobs(const RunMeasures& of) {
 
 std::optional<double> readPlanned(const RunMeasures& of) { return plannedSeconds(of.run()); }
 std::optional<double> readFormula(const RunMeasures& of) { return formulaMakespan(*of.run().scenario).serialTotal; }
-std::optional<double> readNodes(const RunMeasures& of) { return computingNodeCount(*of.run().scenario->platform); }
+std::optional<double> readNodes(const RunMeasures& of) { return serverCount(*of.run().scenario); }
 std::optional<double> readCores(const RunMeasures& of) { return of.run().scenario->platform->totalCores(); }
 std::optional<double> readLevels(const RunMeasures& of) {
     return static_cast<double>(levelShape(*of.run().scenario->graph).levels);
@@ -323,7 +323,7 @@ constexpr MeasureDef kMeasures[] = {
      onCriticalPath<PathPart::wasted>, Listing::onRequest, kNeedsAllRecords, withAllRecords},
     {"crossSiteBytes", "", Unit::bytes, "data that arrived in another zone, region or tier", readCrossSiteBytes,
      Listing::onRequest, kNeedsAllRecords, withAllRecords},
-    {"nodes", "", Unit::count, "nodes that compute", readNodes, Listing::onRequest, Text(), withNoRecords},
+    {"nodes", "", Unit::count, "nodes that compute, without edge devices", readNodes, Listing::onRequest, Text(), withNoRecords},
     {"cores", "", Unit::count, "cores of all nodes", readCores, Listing::onRequest},
     {"levels", "depth", Unit::count, "tasks on the longest chain of dependencies", readLevels, Listing::onRequest},
     {"nodeFailures", "failures", Unit::count, "times a node went down, other than by the autoscaler", readNodeFailures,

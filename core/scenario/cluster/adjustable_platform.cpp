@@ -71,6 +71,11 @@ bool makeAdjustable(PlatformSource& source, FailurePlan& failures, const std::st
             return true;
     for (const char* size : {"nodes", "used", "servers"})
         if (hasParameter(source, size)) return true;
+    return makeListed(source, failures, baseFolder, platform);
+}
+
+bool makeListed(PlatformSource& source, FailurePlan& failures, const std::string& baseFolder, const Platform& platform) {
+    source = spelledOut(source, baseFolder);
     const bool single = platform.nodeCount() == 1;  // it has no link to copy
     if (!single && std::holds_alternative<InlinePlatform>(source)) return true;
     Result<DrawnForm> drawn = drawnForm(platform);

@@ -13,6 +13,8 @@ bool hasParameter(const PlatformSource& source, const char* name);
 // Makes `source` a builder with `nodes`, `used` or `servers`, or an inline platform; `platform` is what it resolves to. Failures
 // follow links that are renamed. Returns whether all routes stay the same.
 bool makeAdjustable(PlatformSource& source, FailurePlan& failures, const std::string& baseFolder, const Platform& platform);
+// The same, but the result is always an inline platform.
+bool makeListed(PlatformSource& source, FailurePlan& failures, const std::string& baseFolder, const Platform& platform);
 
 // Lets `count` nodes of a fat tree or torus compute. One with fewer `places` grows: in its order k, or in its last dimension.
 void useNodesOfShape(Spec& shape, const Params& params, std::size_t places, std::size_t count);

@@ -10,8 +10,8 @@ namespace loom {
 
 struct MeasuredCluster;
 
-// The number of computing nodes. A builder gets the parameter; listed nodes are cut off at the end or repeated, with their
-// links, runtimes and failure rates. Failures of nodes and links that are gone are dropped.
+// The number of computing nodes, without edge devices. A builder gets the parameter; listed nodes are cut off at the end or
+// repeated, with their links, runtimes and failure rates. Failures of nodes and links that are gone are dropped.
 inline constexpr const char* kClusterNodes = "cluster.nodes";
 // Beside cluster.nodes: the listed nodes that added ones copy, as parseAddedNodes reads them. Without it, all in turn.
 inline constexpr const char* kClusterAdd = "cluster.add";
@@ -20,7 +20,7 @@ inline constexpr const char* kClusterBandwidth = "cluster.bandwidth";
 // Mean times to failure and to repair of every node; 0 is never.
 inline constexpr const char* kClusterMttf = "cluster.mttf";
 inline constexpr const char* kClusterMttr = "cluster.mttr";
-// The cores and memory of every computing node; a memory of 0 is unlimited.
+// The cores and memory of each of those nodes; a memory of 0 is unlimited.
 inline constexpr const char* kClusterCores = "cluster.cores";
 inline constexpr const char* kClusterMemory = "cluster.memory";
 // The speed of the first node with the most cores; all others change in proportion. Stated runtimes of tasks stay.

@@ -1,7 +1,9 @@
 // A scenario's cluster, read and measured once for any number of settings.
 #pragma once
 
+#include <set>
 #include <span>
+#include <string>
 #include <vector>
 
 #include "core/scenario/cluster/cluster_settings.h"
@@ -17,6 +19,7 @@ struct MeasuredCluster {
     PlatformSource adjustable;  // the platform in a form that settings can change
     std::vector<LinkCut> cuts;  // both lists name the links of `adjustable`
     std::vector<RandomCuts> randomCuts;
+    std::set<std::string> clients;  // the names of edge devices, which are not resized; empty if there are no servers
 };
 
 // Whether the MeasuredCluster of one file serves to apply settings to the other.

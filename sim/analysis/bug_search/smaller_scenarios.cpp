@@ -6,6 +6,7 @@
 #include "core/results/trace/checker/program_checks.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/failures/failure_lists.h"
+#include "core/scenario/managed_nodes.h"
 
 namespace loom {
 
@@ -111,6 +112,7 @@ ScenarioFile withoutNodes(const Scenario& scenario, std::span<const NodeId> node
         return partition.groups.size() > 1;
     });
     const Setting size{kClusterNodes, std::to_string(kept)};
+    if (serverCount(scenario) < inOrder.size()) return scenario.file;  // resizing leaves clients as they are
     if (kept == inOrder.size() || !applyClusterSettings(file, {&size, 1})) return scenario.file;
     return file;
 }

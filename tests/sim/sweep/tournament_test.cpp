@@ -7,8 +7,8 @@
 
 #include "core/base/statistics.h"
 #include "core/files/tournament/tournament_file.h"
-#include "core/model/platform/computing_nodes.h"
 #include "core/scenario/cluster/cluster_settings.h"
+#include "core/scenario/managed_nodes.h"
 #include "sim/sweep/ranking.h"
 #include "sim/sweep/tournament_run.h"
 #include "tests/support/paths.h"
@@ -184,7 +184,7 @@ TEST(ClusterSettings, EveryBuilderTakesASize) {
         const ScenarioPtr sized =
             withClusterSettings("\"platform\": \"" + entry.name + "\"", {{kClusterNodes, "72"}, {kClusterBandwidth, "1Gbps"}});
         ASSERT_TRUE(sized) << entry.name;
-        EXPECT_EQ(computingNodeCount(*sized->platform), 72) << entry.name;
+        EXPECT_EQ(serverCount(*sized), 72U) << entry.name;
     }
     EXPECT_FALSE(withClusterSettings(R"("platform": "two-tier[racks=2]")", {{kClusterNodes, "3"}}));
 }
