@@ -29,6 +29,7 @@
 #include "app/text/text.h"
 #include "core/domains/ranks/rank_source.h"
 #include "app/course/catalogue/catalogue.h"
+#include "core/files/runfile/revised_models.h"
 
 namespace loom {
 
@@ -61,7 +62,13 @@ FileOpener::FileOpener(const Navigator& navigator, DocumentSaver& saver, LessonC
     connect(&studio_.document(), &Document::modelChanged, this, [this] {
         if (navigator_.tab() == MainTab::start) navigator_.showView("watch");
     });
-    connect(&studio_, &Studio::opened, this, [this] { navigator_.messages().hide(); });
+    connect(&studio_, &Studio::opened, this, [this] {
+        navigator_.messages().hide();
+        const auto& runs = studio_.runs().entries();
+        if (runs.empty() || !runs.front().run || !hasFormerModels(*runs.front().run->scenario)) return;
+        emit studio_.notice(tr("This run was saved under earlier models. Changes and plans use today's, so their results may "
+                               "differ for that reason alone."));
+    });
     connect(&studio_, &Studio::platformOpened, this, [this] {
         if (std::exchange(oneFileFromStart_, false)) navigator_.showView("build");
     });

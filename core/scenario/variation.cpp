@@ -155,6 +155,7 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
     Result<ScenarioFile> file = parseScenario(json.dump(-1, ' ', false, Json::error_handler_t::replace), "");
     if (!file) return blamed(settings, file.error());
     file->baseFolder = base_.baseFolder;
+    file->modelRevision = base_.modelRevision;
     keepOwnCode(base_, *file);
     if (json.contains("network") && (base_.statesUnshared || concerns(settings, "network"))) useNetwork(*file, file->network);
     if (ranges::count(settings, "programs", &Setting::path) == 0) dropReplacedSources(*file, base_);

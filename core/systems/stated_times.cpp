@@ -1,20 +1,18 @@
 #include "core/systems/stated_times.h"
 
+#include "core/io/archive/run_schema.h"
+
 #include <algorithm>
 #include <set>
 
 namespace loom {
 
-double timeFactorInForce(double factor, const SystemSetting& setting, Messages& warnings) {
-    if (factor == 1 || setting.modelRevision > ModelRevision::version18) return factor;
-    const Message warning(
-        "stated times follow the version that saved the run; in a new scenario they refer to a fixed speed, and faster nodes "
-        "shorten them");
-    if (warnings.empty() || warnings.back() != warning) warnings.push_back(warning);
-    return 1;
+double timeFactorInForce(double factor, const SystemSetting& setting, SystemPlan& plan) {
+    if (factor != 1) plan.savedFormat = std::max(plan.savedFormat, kWithSlotSharing);
+    return setting.modelRevision > ModelRevision::version18 ? factor : 1;
 }
 
-TimedModel timedModelAt(TimedModel model, double speed, const SystemInput& input, Messages& warnings) {
+TimedModel timedModelAt(TimedModel model, double speed, const SystemInput& input, SystemPlan& plan) {
     std::set<double> gpuSpeeds;
     double slowest = speed;
     for (std::size_t n = 0; n < input.platform.nodeCount(); ++n) {
@@ -24,10 +22,10 @@ TimedModel timedModelAt(TimedModel model, double speed, const SystemInput& input
         if (const double own = referenceSpeedOf(node); own != kReferenceSpeed) gpuSpeeds.insert(own);
     }
     const double reference = model.speed.value_or(gpuSpeeds.empty() ? kReferenceSpeed : *gpuSpeeds.begin());
-    const double factor = timeFactorInForce(reference / speed, input.setting, warnings);
+    const double factor = timeFactorInForce(reference / speed, input.setting, plan);
     // Such times are usually measured on a GPU, so the user may have meant them for these nodes.
     if (!model.speed && factor != 1 && (slowest > 2 * reference || gpuSpeeds.size() > 1))
-        warnings.push_back(
+        plan.warnings.push_back(
             Message("the model's times are taken to hold at %1, so a node of %2 shortens them; if they were measured on "
                     "such a node, give the workload that 'speed'",
                     {formatQuantity(reference, Dimension::speed), formatQuantity(speed, Dimension::speed)}));

@@ -7,10 +7,11 @@
 
 namespace loom {
 
-// Returns `factor`, or 1 with a warning for a run that was saved before times had a reference speed.
-double timeFactorInForce(double factor, const SystemSetting& setting, Messages& warnings);
+// Returns `factor`, or 1 for a run that was saved before times had a reference speed. Where they differ, it raises the plan's
+// `savedFormat`.
+double timeFactorInForce(double factor, const SystemSetting& setting, SystemPlan& plan);
 
 // The model with its times on a node of `speed` flop/s.
-TimedModel timedModelAt(TimedModel model, double speed, const SystemInput& input, Messages& warnings);
+TimedModel timedModelAt(TimedModel model, double speed, const SystemInput& input, SystemPlan& plan);
 
 }  // namespace loom

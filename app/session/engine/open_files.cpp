@@ -42,7 +42,9 @@ Status openRun(const std::string& path, OpenedFiles& opened) {
     if (!run) return run.error().in(path);
     opened.run = *run;
     opened.scenario = (*run)->scenario;
-    opened.file = std::make_shared<const ScenarioFile>(opened.scenario->file);
+    auto file = std::make_shared<ScenarioFile>(opened.scenario->file);
+    file->modelRevision = ModelRevision::current;  // only the recorded run keeps the models that it was made with
+    opened.file = std::move(file);
     opened.digest = makeDigest(**run, WithFormulas::yes);
     return Done{};
 }

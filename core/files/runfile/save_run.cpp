@@ -5,6 +5,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/domains/crowd/crowd_platform.h"
+#include "core/files/runfile/revised_models.h"
 #include "core/io/archive/run_file_seal.h"
 #include "core/io/archive/run_schema.h"
 #include "core/base/file.h"
@@ -144,6 +145,7 @@ std::uint32_t formatFor(const Run& run) {
     if (hasKeysOfFormat12(scenario)) format = kWithJsonPrograms;
     if (hasGpuOfFormat13(scenario)) format = kWithServing;
     if (scenario.file.question && !scenario.file.question->goal.empty()) format = kWithSlotSharing;
+    if (scenario.file.modelRevision > ModelRevision::version18 && usesRevisedModels(scenario)) format = kWithSlotSharing;
     const auto describe = [&](Fields& f) { describeScenarioFile(f, const_cast<ScenarioFile&>(scenario.file)); };
     format = std::max(format, savedFormatOfSpecs(describe));
     if (scenario.system != nullptr) format = std::max(format, scenario.system->system->savedFormat);

@@ -278,9 +278,6 @@ Status resolveBilling(Scenario& scenario) {
         status = loadSheet("power", file.billing.power, file.baseFolder, examplePower(), describePowerSheet, tariff.power,
                            tariff.asRead.power);
     if (!status) return status;
-    if (file.modelRevision <= ModelRevision::version18)
-        addOnce(scenario.warnings,
-                Message("the bill follows the rules of the version that saved the run; a new scenario has today's rules"));
     if (tariff.prices) fitPrices(scenario, tariff, *tariff.prices);
     if (tariff.power) fitPower(scenario, tariff, *tariff.power);
     scenario.tariff = std::make_shared<const Tariff>(std::move(tariff));

@@ -9,7 +9,6 @@
 #include "core/model/platform/location.h"
 #include "core/scenario/cluster/network_factors.h"
 #include "core/scenario/failures/crash_rates.h"
-#include "core/scenario/operations/recorded_stays.h"
 #include "core/scenario/resolve/resolve_graph.h"
 #include "core/scenario/system_file.h"
 #include "core/scenario/workload/job_sources.h"
@@ -152,17 +151,11 @@ Status resolveSystem(Scenario& scenario, const Scenario* like) {
     // A recording is indexed by the tasks of the imported graph.
     if (scenario.recorded != nullptr && *scenario.job->tasks.get() != scenario.graph) scenario.recorded = nullptr;
     scenario.warnings = scenario.platform->warnings();
-    if (file.modelRevision < ModelRevision::version18)
-        scenario.warnings.push_back(
-            Message("training follows the formulas of the version that saved the run; a new scenario has today's formulas"));
     for (const Messages* more : {&scenario.job->warnings, &scenario.system->warnings})
         scenario.warnings.insert(scenario.warnings.end(), more->begin(), more->end());
     if (scenario.system->system->pinsTasks && file.storage != Storage())
         scenario.warnings.push_back(
             Message("the system %1 keeps its data on the nodes, and does not use 'storage'", {file.system->name}));
-    if (!scenario.system->stays.empty() && file.autoscaling.rule && keepsRecordedStays(file))
-        scenario.warnings.emplace_back(
-            Text("as in the version that saved the run, executors keep their recorded lifetimes despite the autoscaler"));
     if (scenario.system->system->family == SystemFamily::people && breaksNetwork(file.failures))
         scenario.warnings.emplace_back(Text("cuts and partitions do not hold up items and answers, which use no network"));
     if (scenario.system->system->family == SystemFamily::people && scalesEveryNode(file.autoscaling))

@@ -125,7 +125,7 @@ Status spreadDataParallelJob(DataParallelPlan& plan, const SystemInput& input) {
     if (!layout) return layout.error();
     plan.layout = std::move(*layout);
     if (Status checked = checkDataWorkers(plan); !checked) return checked;
-    const Result<ReplicaCosts> costs = replicaCostsOf(*plan.job, plan.settings, input, plan.gradientsOfStep(), plan.warnings);
+    const Result<ReplicaCosts> costs = replicaCostsOf(*plan.job, plan.settings, input, plan.gradientsOfStep(), plan);
     if (!costs) return costs.error();
     plan.costs = *costs;
     return Done{};

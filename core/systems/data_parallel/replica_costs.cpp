@@ -11,11 +11,11 @@ namespace loom {
 namespace {
 
 ReplicaCosts timedReplicaCosts(const TrainingJob& job, const TimedModel& stated, const DataParallelSettings& settings,
-                               const SystemInput& input, std::uint32_t workers, Messages& warnings) {
+                               const SystemInput& input, std::uint32_t workers, SystemPlan& plan) {
     double fastest = 0;
     for (std::size_t node = 0; node < input.platform.nodeCount(); ++node)
         if (input.platform.computes(NodeId(node))) fastest = std::max(fastest, input.platform.node(NodeId(node)).speed);
-    const TimedModel model = timedModelAt(stated, fastest, input, warnings);
+    const TimedModel model = timedModelAt(stated, fastest, input, plan);
     ReplicaCosts costs{.bytes = model.weights * model.bytesPerWeight,
                        .layers = model.layers,
                        .forward = model.forward / model.samples,
@@ -79,9 +79,9 @@ Result<ReplicaCosts> transformerReplicaCosts(const TrainingJob& job, const Trans
 }  // namespace
 
 Result<ReplicaCosts> replicaCostsOf(const TrainingJob& job, const DataParallelSettings& settings, const SystemInput& input,
-                                    std::uint32_t workers, Messages& warnings) {
+                                    std::uint32_t workers, SystemPlan& plan) {
     if (const auto* timed = std::get_if<TimedModel>(&job.model))
-        return timedReplicaCosts(job, *timed, settings, input, workers, warnings);
+        return timedReplicaCosts(job, *timed, settings, input, workers, plan);
     return transformerReplicaCosts(job, std::get<Transformer>(job.model), settings, input.platform, workers);
 }
 

@@ -28,6 +28,6 @@ struct ReplicaCosts {
 
 // The costs if `workers` share a step. Refuses a transformer that fits no GPU.
 Result<ReplicaCosts> replicaCostsOf(const TrainingJob& job, const DataParallelSettings& settings, const SystemInput& input,
-                                    std::uint32_t workers, Messages& warnings);
+                                    std::uint32_t workers, SystemPlan& plan);
 
 }  // namespace loom

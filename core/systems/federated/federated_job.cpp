@@ -179,7 +179,7 @@ RegistryEntry federatedEntry() {
              numberParam("expansion", "2", 1, 1e3, "with secure: the size of an update divided by that of the model")}};
 }
 
-Result<FederatedJob> makeFederatedJob(const SystemInput& input, Messages& warnings) {
+Result<FederatedJob> makeFederatedJob(const SystemInput& input, SystemPlan& plan) {
     const JobForm<TrainingJob>::Made made = input.job.training.get();
     if (!made) return made.error();
     const TrainingJob& training = **made;
@@ -200,7 +200,7 @@ Result<FederatedJob> makeFederatedJob(const SystemInput& input, Messages& warnin
     job.batch = training.batch ? (*training.batch - 1) / job.invited + 1 : model->samples;
     double fastest = 0;
     for (const FederatedJob::Site& site : job.sites) fastest = std::max(fastest, input.platform.node(site.node).speed);
-    const TimedModel times = timedModelAt(*model, fastest, input, warnings);
+    const TimedModel times = timedModelAt(*model, fastest, input, plan);
     job.sampleFlop = (times.forward + times.backward) / times.samples * fastest;
     job.updateFlop = times.update * fastest;
     job.averagingFlop = 2 * model->weights * job.invited;

@@ -54,6 +54,6 @@ struct FederatedJob {
 };
 
 RegistryEntry federatedEntry();
-Result<FederatedJob> makeFederatedJob(const SystemInput& input, Messages& warnings);
+Result<FederatedJob> makeFederatedJob(const SystemInput& input, SystemPlan& plan);
 
 }  // namespace loom

@@ -116,14 +116,13 @@ Result<TaskGraph> federatedGraph(const FederatedJob& job, const Platform& platfo
 }
 
 Result<std::shared_ptr<SystemPlan>> planFederated(const SystemInput& input) {
-    Messages warnings;
-    Result<FederatedJob> job = makeFederatedJob(input, warnings);
+    auto plan = std::make_shared<FederatedPlan>();
+    Result<FederatedJob> job = makeFederatedJob(input, *plan);
     if (!job) return failure("%1: %2", {"federated", job.error().cause});
     Result<TaskGraph> graph = federatedGraph(*job, input.platform);
     if (!graph) return graph.error();
-    auto plan = std::make_shared<FederatedPlan>(std::move(*job));
+    plan->job = std::move(*job);
     plan->graph = std::make_shared<const TaskGraph>(std::move(*graph));
-    plan->warnings = std::move(warnings);
     plan->dependsOnNetwork = true;
     if (plan->job.federation) plan->keyFigures = {"finalAccuracy"};
     plan->keyFigures.emplace_back("traffic");

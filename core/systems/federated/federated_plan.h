@@ -17,8 +17,6 @@ enum class FederatedGauge : std::uint16_t { accuracy, loss, updates };
 // of site i.
 class FederatedPlan final : public SystemPlan {
 public:
-    explicit FederatedPlan(FederatedJob made) : job(std::move(made)) {}
-
     [[nodiscard]] std::vector<Figure> figures(const SystemTotals& totals) const override;
     [[nodiscard]] std::vector<SystemTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::vector<ExpectedFigure> laws() const override;

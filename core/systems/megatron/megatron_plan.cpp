@@ -103,7 +103,7 @@ Status splitMegatronJob(const TrainingJob& job, const SystemInput& input, const 
     if (const auto* shape = std::get_if<Transformer>(&job.model))
         return splitMegatronTransformer(job, {*shape, cluster, gpus, job.batch.value_or(1), job.roughBatch, wishes}, plan);
     if (!job.steps) return failure("a model of measured times needs a number of steps");
-    const TimedModel model = timedModelAt(std::get<TimedModel>(job.model), plan.speed, input, plan.warnings);
+    const TimedModel model = timedModelAt(std::get<TimedModel>(job.model), plan.speed, input, plan);
     const Result<ParallelSplit> split = timedSplitOf(job, model, wishes, gpus);
     if (!split) return split.error();
     plan.weights = model.weights;
@@ -217,9 +217,13 @@ Result<std::shared_ptr<SystemPlan>> planMegatron(const SystemInput& input) {
     if (!nodes) return nodes.error();
     auto plan = std::make_shared<MegatronPlan>();
     plan->gang = *gang;
-    plan->speed = input.platform.node(nodes->front()).speed;
     const auto gpus = static_cast<std::uint32_t>(nodes->size());
     const GpuCluster cluster = megatronClusterOf(input);
+    const NodeInfo& first = input.platform.node(nodes->front());
+    plan->speed = first.speed;
+    // The step of a transformer is computed from the data sheet that a node's label names, whatever the node's own speed.
+    if (std::holds_alternative<Transformer>((*job)->model) && referenceSpeedOf(first) == cluster.gpu.peak16)
+        plan->speed *= timeFactorInForce(statedTimeFactor(first), input.setting, *plan);
     if (const Status split = splitMegatronJob(**job, input, cluster, gpus, *plan); !split)
         return failure("megatron: %1", {split.error().cause});
     // A group whose collectives are inside a layer would be slow for good with a GPU in another server.

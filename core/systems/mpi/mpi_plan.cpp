@@ -90,7 +90,7 @@ void setMpiTimeFactors(MpiPlan& plan, const RankJob& job, const SystemInput& inp
     plan.timeFactors.assign(input.platform.nodeCount(), 1);
     if (job.timesAreSleeps || std::ranges::max(plan.loops.sums, {}, &ProgramSums::seconds).seconds == 0) return;
     for (std::size_t n = 0; n < plan.timeFactors.size(); ++n)
-        plan.timeFactors[n] = timeFactorInForce(statedTimeFactor(input.platform.node(NodeId(n))), input.setting, plan.warnings);
+        plan.timeFactors[n] = timeFactorInForce(statedTimeFactor(input.platform.node(NodeId(n))), input.setting, plan);
 }
 
 Status placeMpiRanks(MpiPlan& plan, const std::vector<NodeId>& nodes, const SystemInput& input) {

@@ -82,7 +82,7 @@ Result<std::shared_ptr<SystemPlan>> planPregel(const SystemInput& input) {
     const JobForm<VertexJob>::Made job = input.job.vertices.get();
     if (!job) return job.error();
     auto plan = std::make_shared<PregelPlan>();
-    const Result<PregelSettings> settings = pregelSettings(input, **job, plan->warnings);
+    const Result<PregelSettings> settings = pregelSettings(input, **job, *plan);
     if (!settings) return settings.error();
     Result<VertexProfile> profile =
         profileVertexJob(**job, settings->scheme, std::min(kMaxSupersteps, kMaxPregelTasks / settings->scheme.workers));

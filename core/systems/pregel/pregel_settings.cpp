@@ -102,7 +102,7 @@ RegistryEntry pregelEntry() {
          integerParam("maxRecoveries", "1000", 0, 50'000, "the number of failures that the job survives")}};
 }
 
-Result<PregelSettings> pregelSettings(const SystemInput& input, const VertexJob& job, Messages& warnings) {
+Result<PregelSettings> pregelSettings(const SystemInput& input, const VertexJob& job, SystemPlan& plan) {
     const Params& params = input.params;
     const Platform& platform = input.platform;
     const PregelPreset preset = pregelPresetOf(params.text("version"));
@@ -120,7 +120,7 @@ Result<PregelSettings> pregelSettings(const SystemInput& input, const VertexJob&
         factor = statedTimeFactor(info);
     }
     if (params.has("vertexTime") || params.has("messageTime") || preset.vertexTime + preset.messageTime > 0)
-        factor = timeFactorInForce(factor, input.setting, warnings);
+        factor = timeFactorInForce(factor, input.setting, plan);
     const auto timeOf = [&](const char* name, double usual, double work) {
         return params.has(name) || usual > 0 ? params.numberOr(name, usual) * factor : work / settings.fastestSpeed;
     };

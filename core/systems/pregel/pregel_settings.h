@@ -34,6 +34,6 @@ struct PregelSettings {
 };
 
 RegistryEntry pregelEntry();
-Result<PregelSettings> pregelSettings(const SystemInput& input, const VertexJob& job, Messages& warnings);
+Result<PregelSettings> pregelSettings(const SystemInput& input, const VertexJob& job, SystemPlan& plan);
 
 }  // namespace loom

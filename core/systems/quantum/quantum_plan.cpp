@@ -96,7 +96,7 @@ Result<std::shared_ptr<SystemPlan>> planQuantum(const SystemInput& input) {
                          {tasks, kMaxLoopTasks});
     double fastest = 0;
     for (const NodeId qpu : plan->qpus) fastest = std::max(fastest, input.platform.node(qpu).speed);
-    plan->timeFactor = timeFactorInForce(kReferenceSpeed / fastest, input.setting, plan->warnings);
+    plan->timeFactor = timeFactorInForce(kReferenceSpeed / fastest, input.setting, *plan);
     Result<TaskGraph> graph = quantumGraph(*plan, input.platform, fastest);
     if (!graph) return graph.error();
     plan->graph = std::make_shared<const TaskGraph>(std::move(*graph));

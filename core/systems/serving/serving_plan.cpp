@@ -103,7 +103,7 @@ void scaleBatchedModelTimes(ServingPlan& plan, const SystemInput& input) {
     if (stated == nullptr || stated->work > 0) return;
     std::size_t first = 0;
     while (!input.platform.computes(NodeId(first))) ++first;
-    const double factor = timeFactorInForce(statedTimeFactor(input.platform.node(NodeId(first))), input.setting, plan.warnings);
+    const double factor = timeFactorInForce(statedTimeFactor(input.platform.node(NodeId(first))), input.setting, plan);
     if (factor == 1) return;
     auto job = std::make_shared<ServingJob>(*plan.job);
     auto& model = std::get<BatchedModel>(job->model);

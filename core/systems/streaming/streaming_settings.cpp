@@ -21,12 +21,9 @@ constexpr StreamScalingPolicy kFlinkScalingPolicy{.window = 900,
                                                   .usesBusiest = true};
 constexpr std::uint32_t kFlinkMaxParallelism = 200;
 
-void readSlotSharingSettings(const Params& params, ModelRevision revision, StreamingSettings& settings, Messages& warnings) {
+void readSlotSharingSettings(const Params& params, ModelRevision revision, StreamingSettings& settings) {
     if (revision <= ModelRevision::version18) {
         settings.execution.ignoresSpeed = true;
-        warnings.push_back(Message(
-            "streaming: the job follows the model of the version that saved the run, which has no slot sharing, key groups, "
-            "or timeouts of buffers and checkpoints; a new scenario has them"));
         return;
     }
     settings.execution = {.sharesSlots = params.boolean("slotSharing"), .bufferTimeout = params.number("bufferTimeout")};
@@ -118,7 +115,7 @@ StreamingSettings streamingSettings(const Params& params, ModelRevision revision
     read("catchUp", policy.catchUp);
     read("scaleDownDelay", policy.scaleDownDelay);
     policy.restart = settings.restart;
-    readSlotSharingSettings(params, revision, settings, warnings);
+    readSlotSharingSettings(params, revision, settings);
     return settings;
 }
 

@@ -70,6 +70,30 @@ private slots:
         QCOMPARE(studio().view().run(), run);
     }
 
+    void anEdgePlatformSharesItsLinksUnlessTheNetworkIsStated() {
+        const QString sites = write("sites.json", R"({"sites": [{"name": "a"}, {"name": "b"}]})");
+        for (const auto& [keys, network] : {std::pair("", "max-min"), {R"(, "network": "unshared")", "unshared"}}) {
+            studio().open({write(QString(network) + ".json", QByteArray(R"({"clusterloom": 1)") + keys + "}")});
+            QTRY_COMPARE(document().title(), QString(network));
+            studio().usePlatform(sites);
+            QTRY_VERIFY(!platformFile().empty());
+            QCOMPARE(document().effective()->network.name, std::string(network));
+            document().undoStack().undo();
+        }
+    }
+
+    void changesToAnOlderRunUseTodaysModelsAndItSaysSo() {
+        QSignalSpy notices(&studio(), &Studio::notice);
+        studio().open({QString::fromStdString(sourcePath("tests/compat-1.8/files/format-11-streams.loom"))});
+        QTRY_COMPARE(notices.size(), 1);
+        QVERIFY(notices[0][0].toString().contains("earlier models"));
+        QVERIFY(waitForRun());
+        const auto shown = [&] { return studio().view().run()->scenario->file.modelRevision; };
+        QVERIFY(shown() == ModelRevision::version18);
+        document().editFile("seed", [](ScenarioFile& file) { ++file.seed; });
+        QTRY_VERIFY_WITH_TIMEOUT(shown() == ModelRevision::current, 60'000);
+    }
+
     void aDroppedLogRunsOnAClusterOfItsOwnSize() {
         drop({write(QStringLiteral("sacct.txt"), "JobID|Elapsed|AllocCPUS|NNodes\n1|00:10:00|48|6\n2|00:05:00|8|1\n")});
         QVERIFY(QTest::qWaitFor([&] { return document().model().file->scheduler.name == "easy-count"; }, 10'000));
@@ -293,3 +317,4 @@ private slots:
 
 LOOM_QT_TEST(TestOpening)
 #include "test_opening.moc"
+#include "tests/support/paths.h"

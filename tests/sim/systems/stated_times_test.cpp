@@ -1,6 +1,7 @@
 // A stated computing time holds at the reference speed, under every system.
 #include <gtest/gtest.h>
 
+#include "core/files/runfile/revised_models.h"
 #include "core/model/record/trace.h"
 #include "core/scenario/scenario.h"
 #include "sim/session/session.h"
@@ -43,7 +44,7 @@ TEST(StatedTimes, ShrinkWithSpeedExceptInRunsOfVersion18) {
             EXPECT_LE(endOf(runOn(work, starOf(speeds))), 1.001 * usual);
         const RunPtr former = runOn(work, starOf("2Gf"), ModelRevision::version18);
         EXPECT_NEAR(endOf(former), endOf(runOn(work, starOf("1Gf"), ModelRevision::version18)), 0.005 * usual);
-        EXPECT_FALSE(former->scenario->warnings.empty());
+        EXPECT_TRUE(hasFormerModels(*former->scenario));
     }
 }
 
@@ -64,6 +65,19 @@ TEST(StatedTimes, OfTrainingHoldOnTheGpuOrAtTheGivenSpeed) {
     EXPECT_NEAR(endOf(given), 6, 0.01);
     EXPECT_EQ(given->scenario->warnings.size(), 0U);
     EXPECT_EQ(runOn({"ddp", kTraining}, starOf("50Gf"))->scenario->warnings.size(), 1U);
+}
+
+TEST(StatedTimes, ATransformerIsAsFastWhicheverGpuIsSlow) {
+    const auto secondsAt = [](const std::string& first, const std::string& second) {
+        const std::string gpu = R"(", "labels": ["a100"], "speed": ")";
+        return endOf(runOn({"megatron[data=2]", "transformer[weights=1B,batch=2,steps=1]"},
+                           R"({"links": {"star": {"bandwidth": "1000TBps"}}, "nodes": [{"id": "a)" + gpu + first +
+                               R"("}, {"id": "b)" + gpu + second + "\"}]}"));
+    };
+    const double usual = secondsAt("312Tf", "312Tf");
+    EXPECT_NEAR(secondsAt("156Tf", "312Tf"), 2 * usual, 0.01 * usual);
+    EXPECT_NEAR(secondsAt("312Tf", "156Tf"), 2 * usual, 0.01 * usual);
+    EXPECT_NEAR(secondsAt("624Tf", "312Tf"), usual, 0.01 * usual);
 }
 
 TEST(StatedTimes, OfCircuitsShrinkWithTheSpeedOfTheQpu) {

@@ -151,6 +151,26 @@ TEST_F(SavedRun, StreamsNeedFormat14AndKeepTheirModelRevision) {
     EXPECT_EQ(askSql(path_, "SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'modelRevision'"), 4);
 }
 
+TEST_F(SavedRun, WhatVersion18WouldShowWithOtherNumbersNeedsFormat14) {
+    const auto formatOf = [&](const std::string& keys) {
+        const ScenarioFile file = parseScenario(R"({"clusterloom": 1, )" + keys + "}", "").value();
+        RunControl control;
+        EXPECT_TRUE(saveRun(*simulate(resolveScenario(file).value(), control).value(), path_.string()).ok());
+        return askSql(path_, "PRAGMA user_version");
+    };
+    const std::string faster = R"(, "platform": "star[speed=2Gf]")";
+    const std::string priced = R"(, "prices": {"currency": "USD", "nodes": [{"perHour": 1}]})";
+    for (const auto& [keys, revised] : {std::pair(R"("workload": "training[steps=1]")", faster),
+                                        {R"("system": "federated", "workload": "training[steps=1]")", faster},
+                                        {R"("workload": "collective[compute=1s]")", faster},
+                                        {R"("workload": "requests[count=1]")", priced},
+                                        {R"("workload": "variational[iterations=1]")", priced},
+                                        {R"("platform": "gpu-cluster")", priced}}) {
+        EXPECT_LT(formatOf(keys), 14) << keys;
+        EXPECT_EQ(formatOf(keys + revised), 14) << keys;
+    }
+}
+
 TEST_F(SavedRun, OnlyWhatIsStatedRaisesTheFormat) {
     ScenarioFile file = parseScenario(R"({"clusterloom": 1, "scheduler": "easy-count[order=widest]"})", "").value();
     const auto format = [&] {
