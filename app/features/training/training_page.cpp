@@ -42,7 +42,7 @@ BandFigure TrainingCharts::chart(const TrainingPlan& plan, const std::vector<Tra
     if (selected) table.markedRow = selected;
     BandFigure figure{
         .heading = {tr("Training time"), tr("each size with its best parallelism; the band is the range of published runs")},
-        .barHeading = {tr("Cost"), toQString(plan.question.currency)},
+        .barHeading = {tr("Cost"), messageText(trainingCostUnit(plan.question))},
         .axisTitle = messageText(Text("GPUs")),
         .answer = answer,
         .table = cellTableOf(std::move(table))};
@@ -52,6 +52,7 @@ BandFigure TrainingCharts::chart(const TrainingPlan& plan, const std::vector<Tra
     }
     for (const TrainingOption& option : sizes) {
         const double low = plan.low.factor * option.time, high = plan.high.factor * option.time;
+        const double cost = shownTrainingCost(plan.question, option.cost);
         const QString title = labelled(messageText(trainingGpusText(option)), messageText(trainingTimeText(option.time)));
         const QStringList tip{title, messageText(trainingCostText(plan.question, option.cost)),
                               messageText(splitText(option.setup.split))};
@@ -59,8 +60,8 @@ BandFigure TrainingCharts::chart(const TrainingPlan& plan, const std::vector<Tra
                                   title,
                                   tip.join(u'\n'),
                                   {low, low, option.time, high, high},
-                                  option.cost,
-                                  messageText(largeNumberText(option.cost))});
+                                  cost,
+                                  messageText(largeNumberText(cost))});
     }
     return figure;
 }
@@ -184,7 +185,8 @@ void TrainingPage::addPanels() {
 // A field that is empty shows what the planner has assumed.
 void TrainingPage::showAssumed(const TrainingQuestion& question) {
     const InterruptionModel& stops = question.stops;
-    form_->setUnset("price", toQString(formatNumber(question.price, 4) + ' ' + question.currency));
+    form_->setUnset(
+        "price", question.countsMoney() ? toQString(formatNumber(question.price, 4) + ' ' + question.currency) : tr("not given"));
     form_->setUnset("stops", toQString(formatNumber(stops.serverMttf > 0 ? 1000 * kSecondsInDay / stops.serverMttf : 0, 3)));
     form_->setUnset("save", briefSeconds(stops.save));
     form_->setUnset("restart", briefSeconds(stops.restart));

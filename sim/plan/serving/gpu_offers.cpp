@@ -60,7 +60,7 @@ Result<GpuOffers> gpuOffersOf(std::vector<std::string> gpus, const PlanKeys& key
     } else if (scenario.tariff != nullptr && scenario.tariff->prices) {
         stated = gpuPricesOfList(*scenario.tariff->prices);
     } else {
-        stated = {.currency = "USD", .areAssumed = true};
+        stated = {.currency = "USD", .areAssumed = true, .countsMoney = false};
         for (const auto& [gpu, price] : kAssumedGpuPrices) stated.offers.push_back({gpu, price});
         if (gpus.empty()) stated.offers.resize(kUsualGpuCount);
     }

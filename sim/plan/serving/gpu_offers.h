@@ -17,6 +17,7 @@ struct GpuOffers {
     std::vector<GpuOffer> offers{};  // at least one
     std::string currency{};
     bool areAssumed = false;
+    bool countsMoney = true;  // false if the user chose no prices; the assumed ones then only rank the kinds of GPU
 };
 
 // The prices are those of the member gpuPrices or price, else the scenario's, else assumed. Without `gpus`, the offers are the

@@ -17,8 +17,12 @@ namespace loom {
 
 namespace {
 
-std::string sizingMoneyText(double amount, const SizingQuestion& question) {
-    return (amount < 1000 ? formatNumber(amount, 3) : moneyDigits(amount)) + " " + question.market.currency;
+// Without the user's prices, the hours of the answer's kind of GPU that the amount pays for.
+Message sizingCostText(double amount, const Sizing& sizing) {
+    const GpuOffers& market = sizing.question.market;
+    if (!market.countsMoney) amount /= sizing.answer().offer.price;
+    return Message("%1 %2", {amount < 1000 ? formatNumber(amount, 3) : moneyDigits(amount),
+                             market.countsMoney ? Message::verbatim(market.currency) : Message("GPU-hours")});
 }
 
 // "2 × h100 with expert parallelism".
@@ -110,14 +114,14 @@ ReportValue addSizingCosts(const Sizing& sizing, ReportSection& section) {
                  full = ofRequests * std::min(1.0, rate / sizing.curve.capacity);
     ReportValue data = ReportValue::object({{"costPerMillionRequests", ofRequests}});
     if (!sizing.curve.hasTokens) {
-        section.details({Message("A million requests cost %1.", {sizingMoneyText(ofRequests, question)})});
+        section.details({Message("A million requests cost %1.", {sizingCostText(ofRequests, sizing)})});
         return data;
     }
     section.details(
         {Message("A mean request has %1 prompt tokens and %2 output tokens.", {std::lround(prompt), std::lround(output)}),
          Message("A million output tokens cost %1, or %2 on saturated replicas; a million tokens of both kinds cost %3.",
-                 {sizingMoneyText(ofRequests / output, question), sizingMoneyText(full / output, question),
-                  sizingMoneyText(ofRequests / (prompt + output), question)})});
+                 {sizingCostText(ofRequests / output, sizing), sizingCostText(full / output, sizing),
+                  sizingCostText(ofRequests / (prompt + output), sizing)})});
     data["costPerMillionTokens"] = ofRequests / (prompt + output);
     data["costPerMillionOutputTokens"] = ofRequests / output;
     data["saturatedCostPerMillionOutputTokens"] = full / output;
@@ -133,6 +137,13 @@ Messages sizingAssumptions(const Sizing& sizing) {
                            ? Message("These prices in %1 per GPU-hour are assumed: %2%hint{; --price gives yours}.",
                                      {question.market.currency, prices})
                            : Message("The prices in %1 per GPU-hour are: %2.", {question.market.currency, prices})};
+    if (!question.market.countsMoney)
+        sentences.front() =
+            question.market.offers.size() == 1
+                ? Message("No price was given%hint{; --price gives one}.")
+                : Message(
+                      "The kinds of GPU are ranked by these assumed prices in %1 per GPU-hour: %2%hint{; --price gives yours}.",
+                      {question.market.currency, prices});
     if (const auto* model = std::get_if<LanguageModel>(&question.job->model))
         sentences.push_back(
             Message("The model is %1, with %2 of weights.", {question.job->name, bytesText(model->weightBytes())}));
@@ -181,25 +192,29 @@ Message sizingSentence(const Sizing& sizing) {
                          : offeredRateOf(job) > 0 ? Message("At %1 requests a second", {formatNumber(offeredRateOf(job), 4)})
                          : job.concurrency > 0    ? Message("For %1 concurrent %plural{user|users}1", {job.concurrency})
                                                   : Message("For %1 %plural{request|requests}1 at once", {job.requests.size()});
+    const Message cost = question.market.countsMoney ? Message("for %1 an hour", {sizingCostText(answer.hourlyCost(), sizing)})
+                                                     : Message("with %1 %plural{GPU|GPUs}1 in all", {answer.gpus()});
     if (sizing.interrupted)
-        return Message("%1, %2 %plural{keeps|keep}3 %4, for %5 an hour. This answer is preliminary.",
-                       {load, fleet, answer.replicas, goals, sizingMoneyText(answer.hourlyCost(), question)});
+        return Message("%1, %2 %plural{keeps|keep}3 %4, %5. This answer is preliminary.",
+                       {load, fleet, answer.replicas, goals, cost});
     const Message range = sizing.mostReplicas == 0
                               ? Message("at least %1, but perhaps no number is enough", {sizing.fewestReplicas})
                           : sizing.fewestReplicas == sizing.mostReplicas
                               ? Message("that same number")
                               : Message("%1 to %2 replicas", {sizing.fewestReplicas, sizing.mostReplicas});
-    return Message("%1, %2 %plural{keeps|keep}3 %4, for %5 an hour; allowing for the simulation's error, you need %6.",
-                   {load, fleet, answer.replicas, goals, sizingMoneyText(answer.hourlyCost(), question), range});
+    return Message("%1, %2 %plural{keeps|keep}3 %4, %5; allowing for the simulation's error, you need %6.",
+                   {load, fleet, answer.replicas, goals, cost, range});
 }
 
 ReportTable sizingOptionsTable(const Sizing& sizing) {
     constexpr const char* kVerdictKeys[]{"enough", "misses", "overloaded", "tooSlow", "cannotRun", "dearer"};
     const SizingQuestion& question = sizing.question;
+    const bool countsMoney = question.market.countsMoney;
     ReportTable table({{"gpu", Message("GPUs of a replica")},
                        {"replicas", Message("replicas")},
-                       {"gpus"},
-                       {"costPerHour", Message("%1 an hour", {question.market.currency})},
+                       countsMoney ? ReportColumn{"gpus"} : ReportColumn{"gpus", Text("GPUs")},
+                       countsMoney ? ReportColumn{"costPerHour", Message("%1 an hour", {question.market.currency})}
+                                   : ReportColumn{"costPerHour"},
                        {"verdict"},
                        {"reason", Message("result")}});
     for (const Axis& axis : question.plan.axes) table.columns.push_back({axis.path});
@@ -237,6 +252,7 @@ Report sizingReport(const Sizing& sizing) {
     head.data = ReportValue::object({{"sentence", sizingSentence(sizing)},
                                      {"met", sizing.meetsGoals()},
                                      {"currency", question.market.currency},
+                                     {"assumesPrice", question.market.areAssumed},
                                      {"answer", table.data(0)}});
     if (question.fit != nullptr && !doubtAboutFit(*question.fit).empty()) head.line(doubtAboutFit(*question.fit));
     if (sizing.hasRange()) {

@@ -102,6 +102,10 @@ Result<SizingStudy> studySizing(const PlanRequest& request, ScenarioFile& file, 
 
     PlanResult result{study.sizing.question.plan, {study.sizing.answer().outcome}};
     result.question.price = study.sizing.answer().offer.price;
+    if (!study.sizing.question.market.countsMoney) {
+        result.question.price = 1;
+        result.question.currency.clear();
+    }
     PlanRunner runner(result.question, cache, host.progress());
     const std::optional<PlanCheck> check = host.step("checking", [&] { return checkPlan(result, kCheckedSeeds, runner); });
     if (!runner.status()) return runner.status().error();

@@ -116,8 +116,16 @@ Message trainingShareText(double share) {
     return {kInPercent, {formatNumber(std::round(100 * share * steps) / steps)}};
 }
 
+double shownTrainingCost(const TrainingQuestion& question, double cost) {
+    return question.countsMoney() ? cost : cost / question.price;
+}
+
+Message trainingCostUnit(const TrainingQuestion& question) {
+    return question.countsMoney() ? Message::verbatim(question.currency) : Message("GPU-hours");
+}
+
 Message trainingCostText(const TrainingQuestion& question, double cost) {
-    return Message("%1 %2", {largeNumberText(cost), question.currency});
+    return Message("%1 %2", {largeNumberText(shownTrainingCost(question, cost)), trainingCostUnit(question)});
 }
 
 Message trainingGpusText(const TrainingOption& option) {
@@ -133,11 +141,12 @@ Message trainingOptionSentence(const TrainingPlan& plan, const TrainingOption& o
     const Message stops = question.stops.serverMttf > 0
                               ? Message(", with interruptions (goodput %1)", {trainingShareText(option.goodput.useful)})
                               : Message();
-    return Message(
-        "%1 %plural{trains|train}9 %2 weights %3 in %4 (%5 to %6), for %7%8.",
-        {trainingGpusText(option), largeNumberText(totalWeights(option.setup.model)), work, trainingTimeText(option.time),
-         trainingTimeText(plan.low.factor * option.time), trainingTimeText(plan.high.factor * option.time),
-         trainingCostText(question, option.cost), stops, option.gpus()});
+    Message cost = trainingCostText(question, option.cost);
+    if (question.assumesPrice && question.countsMoney()) cost = Message("%1 at an assumed price", {cost});
+    return Message("%1 %plural{trains|train}9 %2 weights %3 in %4 (%5 to %6), for %7%8.",
+                   {trainingGpusText(option), largeNumberText(totalWeights(option.setup.model)), work,
+                    trainingTimeText(option.time), trainingTimeText(plan.low.factor * option.time),
+                    trainingTimeText(plan.high.factor * option.time), cost, stops, option.gpus()});
 }
 
 Message trainingSentence(const TrainingPlan& plan) {
@@ -146,7 +155,8 @@ Message trainingSentence(const TrainingPlan& plan) {
 
 Message trainingBandSentence(const TrainingPlan& plan) {
     const TrainingBandEnd &low = plan.low, &high = plan.high;
-    const Message cost("Count on %1 to %2", {largeNumberText(low.cost), trainingCostText(plan.question, high.cost)});
+    const Message cost("Count on %1 to %2",
+                       {largeNumberText(shownTrainingCost(plan.question, low.cost)), trainingCostText(plan.question, high.cost)});
     if (!low.gpus) return Message("%1.", {cost});
     if (!high.gpus)
         return Message("%1; the deadline takes %2 GPUs at the low end and is missed at the high end.", {cost, *low.gpus});

@@ -18,6 +18,9 @@ Message largeNumberText(double value);
 Message trainingTimeText(double seconds);
 // "95.6 %".
 Message trainingShareText(double share);
+// Costs are shown in GPU-hours, unless the user has given a price or a budget.
+double shownTrainingCost(const TrainingQuestion& question, double cost);
+Message trainingCostUnit(const TrainingQuestion& question);
 Message trainingCostText(const TrainingQuestion& question, double cost);
 // "3392 H100".
 Message trainingGpusText(const TrainingOption& option);

@@ -266,8 +266,10 @@ Messages trainingWarnings(const TrainingQuestion& question, const ScenarioFile& 
     const std::string price = formatNumber(question.price) + " " + question.currency + " a GPU-hour";
     if (given.billing.prices != Billing{}.prices) {
         warnings.push_back(
-            Message("the plan leaves out the scenario's 'prices' and assumes %1%hint{; --price sets another}", {price}));
-    } else if (question.cluster.gpu.name != kGpuOfUsualPrice) {
+            Message("the plan leaves out the scenario's 'prices' and %select{counts GPU-hours|assumes %1}2%hint{; --price gives "
+                    "it a price}",
+                    {price, question.countsMoney()}));
+    } else if (question.countsMoney() && question.cluster.gpu.name != kGpuOfUsualPrice) {
         warnings.push_back(Message("%1 is assumed for the %2 as for the %3%hint{; give --price before comparing their costs}",
                                    {price, question.cluster.gpu.name, kGpuOfUsualPrice}));
     }

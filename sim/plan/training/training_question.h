@@ -29,6 +29,8 @@ struct TrainingQuestion {
     std::string currency = "USD";
     std::optional<double> measured = {};  // model flop/s of a GPU, to which the method's efficiency has been fitted
     Messages warnings = {};               // of the job and the cluster
+
+    [[nodiscard]] bool countsMoney() const { return !assumesPrice || budget; }
 };
 
 // Whether the workload is the generator `transformer`. The file need not resolve: its cluster may be too small.

@@ -94,6 +94,7 @@ ReportValue trainingAnswerData(const TrainingPlan& plan) {
                                            {"gpus", question.gpus},
                                            {"gpu", question.cluster.gpu.name},
                                            {"price", question.price},
+                                           {"assumesPrice", question.assumesPrice},
                                            {"currency", question.currency},
                                            {"efficiency", plan.answer.setup.productEfficiency()}})},
          {"model", trainedModelData(plan.answer.setup)},

@@ -87,9 +87,11 @@ ReportTable trainingFactsTable(const TrainingPlan& plan, const TrainingOption& o
                                       {option.steps, setup.split.batch, setup.model.sequence, seconds(option.step.time)})});
     table.add({Text("speed"), trainingSpeedFact(question, option)});
     table.add({Text("interruptions"), trainingStopsFact(question.stops, option)});
-    table.add({Text("cost"), Message("%1 GPU-hours with the spares, at %2 %3%select{| (assumed)}5; the GPUs use %4",
-                                     {largeNumberText(option.gpuHours), formatNumber(question.price), question.currency,
-                                      wattHoursText(option.energy), question.assumesPrice})});
+    const Message price(", at %1 %2%select{| (assumed)}3",
+                        {formatNumber(question.price), question.currency, question.assumesPrice});
+    table.add({Text("cost"), Message("%1 GPU-hours with the spares%2; the GPUs use %3",
+                                     {largeNumberText(option.gpuHours), question.countsMoney() ? price : Message(),
+                                      wattHoursText(option.energy)})});
     return table;
 }
 
@@ -156,7 +158,8 @@ ReportTable trainingSizesTable(const TrainingPlan& plan, const std::vector<Train
             table.markedRow = table.size();
             split += Text("%hint{  <- the answer}");
         }
-        table.add({option.gpus(), trainingTimeCell(option.time), trainingCostCell(plan, option.cost),
+        table.add({option.gpus(), trainingTimeCell(option.time),
+                   ReportCell(shownTrainingCost(plan.question, option.cost), trainingCostText(plan.question, option.cost)),
                    trainingShareCell(option.step.mfu), trainingShareCell(option.goodput.useful), option.step.time,
                    option.memory.total(), option.spares, split});
     }

@@ -213,6 +213,7 @@ private slots:
         window_->showView("start");
         QTest::mouseClick(child<QAbstractButton>("trainingTile"), Qt::LeftButton);
         studio().part<TrainingPlanStudy>().type(TrainingPlanStudy::kGpu, "h200");
+        studio().part<TrainingPlanStudy>().type("budget", "100M USD");
         QTRY_VERIFY_WITH_TIMEOUT(sentence().contains("is assumed for the h200"), 20'000);
         QVERIFY(!sentence().contains("--price"));
     }
