@@ -4,6 +4,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 
@@ -62,7 +63,7 @@ const System* firstSystemFor(JobFormKind kind) {
 }
 
 std::optional<double> SystemPlan::expected(std::string_view name) const {
-    const std::vector<ExpectedFigure> all = laws();
+    const std::vector<ExpectedFigure> all = applicableLaws(*this);
     const ExpectedFigure* law = findExpected(all, name);
     return law != nullptr ? std::optional(law->figure.value) : std::nullopt;
 }

@@ -107,8 +107,14 @@ std::string systemFigureText(const SystemPlan& plan, const Figure& figure) {
     return isMoney || figure.unit == kShareUnit ? shareOrMoneyText(figure.value, figure.unit) : plainFigureText(figure);
 }
 
+std::vector<ExpectedFigure> applicableLaws(const SystemPlan& plan) {
+    std::vector<ExpectedFigure> laws = plan.laws();
+    ranges::erase_if(laws, [](const ExpectedFigure& law) { return std::isnan(law.figure.value); });
+    return laws;
+}
+
 SystemFigureTable systemFigureTable(const SystemPlan& plan, double makespan, std::span<const Figure> figures, bool isReal) {
-    const std::vector<ExpectedFigure> laws = plan.laws();
+    const std::vector<ExpectedFigure> laws = applicableLaws(plan);
     std::vector<Figure> all{{"makespan", makespan, "s"}};
     all.insert(all.end(), figures.begin(), figures.end());
     const auto title = [&](const Figure& figure) {

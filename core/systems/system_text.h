@@ -31,4 +31,7 @@ ReportTable reportTableOf(SystemTable table, std::size_t maxRows = SIZE_MAX);
 // Shows people at most `maxRows` rows of the table, and says where the others are.
 void showSystemTable(ReportSection& section, SystemTable table, std::size_t maxRows, bool isReal);
 
+// The plan's laws without those that do not hold for this job. Their value is NaN, and null in JSON.
+std::vector<ExpectedFigure> applicableLaws(const SystemPlan& plan);
+
 }  // namespace loom

@@ -19,6 +19,7 @@
 #include "core/scenario/cluster/check_devices.h"
 #include "core/scenario/managed_nodes.h"
 #include "core/systems/system.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 namespace {
@@ -46,7 +47,7 @@ std::vector<PartFigure> partFigures(const Run& run, bool withLaws) {
     std::vector<PartFigure> all;
     for (const Figure& each : run.systemFigures) all.push_back(ofSystemCalled("system.", each, *run.scenario));
     if (withLaws && run.scenario->system != nullptr)
-        for (const ExpectedFigure& law : run.scenario->system->laws())
+        for (const ExpectedFigure& law : applicableLaws(*run.scenario->system))
             all.push_back(ofSystemCalled("formula.", law.figure, *run.scenario));
     if (run.scenario->population == nullptr) return all;
     const std::vector<ProgramInstance>& programs = run.scenario->population->programs;

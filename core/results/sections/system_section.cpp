@@ -96,7 +96,7 @@ ReportSection systemSection(const RunSectionInput& input) {
 
 ReportSection systemLawsSection(const Scenario& scenario) {
     const SystemPlan& plan = *scenario.system;
-    const std::vector<ExpectedFigure> laws = plan.laws();
+    const std::vector<ExpectedFigure> laws = applicableLaws(plan);
     ReportTable table({{"", Message::verbatim(scenario.file.system.value_or(Spec()).text())},
                        {"", Text("value")},
                        {"", Text("formula")},
@@ -111,7 +111,7 @@ ReportSection systemLawsSection(const Scenario& scenario) {
     if (laws.empty()) section.line(Text("No formula is known for this job under its system."));
     section.table(std::move(table));
     section.lines(notes);
-    section.data["system"] = systemLawsData(laws);
+    section.data["system"] = systemLawsData(plan.laws());
     return section;
 }
 

@@ -1,5 +1,6 @@
 #include "core/systems/streaming/streaming_laws.h"
 
+#include <cmath>
 #include <numeric>
 
 #include "core/laws/queueing.h"
@@ -19,10 +20,10 @@ std::vector<double> subtaskLoadShares(const StreamOperator& op, const OperatorCa
     return shares;
 }
 
-void addSteadyStreamLaws(const StreamJob& job, const std::vector<OperatorCapacity>& capacities,
+void addSteadyStreamLaws(const StreamJob& job, const std::vector<OperatorCapacity>& capacities, bool keepsUp,
                          std::vector<ExpectedFigure>& all) {
     double inSystem = 0, resultSeconds = 0, results = 0;
-    for (std::size_t o = 0; o < capacities.size(); ++o) {
+    for (std::size_t o = 0; keepsUp && o < capacities.size(); ++o) {
         const StreamOperator& op = job.operators[o];
         const std::vector<double> shares = subtaskLoadShares(op, capacities[o]);
         double response = 0;
@@ -36,12 +37,15 @@ void addSteadyStreamLaws(const StreamJob& job, const std::vector<OperatorCapacit
         resultSeconds += op.meanRate * op.yield * response;
         if (op.downstream.empty()) results += op.meanRate;
     }
-    all.push_back({{"meanLatency", resultSeconds / results, "s"},
+    all.push_back({{"meanLatency", keepsUp ? resultSeconds / results : NAN, "s"},
                    job.isExponential ? Text("sum of M/M/1 response times and network times")
                                      : Text("sum of service times and network times"),
                    "Jackson 1957",
                    Text("the formula assumes a steady input without bursts, pauses or failures")});
-    all.push_back({{"meanInSystem", inSystem, ""}, Text("Little's law: sum of rate x time at each operator"), "Little 1961", {}});
+    all.push_back({{"meanInSystem", keepsUp ? inSystem : NAN, ""},
+                   Text("Little's law: sum of rate x time at each operator"),
+                   "Little 1961",
+                   {}});
 }
 
 }  // namespace
@@ -93,18 +97,16 @@ std::vector<ExpectedFigure> streamingLaws(const StreamJob& job, const StreamingS
     const double throughput = std::min(input, capacity);
     all.push_back({{"throughput", throughput, "1/s"}, Text("min(input rate, bottleneck rate)"), kBottleneckSource, {}});
     all.push_back({{"makespan", job.duration * input / throughput, "s"}, Text("events / throughput"), kBottleneckSource, {}});
-    if (input >= capacity * (1 - 1e-9)) {
-        all.push_back({{"finalLag", (input - throughput) * job.duration, ""},
-                       Text("(input rate - bottleneck rate) x duration"),
-                       kFluidQueueSource,
-                       {}});
-        return all;
-    }
-    addSteadyStreamLaws(job, capacities, all);
+    const bool keepsUp = input < capacity * (1 - 1e-9);
+    all.push_back({{"finalLag", keepsUp ? NAN : (input - throughput) * job.duration, ""},
+                   Text("(input rate - bottleneck rate) x duration"),
+                   kFluidQueueSource,
+                   {}});
+    addSteadyStreamLaws(job, capacities, keepsUp, all);
     // A checkpoint counts only once its state is written, and the restart reads that state again.
     const double interval = settings.checkpointInterval > 0 ? settings.checkpointInterval : job.duration;
     const double behind = interval / 2 + settings.timeout + settings.restart + 2 * state / settings.stateBandwidth;
-    all.push_back({{"crashCatchUpTime", input * behind / (capacity - input), "s"},
+    all.push_back({{"crashCatchUpTime", keepsUp ? input * behind / (capacity - input) : NAN, "s"},
                    Text("lag / (bottleneck rate - input rate)"),
                    kFluidQueueSource,
                    {}});

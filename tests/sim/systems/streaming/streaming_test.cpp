@@ -8,6 +8,7 @@
 #include "core/systems/streaming/stream_history.h"
 #include "core/systems/streaming/streaming_plan.h"
 #include "core/systems/system_figures.h"
+#include "core/systems/system_text.h"
 #include "tests/support/system_run.h"
 
 namespace loom::test {
@@ -36,7 +37,7 @@ TEST(Streaming, FormulasAgreeWithSteadyRuns) {
         const RunPtr run = checkedRun(twoOperatorStream(op));
         ASSERT_NE(run, nullptr);
         int compared = 0;
-        for (const ExpectedFigure& law : run->scenario->system->laws()) {
+        for (const ExpectedFigure& law : applicableLaws(*run->scenario->system)) {
             if (std::ranges::count(run->systemFigures, law.figure.name, &Figure::name) == 0) continue;
             EXPECT_NEAR(systemFigure(*run, law.figure.name), law.figure.value, 1e-3 * law.figure.value) << law.figure.name;
             ++compared;
