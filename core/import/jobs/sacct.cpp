@@ -109,7 +109,12 @@ public:
             table_.rewind();
             table_.survey({}, {submit_, start_, end_});
         }
-        for (table_.rewind(); table_.next();) addRow();
+        CaseTally ambiguous;
+        for (table_.rewind(); table_.next(); addRow())
+            if (table_.isAmbiguous()) ambiguous.add(table_.cell(id_));
+        draft_.tellAssumed(ambiguous,
+                           Text("%1 %plural{row has|rows have}1 a separator that may belong to either of two texts, so "
+                                "these and the columns between them may be misread; give sacct another --delimiter"));
         for (const auto& [id, job] : interrupted_) log_.add(job);
         if (Status finished = log_.finish(); !finished) return finished;
         table_.setClock();

@@ -108,10 +108,12 @@ void LogTable::joinSplitTexts() {
     constexpr double kEmptyPieceCost = 1e-3;  // a text seldom begins or ends with a separator
     const std::size_t fewest = std::max(cells().size(), width_) - width_;
     const std::size_t most = std::max(rows_.writtenCells(), heading_.writtenCells() + fewest) - heading_.writtenCells();
+    isAmbiguous_ = false;
     if (most == 0) return;
     struct Reading {
         double cost = std::numeric_limits<double>::infinity();
         std::vector<std::size_t> separators;  // by known column
+        bool hasRival = false;                // another reading fits the numbers and moments as well
     };
     std::vector<Reading> best(most + 1, {.separators = std::vector<std::size_t>(known_.size())});
     best[0].cost = 0;
@@ -127,14 +129,17 @@ void LogTable::joinSplitTexts() {
             } else if (s > 0) {
                 const bool isBesideEmpty = piece.empty() || cell({known.index + s - 1}).empty();
                 const double cost = best[s - 1].cost + (isBesideEmpty ? kEmptyPieceCost : known.separatorCost);
+                const bool isTie = std::abs(cost - best[s].cost) < kEmptyPieceCost / 2;
+                best[s].hasRival = best[s].hasRival || isTie;
                 if (cost >= best[s].cost) continue;
-                best[s] = {cost, best[s - 1].separators};
+                best[s] = {cost, best[s - 1].separators, best[s - 1].hasRival || isTie};
                 ++best[s].separators[k];
             }
         }
     }
     const auto chosen =
         std::ranges::min_element(best.begin() + static_cast<std::ptrdiff_t>(fewest), best.end(), {}, &Reading::cost);
+    isAmbiguous_ = chosen->hasRival;
     for (std::size_t k = 0; k < known_.size(); ++k) rows_.joinCells(known_[k].index, chosen->separators[k]);
 }
 

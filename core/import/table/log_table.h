@@ -55,6 +55,8 @@ public:
     // `numbers` and `moments` hold what they should. Where that leaves a choice, the earlier of `texts` has the separators.
     void allowSeparatorsIn(const std::vector<Column>& texts, const std::vector<Column>& numbers,
                            const std::vector<Column>& moments);
+    // Whether the row left such a choice.
+    [[nodiscard]] bool isAmbiguous() const { return isAmbiguous_; }
 
     [[nodiscard]] const std::vector<std::string>& cells() const { return rows_.cells(); }
     [[nodiscard]] std::string_view cell(const Column& column) const;
@@ -88,7 +90,7 @@ private:
     LogClock clock_;
     std::size_t width_ = titles().size();
     std::vector<KnownColumn> known_;  // in the order of the heading; empty unless a text may hold separators
-    bool timesOfDay_ = false;
+    bool isAmbiguous_ = false, timesOfDay_ = false;
     bool dayNumbers_ = true, dayFractions_ = false;  // all moments could be a spreadsheet's numbers of days; some are not whole
 };
 

@@ -73,6 +73,15 @@ TEST(Sacct, BarsInSeveralTextsOfARow) {
               "job1@0+60x2 job2@10+120x4 job3@20+180x6 job4@30+240x8");
 }
 
+TEST(Sacct, ABarThatEitherOfTwoTextsMayHoldIsReported) {
+    const auto doubts = [](const char* text) {
+        return std::ranges::count_if(imported(kSacctImporter, text)->warnings,
+                                     [](const Message& each) { return each.english().find("--delimiter") != std::string::npos; });
+    };
+    EXPECT_EQ(doubts("JobID|JobName|User|Comment|Elapsed\n1|a|ann|b|c|01:00\n"), 1);
+    EXPECT_EQ(doubts("JobID|JobName|User|Elapsed|Comment\n1|a|ann|01:00|b|c\n"), 0);
+}
+
 TEST(JobTable, ColumnsOfPublicTraces) {
     const auto table = [](const char* text) { return imported(kJobTableImporter, text); };
     EXPECT_EQ(jobsOf(table("job_id,processors_req,submit_time,run_time\n1,36,0,60\n")), "job1@0+60x36");
