@@ -45,7 +45,7 @@ double assumedValue(const PlanSubject& subject, const PlanPoint& point, const ch
     if (path == std::string_view(kPlanArrivals)) {
         const TaskGraph& graph = *subject.scenario->graph;
         const bool independent = graph.edgeCount() == 0 && graph.dataCount() == 0 && hasOneSource(*subject.file);
-        return subject.p95Wait && independent && !std::holds_alternative<Spec>(subject.file->workload) ? 1 : 0;
+        return subject.isJobQueue && independent && !std::holds_alternative<Spec>(subject.file->workload) ? 1 : 0;
     }
     // A speed is set relative to the largest node of the cluster as given, which a resized cluster may lack.
     PlanPoint unresized = point;

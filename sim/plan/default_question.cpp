@@ -2,40 +2,14 @@
 
 #include <algorithm>
 
-#include "core/base/ranges.h"
-#include "core/scenario/input_kind.h"
-#include "core/scenario/own_system.h"
+#include "core/scenario/sites/deployment.h"
 #include "core/systems/system.h"
+#include "sim/plan/deployment_choice.h"
 #include "sim/plan/round_values.h"
 
 namespace loom {
 
-namespace {
-
-bool hasAssumedCluster(const PlanSubject& subject) {
-    const ScenarioFile& file = *subject.file;
-    const auto* log = std::get_if<FileReference>(&file.workload);
-    if (const auto* nodes = std::get_if<FileReference>(&file.platform)) return log != nullptr && nodes->path == log->path;
-    const auto* given = std::get_if<Spec>(&file.platform);
-    if (given == nullptr) return false;
-    if (*given == clusterOfLog(subject.scenario->report) || *given == fittingPlatform(file)) return true;
-    Spec builder = *given;
-    // A workflow that is opened alone gets the cores of its widest task.
-    ranges::erase_if(builder.arguments, [&](const auto& argument) {
-        return argument.first == "cores" && subject.cluster.cores == subject.leastCores;
-    });
-    return builder == std::get<Spec>(ScenarioFile{}.platform);
-}
-
-}  // namespace
-
 std::string statedGoal(const ScenarioFile& file) { return file.question ? file.question->goal : std::string(); }
-
-std::optional<Axis> statedAxis(const PlanSubject& subject) {
-    const std::optional<ScenarioQuestion>& question = subject.file->question;
-    if (!question || question->goal.empty() || !subject.variation->valueAt(question->slider)) return std::nullopt;
-    return Axis{question->slider, question->values};
-}
 
 std::string usualGoal(const PlanSubject& subject) {
     if (std::string stated = statedGoal(*subject.file); !stated.empty()) return stated;
@@ -52,12 +26,19 @@ std::optional<Axis> usualSystemAxis(const PlanSubject& subject) {
     return Axis{std::string("system.") + plan->system->variedParameter, plan->system->variedValues};
 }
 
+std::optional<Axis> usualAxis(const PlanSubject& subject) {
+    if (subject.statedAxis) return subject.statedAxis;
+    if (std::optional<Axis> choice = usualSystemAxis(subject)) return choice;
+    if (choosesDeploymentByDefault(subject)) return Axis{kDeploymentPath, usualDeployments(subject)};
+    return std::nullopt;
+}
+
 Message assumedGoalSentence(const PlanSubject& subject) {
     return Message("No goal was given, so this assumes %hint{--goal }'%1'.", {usualGoal(subject)});
 }
 
 Message assumedClusterSentence(const PlanSubject& subject) {
-    if (!hasAssumedCluster(subject)) return {};
+    if (!subject.assumesCluster) return {};
     return Message("Today's cluster is assumed to have %1 %plural{node|nodes}1, with %2 %plural{core|cores}2 in all.",
                    {subject.cluster.nodes, subject.cores});
 }

@@ -11,12 +11,12 @@ namespace loom {
 
 // The goals that the scenario's key "question" states; may be empty.
 std::string statedGoal(const ScenarioFile& file);
-// The values that are varied to meet them. None without such goals, or if the scenario no longer has that number.
-std::optional<Axis> statedAxis(const PlanSubject& subject);
 // The stated goals, or else those of the kind of work, separated by semicolons.
 std::string usualGoal(const PlanSubject& subject);
 // The choice that the scenario's system varies by default, such as its mode.
 std::optional<Axis> usualSystemAxis(const PlanSubject& subject);
+// What is varied if the user names nothing. None stands for the number of nodes.
+std::optional<Axis> usualAxis(const PlanSubject& subject);
 
 // Says which goals stand in for the user's.
 Message assumedGoalSentence(const PlanSubject& subject);

@@ -84,7 +84,6 @@ bool isClusterOfLog(const PastReplay& replay) {
 // `replay` is a run of the log on the cluster that recorded it.
 void correctByRecord(PlanSubject& subject, const Run& replay) {
     subject.record = std::make_shared<const LogRecord>(LogRecord{recordedJobTimes(*replay.scenario), jobTimes(replay)});
-    if (subject.p95Wait) subject.p95Wait = subject.record->errorOf("p95(wait)").predict(*subject.p95Wait).value;
     if (auto& goal = subject.defaultGoals.relative)
         goal->today = subject.record->errorOf(goal->metric).predict(goal->today).value;
 }

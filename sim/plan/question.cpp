@@ -12,7 +12,6 @@
 #include "core/scenario/json_paths.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/deployment.h"
-#include "sim/plan/deployment_choice.h"
 #include "sim/plan/round_values.h"
 
 namespace loom {
@@ -140,12 +139,8 @@ private:
         }
         if (!question_.axes.empty() || subject_.ofPeople) return Done{};
         if (!text("axis").empty() && !text("axis").starts_with(':')) return readAxisRange(text("axis"));
-        if (std::optional<Axis> axis = usualSystemAxis(subject_)) {
+        if (std::optional<Axis> axis = usualAxis(subject_)) {
             question_.axes.push_back(std::move(*axis));
-            return Done{};
-        }
-        if (choosesDeploymentByDefault(subject_)) {
-            question_.axes.push_back({kDeploymentPath, usualDeployments(subject_)});
             return Done{};
         }
         const ValueRange sizes = usualSizes(subject_, coresOfNode());
@@ -224,7 +219,7 @@ private:
     void limitFailingRuns() {
         if (!failsAtRandom() || !subject_.file->until.isNever()) return;
         if (subject_.scenario->storage != nullptr || !subject_.file->programs.empty()) return;
-        double longest = subject_.makespan * (subject_.p95Wait ? 3 : 1);
+        double longest = subject_.makespan * (subject_.isJobQueue ? 3 : 1);
         for (const PlanGoal& goal : question_.goals)
             if (goal.measure.isTime()) longest = std::max(longest, goal.limit);
         question_.settings.push_back({"until", settingText(std::min(std::pow(10, std::ceil(std::log10(10 * longest))), 9e9))});
@@ -254,8 +249,8 @@ private:
 
 }  // namespace
 
-bool PlanQuestion::countsMonths() const {
-    return subject->isSteadyLoad && ranges::none_of(goals, [](const PlanGoal& goal) { return goal.measure.isEnd(); });
+bool PlanQuestion::limitsEnd() const {
+    return ranges::any_of(goals, [](const PlanGoal& goal) { return goal.measure.isEnd(); });
 }
 
 std::size_t PlanQuestion::cellCount() const {
@@ -291,7 +286,7 @@ bool PlanQuestion::variesOnlyDemand() const {
 }
 
 bool PlanQuestion::choosesKinds() const {
-    return subject->isMixed && subject->p95Wait && ranges::count(axes, kClusterNodes, &Axis::path) > 0 &&
+    return subject->isMixed && subject->isJobQueue && ranges::count(axes, kClusterNodes, &Axis::path) > 0 &&
            ranges::count(axes, kClusterAdd, &Axis::path) == 0;
 }
 

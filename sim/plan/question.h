@@ -44,8 +44,9 @@ struct PlanQuestion {
     std::vector<PlanMeasure> observed{};  // metrics that outcomes report besides those of the goals
     bool assumesGoals = false;            // neither the user nor the scenario has stated them
 
+    [[nodiscard]] bool limitsEnd() const;
     // Whether costs are compared by the month: the load is steady, and no goal makes it one job with an end.
-    [[nodiscard]] bool countsMonths() const;
+    [[nodiscard]] bool countsMonths() const { return subject->isSteadyLoad && !limitsEnd(); }
     [[nodiscard]] PlanMeasure costMeasure() const { return {countsMonths() ? kPlanMonthlyCost : kPlanCost, MeasureUnit::number}; }
     [[nodiscard]] std::size_t cellCount() const;
     // The varied values of a configuration; in a grid, one per axis.

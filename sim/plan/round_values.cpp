@@ -78,15 +78,16 @@ std::vector<std::string> valuesOver(const ValueRange& range, std::size_t most) {
 
 ValueRange usualSizes(const PlanSubject& subject, double cores) {
     const double nodes = subject.cluster.nodes, step = subject.cluster.nodeStep, least = leastNodesFor(subject, cores);
-    const double most = std::max({2 * nodes, 2 * least, subject.p95Wait ? tenNodesMore(subject) : 8.0});
-    const bool waits = subject.p95Wait.value_or(0) > 0;  // on fewer nodes the waits would dwarf all others
+    const double most = std::max({2 * nodes, 2 * least, subject.isJobQueue ? tenNodesMore(subject) : 8.0});
+    // Where jobs wait today, the waits on fewer nodes would dwarf all others.
+    const bool waits = subject.isJobQueue && subject.defaultGoals.relative.value_or(RelativeGoal()).today > 0;
     return {std::max(least, waits ? nodes : std::floor(nodes / step / 2) * step), most, Dimension::number, step};
 }
 
 std::vector<std::string> sizesOver(double from, double to, std::size_t most, const PlanSubject& subject) {
     std::vector<std::string> sizes =
         valuesOver({from, to, Dimension::number, static_cast<double>(subject.cluster.nodeStep)}, most);
-    if (!subject.p95Wait || most < kMaxPlanColumns) return sizes;
+    if (!subject.isJobQueue || most < kMaxPlanColumns) return sizes;
     for (const double size : {static_cast<double>(subject.cluster.nodes), tenNodesMore(subject)}) {
         const auto next = ranges::lower_bound(sizes, size, {}, settingNumber);
         if (next != sizes.begin() && next != sizes.end() && settingNumber(*next) != size) sizes.insert(next, settingText(size));

@@ -154,7 +154,7 @@ Message planCostText(double cost, const PlanQuestion& question) {
 Message costWithPeriod(const PlanQuestion& question, const PlanOutcome& cell) {
     Message cost = planCostText(cell.comparedCost, question);
     if (question.countsMonths()) return {Text("%1 a %2", "cost"), {cost, runNoun(RunWord::month, false)}};
-    if (question.subject->p95Wait) return {Text("%1 over %2", "cost"), {cost, formatQuantity(cell.length, Dimension::time)}};
+    if (question.subject->isJobQueue) return {Text("%1 over %2", "cost"), {cost, formatQuantity(cell.length, Dimension::time)}};
     if (cell.fixed) return cost;
     return {Text("%1 a %2", "cost"), {cost, runNoun(question, false)}};
 }

@@ -8,8 +8,10 @@
 #include "core/model/graph/job_cores.h"
 #include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/cluster/node_kinds.h"
+#include "core/scenario/input_kind.h"
 #include "core/scenario/managed_nodes.h"
 #include "core/scenario/operations/billing_tariff.h"
+#include "core/scenario/own_system.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 #include "core/workloads/registry.h"
@@ -53,6 +55,29 @@ void readDemandsOfTasks(PlanSubject& subject, const TaskGraph& graph) {
     subject.leastCores = std::min(subject.leastCores, kMaxClusterCores);
 }
 
+bool hasAssumedCluster(const PlanSubject& subject) {
+    const ScenarioFile& file = *subject.file;
+    const auto* log = std::get_if<FileReference>(&file.workload);
+    if (const auto* nodes = std::get_if<FileReference>(&file.platform)) return log != nullptr && nodes->path == log->path;
+    const auto* given = std::get_if<Spec>(&file.platform);
+    if (given == nullptr) return false;
+    if (*given == clusterOfLog(subject.scenario->report) || *given == fittingPlatform(file)) return true;
+    if (const auto* work = std::get_if<Spec>(&file.workload); work != nullptr && *given == usualPlatformOfGenerator(*work))
+        return true;
+    Spec builder = *given;
+    // A workflow that is opened alone gets the cores of its widest task.
+    ranges::erase_if(builder.arguments, [&](const auto& argument) {
+        return argument.first == "cores" && subject.cluster.cores == subject.leastCores;
+    });
+    return builder == std::get<Spec>(ScenarioFile{}.platform);
+}
+
+std::optional<Axis> statedAxisOf(const PlanSubject& subject) {
+    const std::optional<ScenarioQuestion>& question = subject.file->question;
+    if (!question || question->goal.empty() || !subject.variation->valueAt(question->slider)) return std::nullopt;
+    return Axis{question->slider, question->values};
+}
+
 bool systemPays(const Scenario& scenario) { return scenario.system != nullptr && !scenario.system->currency.empty(); }
 
 void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
@@ -64,8 +89,7 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     if (subject.priced) subject.currency = currencyOf(*subject.scenario);
     subject.defaultGoals = defaultGoalsOf(measures);
     subject.isSteadyLoad = !subject.ofPeople && loadPeriodOf(measures).has_value();
-    if (const Result<MeasureValue> wait = measures.value(kQueueWait); wait && isJobQueue(*subject.scenario->graph))
-        subject.p95Wait = wait->value;
+    subject.isJobQueue = isJobQueue(*subject.scenario->graph);
     for (const std::string& name : measures.names())
         if (name.find('.') != std::string::npos)
             if (const Result<MeasureValue> figure = measures.value(name)) subject.partUnits[name] = figure->unit;
@@ -109,6 +133,8 @@ Result<PlanSubject> planSubjectOfRun(const std::shared_ptr<const ScenarioFile>& 
                       (nodeKindsOf(*scenario.platform).size() > 1 || !instanceTypesOf(scenario).empty());
     readDemandsOfTasks(subject, *scenario.graph);
     readFiguresOfRun(subject, RunMeasures(*run));
+    subject.statedAxis = statedAxisOf(subject);
+    subject.assumesCluster = hasAssumedCluster(subject);
     if (systemPays(scenario) && subject.scenario->system->currency != subject.currency)
         return failureAt("system.currency", "the system pays in %1 and the prices are in %2; a plan needs one currency",
                          {subject.scenario->system->currency, subject.currency});

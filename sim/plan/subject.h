@@ -14,6 +14,7 @@
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/workload/import_cache.h"
 #include "sim/analysis/calibrate/model_error.h"
+#include "sim/sweep/axis.h"
 
 namespace loom {
 
@@ -34,7 +35,7 @@ struct PlanSubject {
     std::uint32_t cores = 0;
     double makespan = 1;                             // s, of the unchanged scenario; positive
     double longestChain = 0;                         // s; no number of nodes is faster
-    std::optional<double> p95Wait{};                 // s, as it stands; none unless the tasks are jobs that arrive
+    bool isJobQueue = false;                         // the tasks are jobs that arrive over time
     double arrivalSpan = 0;                          // s until the last of them has arrived
     double leastCores = 1;                           // of a node, so that the widest task fits
     double widestJob = 0;                            // cores of the widest job that may span nodes
@@ -45,8 +46,10 @@ struct PlanSubject {
     std::string currency{};                          // of those prices
     std::map<std::string, MeasureUnit> partUnits{};  // the figures of its programs and workloads
     DefaultGoals defaultGoals{};
-    bool hasClients = false;    // some of its nodes are edge devices
-    bool isSteadyLoad = false;  // a run is a sample of work that goes on
+    std::optional<Axis> statedAxis{};  // what the key "question" varies to meet its goal
+    bool assumesCluster = false;       // its cluster is a default, or was inferred from a log
+    bool hasClients = false;           // some of its nodes are edge devices
+    bool isSteadyLoad = false;         // a run is a sample of work that goes on
     Messages importWarnings{};
     bool isMixed = false;  // its platform lists its nodes, and there are several kinds or instance types to add
     // Of a log of jobs; see log_subject.h.

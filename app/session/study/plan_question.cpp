@@ -38,10 +38,9 @@ PlanInputs defaultInputs(const PlanBasis& basis) {
     takeGoals(statedGoal(*basis.file), inputs, basis);
     for (const double nights : {5, 20, 100, 200, 500, 1000})
         if (nights == 5 || nights * static_cast<double>(size) <= kWorkPerPoint) inputs.maxNights = nights;
-    inputs.axis = defaultAxis(choosesDeploymentByDefault(basis) ? kDeploymentPath : kClusterNodes, inputs, basis);
-    if (const std::optional<Axis> choice = usualSystemAxis(basis)) inputs.axis = defaultAxis(choice->path, inputs, basis);
-    if (const std::optional<Axis> stated = statedAxis(basis)) inputs.axis = listedAxis(*stated, inputs, basis);
-    inputs.schedulers = splitList(basis.p95Wait ? kUsualBatchPolicies : kUsualSchedulers);
+    const std::optional<Axis> usual = usualAxis(basis);
+    inputs.axis = usual ? listedAxis(*usual, inputs, basis) : defaultAxis(kClusterNodes, inputs, basis);
+    inputs.schedulers = splitList(basis.isJobQueue ? kUsualBatchPolicies : kUsualSchedulers);
     const std::string own = schedulersInUse(*basis.file).front().text();
     std::erase(inputs.schedulers, own);
     inputs.schedulers.insert(inputs.schedulers.begin(), own);

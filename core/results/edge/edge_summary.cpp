@@ -36,7 +36,10 @@ std::vector<double> requestArrivals(const TaskGraph& graph) {
 }  // namespace
 
 bool isEdgeScenario(const Scenario& scenario) {
-    if (scenario.platform->edgeDevices() != nullptr) return true;
+    return scenario.platform->edgeDevices() != nullptr || hasDeviceRequests(scenario);
+}
+
+bool hasDeviceRequests(const Scenario& scenario) {
     if (scenario.graph->distinctTerms().empty()) return false;
     const TaskOrigins origins(*scenario.graph, *scenario.platform);
     for (std::size_t t = 0; t < scenario.graph->taskCount(); ++t)

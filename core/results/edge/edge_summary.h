@@ -28,6 +28,7 @@ struct EdgeSummary {
 
 // Whether the scenario has edge devices, or requests of devices.
 bool isEdgeScenario(const Scenario& scenario);
+bool hasDeviceRequests(const Scenario& scenario);
 // The run must have kept the records of tasks.
 EdgeSummary edgeSummaryOf(const Run& run);
 

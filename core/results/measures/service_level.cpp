@@ -8,6 +8,7 @@
 #include "core/base/units.h"
 #include "core/model/cost/task_origins.h"
 #include "core/model/record/record_scan.h"
+#include "core/results/edge/edge_summary.h"
 #include "core/results/measures/privacy_measures.h"
 #include "core/results/trace/checker/program_checks.h"
 #include "core/results/trace/metrics/overloaded_link.h"
@@ -67,7 +68,6 @@ std::optional<RelativeGoal> goalOfRequests(const RunMeasures& today) {
 
 std::optional<RelativeGoal> goalOfJobQueue(const RunMeasures& today) {
     const Scenario& scenario = *today.run().scenario;
-    if (!isJobQueue(*scenario.graph)) return std::nullopt;
     const Result<MeasureValue> wait = today.value(kQueueWait);
     if (!wait) return std::nullopt;
     // Under an autoscaler more nodes need not shorten the waits.
@@ -75,12 +75,23 @@ std::optional<RelativeGoal> goalOfJobQueue(const RunMeasures& today) {
                         std::min(60.0, today.metrics().makespan / 100)};
 }
 
-// The kinds of work that arrives over time. Each gives no goal for another kind.
-constexpr std::array kArrivingWork{goalOfRequests, goalOfJobQueue};
+// A kind of work that arrives over time.
+struct ArrivingWork {
+    bool (*isIn)(const Scenario&);
+    std::optional<RelativeGoal> (*goalOf)(const RunMeasures& today);
+};
+constexpr ArrivingWork kArrivingWork[]{
+    {hasDeviceRequests, goalOfRequests},
+    {[](const Scenario& scenario) { return isJobQueue(*scenario.graph); }, goalOfJobQueue},
+};
+
+bool hasArrivingWork(const Scenario& scenario) {
+    return std::ranges::any_of(kArrivingWork, [&](const ArrivingWork& kind) { return kind.isIn(scenario); });
+}
 
 std::optional<RelativeGoal> goalOfArrivingWork(const RunMeasures& today) {
-    for (const auto goalOf : kArrivingWork)
-        if (const std::optional<RelativeGoal> goal = goalOf(today)) return goal;
+    for (const ArrivingWork& kind : kArrivingWork)
+        if (kind.isIn(*today.run().scenario)) return kind.goalOf(today);
     return std::nullopt;
 }
 
@@ -100,7 +111,7 @@ Message growingBacklogIn(const RunMeasures& of) {
     constexpr double kLeastRise = 0.02;  // from the first quarter to the last, as a share of the period
     const TaskGraph& graph = *of.run().scenario->graph;
     const ExitTasks exits(graph);
-    if (exits.tasks.size() < kLeastArrivingJobs || exits.span <= 0 || !goalOfArrivingWork(of)) return {};
+    if (exits.tasks.size() < kLeastArrivingJobs || exits.span <= 0 || !hasArrivingWork(*of.run().scenario)) return {};
     std::vector<Time> starts(graph.taskCount(), Time::never());
     for (const Record& record : RecordScan(*of.run().trace, {RecordKind::computeBegin}))
         if (record.subject < starts.size()) starts[record.subject] = std::min(starts[record.subject], record.time);
@@ -167,7 +178,7 @@ std::optional<double> loadPeriodOf(const RunMeasures& measures) {
     double period = 0;
     if (scenario.system != nullptr && scenario.system->system->runsContinuously) {
         period = measures.metrics().makespan;
-    } else if (goalOfArrivingWork(measures)) {
+    } else if (hasArrivingWork(scenario)) {
         period = arrivalPeriodOf(scenario);
     }
     return period > 0 ? std::optional(period) : std::nullopt;

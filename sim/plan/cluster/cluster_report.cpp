@@ -166,8 +166,7 @@ ReportValue gridCellData(const ClusterStudy& study, const PlanResult& result, st
     if (question.countsMonths()) row[kPlanMonthlyCost] = cell.comparedCost;
     // Up to version 1.8 the default goal was on one of these two metrics, so scripts expect them.
     if (study.usualGoal && cell.runs > 0) {
-        if (ranges::none_of(question.goals, [](const PlanGoal& goal) { return goal.measure.isEnd(); }))
-            row[kPlanEnd] = cell.length;
+        if (!question.limitsEnd()) row[kPlanEnd] = cell.length;
         row[question.timeMeasure().name] = cell.median();
     }
     if (!cell.failure.empty()) row["failure"] = cell.failure;

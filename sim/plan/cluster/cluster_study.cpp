@@ -134,12 +134,11 @@ private:
         if (!study_.preliminary.empty()) listener_(PlanStage::previewed);
     }
 
-    void varyStatedAxis(const PlanSubject& subject) {
-        PlanKeys& keys = study_.keys;
-        const std::optional<Axis> axis = statedAxis(subject);
-        if (!axis || keys.contains("vary") || keys.contains("axis") || request_.input.overrides.sets(axis->path)) return;
-        keys["vary"] = axisText(axis->path, axis->values);
-        if (request_.minimise.empty() && !subject.file->plan.contains("minimise")) keys.erase("minimise");
+    // The scenario's question asks for the least value of its slider, unless the request sets that or asks for something else.
+    void settleStatedAxis(PlanSubject& subject) {
+        if (subject.statedAxis && request_.input.overrides.sets(subject.statedAxis->path)) subject.statedAxis.reset();
+        const bool namesObjective = !request_.minimise.empty() || subject.file->plan.contains("minimise");
+        if (subject.statedAxis && request_.vary.empty() && !namesObjective) study_.keys.erase("minimise");
     }
 
     Result<PlanQuestion> questionAbout(const PlanSubject& plain, bool learns) {
@@ -150,7 +149,7 @@ private:
         if (!subject) return subject.error().in(request_.input.name);
         const Status further = addFurtherLogs(*subject, request_.also, progress_);
         if (!further) return further.error();
-        if (!learns && !instanceTypesOf(*subject->scenario).empty() && !(subject->isMixed && subject->p95Wait))
+        if (!learns && !instanceTypesOf(*subject->scenario).empty() && !(subject->isMixed && subject->isJobQueue))
             host_.warn(
                 Message("instance types are chosen only for jobs that arrive over time, on a platform that lists its nodes"));
         if (learns && subject->record != nullptr && request_.input.overrides.sets("cluster"))
@@ -159,7 +158,7 @@ private:
         study_.keys = keysOfRequest(request_, *plain.file);
         study_.keptGoals = request_.goals.empty();
         study_.usualGoal = !study_.keys.contains("goals") && !study_.keys.contains("deadline");
-        varyStatedAxis(*subject);
+        settleStatedAxis(*subject);
         if (!learns && subject->priced && !request_.price.empty())
             host_.warn(Message("--price is not used: the scenario has prices"));
         const auto shared = std::make_shared<const PlanSubject>(std::move(*subject));

@@ -45,7 +45,7 @@ bool variesOnlyNodes(const PlanQuestion& question) { return question.axes.size()
 // Compares today's cluster with one of ten more nodes, which is the first question about a log.
 Message todayAndMoreSentence(const PlanResult& result) {
     const PlanSubject& subject = *result.question.subject;
-    if (!subject.p95Wait || !variesOnlyNodes(result.question)) return {};
+    if (!subject.isJobQueue || !variesOnlyNodes(result.question)) return {};
     const auto ofSize = [&](double nodes) {
         return ranges::find_if(result.outcomes,
                                [&](const PlanOutcome& each) { return each.nodes == nodes && hasUsualRun(each); });
@@ -74,7 +74,7 @@ Message otherSizeSentence(const PlanResult& result) {
     std::uint32_t knee = fastest->nodes;
     for (const PlanOutcome& cell : result.outcomes)
         if (hasUsualRun(cell) && cell.median() <= fastest->median() * kNoticeableFactor) knee = std::min(knee, cell.nodes);
-    if (knee == largest->nodes || question.subject->p95Wait) return {};
+    if (knee == largest->nodes || question.subject->isJobQueue) return {};
     return Message("Beyond %1, no size tried gains over 5 %.", {nodesPhrase(knee)});
 }
 
