@@ -166,7 +166,11 @@ Result<PlanMeasure> simulatedMeasureOf(std::string_view typed, const PlanSubject
     const std::string statistic = word.substr(0, word.find('('));
     for (const char* quantity : {"(wait)", "(response)", "(slowdown)", "(boundedSlowdown)"})
         known.push_back((parseTaskStatistic(statistic + quantity) ? statistic : "p95") + quantity);
-    const Message hint = didYouMean(word, known);
+    std::vector<std::string> ofParts;  // "latency" may mean system.p99Latency
+    for (const auto& [name, unit] : subject.partUnits)
+        if (!word.empty() && !name.starts_with("formula.") && lowerCase(name).ends_with(lowerCase(word))) ofParts.push_back(name);
+    const Message hint =
+        ofParts.empty() ? didYouMean(word, known) : Message("; this scenario has %1", {joinTexts(ofParts, ", ")});
     return failure("unknown metric '%1'%2",
                    {word.substr(0, 80), hint.empty() ? Message("; 'clusterloom metrics' lists them") : hint});
 }

@@ -7,10 +7,12 @@
 #include "core/base/ranges.h"
 #include "core/model/platform/edge_devices.h"
 #include "core/scenario/operations/billing_tariff.h"
+#include "core/scenario/operations/recorded_stays.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/deployment.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/schedule/scheduler.h"
+#include "core/systems/system.h"
 #include "sim/plan/round_values.h"
 
 namespace loom {
@@ -75,6 +77,7 @@ Message otherSizeSentence(const PlanResult& result) {
     for (const PlanOutcome& cell : result.outcomes)
         if (hasUsualRun(cell) && cell.median() <= fastest->median() * kNoticeableFactor) knee = std::min(knee, cell.nodes);
     if (knee == largest->nodes || question.subject->isJobQueue) return {};
+    if (question.countsMonths() && question.timeMeasure().isEnd()) return {};  // a steady load ends when its input does
     return Message("Beyond %1, no size tried gains over 5 %.", {nodesPhrase(knee)});
 }
 
@@ -114,6 +117,10 @@ Messages notesOnAnswer(const PlanResult& result) {
     const PlanOutcome& answer = result.answer();
     Messages notes;
     if (question.assumesGoals) notes.push_back(assumedGoalSentence(subject));
+    if (const SystemPlan* system = subject.scenario->system.get();
+        system != nullptr && !system->stays.empty() && keepsRecordedStays(*subject.file) && question.sizeAxis() != nullptr)
+        notes.push_back(
+            Message("The log's own executors are paid only while they existed, and those of other sizes for the whole run."));
     if (const auto cores = ranges::find(question.settings, kClusterCores, &Setting::path); cores != question.settings.end())
         notes.push_back(Message("A node has %1 %plural{core|cores}1%select{.|, which the widest task needs.}2",
                                 {cores->value, settingNumber(cores->value) == subject.leastCores}));
