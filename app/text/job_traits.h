@@ -2,6 +2,7 @@
 // something else derives from it (Feature::jobTraits).
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,12 @@
 namespace loom {
 
 struct System;
+
+struct JobStage {
+    std::string name{};
+    double tasks = 0;
+    std::set<std::size_t> inputs{};  // the stages that it reads from
+};
 
 class JobTraits {
     Q_DECLARE_TR_FUNCTIONS(JobTraits)
@@ -29,6 +36,8 @@ public:
     [[nodiscard]] virtual QString whyNoTournament() const {
         return tr("No scheduler can run this job, so tick another workflow.");
     }
+    // What the editor draws of a job under a system. By default a stage is a kind of task.
+    [[nodiscard]] virtual std::vector<JobStage> stages(const Scenario& scenario) const;
     // The sliders that come first. If there are any, they replace those about nodes.
     [[nodiscard]] virtual std::vector<std::string> sliderKeys(const ScenarioFile&) const { return {}; }
 

@@ -8,14 +8,39 @@
 #include "app/pages/start/miniature.h"
 #include "app/session/studio/studio.h"
 #include "app/style/theme.h"
+#include "app/text/job_traits.h"
 #include "app/views/study/figure_text.h"
 #include "core/domains/dataflow/system_job.h"
+#include "core/systems/streaming/streaming_plan.h"
 
 namespace loom {
 
 namespace {
 
 bool hasStreamJob(const Scenario& scenario) { return scenario.job != nullptr && scenario.job->stream.exists(); }
+
+// The tasks of a stream job are its slots, which say nothing of its operators.
+class StreamTraits final : public JobTraits {
+    Q_DECLARE_TR_FUNCTIONS(StreamTraits)
+
+public:
+    [[nodiscard]] QString whyFixed(const SystemJob&) const override {
+        return tr("The system %1 runs these operators. Change them by their parameters or as text.");
+    }
+    [[nodiscard]] std::vector<JobStage> stages(const Scenario& scenario) const override {
+        const auto& plan = static_cast<const StreamingPlan&>(*scenario.system);
+        std::vector<JobStage> all;
+        all.reserve(plan.initial.size());
+        for (const StreamOperator& op : plan.job->operators)
+            all.push_back({op.name, static_cast<double>(plan.initial[all.size()]), {op.upstream.begin(), op.upstream.end()}});
+        return all;
+    }
+};
+
+const JobTraits* streamJobTraits(const System& system) {
+    static const StreamTraits traits;
+    return system.accepts.front() == JobFormKind::stream ? &traits : nullptr;
+}
 
 // The rates at which events arrive and are read, above the lag.
 class StreamMiniature final : public MiniatureDrawing {
@@ -60,7 +85,7 @@ std::shared_ptr<const MiniatureDrawing> makeStreamMiniature(const Run& run) {
 }  // namespace
 
 Feature streamsFeature() {
-    Feature feature{.makeMiniature = makeStreamMiniature};
+    Feature feature{.makeMiniature = makeStreamMiniature, .jobTraits = streamJobTraits};
     feature.addParts("watch", {{.key = "stream",
                                 .english = QT_TRANSLATE_NOOP("Views", "Operators and lag"),
                                 .kind = ViewKind::figure,

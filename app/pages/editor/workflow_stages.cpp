@@ -23,34 +23,30 @@ struct StageBoxText {
 };
 
 void drawStageBoxes(Draft& draft) {
-    const TaskGraph& graph = *draft.scenario->graph;
     Diagram& diagram = draft.diagram;
-    const std::size_t stages = graph.kindCount();
-    const std::size_t perBox = stages <= kMaxStageBoxes ? 1 : (stages + kStageBundles - 1) / kStageBundles;
     const JobTraits& traits = jobTraitsOf(*draft.scenario);
-    std::vector<double> tasks(stages);
-    for (std::size_t t = 0; t < graph.taskCount(); ++t) ++tasks[graph.kind(TaskId(t)).index()];
-    for (std::size_t first = 0; first < stages; first += perBox) {
-        DiagramBox box{.look = DiagramBox::Look::stack, .title = shortName(graph.kindName(KindId(first)))};
+    const std::vector<JobStage> stages = traits.stages(*draft.scenario);
+    const std::size_t perBox = stages.size() <= kMaxStageBoxes ? 1 : (stages.size() + kStageBundles - 1) / kStageBundles;
+    double total = 0;
+    for (std::size_t first = 0; first < stages.size(); first += perBox) {
+        DiagramBox box{.look = DiagramBox::Look::stack, .title = shortName(stages[first].name)};
         double count = 0;
-        for (std::size_t kind = first; kind < std::min(stages, first + perBox); ++kind) {
-            box.items.push_back(draft.addItem(DraftKind::task, kind, std::string(graph.kindName(KindId(kind)))));
-            count += tasks[kind];
+        for (std::size_t kind = first; kind < std::min(stages.size(), first + perBox); ++kind) {
+            box.items.push_back(draft.addItem(DraftKind::task, kind, stages[kind].name));
+            count += stages[kind].tasks;
         }
         if (box.items.size() > 1) box.details << QStringLiteral("… ") + shortName(draft.items.back().name);
         box.details << traits.counted(static_cast<int>(count));
+        total += count;
         box.folded = box.items;
         diagram.boxes.push_back(std::move(box));
     }
     draft.tableRows = draft.items.size();
 
     std::set<std::pair<std::size_t, std::size_t>> links;  // between boxes; those that lead back are left out
-    for (std::size_t e = 0; e < graph.edgeCount(); ++e) {
-        const std::size_t from = graph.kind(graph.source(EdgeId(e))).index() / perBox;
-        const std::size_t to = graph.kind(graph.target(EdgeId(e))).index() / perBox;
-        if (from < to) links.emplace(from, to);
-    }
-    for (std::size_t box = 1; !traits.hasEdges && box < diagram.boxes.size(); ++box) links.emplace(box - 1, box);
+    for (std::size_t to = 0; to < stages.size(); ++to)
+        for (const std::size_t from : stages[to].inputs)
+            if (from / perBox < to / perBox) links.emplace(from / perBox, to / perBox);
     std::vector<std::size_t> level(diagram.boxes.size());
     for (const auto& [from, to] : links) {
         level[to] = std::max(level[to], level[from] + 1);
@@ -63,7 +59,7 @@ void drawStageBoxes(Draft& draft) {
     }
     layOutInColumns(diagram, columns);
     diagram.bendLines();
-    diagram.title = traits.counted(static_cast<int>(graph.taskCount()));
+    diagram.title = traits.counted(static_cast<int>(total));
 
     const auto addColumn = [&draft](DraftProperty property, Function<QVariant(const DraftItem&)> get) {
         property.inTable = true;
@@ -72,7 +68,7 @@ void drawStageBoxes(Draft& draft) {
     };
     addColumn({"name", StageBoxText::tr("Name")}, [](const DraftItem& item) { return toQString(item.name); });
     addColumn({"tasks", traits.countTitle(), NumberRange{.whole = true}},
-              [tasks](const DraftItem& item) { return tasks[item.index]; });
+              [stages](const DraftItem& item) { return stages[item.index].tasks; });
 }
 
 }  // namespace
