@@ -6,6 +6,7 @@
 #include <QMenuBar>
 
 #include "app/frame/feature.h"
+#include "app/session/document/new_scenario.h"
 #include "app/views/manual/manual_viewer.h"
 #include "app/window/command_search.h"
 #include "app/window/help_dialogs.h"
@@ -31,6 +32,9 @@ void WindowMenus::followPage() {
 
 void WindowMenus::fillFileMenu(QMenu* menu) {
     FileOpener* opener = &parts_.opener;
+    hideInLessons(add(menu, "new", tr("&New scenario"), {QKeySequence::New}, [this] {
+        if (navigator_.studio().openScenario(newScenario())) navigator_.showView("workflow");
+    }));
     add(
         menu, "open", tr("&Open…"), {QKeySequence::Open}, [opener] { opener->openDialog(); }, "open");
     hideInLessons(add(menu, "openPlatform", tr("Open &platform…"), {QKeySequence("Ctrl+Shift+O")},

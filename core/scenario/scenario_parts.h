@@ -12,6 +12,7 @@ namespace loom {
 inline constexpr std::uint32_t kMostTaskCores = 1'000'000;
 inline constexpr std::uint32_t kMaxParts = 1'000'000;
 inline constexpr std::uint32_t kMostDevices = 10'000;
+inline constexpr double kMaxCoordinate = 1e9;
 inline constexpr double kMostPriority = 1e15;  // beyond it neighbouring whole numbers are one
 
 void declarePlatformSource(FieldDef field, PlatformSource& source);

@@ -29,10 +29,6 @@ namespace {
 
 constexpr QSizeF kNewNodeSize(96, 72), kNewRackSize(448, 208);
 
-QPointF cornerAround(const Draft& draft, QPointF centre, QSizeF size) {
-    return snappedToGrid(draft.diagram.freePlace({centre - QPointF(size.width(), size.height()) / 2, size}));
-}
-
 // The boxes of the vertices that stand in no rack.
 std::vector<const DiagramBox*> looseBoxes(const Draft& draft, const NamedParts& parts) {
     std::vector<const DiagramBox*> boxes;

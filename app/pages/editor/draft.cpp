@@ -88,6 +88,10 @@ QString Draft::titleOf(const ItemList& chosen) const {
         .arg(countText(chosen.size()));
 }
 
+QPointF cornerAround(const Draft& draft, QPointF centre, QSizeF size) {
+    return snappedToGrid(draft.diagram.freePlace({centre - QPointF(size.width(), size.height()) / 2, size}));
+}
+
 QString shortName(std::string_view name) {
     constexpr qsizetype kHalf = 32;
     const QString text = toQString(name).simplified();

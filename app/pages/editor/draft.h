@@ -88,6 +88,8 @@ private:
 };
 using DraftPtr = std::shared_ptr<const Draft>;
 
+// Where a new box of this size goes: around `centre`, or to the right of what is there.
+QPointF cornerAround(const Draft& draft, QPointF centre, QSizeF size);
 // A name as one line of bounded length, for boxes and sentences.
 QString shortName(std::string_view name);
 

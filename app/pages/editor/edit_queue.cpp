@@ -77,8 +77,8 @@ EditOutcome EditQueue::apply(const Waiting& waiting, const DraftPtr& before, Mak
     if (*file == original) return {before};
     if (edit.direct && !before->caveat.isEmpty() && before->onlyMoves(*file))
         return refused(
-            tr("Positions are kept only for a drawn cluster, and as a drawing this one may run differently. Its boxes can be "
-               "moved once a node or a link has been edited."));
+            tr("Positions are kept only for a drawing, and as a drawing this may run differently. Its boxes can be moved once "
+               "something else in it has been edited."));
     const bool converted = edit.direct && !before->restoreSource(*file);
     const Result<std::size_t> saved = checkReadsBack(*file, *before->source, allowance);
     if (!saved) return refused(tr("The scenario could not be opened again after saving: %1").arg(errorText(saved.error())));

@@ -18,6 +18,7 @@
 #include "app/pages/editor/live_spec_editor.h"
 #include "app/pages/editor/property_form.h"
 #include "app/pages/editor/property_table.h"
+#include "app/pages/editor/scenario_name_form.h"
 #include "app/pages/editor/transfer_effect.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
@@ -56,6 +57,7 @@ EditorPage::EditorPage(Studio* studio, const EditorSetup& setup)
       totalsTitle_(headingLabel()),
       emptyText_(plainLabel()),
       empty_(new QWidget),
+      names_(new ScenarioNameForm(&studio->document())),
       totals_(new QGridLayout),
       buttons_(new QHBoxLayout),
       queue_(studio, setup.makeDraft, setup.blank) {
@@ -92,6 +94,8 @@ EditorPage::EditorPage(Studio* studio, const EditorSetup& setup)
     connect(palette_, &ToolPalette::toolChanged, this, [this] { canvas_->setMode(palette_->tool().mode); });
     connect(palette_, &ToolPalette::toolTaken, canvas_, qOverload<>(&QWidget::setFocus));
     connect(palette_, &ToolPalette::startChosen, this, &EditorPage::startFrom);
+    connect(names_, &ScenarioNameForm::edited, this,
+            [this](const QString& what, const ScenarioNameForm::Change& change) { edit(what, change); });
     connect(form_, &PropertyForm::edited, this, &EditorPage::setValue);
     connect(table_, &PropertyTable::edited, this, &EditorPage::setValue);
     connect(table_, &PropertyTable::refused, this, &EditorPage::showRefusal);
@@ -112,6 +116,7 @@ EditorPage::EditorPage(Studio* studio, const EditorSetup& setup)
 EditorPage::~EditorPage() {
     form_->disconnect(this);
     table_->disconnect(this);
+    names_->disconnect(this);
 }
 
 QWidget* EditorPage::makeSide(const EditorSetup& setup) {
@@ -124,6 +129,7 @@ QWidget* EditorPage::makeSide(const EditorSetup& setup) {
     auto* changes = new ChangeList(&studio());
     changes->layout()->setContentsMargins(0, 6, 0, 0);
     buttons_->addStretch();
+    column->addWidget(names_);
     column->addWidget(form_);
     column->addLayout(buttons_);
     column->addWidget(remark_);
@@ -286,7 +292,7 @@ void EditorPage::showOutcome(const EditOutcome& outcome) {
         if (selection.empty() && draft_ && draft_->workload == outcome.draft->workload)
             selection = outcome.draft->counterparts(*draft_, canvas_->selection());
         draft_ = outcome.draft;
-        canvas_->setDiagram({draft_, &draft_->diagram}, std::move(selection));
+        canvas_->setDiagram({draft_, &draft_->diagram}, std::move(selection), outcome.changed);
         if (!outcome.made.empty()) canvas_->scrollToSelection();
         table_->showDraft(draft_);
         showTotals();
@@ -310,6 +316,7 @@ void EditorPage::showRefusal(const QString& cause) { setObjection({tr("Nothing w
 void EditorPage::showSelection() {
     const ItemList& items = canvas_->selection();
     const std::size_t vertices = selected(false).size();
+    names_->setVisible(items.empty());
     form_->showItems(draft_, items);
     table_->markItems(items);
     connect_->setEnabled(vertices == items.size() &&

@@ -16,6 +16,7 @@ namespace loom {
 
 class PropertyForm;
 class PropertyTable;
+class ScenarioNameForm;
 class TransferEffect;
 
 struct EditorSetup {
@@ -92,6 +93,7 @@ private:
     TransferEffect* effect_;
     QLabel *remark_, *totalsTitle_, *emptyText_;
     QWidget* empty_;
+    ScenarioNameForm* names_;
     QGridLayout* totals_;
     QHBoxLayout* buttons_;
     QAction *connect_ = nullptr, *copy_ = nullptr, *delete_ = nullptr, *rename_ = nullptr;

@@ -45,6 +45,7 @@ WorkflowDraft::WorkflowDraft(FilePtr from, std::size_t chosenWorkload) : Draft(s
     const std::vector<std::uint32_t> layer = assignLayers(*graph_, layers);
     const bool folded = graph_->taskCount() > kMaxSingleTasks || graph_->edgeCount() > kMaxSingleEdges;
     layOutInColumns(diagram, folded ? drawGroups(layer, layers) : drawTasks(layer, layers));
+    if (!folded) placeTasks();
     diagram.bendLines();
     addTotals(layers);
     properties = WorkflowProperties(*this, *graph_, tasks_).take();
@@ -53,6 +54,38 @@ WorkflowDraft::WorkflowDraft(FilePtr from, std::size_t chosenWorkload) : Draft(s
 std::pair<std::string, std::string> WorkflowDraft::endsOf(const DraftItem& connection) const {
     const EdgeId edge(connection.index);
     return {items[graph_->source(edge).index()].name, items[graph_->target(edge).index()].name};
+}
+
+bool WorkflowDraft::onlyMoves(const ScenarioFile& edited) const {
+    return diagram.movable && withoutTaskPositions(edited, workload) == withoutTaskPositions(file, workload);
+}
+
+// Stated positions replace those of the layout. Every position then goes into `file`, so that an edit moves no other task.
+void WorkflowDraft::placeTasks() {
+    diagram.movable = true;
+    const std::vector<InlineWorkload*> pieces = workflowPieces(file, workload);
+    Diagram taken;
+    std::vector<bool> isStated(tableRows);
+    for (InlineWorkload* piece : pieces)
+        for (const InlinePosition& position : std::exchange(piece->positions, {}))
+            for (const std::uint32_t task : itemsNamed({{position.id}})) {
+                DiagramBox& box = diagram.boxes[task];
+                const QPointF corner(position.x, position.y);
+                if (box.rect.topLeft() != corner) diagram.backdrops.clear();
+                box.rect = {corner, taskBoxSize(box)};
+                isStated[task] = true;
+                taken.boxes.push_back(box);
+            }
+    std::size_t next = 0;
+    for (InlineWorkload* piece : pieces)
+        for (const InlineTask& task : piece->tasks) {
+            DiagramBox& box = diagram.boxes[next];
+            if (!isStated[next++]) {
+                box.rect.moveTopLeft(taken.freePlace(box.rect));
+                taken.boxes.push_back(box);
+            }
+            piece->positions.push_back({task.id, box.rect.x(), box.rect.y()});
+        }
 }
 
 DiagramBox WorkflowDraft::taskBox(TaskId task) const {

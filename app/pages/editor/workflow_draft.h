@@ -16,11 +16,13 @@ public:
     WorkflowDraft(FilePtr from, std::size_t chosenWorkload);
 
     [[nodiscard]] std::pair<std::string, std::string> endsOf(const DraftItem& connection) const override;
+    [[nodiscard]] bool onlyMoves(const ScenarioFile& edited) const override;
 
 private:
     [[nodiscard]] DiagramBox taskBox(TaskId task) const;
     BoxColumns drawTasks(const std::vector<std::uint32_t>& layer, std::uint32_t layers);
     BoxColumns drawGroups(const std::vector<std::uint32_t>& layer, std::uint32_t layers);
+    void placeTasks();
     void addTotals(std::uint32_t layers);
 
     const TaskGraph* graph_ = nullptr;

@@ -18,6 +18,26 @@
 
 namespace loom {
 
+namespace {
+
+EditResult addTaskAt(ScenarioFile& file, const Draft& draft, QPointF centre, const std::string& predecessor) {
+    WorkflowEdits edits(file, draft.workload);
+    EditResult made = edits.addTask(predecessor);
+    const QPointF corner = cornerAround(draft, centre, taskBoxSize({}));
+    if (made && (draft.diagram.movable || draft.items.empty())) edits.place({made->vertices.front(), corner.x(), corner.y()});
+    return made;
+}
+
+// Puts each of `tasks` at `offset` from the box of its counterpart in `origins`.
+void placeTasksBeside(WorkflowEdits& edits, const Draft& draft, const NameList& tasks, const ItemList& origins, QPointF offset) {
+    for (std::size_t i = 0; draft.diagram.movable && i < origins.size(); ++i) {
+        const QPointF corner = draft.diagram.boxes[draft.items[origins[i]].box].rect.topLeft() + offset;
+        edits.place({tasks[i], corner.x(), corner.y()});
+    }
+}
+
+}  // namespace
+
 EditorSetup WorkflowPage::setup() {
     return {
         "workflow-drawing",
@@ -31,16 +51,24 @@ EditorSetup WorkflowPage::setup() {
          {tr("Map and reduce"), {"map-reduce", {}}},
          {tr("Random layers"), {"layered", {}}},
          {tr("Montage"), {"montage", {}}}},
-        tr("Double-click empty space: a task. Drag from a task to another: an edge; to empty space: a task that waits for it."),
+        tr("Double-click empty space: a task. Drag from a task's border to another: an edge; to empty space: a task that waits "
+           "for it."),
         [](const FilePtr& source, std::size_t workload) -> DraftPtr { return std::make_shared<WorkflowDraft>(source, workload); },
         Document::blank()};
 }
 
 WorkflowPage::WorkflowPage(Studio* studio)
-    : EditorPage(studio, setup()), workloads_(new QComboBox), workloadField_(addToolField(tr("Workload"), workloads_)) {
+    : EditorPage(studio, setup()),
+      workloads_(new QComboBox),
+      workloadField_(addToolField(tr("Workload"), workloads_)),
+      nudges_(studio->newDrag()) {
     workloads_->setObjectName("editedWorkload");
     workloads_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     workloadField_->setVisible(false);
+    addTool("tidyUpTasks", tr("Tidy up"), [this] { tidyUp(); });
+    connect(canvas(), &DiagramCanvas::dropRequested, this, [this](QPointF offset) { moveTasks(offset, -1); });
+    connect(canvas(), &DiagramCanvas::nudgeRequested, this, [this](QPointF offset) { moveTasks(offset, nudges_); });
+    connect(canvas(), &DiagramCanvas::selectionChanged, this, [this, studio] { nudges_ = studio->newDrag(); });
     addPanel("templates", [this] { return makeTemplates(); });
     addPanel("rank-program", [this] { return makeProgram(); });
     panelBar()->offer("rank-program", false);
@@ -134,26 +162,53 @@ void WorkflowPage::useWorkload(const QString& title, const WorkloadSource& sourc
     submit({.what = tr("workflow %1").arg(title), .change = change, .direct = false});
 }
 
-void WorkflowPage::place(const QString&, QPointF, const ItemList&) {
-    submit({tr("add a task"), {}, [](ScenarioFile& edited, const Draft& now, const NamedParts&) {
-                return WorkflowEdits(edited, now.workload).addTask();
+void WorkflowPage::place(const QString&, QPointF at, const ItemList&) {
+    submit({tr("add a task"), {}, [at](ScenarioFile& edited, const Draft& now, const NamedParts&) {
+                return addTaskAt(edited, now, at, {});
             }});
 }
 
-void WorkflowPage::connectItems(const ItemList& ends, QPointF) {
+void WorkflowPage::connectItems(const ItemList& ends, QPointF at) {
     const QString from = draft()->titleOf({ends[0]});
     const QString what =
         ends.size() == 2 ? tr("connect %1 to %2").arg(from, draft()->titleOf({ends[1]})) : tr("add a task after %1").arg(from);
-    submit({what, ends, [](ScenarioFile& edited, const Draft& now, const NamedParts& parts) {
-                WorkflowEdits edits(edited, now.workload);
-                return parts.vertices.size() == 2 ? edits.addEdge(parts.vertices[0], parts.vertices[1])
-                                                  : edits.addTask(parts.vertices[0]);
+    submit({what, ends, [at](ScenarioFile& edited, const Draft& now, const NamedParts& parts) {
+                return parts.vertices.size() == 2
+                           ? WorkflowEdits(edited, now.workload).addEdge(parts.vertices[0], parts.vertices[1])
+                           : addTaskAt(edited, now, at, parts.vertices[0]);
             }});
+}
+
+void WorkflowPage::moveTasks(QPointF offset, int mergeKey) {
+    const auto change = [offset](ScenarioFile& edited, const Draft& now, const NamedParts& parts) {
+        WorkflowEdits edits(edited, now.workload);
+        placeTasksBeside(edits, now, parts.vertices, now.itemsNamed(parts), offset);
+        return NamedParts{};
+    };
+    const ItemList tasks = selected(false);
+    submit({.what = tr("move %1").arg(draft()->titleOf(tasks)), .subjects = tasks, .change = change, .mergeKey = mergeKey});
+}
+
+void WorkflowPage::tidyUp() {
+    const auto change = [](ScenarioFile& edited, const Draft& now, const NamedParts&) {
+        edited = withoutTaskPositions(std::move(edited), now.workload);
+        return NamedParts{};
+    };
+    canvas()->fitNextDiagram();
+    submit({.what = tr("tidy up"), .change = change, .direct = false});
 }
 
 DraftEdit::Change WorkflowPage::copying() const {
     return [](ScenarioFile& edited, const Draft& now, const NamedParts& parts) {
-        return WorkflowEdits(edited, now.workload).copy(parts.vertices);
+        WorkflowEdits edits(edited, now.workload);
+        EditResult copies = edits.copy(parts.vertices);
+        if (!copies || !now.diagram.movable) return copies;
+        const ItemList originals = now.itemsNamed(parts);
+        QRectF bounds;
+        for (const std::uint32_t item : originals) bounds |= now.diagram.boxes[now.items[item].box].rect;
+        const QPointF corner = now.diagram.freePlace(bounds.translated(0, bounds.height() + 2 * kDiagramGrid));
+        placeTasksBeside(edits, now, copies->vertices, originals, corner - bounds.topLeft());
+        return copies;
     };
 }
 

@@ -1,4 +1,4 @@
-// The workflow editor: tasks and edges as a drawing, a table and a form. The drawing arranges itself by the edges.
+// The workflow editor: tasks and edges as a drawing, a table and a form.
 #pragma once
 
 #include "app/pages/editor/editor_page.h"
@@ -30,6 +30,8 @@ private:
     QWidget* makeTemplates();
     QWidget* makeProgram();
     void showJobOfRanks();
+    void moveTasks(QPointF offset, int mergeKey);
+    void tidyUp();
     void useWorkload(const QString& title, const WorkloadSource& source);
 
     SourcePanel* templates_ = nullptr;
@@ -37,6 +39,7 @@ private:
     bool neededSystem_ = false;
     QComboBox* workloads_;
     QAction* workloadField_;
+    int nudges_;  // the merge key of arrow keys on this selection
 };
 
 }  // namespace loom

@@ -17,6 +17,7 @@
 #include "app/pages/start/open_column.h"
 #include "app/pages/start/questions.h"
 #include "app/session/document/examples.h"
+#include "app/session/document/new_scenario.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
@@ -75,7 +76,11 @@ StartPage::StartPage(Studio* studio, QWidget* parent)
     adapt();
     connect(this, &Page::compactChanged, this, adapt);
     connect(own, &OpenColumn::openRequested, this, &Page::openRequested);
-    connect(own, &OpenColumn::drawRequested, this, [this] { emit viewRequested("build"); });
+    connect(own, &OpenColumn::drawRequested, this, [this, studio] {
+        // The cluster is for the user's own work, if that is open.
+        const bool isOwn = !studio->document().empty() && exampleOf(studio->document()).isEmpty();
+        if (isOwn || studio->openScenario(newScenario())) emit viewRequested("build");
+    });
     connect(questions, &Questions::asked, this, [this, studio](const QuestionInfo& question) {
         if (question.ask != nullptr) return question.ask(*this, *studio);
         emit viewRequested(question.key);

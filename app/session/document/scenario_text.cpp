@@ -21,7 +21,8 @@ std::size_t listedLines(const InlineWorkload& workload) {
     std::size_t values = 0;
     for (const InlineTask& task : workload.tasks) values += task.runtimes.size();
     for (const InlineFile& file : workload.files) values += file.consumers.size();
-    return workload.tasks.size() + workload.edges.size() + workload.files.size() + values / kValuesInALine;
+    return workload.tasks.size() + workload.edges.size() + workload.files.size() + workload.positions.size() +
+           values / kValuesInALine;
 }
 
 std::size_t listedLines(const InlinePlatform& platform) {

@@ -45,8 +45,19 @@ void drawWorkflow(ScenarioFile& file, const Scenario& scenario, std::size_t work
         return;
     ScenarioFile all = file;
     inlineWorkloads(scenario, all);
+    if (const auto* drawn = std::get_if<InlineWorkload>(&workloadSourceOf(file, workload)))
+        workflowPieces(all, workload).front()->positions = drawn->positions;
     workloadSourceOf(file, workload) = std::move(workloadSourceOf(all, workload));
     additionsOf(file, workload) = std::move(additionsOf(all, workload));
+}
+
+ScenarioFile withoutTaskPositions(ScenarioFile file, std::size_t workload) {
+    const auto clear = [](WorkloadSource& source) {
+        if (auto* piece = std::get_if<InlineWorkload>(&source)) piece->positions.clear();
+    };
+    clear(workloadSourceOf(file, workload));
+    for (AdditionSpec& addition : additionsOf(file, workload)) clear(addition.workload);
+    return file;
 }
 
 std::string edgeName(std::string_view from, std::string_view to) { return std::string(from) + '\0' + std::string(to); }
@@ -124,6 +135,7 @@ void WorkflowEdits::renameTasks(const Renaming& renaming) {
     NameSet lostFiles;
     for (InlineWorkload* piece : pieces_) {
         keepIf(piece->tasks, [&](InlineTask& task) { return followRenaming(task.id, renaming); });
+        keepIf(piece->positions, [&](InlinePosition& position) { return followRenaming(position.id, renaming); });
         keepIf(piece->edges,
                [&](InlineEdge& edge) { return followRenaming(edge.from, renaming) && followRenaming(edge.to, renaming); });
         keepIf(piece->files, [&](InlineFile& data) {
@@ -208,6 +220,12 @@ EditResult WorkflowEdits::remove(const NamedParts& parts) {
         return refusedEdit(QCoreApplication::translate("Edits", "A workflow needs at least one task."));
     pieces_.front()->files.clear();
     return NamedParts{};
+}
+
+void WorkflowEdits::place(const InlinePosition& position) {
+    std::vector<InlinePosition>& all = pieceOf(position.id).positions;
+    const auto old = ranges::find(all, position.id, &InlinePosition::id);
+    (old != all.end() ? *old : all.emplace_back()) = position;
 }
 
 void WorkflowEdits::changeTasks(const NameList& tasks, const Function<void(InlineTask&)>& change) {

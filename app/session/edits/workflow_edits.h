@@ -25,6 +25,7 @@ void drawWorkflow(ScenarioFile& file, const Scenario& scenario, std::size_t work
 // After drawWorkflow(): the workload, then its additions.
 std::vector<InlineWorkload*> workflowPieces(ScenarioFile& file, std::size_t workload);
 
+ScenarioFile withoutTaskPositions(ScenarioFile file, std::size_t workload);
 // Joins the two names with a zero byte, which no name contains.
 std::string edgeName(std::string_view from, std::string_view to);
 
@@ -41,6 +42,7 @@ public:
     // Copies have the edges of their originals.
     EditResult copy(const NameList& tasks);
     EditResult remove(const NamedParts& parts);
+    void place(const InlinePosition& position);
     void changeTasks(const NameList& tasks, const Function<void(InlineTask&)>& change);
     // Scales the files that an edge carries, for their other readers too.
     void setBytes(const NameList& edges, double bytes);

@@ -22,8 +22,7 @@ QString commonStem(const Diagram& diagram, const std::vector<std::size_t>& colum
 // Stacks the boxes from (0, 0) and returns their total size.
 QSizeF stackColumn(Diagram& diagram, const std::vector<std::size_t>& column) {
     QSizeF size(0, 0);
-    for (const std::size_t b : column)
-        size = size.expandedTo({boxWidthFor(diagram.boxes[b]), diagram.boxes[b].details.size() > 1 ? 64.0 : 48.0});
+    for (const std::size_t b : column) size = size.expandedTo(taskBoxSize(diagram.boxes[b]));
     const double gap = kColumnBoxGap * (diagram.boxes.size() <= 16 ? 2 : 1);
     const auto count = static_cast<double>(column.size());
     const double parts = column.size() <= kLongestColumn
@@ -41,6 +40,8 @@ QSizeF stackColumn(Diagram& diagram, const std::vector<std::size_t>& column) {
 }
 
 }  // namespace
+
+QSizeF taskBoxSize(const DiagramBox& box) { return {boxWidthFor(box), box.details.size() > 1 ? 64.0 : 48.0}; }
 
 void layOutInColumns(Diagram& diagram, const BoxColumns& columns) {
     const double gap = columns.size() <= 4 ? 144 : columns.size() <= 6 ? 80 : 40;

@@ -33,7 +33,7 @@ DiagramCanvas::DiagramCanvas(QWidget* parent) : Canvas(parent) {
     setMinimumSize(240, 120);
 }
 
-void DiagramCanvas::setDiagram(std::shared_ptr<const Diagram> next, ItemList items) {
+void DiagramCanvas::setDiagram(std::shared_ptr<const Diagram> next, ItemList items, bool isEdit) {
     const QRectF before = diagram().bounds();
     view_.setDiagram(std::move(next), std::move(items));
     hovered_ = kNoBox;
@@ -41,11 +41,21 @@ void DiagramCanvas::setDiagram(std::shared_ptr<const Diagram> next, ItemList ite
     contentChanged();
     setNotice(diagram().omitted);
     // The view is not refitted while everything is visible, so that a placed box stays under the mouse.
-    const QRectF bounds = diagram().bounds(), shown = view_.camera.toScreen(bounds),
-                 room = rect().adjusted(0, 0, 0, -kFootHeight);
-    const bool similar =
-        !std::exchange(fitsNext_, false) && diagram().movable && !before.isEmpty() && bounds.width() > 0.7 * before.width();
-    if (fitted_ ? !similar || !room.contains(shown) : !room.intersects(shown)) fit();
+    const QRectF bounds = diagram().bounds();
+    keepsView_ = !std::exchange(fitsNext_, false) && diagram().movable &&
+                 (isEdit || (!before.isEmpty() && bounds.width() > 0.7 * before.width()));
+    if (fitted_ ? !keepsView_ || !showsEveryBox()
+                : !view_.camera.toScreen(bounds).intersects(rect().adjusted(0, 0, 0, -kFootHeight)))
+        fit();
+}
+
+// A box that was placed at the rim may reach beyond it.
+bool DiagramCanvas::showsEveryBox() const {
+    return ranges::all_of(diagram().boxes, [this](const DiagramBox& box) {
+        const QRectF shown = view_.camera.toScreen(box.rect);
+        return box.look == DiagramBox::Look::frame ? QRectF(rect()).adjusted(0, 0, 0, -kFootHeight).contains(shown)
+                                                   : QRectF(rect()).contains(shown.center());
+    });
 }
 
 void DiagramCanvas::select(ItemList items) {
@@ -75,6 +85,7 @@ void DiagramCanvas::pan(QPointF pixels) {
 void DiagramCanvas::fit() {
     view_.camera.fit(diagram().bounds(), size() - QSize(0, kFootHeight - 16), DiagramViewport::kFitMargin, diagramUnit(font()));
     fitted_ = true;
+    keepsView_ = false;
     update();
 }
 
@@ -83,8 +94,9 @@ void DiagramCanvas::fitNextDiagram() {
     fit();
 }
 
-void DiagramCanvas::resizeEvent(QResizeEvent*) {
-    if (fitted_) fit();
+// The height changes whenever the sentence above the drawing gains or loses a line, which must not rearrange it.
+void DiagramCanvas::resizeEvent(QResizeEvent* event) {
+    if (fitted_ && !(keepsView_ && event->oldSize().width() == width() && showsEveryBox())) fit();
 }
 
 void DiagramCanvas::paintCanvas(QPainter& painter) {

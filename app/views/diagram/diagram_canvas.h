@@ -14,8 +14,8 @@ public:
 
     explicit DiagramCanvas(QWidget* parent = nullptr);
 
-    // Ends any drag. Emits no selectionChanged.
-    void setDiagram(std::shared_ptr<const Diagram> next, ItemList items);
+    // Ends any drag. Emits no selectionChanged. After the user's own edit the view stays where it is, if it can.
+    void setDiagram(std::shared_ptr<const Diagram> next, ItemList items, bool isEdit);
     [[nodiscard]] const Diagram& diagram() const { return view_.diagram(); }
     // The items in the order in which they were selected.
     [[nodiscard]] const ItemList& selection() const { return view_.selection(); }
@@ -78,6 +78,7 @@ protected:
 private:
     enum class Gesture : std::uint8_t { none, move, connect, band };
 
+    [[nodiscard]] bool showsEveryBox() const;
     [[nodiscard]] bool startsLine(std::size_t box, QPointF position) const;
     [[nodiscard]] QPointF dragOffset() const;
     void choose(int shape, bool toggle);
@@ -89,6 +90,7 @@ private:
     DiagramViewport view_{*this};
     bool fitted_ = true;  // nobody has zoomed or panned
     bool fitsNext_ = false;
+    bool keepsView_ = false;  // the diagram has changed since the view was fitted
     Mode mode_ = Mode::select;
     Gesture gesture_ = Gesture::none;
     std::optional<CanvasPointer> dragged_;

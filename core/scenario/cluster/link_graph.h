@@ -10,7 +10,6 @@
 namespace loom {
 
 inline constexpr std::size_t kMaxGraphCables = 250'000;
-inline constexpr double kMaxCoordinate = 1e9;
 
 // The cable's id, or "FROM-TO".
 std::string cableName(const InlineCable& cable);

@@ -68,6 +68,18 @@ Status addTasks(GraphBuilder& builder, const InlineWorkload& workload, const Pla
     return Done{};
 }
 
+Status checkTaskPositions(const GraphBuilder& builder, const InlineWorkload& workload) {
+    std::vector<bool> placed(workload.tasks.size());
+    for (std::size_t i = 0; i < workload.positions.size(); ++i) {
+        const std::string& id = workload.positions[i].id;
+        const TaskId task = builder.find(id);
+        if (!task.valid()) return failureAt(element("positions", i) + ".id", "no task is called '%1'", {id});
+        if (placed[task.index()]) return failureAt(element("positions", i) + ".id", "'%1' has two positions", {id});
+        placed[task.index()] = true;
+    }
+    return Done{};
+}
+
 Status addEdges(GraphBuilder& builder, const InlineWorkload& workload, const GraphJoiner& earlier, Joint& joint) {
     for (std::size_t i = 0; i < workload.edges.size(); ++i) {
         const InlineEdge& edge = workload.edges[i];
@@ -151,6 +163,7 @@ Result<TaskGraph> buildInlineAddition(const InlineWorkload& workload, const Plat
     if (Status status = addTasks(builder, workload, platform); !status) return status.error();
     if (Status status = addEdges(builder, workload, earlier, joint); !status) return status.error();
     if (Status status = addFiles(builder, workload, earlier, joint); !status) return status.error();
+    if (Status status = checkTaskPositions(builder, workload); !status) return status.error();
     Result<TaskGraph> graph = builder.build();
     if (graph.ok()) return graph;
     const std::string& place = graph.error().place;

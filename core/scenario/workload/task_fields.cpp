@@ -110,6 +110,12 @@ void describeInlineFile(Fields& f, InlineFile& file) {
     f.key("consumers", "the tasks that read the file").texts(file.consumers);
 }
 
+void describeTaskPosition(Fields& f, InlinePosition& position) {
+    f.key("id", "the task that the editor draws here; positions do not affect a run").required().text(position.id);
+    f.key("x").required().number(position.x, -kMaxCoordinate, kMaxCoordinate);
+    f.key("y").required().number(position.y, -kMaxCoordinate, kMaxCoordinate);
+}
+
 }  // namespace
 
 void describeInlineWorkload(Fields& f, InlineWorkload& workload) {
@@ -117,6 +123,9 @@ void describeInlineWorkload(Fields& f, InlineWorkload& workload) {
     f.key("tasks").required().schemaPatch(R"({"minItems": 1})").objects("task", workload.tasks, describeInlineTask);
     f.key("edges").objects("edge", workload.edges, describeInlineEdge);
     f.key("files").objects("file", workload.files, describeInlineFile);
+    f.key("positions")
+        .mayHaveNoEffect("only the editor reads them")
+        .objects("taskPosition", workload.positions, describeTaskPosition);
 }
 
 }  // namespace loom

@@ -52,6 +52,7 @@ class TestEditors : public QObject {
             if (canvas_->twinCell(row, 0).text == name) return canvas_->twinRect(row).toRect();
         return {};
     }
+    QPoint border(const QString& name) { return {shape(name).right(), shape(name).center().y()}; }
     void click(QWidget* widget, QPoint at = {}, Qt::KeyboardModifiers modifiers = {}) {
         QTest::mouseClick(widget, Qt::LeftButton, modifiers, at);
         settle();
@@ -252,22 +253,31 @@ private slots:
     void aWorkflowIsDrawnAndCyclesAreRefused() {
         open<WorkflowPage>({});
         doubleClick({60, 60});
-        drag(shape("task1").center(), {900, 60});
-        doubleClick({60, 60});
+        drag(border("task1"), {900, 60});
+        doubleClick({60, 260});
         QVERIFY(fill("field_duration", "2 h"));
         QTRY_VERIFY(std::ranges::count(std::get<InlineWorkload>(file().workload).tasks, 7200e9, &InlineTask::work) > 0);
         QVERIFY(fill("field_work", "3 Gflop"));
         QCOMPARE(makespan(), 3.0);
-        drag(shape("task2").center(), shape("task3").center());
+        drag(border("task2"), shape("task3").center());
         QVERIFY(fill("field_bytes", "2 MB"));
         QCOMPARE(makespan(), 5.0);
         QCOMPARE(studio_->scenario()->graph->edgeBytes(EdgeId(1)), 2e6);
-        drag(shape("task3").center(), shape("task1").center());
+        drag(border("task3"), shape("task1").center());
         QCOMPARE(page_->sentence().detail, "That would make a cycle: task3 → task1 → task2 → task3.");
         QCOMPARE(history().count(), 7);
         pick("task1 to task2");
         press(Qt::Key_Delete);
         QCOMPARE(makespan(), 4.0);
+    }
+
+    void aStreamJobShowsItsOperatorsWithTheirEdges() {
+        open<WorkflowPage>(R"("system": "streaming", "platform": "star[nodes=2,cores=4]", "workload": {"duration": "1 min",
+            "operators": [{"name": "a", "rate": 10}, {"name": "b", "time": "1 ms", "parallelism": 3},
+                          {"name": "c", "inputs": "a", "time": "1 ms"}]})");
+        QCOMPARE(canvas_->twinRowCount(), 5);
+        QVERIFY(!shape("a to b").isNull() && !shape("a to c").isNull() && shape("a").right() < shape("c").left());
+        QVERIFY(canvas_->twinCell(1, 1).text.startsWith("3 task"));
     }
 
     void oneOfSeveralWorkloadsIsEditedFolded() {

@@ -1,0 +1,15 @@
+// What File > New begins with.
+#pragma once
+
+#include "app/session/document/document.h"
+
+namespace loom {
+
+// It has a name, the default cluster and no tasks.
+inline FilePtr newScenario() {
+    auto file = std::make_shared<ScenarioFile>(*Document::blank());
+    file->name = Document::tr("My scenario").toStdString();
+    return file;
+}
+
+}  // namespace loom
