@@ -53,8 +53,8 @@ QString systemAmountText(double amount, Dimension dimension) {
     // The systems' own pages and papers count what moves in bytes, not in bits.
     if (dimension == Dimension::bandwidth) return quantityText(amount, Dimension::bytes) + QStringLiteral("/s");
     if (dimension != Dimension::number) return quantityText(amount, dimension);
-    const bool isCount = amount >= 0 && amount <= kMaxExactCount && amount == std::floor(amount);
-    return isCount ? countText(static_cast<qulonglong>(amount)) : toQString(formatNumber(amount, 4));
+    const bool isCount = amount >= 0 && amount <= kMaxExactCount && (amount >= 1000 || amount == std::floor(amount));
+    return isCount ? countText(static_cast<qulonglong>(std::round(amount))) : toQString(formatNumber(amount, 4));
 }
 
 QString systemPlacesItself(const ScenarioFile& file) {

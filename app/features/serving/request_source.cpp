@@ -24,6 +24,14 @@ Time middleOfColumn(const TimeScale& range, std::size_t column, std::size_t colu
     return range.begin + Time::fromSeconds((range.end - range.begin).seconds() * share);
 }
 
+// Names all nodes of the replica, because the failure of any of them stops it.
+QString replicaRowName(const Platform& platform, std::span<const NodeId> nodes) {
+    QStringList names;
+    for (const NodeId node : nodes) names << toQString(platform.node(node).name);
+    names.removeDuplicates();
+    return names.size() <= 2 ? listed(names) : names.front() + QStringLiteral(" – ") + names.back();
+}
+
 std::size_t timesUpTo(const std::vector<Time>& times, Time last) {
     return static_cast<std::size_t>(ranges::upper_bound(times, last) - times.begin());
 }
@@ -45,7 +53,7 @@ void RequestSource::setLanes(std::shared_ptr<const RequestLanes> lanes) {
     std::size_t used = 0;
     for (std::uint32_t server = 0; server < lanes_->servers.size(); ++server) {
         const NodeId node = server < lanes_->plan.replicas.size() ? lanes_->plan.replicas[server].front() : NodeId();
-        const QString name = node.valid() ? toQString(scenario.platform->node(node).name) : tr("router");
+        const QString name = node.valid() ? replicaRowName(*scenario.platform, lanes_->plan.replicas[server]) : tr("router");
         const auto count = static_cast<std::uint32_t>(lanes_->servers[server].lanes.size());
         outline_.groups.push_back({name, tr("up to %1").arg(countText(count))});
         firstRow_.push_back(static_cast<std::uint32_t>(outline_.rows.size()));

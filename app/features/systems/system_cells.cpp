@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <QRegularExpression>
+
 #include "app/text/text.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_text.h"
@@ -22,6 +24,14 @@ SystemFigureCells systemFigureCells(const Run& run, const Digest& digest) {
     SystemFigureCells made{cellTableOf(figures.table)};
     QList<QList<TwinCell>> rows;
     for (int row = 0; row < made.table.rows; ++row) rows << made.table.row(row);
+    static const QRegularExpression kLongNumber(QStringLiteral("^\\d{5,15}(?= |$)"));
+    for (QList<TwinCell>& row : rows)
+        for (TwinCell& cell : row) {
+            const QString digits = kLongNumber.match(cell.text).captured();
+            if (digits.isEmpty()) continue;
+            if (!cell.bare.isValid()) cell.bare = cell.text;  // an export has no grouping
+            cell.text.replace(0, digits.size(), countText(digits.toULongLong()));
+        }
     std::stable_partition(rows.begin() + 1, rows.end(),
                           [](const QList<TwinCell>& row) { return !row[figureFormulaColumn].text.isEmpty(); });
     made.table.row = [rows](int row) { return rows[row]; };

@@ -6,6 +6,7 @@
 #include "app/session/document/number_range.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/io/fields/number_walk.h"
 
 namespace loom {
 
@@ -144,7 +145,7 @@ std::vector<EditableSentence> parameterSentences(const FilePart<Spec>& part, con
     if (!entry) return sentences;
     for (const ParamDef& param : (*entry)->params)
         sentences.push_back({.key = part.keyOf(param.name),
-                             .pattern = toQString(documentedName(param.name)) + " %1",
+                             .pattern = messageText(parameterTitle(param.name)) + " %1",
                              .blanks = {parameterBlank(part, param)},
                              .note = registryText(param.help)});
     return sentences;

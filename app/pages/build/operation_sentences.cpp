@@ -9,6 +9,7 @@
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/domains/scaling/autoscaler.h"
+#include "core/io/fields/number_walk.h"
 #include "core/scenario/operations/billing_examples.h"
 
 namespace loom {
@@ -214,7 +215,7 @@ std::vector<EditableSentence> scalingRuleSentences(const ScenarioFile& file) {
     for (const ParamDef& param : entry->params)
         if (param.name != "nodes" && param.name != "min" && param.name != "max" && param.name != "startup")
             sentences.push_back({"autoscaler." + entry->name + "." + param.name,
-                                 toQString(param.name) + " %1 " + registryText(param.help),
+                                 messageText(parameterTitle(param.name)) + " %1 " + registryText(param.help),
                                  {parameterBlank(autoscalerPart(file), param)}});
     return sentences;
 }

@@ -1,5 +1,7 @@
 #include "app/pages/lesson/request_form.h"
 
+#include <cmath>
+
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QLabel>
@@ -19,6 +21,7 @@
 #include "app/views/form/quantity_edit.h"
 #include "core/base/function.h"
 #include "core/base/ranges.h"
+#include "core/schedule/scheduler.h"
 
 namespace loom {
 
@@ -44,6 +47,14 @@ std::optional<NumberRange> rangeOfValues(const std::vector<std::string>& values)
     for (std::size_t i = 0; i < values.size(); ++i)
         if (values[i] != std::to_string(low + i)) return std::nullopt;
     return NumberRange{Dimension::number, static_cast<double>(low), static_cast<double>(low + values.size() - 1), true};
+}
+
+// "50 Gflop/s" for "50Gf". A bandwidth in bytes stays in bytes, as the lesson's text has it.
+QString offeredValueText(const std::string& value, const std::optional<ScenarioNumber>& number) {
+    if (!number || number->range.dimension == Dimension::number) return toQString(value);
+    const Result<double> amount = parseQuantity(value, number->range.dimension);
+    if (!amount || !std::isfinite(*amount)) return toQString(value);
+    return value.ends_with("Bps") ? quantityText(*amount, Dimension::bytes) + "/s" : fieldText(*amount, number->range);
 }
 
 // Calls `show` now and whenever the document changes.
@@ -83,6 +94,14 @@ RequestForm::RequestForm(LessonPlayer* player, const QFont& base, QWidget* paren
         row->addWidget(plainLabel(field->accessibleName()), 1);
         row->addWidget(field, 1);
         column->addLayout(row);
+        if (control.path != "scheduler") continue;
+        QLabel* meaning = mutedLabel();
+        meaning->setObjectName("lessonSchedulerMeaning");
+        column->addWidget(meaning);
+        followLessonDocument(studio_, meaning, [meaning](const ScenarioFile& file) {
+            const Result<const RegistryEntry*> entry = findEntry(schedulerRegistry(), file.scheduler.name, Message("entry"));
+            meaning->setText(entry ? registryText((*entry)->description) : QString());
+        });
     }
     column->addWidget(figures_);
     state_->setObjectName("lessonRequestState");
@@ -109,7 +128,8 @@ QWidget* RequestForm::makeControl(const LessonControl& control) {
 QWidget* RequestForm::makeList(const LessonControl& control) {
     auto* list = new QComboBox;
     list->setPlaceholderText(tr("Choose…"));
-    for (const std::string& value : control.values) list->addItem(toQString(value));
+    const std::optional<ScenarioNumber> varied = findNumber(*studio_->document().effective(), control.path);
+    for (const std::string& value : control.values) list->addItem(offeredValueText(value, varied), toQString(value));
     followLessonDocument(studio_, list, [list, control](const ScenarioFile& file) {
         const std::optional<ScenarioNumber> number = findNumber(file, control.path);
         const std::string text = number ? std::string() : settingOfFile(file, control.path);
@@ -125,8 +145,8 @@ QWidget* RequestForm::makeList(const LessonControl& control) {
         if (number && number->value) list->setPlaceholderText(fieldText(*number->value, number->range));
         list->setCurrentIndex(found == control.values.end() ? -1 : static_cast<int>(found - control.values.begin()));
     });
-    connect(list, &QComboBox::textActivated, this, [this, path = control.path](const QString& text) {
-        apply({path, text.toStdString()});
+    connect(list, &QComboBox::activated, this, [this, list, path = control.path](int index) {
+        apply({path, list->itemData(index).toString().toStdString()});
     });
     return list;
 }

@@ -6,6 +6,7 @@
 #include <QLabel>
 #include <QPushButton>
 
+#include "app/course/format/lesson_units.h"
 #include "app/frame/controls.h"
 #include "app/pages/lesson/guess_form.h"
 #include "app/pages/lesson/lesson_widgets.h"
@@ -88,7 +89,11 @@ void StopText::addVerdict() {
     const AskBlock& ask = *stop_->judged;
     const GuessVerdict& verdict = *stop_->verdict;
     const StudentGuess& guess = player_->guess();
-    const QString answer = guessText(ask, verdict.solution.right);
+    double right = verdict.solution.right;
+    // Counts and factors are rounded as in the text, such as "12 alarms", unless the question is too strict for that.
+    if (ask.number && !lessonUnit(ask.number->unit) && ask.number->tolerance >= 0.05)
+        right = toQString(formatNumber(right, 2)).toDouble();
+    const QString answer = guessText(ask, right);
     add(phraseLabel(ask.question))->setForegroundRole(QPalette::PlaceholderText);
     addHeading(answer, answer.toUtf8().size() > 40 ? 1.2 : 1.5)->setObjectName("lessonAnswer");
     if (!guess.value) return;

@@ -123,7 +123,8 @@ QString plainLessonText(std::string_view markdown) {
     return QTextDocumentFragment::fromHtml(toQString(markdownInlineHtml(markdown))).toPlainText();
 }
 
-QString lessonSeconds(double seconds) { return quantityText(seconds, Dimension::time); }
+// The texts of lessons give short times to four digits, and round long ones.
+QString lessonSeconds(double seconds) { return seconds < 3600 ? quantityText(seconds, Dimension::time) : secondsText(seconds); }
 
 StagedRun stageRun(const LessonRun& made, RunSight sight, Time cut) {
     StagedRun staged{.label = toQString(made.label), .sight = sight, .cut = cut};

@@ -11,6 +11,7 @@
 
 #include "app/frame/controls.h"
 #include "app/text/text.h"
+#include "core/io/fields/number_walk.h"
 
 namespace loom {
 
@@ -28,6 +29,15 @@ QString rangeText(const ParamDef& param) {
     if (positive) return param.high >= kNoLimit ? QStringLiteral("> 0") : QStringLiteral("> 0, ≤ ") + text(param.high);
     if (param.high >= kNoLimit) return param.low > 0 ? QStringLiteral("≥ ") + text(param.low) : QString();
     return QStringLiteral("%1 … %2").arg(text(param.low), text(param.high));
+}
+
+// "50 Gflop/s" for "50Gf". A value that would be rounded stays as it is written.
+QString readableArgument(const ParamDef& param, const std::string& written) {
+    const Result<double> value = parseQuantity(written, param.dimension);
+    if (param.type != ParamType::quantity || param.dimension == Dimension::number || !value) return toQString(written);
+    const QString text = quantityText(*value, param.dimension);
+    const Result<double> back = parseQuantity(text.toStdString(), param.dimension);
+    return back && *back == *value ? text : toQString(written);
 }
 
 }  // namespace
@@ -106,7 +116,7 @@ QWidget* SpecEditor::makeEditor(const ParamDef& param) {
         return combo;
     }
     auto* line = new QLineEdit(body_);
-    line->setPlaceholderText(param.defaultValue.empty() ? tr("not set") : toQString(param.defaultValue));
+    line->setPlaceholderText(param.defaultValue.empty() ? tr("not set") : readableArgument(param, param.defaultValue));
     connect(line, &QLineEdit::textChanged, this, &SpecEditor::edited);
     return line;
 }
@@ -116,7 +126,7 @@ void SpecEditor::addField(const ParamDef& param, const std::string& value) {
     field.param = &param;
     field.editor = makeEditor(param);
     field.editor->setObjectName(QStringLiteral("param_") + toQString(param.name));
-    field.editor->setAccessibleName(toQString(documentedName(param.name)));
+    field.editor->setAccessibleName(messageText(parameterTitle(param.name)));
     field.editor->setAccessibleDescription(registryText(param.help));
     field.help = mutedLabel();
     field.help->setMinimumWidth(1);  // a long word in one help must not widen the whole form
@@ -125,7 +135,7 @@ void SpecEditor::addField(const ParamDef& param, const std::string& value) {
     field.reset->setText(QStringLiteral("↺"));
     field.reset->setAutoRaise(true);
     field.reset->setObjectName(QStringLiteral("reset_") + toQString(param.name));
-    field.reset->setToolTip(tr("Back to %1").arg(param.defaultValue.empty() ? tr("not set") : toQString(param.defaultValue)));
+    field.reset->setToolTip(tr("Back to %1").arg(param.defaultValue.empty() ? tr("not set") : readableArgument(param, param.defaultValue)));
     field.reset->setAccessibleName(field.reset->toolTip());
     auto* line = new QHBoxLayout;
     line->addWidget(field.editor, 1);
@@ -134,7 +144,8 @@ void SpecEditor::addField(const ParamDef& param, const std::string& value) {
     cell->setSpacing(0);
     cell->addLayout(line);
     cell->addWidget(field.help);
-    auto* label = new QLabel(toQString(documentedName(param.name)), body_);
+    auto* label = new QLabel(field.editor->accessibleName(), body_);
+    label->setToolTip(toQString(documentedName(param.name)));
     label->setBuddy(field.editor);
     rows_->addRow(label, cell);
     const QSignalBlocker quiet(field.editor);
@@ -146,13 +157,16 @@ void SpecEditor::addField(const ParamDef& param, const std::string& value) {
 std::string SpecEditor::valueOf(const Field& field) {
     if (const auto* box = qobject_cast<const QCheckBox*>(field.editor)) return box->isChecked() ? "true" : "false";
     if (const auto* combo = qobject_cast<const QComboBox*>(field.editor)) return combo->currentText().toStdString();
-    return static_cast<const QLineEdit*>(field.editor)->text().trimmed().toStdString();
+    const QString text = static_cast<const QLineEdit*>(field.editor)->text().trimmed();
+    const std::string written = field.editor->property("written").toString().toStdString();
+    return text == readableArgument(*field.param, written) ? written : text.toStdString();
 }
 
 void SpecEditor::setValue(const Field& field, const std::string& value) {
     if (auto* box = qobject_cast<QCheckBox*>(field.editor)) return box->setChecked(value == "true");
     if (auto* combo = qobject_cast<QComboBox*>(field.editor)) return combo->setCurrentIndex(std::max(0, combo->findText(toQString(value))));
-    static_cast<QLineEdit*>(field.editor)->setText(toQString(value));
+    field.editor->setProperty("written", toQString(value));  // an untouched value keeps its spelling in the file
+    static_cast<QLineEdit*>(field.editor)->setText(readableArgument(*field.param, value));
 }
 
 QString SpecEditor::wrongIn(const Field& field) const {

@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 
@@ -29,6 +30,24 @@ std::optional<double> sliderParameterValue(const std::string& text, const Number
     const double value = isNegative && *size > 0 ? -*size : *size;
     if (value < range.low || value > range.high || (range.whole && value != std::floor(value))) return std::nullopt;
     return value;
+}
+
+// "gpuMemoryBandwidth" becomes "GPU memory bandwidth".
+std::string wordsOfParameter(const std::string& name) {
+    const auto isCapital = [](char letter) { return letter >= 'A' && letter <= 'Z'; };
+    std::vector<std::string> words(1);
+    char last = 'A';
+    for (const char letter : name) {
+        if (letter == '-' || (isCapital(letter) && !isCapital(last))) words.emplace_back();
+        if (letter != '-') words.back() += letter;
+        last = letter;
+    }
+    for (std::string& word : words) {
+        if (word.size() > 1) word = lowerCase(word);
+        for (const char* acronym : {"CPU", "FPGA", "GPU", "GPUs", "KV", "MTTF", "MTTR", "QPU", "WAN"})
+            if (word == lowerCase(acronym)) word = acronym;
+    }
+    return joinTexts(words, " ");
 }
 
 // Searches one object, or one element of a list.
@@ -198,11 +217,23 @@ Message parameterTitle(const std::string& name) {
                                 Text("quorum"), Text("work")};
     for (const Text& word : kSameWords)
         if (name == word.english) return word;
-    if (name == "startup") return Text("start-up time");
-    if (name == "replicas") return Text("replicas", "slider");
+    constexpr std::pair<std::string_view, Text> kOwnTitles[]{{"startup", Text("start-up time")},
+                                                             {"replicas", Text("replicas", "slider")},
+                                                             {"gold", Text("share of gold items")},
+                                                             {"fogCores", Text("cores of a fog node")},
+                                                             {"gpuSpeed", Text("GPU speed")},
+                                                             {"gpuStreams", Text("GPU streams")},
+                                                             {"localSteps", Text("local steps per round")},
+                                                             {"sessionLimit", Text("time limit of a session")},
+                                                             {"checkpointInterval", Text("checkpoint interval")},
+                                                             {"maxNumSeqs", Text("requests per batch")},
+                                                             {"maxNumBatchedTokens", Text("token budget")},
+                                                             {"maxWait", Text("longest wait", "slider")}};
+    for (const auto& [key, title] : kOwnTitles)
+        if (name == key) return title;
     // A single word may have another meaning among the texts of the registries.
-    if (name != lowerCase(name)) return Message::ofRegistry(name);
-    return name == "gold" ? Message(Text("share of gold items")) : Message::verbatim(name);
+    const std::string words = wordsOfParameter(documentedName(name));
+    return words.find(' ') != std::string::npos ? Message::ofRegistry(words) : Message::verbatim(words);
 }
 
 NumberRange sliderRangeOf(const FieldOptions& field, Dimension dimension, bool isWhole) {

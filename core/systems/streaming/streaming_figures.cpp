@@ -105,14 +105,15 @@ std::vector<SystemTable> streamingTables(const StreamJob& job, const StreamHisto
 
 Message streamingSummary(std::span<const Figure> figures) {
     const auto valueOf = [&](const char* name) { return figureValue(figures, name).value_or(0); };
+    const auto eventsOf = [&](const char* name) { return formatQuantity(valueOf(name), Dimension::number); };
     if (valueOf("maxLatency") == 0) return Text("No event has reached a sink.");
     if (std::isnan(valueOf("catchUpTime")))
         return Message("After a restart, the job has not caught up while events were arriving. Its lag peaks at %1 events.",
-                       {formatNumber(valueOf("maxLag"), 4)});
+                       {eventsOf("maxLag")});
     return Message(
         "The job processes %1 events a second, 99 % of them within %2. %select{It never lags.|Its lag peaks at %4 events.}3",
-        {formatNumber(valueOf("throughput"), 4), formatQuantity(valueOf("p99Latency"), Dimension::time), valueOf("maxLag") > 0,
-         formatNumber(valueOf("maxLag"), 4)});
+        {eventsOf("throughput"), formatQuantity(valueOf("p99Latency"), Dimension::time), valueOf("maxLag") > 0,
+         eventsOf("maxLag")});
 }
 
 }  // namespace loom

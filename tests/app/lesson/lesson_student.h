@@ -80,7 +80,7 @@ protected:
         const QString name = "lessonControl/" + toQString(setting.path), value = toQString(setting.value);
         hit(name);
         if (auto* list = inSight<QComboBox>(name); list != nullptr && !list->isEditable()) {
-            const QModelIndex row = list->model()->index(list->findText(value), 0);
+            const QModelIndex row = list->model()->index(list->findData(value), 0);
             QVERIFY2(row.isValid(), qPrintable(value));
             list->view()->setCurrentIndex(row);
             QTest::keyClick(list->view(), Qt::Key_Return);

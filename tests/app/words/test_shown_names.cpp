@@ -1,0 +1,86 @@
+// The window shows names and rounded numbers where files have keys and all digits.
+#include <QtTest>
+#include <QtWidgets>
+
+#include "app/course/catalogue/catalogue.h"
+#include "app/features/systems/system_cells.h"
+#include "app/session/document/examples.h"
+#include "app/session/document/scenario_numbers.h"
+#include "app/session/lesson/lesson_player.h"
+#include "app/session/lesson/prepared_stop.h"
+#include "app/text/language.h"
+#include "app/views/form/spec_editor.h"
+#include "app/views/timecanvas/time_canvas.h"
+#include "app/window/window_parts.h"
+#include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
+
+using namespace loom;
+
+class TestShownNames : public test::OpeningTest {
+    Q_OBJECT
+
+    bool openExample(const QString& name) {
+        if (!show()) return false;
+        window_->openPaths(exampleFiles().filter(name));
+        return QTest::qWaitFor([&] { return document().title() != "before"; }, 60'000) && waitForRun();
+    }
+
+private slots:
+    void initTestCase() { QVERIFY(installLanguage("en")); }
+    void cleanup() { closeWindow(); }
+
+    void noSliderOfTheGalleryIsNamedByItsKey() {
+        for (const QString& path : galleryFiles())
+            for (const ScenarioNumber& number : scenarioNumbers(*readCompiledIn(path)))
+                QVERIFY2(!number.name.section(':', -1).contains(QRegularExpression("[a-z][A-Z]")), qPrintable(number.name));
+    }
+
+    void aFormSpellsOutKeysAndUnitsButKeepsTheText() {
+        SpecEditor editor(platformRegistry(), "Shape");
+        const Spec written{"star", {{"speed", "50Gf"}}};
+        editor.setSpec(written);
+        QCOMPARE(editor.findChild<QWidget*>("param_gpuMemoryBandwidth")->accessibleName(), "GPU memory bandwidth");
+        auto* speed = editor.findChild<QLineEdit*>("param_speed");
+        QCOMPARE(speed->text(), "50 Gflop/s");
+        QVERIFY(editor.spec() == written);
+        speed->setText("60 Gflop/s");
+        QVERIFY(editor.wrong().isEmpty() && editor.spec() != written);
+    }
+
+    void longNumbersAreRoundedOrGrouped() {
+        QVERIFY(openExample("48-"));
+        QString shown = window_->page().sentence().text;
+        const CellTable table = systemFigureCells(*studio().simulated()->run, *studio().simulated()->digest).table;
+        for (int row = 0; row < table.rows; ++row) shown += ' ' + table.cell(row, 1).text;
+        QVERIFY2(shown.contains("195,000,000") && !shown.contains(QRegularExpression(" \\d{5}")), qPrintable(shown));
+        QCOMPARE(lessonSeconds(7203), "2 h");
+    }
+
+    void anExerciseOffersUnitsAndExplainsItsScheduler() {
+        QVERIFY(show());
+        const LessonPlace exercise{4, 1};
+        window_->parts().lessons.open(toQString(*findLesson("29")), &exercise);
+        QTRY_VERIFY_WITH_TIMEOUT(child<QComboBox>("lessonControl/platform.cloudSpeed") != nullptr, 60'000);
+        QCOMPARE(child<QComboBox>("lessonControl/platform.cloudSpeed")->itemText(0), "50 Gflop/s");
+        QVERIFY(child<QLabel>("lessonSchedulerMeaning")->text().contains(' '));
+    }
+
+    void aCountIsAnsweredAsInTheText() {
+        QVERIFY(show());
+        const LessonPlace verdict{2, 2};
+        window_->parts().lessons.open(toQString(*findLesson("38")), &verdict);
+        QTRY_VERIFY_WITH_TIMEOUT(child<QLabel>("lessonAnswer") != nullptr, 60'000);
+        QCOMPARE(child<QLabel>("lessonAnswer")->text(), "12 alarms");
+    }
+
+    void theRowOfAReplicaNamesItsNodes() {
+        QVERIFY(openExample("52-"));
+        window_->finishRendering();
+        const auto* canvas = qobject_cast<TimeCanvas*>(window_->page().view("requests"));
+        QCOMPARE(canvas->source().outline().groups.at(0).name, "n0, n1");
+    }
+};
+
+LOOM_QT_TEST(TestShownNames)
+#include "test_shown_names.moc"
