@@ -5,6 +5,7 @@
 
 #include <QCoreApplication>
 
+#include "app/session/document/question_curve.h"
 #include "app/session/document/scenario_numbers.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
@@ -63,12 +64,8 @@ void extendStops(SliderState& state, double value) {
 }
 
 // The slider stops at each value of the question, and ends at the outermost ones.
-void spanQuestionValues(SliderState& state, const ScenarioQuestion& question) {
-    std::vector<double> values;
-    for (const std::string& text : question.values)
-        if (const Result<double> value = parseQuantity(text, state.range.dimension))
-            extendStops(state, values.emplace_back(std::clamp(*value, state.range.low, state.range.high)));
-    stableSort(values);
+void spanQuestionValues(SliderState& state, const std::vector<double>& values) {
+    for (const double value : values) extendStops(state, value);
     if (values.size() > 1)
         ranges::erase_if(state.stops, [&](double stop) { return stop < values.front() || stop > values.back(); });
 }
@@ -152,7 +149,7 @@ SliderState sliderState(const ChosenSlider& slider, const Document& document, do
                       stopsAround(slider.origin, number->range, seconds)};
     if (const std::optional<ScenarioQuestion>& question = document.effective()->question;
         question && question->slider == slider.key)
-        spanQuestionValues(state, *question);
+        spanQuestionValues(state, questionValues(*document.effective()));
     return state;
 }
 

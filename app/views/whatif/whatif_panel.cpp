@@ -26,6 +26,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -143,6 +144,7 @@ void WhatIfPanel::offerNumbers() {
     };
     for (const ChosenSlider& slider : suggestedSliders()) {
         if (isAboutMachines(slider) && !jobTraitsOf(document.model().file->workload).sliderKeys(*document.model().file).empty()) continue;
+        if (slider.key == "cost" && hasNoTasks(*document.model().file)) continue;
         const SliderState state = sliderState(slider, document, 1);
         offer({slider.key, state.name, state.help});
     }
@@ -175,6 +177,7 @@ std::vector<ChosenSlider> WhatIfPanel::slidersToShow() const {
     std::vector<std::string> keys = jobTraitsOf(document.model().file->workload).sliderKeys(*document.model().file);
     if (!keys.empty())
         ranges::erase_if(rest, isAboutMachines);
+    if (hasNoTasks(*document.model().file)) ranges::erase_if(rest, [](const ChosenSlider& slider) { return slider.key == "cost"; });
     std::ranges::copy(failureSliderKeys(*document.model().file), std::back_inserter(keys));
     if (const std::optional<ScenarioQuestion>& question = document.model().file->question) keys = {question->slider};
     for (const std::string& key : keys) {
@@ -210,7 +213,6 @@ void WhatIfPanel::makeRows() {
     auto* grid = new QGridLayout(content);
     constexpr int kColumnsOfARow = 5;  // with the gap behind it
     grid->setContentsMargins(0, 0, 0, 0);
-    grid->setAlignment(Qt::AlignTop);
     grid->setColumnMinimumWidth(kColumnsOfARow - 1, 20);
     for (const int column : {1, kColumnsOfARow + 1}) grid->setColumnStretch(column, 1);
     for (const ChosenSlider& chosen : slidersToShow()) {
@@ -224,7 +226,9 @@ void WhatIfPanel::makeRows() {
         grid->addLayout(track, index / 2, column++);
         for (QWidget* control : std::initializer_list<QWidget*>{row.value, row.remove}) grid->addWidget(control, index / 2, column++);
     }
-    grid->addWidget(new QuestionBox(studio_, content), grid->rowCount(), 0, 1, -1);
+    auto* question = old->findChild<QuestionBox*>();  // it keeps its curve
+    grid->addWidget(question != nullptr ? question : new QuestionBox(studio_, content), grid->rowCount(), 0, 1, -1);
+    grid->setRowStretch(grid->rowCount() - 1, 1);
     showValues();
     scroll_->setWidget(content);
     QWidget* last = reset_;

@@ -5,6 +5,7 @@
 #include "app/session/document/examples.h"
 #include "app/text/language.h"
 #include "app/text/text.h"
+#include "app/views/canvas/canvas.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
 
@@ -30,10 +31,21 @@ private slots:
         window_->showView("start");
         QTest::mouseClick(child<QAbstractButton>("01-sky-mosaic"), Qt::LeftButton);
         QTRY_VERIFY(window_->page().viewsInSight().contains("what-if") && settles());
-        QVERIFY(labelText("deltaLabel").startsWith("How many nodes") && labelText("questionAnswer").contains("About 8."));
-        QTRY_COMPARE(labelText("questionMetrics"), "makespan: 259.9 s  ·  utilisation: 27.5 %");
+        QVERIFY(labelText("deltaLabel").startsWith("How many nodes") && !child<QLabel>("questionAnswer")->isVisible());
+        QTRY_COMPARE(labelText("questionMetrics"), "makespan: 260 s  ·  utilisation: 27.5 %");
         QTest::keyClick(child<QSlider>("platform.nodesSlider"), Qt::Key_End);
-        QTRY_VERIFY(labelText("questionMetrics").startsWith("makespan: 228.2 s"));
+        QTRY_VERIFY(labelText("questionMetrics").startsWith("makespan: 228 s"));
+        const auto* chart = child<Canvas>("questionChart");
+        QCOMPARE(chart->twinRowCount(), 2);
+        QCOMPARE(chart->twinCell(1, 0).text + ": " + chart->twinCell(1, 1).text, "32: 228 s");
+        document().addSlider("cost");
+        QTRY_VERIFY(chart->isVisible());
+        QCOMPARE(chart->twinRowCount(), 2);
+        QTest::keyClick(child<QSlider>("costSlider"), Qt::Key_End);  // the earlier points are of another scenario now
+        QTRY_COMPARE(chart->twinRowCount(), 1);
+        click("showAnswer");
+        QVERIFY(child<QLabel>("questionAnswer")->isVisible() && labelText("questionAnswer").contains("About 8."));
+        QTRY_COMPARE_WITH_TIMEOUT(chart->twinRowCount(), 4, 60'000);
 
         studio().adopt(test::plainScenario(), {});
         QVERIFY(settles() && !child<QLabel>("questionAnswer")->isVisible());
@@ -62,6 +74,10 @@ private slots:
             QVERIFY2(slider != nullptr && slider->maximum() > slider->minimum(), qPrintable(path));
             const QString metrics = labelText("questionMetrics");
             QVERIFY2(!metrics.isEmpty() && !metrics.contains(QRegularExpression("[a-z]{4}")), qPrintable(path + metrics));
+            QVERIFY2(!slider->accessibleName().section(u'：', -1).contains(QRegularExpression("[a-z]{4}")), qPrintable(path));
+            QVERIFY(!child<QLabel>("questionAnswer")->isVisible());
+            click("showAnswer");
+            QVERIFY2(settles() && child<Canvas>("questionChart")->twinRowCount() >= 3, qPrintable(path));
         }
         QCOMPARE(galleryFiles().size(), 10);
     }
