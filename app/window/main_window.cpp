@@ -89,7 +89,9 @@ void MainWindow::connectStudio() {
     });
     MessageBar* messages = &parts_->navigator.messages();
     connect(&studio_.programScript(), &ScriptFile::mistakeChanged, messages, [this, messages] {
-        if (!studio_.programScript().mistake()) messages->hide();
+        if (!studio_.programScript().mistake()) return messages->hide();
+        // The editor marks the error. The bar may get the same sentence before or after this signal.
+        if (page().viewsInSight().contains("program-code")) QMetaObject::invokeMethod(messages, &QWidget::hide, Qt::QueuedConnection);
     });
     connect(&studio_, &Studio::viewWanted, this, &MainWindow::showView);
     connect(&studio_, &Studio::notice, &parts_->navigator.messages(), &MessageBar::say);

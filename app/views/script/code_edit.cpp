@@ -54,15 +54,14 @@ void CodeEdit::setText(QTextDocument* text) {
 void CodeEdit::markWrong(int line, const QString& why, int column, int length) {
     wrongColumn_ = column;
     wrongLength_ = length;
-    wrongLine_ = line;
+    wrongLine_ = std::min(line, blockCount());  // Lua reports an unexpected end on the line after the last
     why_ = why;
     colour();
     numbers_->update();
 }
 
 void CodeEdit::goToLine(int line) {
-    const QTextBlock block = document()->findBlockByNumber(std::max(1, line) - 1);
-    if (!block.isValid()) return;
+    const QTextBlock block = document()->findBlockByNumber(std::clamp(line, 1, blockCount()) - 1);
     setTextCursor(QTextCursor(block));
     centerCursor();
 }

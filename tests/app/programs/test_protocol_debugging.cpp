@@ -109,16 +109,38 @@ private slots:
         installLanguage(QStringLiteral("en"));
     }
 
+    void theChooserNamesProtocolsAndHasTheBuiltInOnes() {
+        press("openProtocol");
+        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        menu->close();
+        QStringList opened;
+        for (QAction* action : menu->actions().mid(4)) {
+            QVERIFY2(action->text().front().isUpper() && action->text().contains(": "), qPrintable(action->text()));
+            if (!action->text().contains(QRegularExpression("^(Raft|Gossip|SWIM)"))) continue;
+            (action->menu() != nullptr ? action->menu()->actions().constFirst() : action)->trigger();
+            settle();
+            QVERIFY(studio().simulated()->run->complete());
+            opened << studio().document().title();
+        }
+        QCOMPARE(opened, QStringList({"raft", "gossip", "swim"}));
+    }
+
     void aNewProtocolRunsOnSaveAndAnErrorIsMarked() {
         press("openProtocol");
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions().constFirst()).center());
         settle();
         QCOMPARE(validity(), Validity::valid);
+        QVERIFY(editor()->lineWrapMode() == QPlainTextEdit::NoWrap && editor()->horizontalScrollBar()->maximum() == 0);
+        QVERIFY(window_->page().view("what-if")->findChild<QSlider*>("costSlider") == nullptr);
         retype("answered + 1", "answered + nothing");
         const int line = editor()->textCursor().blockNumber() + 1;
         QTest::keyClick(editor(), Qt::Key_S, Qt::ControlModifier);
         QTRY_COMPARE(editor()->wrongLine(), line);
+        settle();
+        QTRY_VERIFY(!child<QWidget>("messageBar")->isVisible());
+        editor()->markWrong(editor()->blockCount() + 1, {});
+        QCOMPARE(editor()->wrongLine(), editor()->blockCount());
         retype("+ nothing", "+ 2");
         retype("nodes = 3", "nodes = 4");
         press("programSave");
