@@ -62,16 +62,18 @@ Result<MoneyAmount> readPriceField(const QString& text) {
 
 }  // namespace
 
-PlanForm::PlanForm(Planner* planner)
-    : planner_(planner), form_(new QFormLayout(this)), job_(mutedLabel()), mistakes_(warningLabel()) {
-    form_->setContentsMargins(14, 10, 12, 4);
+PlanForm::PlanForm(Planner* planner) : planner_(planner), form_(new QFormLayout), job_(mutedLabel()), mistakes_(warningLabel()) {
     form_->setVerticalSpacing(3);
     form_->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    form_->addRow(headingLabel(tr("What you know"), 1.2));
+    job_->setObjectName("planJob");
     mistakes_->setObjectName("planMistakes");
-    auto* lead = new QVBoxLayout;
-    for (QLabel* label : {job_, mistakes_}) lead->addWidget(label);
-    form_->addRow(lead);
+    // These stay outside the QFormLayout, which gives wrapped text the wrong height once it has hidden rows.
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(14, 10, 12, 4);
+    column->setSpacing(3);
+    for (QLabel* label : {headingLabel(tr("What you know"), 1.2), job_, mistakes_}) column->addWidget(label);
+    column->addLayout(form_);
+    form_->setHorizontalSpacing(6);
     addTimes();
     addGoals();
     addPrice();
@@ -98,7 +100,6 @@ PlanForm::PlanForm(Planner* planner)
     showMistakes();
 }
 
-// Beneath the heading: a row that appears further down makes QFormLayout give another row the height of a hidden one.
 void PlanForm::showMistakes() {
     QStringList lines;
     for (const FieldEdit* field : findChildren<FieldEdit*>())

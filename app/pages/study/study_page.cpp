@@ -7,8 +7,11 @@
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QSplitter>
 
 #include "app/frame/controls.h"
+#include "app/frame/panel_bar.h"
+#include "app/frame/sentence_bar.h"
 #include "app/session/studio/studio.h"
 #include "app/session/study/background_study.h"
 #include "app/text/run_messages.h"
@@ -109,9 +112,20 @@ QWidget* StudyPage::setColumns(QWidget* form, const std::vector<std::pair<QWidge
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(1);
     row->addWidget(inputs);
-    row->addLayout(middle, 1);
-    if (tables != nullptr) row->addWidget(tables);
+    auto* results = new QHBoxLayout;
+    results->addLayout(middle, 1);
+    if (tables != nullptr) results->addWidget(tables);
+    // The sentence changes its height with every answer, so above the form it would move the fields under the pointer.
+    auto* answer = new QVBoxLayout;
+    answer->addWidget(findChild<SentenceBar*>());
+    answer->addLayout(results, 1);
+    row->addLayout(answer, 1);
     setBody(body);
+    // This body also holds the sentence, so a panel opens with less than its usual share.
+    connect(panelBar(), &PanelBar::openedChanged, body, [this, body, wasOpen = false]() mutable {
+        if (!std::exchange(wasOpen, !panelBar()->opened().isEmpty()))
+            static_cast<QSplitter*>(body->parentWidget())->setSizes({7000, 3000});
+    });
     return inputs;
 }
 

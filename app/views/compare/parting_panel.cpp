@@ -31,6 +31,13 @@ QString systemReasonsFor(const Run& run, TaskId task, NodeId node) {
     return said.isEmpty() ? systemPlacesItself(run.scenario->file) : said.join(u'\n');
 }
 
+// Asks for three rows only, so that the tables of both schedulers share the height.
+class PartingTable final : public QTableView {
+public:
+    [[nodiscard]] QSize sizeHint() const override { return {0, 6 * fontMetrics().height() + 6}; }
+    [[nodiscard]] QSize minimumSizeHint() const override { return sizeHint(); }
+};
+
 }  // namespace
 
 PartingPanel::PartingPanel(Comparison* comparison, QWidget* parent)
@@ -71,7 +78,7 @@ PartingPanel::PartingPanel(Comparison* comparison, QWidget* parent)
 }
 
 PartingPanel::Half PartingPanel::makeHalf(const QString& letter) {
-    Half half{new QLabel, new QTableView, new QLabel, new DecisionModel(this)};
+    Half half{new QLabel, new PartingTable, new QLabel, new DecisionModel(this)};
     setUpDecisionTable(half.table, half.model);
     half.table->setObjectName(QStringLiteral("partingTable") + letter);
     half.table->setAccessibleName(tr("The nodes %1 compared").arg(letter));
@@ -80,8 +87,6 @@ PartingPanel::Half PartingPanel::makeHalf(const QString& letter) {
     half.rule->setObjectName(QStringLiteral("partingRule") + letter);
     half.rule->setWordWrap(true);
     half.rule->setTextFormat(Qt::PlainText);
-    half.table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    half.table->setMinimumHeight(90);
     return half;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include <QCoreApplication>
 #include <QFontMetricsF>
 #include <QPainter>
 #include <QTextLayout>
@@ -96,8 +97,11 @@ std::vector<TimeTick> ticksOfClockOrDuration(double low, double high, int most, 
         for (auto i = static_cast<long long>(std::ceil((low + offset) / step)); static_cast<double>(i) * step <= high + offset;
              ++i) {
             const double at = static_cast<double>(i) * step;
-            const QString face = QString::fromStdString(formatTimeOfDay(std::fmod(at, kSecondsInDay)));
-            ticks.push_back({Time::fromSeconds(at - offset), face.startsWith('0') ? face.mid(1) : face});
+            QString face = QString::fromStdString(formatTimeOfDay(std::fmod(at, kSecondsInDay)));
+            if (face.startsWith('0')) face.remove(0, 1);
+            if (high >= kSecondsInDay)
+                face = QCoreApplication::translate("TimeUnit", "day %1, %2").arg(1 + std::floor(at / kSecondsInDay)).arg(face);
+            ticks.push_back({Time::fromSeconds(at - offset), face});
         }
         return ticks;
     }
