@@ -29,6 +29,9 @@ struct RecordedRun {
     std::vector<RecordedMachine> machines;
     std::vector<std::uint32_t> machine;         // into `machines`; kNoMachine = unknown
     std::vector<double> submit, start, finish;  // s after the origin; kUnknown = not stated
+    // A log of jobs names hosts instead of machines, and a job may have several.
+    std::vector<std::string> hosts;
+    std::vector<std::vector<std::uint32_t>> hostsOfTask;  // into `hosts`; may end before the last task
 
     // Both ends are stated, and in this order.
     [[nodiscard]] bool timed(std::size_t task) const {

@@ -50,6 +50,10 @@ public:
     RecordedMachine& machine(std::string_view name);
     [[nodiscard]] std::uint32_t machineNumber(std::string_view name) const { return machineNames_.find(name); }
     void record(std::uint32_t task, const TaskRecord& record);
+    void recordHosts(std::vector<std::string> names, std::vector<std::vector<std::uint32_t>> ofTasks) {
+        recorded_.hosts = std::move(names);
+        recorded_.hostsOfTask = std::move(ofTasks);
+    }
     // A negative one is no time and is dropped.
     void declareMakespan(double seconds);
     // The whole run took so many seconds, and records are in seconds after its beginning, which is `origin` on the file's own

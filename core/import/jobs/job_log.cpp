@@ -8,6 +8,7 @@ namespace loom {
 namespace {
 
 constexpr double kMaxLoggedParts = 1e6;
+constexpr std::size_t kMaxListedHosts = 2'000'000;  // each becomes a bar of the recorded run
 constexpr double kLeastPlacedShare = 0.9;  // share of jobs that must name their nodes before nodes are sized individually
 
 double positiveOrNone(double value) { return value > 0 && std::isfinite(value) ? value : 0; }
@@ -45,6 +46,12 @@ void JobLog::shape(const LoggedJob& job, DraftTask& task) {
     task.memory = std::floor(task.memory / parts);  // whole bytes add up exactly, so that the parts fit where the job did
 }
 
+std::uint32_t JobLog::nameNode(std::string_view name) {
+    const std::uint32_t number = nodes_.number(name);
+    if (number == hosts_.size()) hosts_.emplace_back(name);
+    return number;
+}
+
 std::uint32_t JobLog::add(const LoggedJob& job) {
     const std::string name = names_.take(job.name);
     const double runtime = std::isnan(job.runtime) ? job.finish - job.start : job.runtime;
@@ -77,6 +84,11 @@ std::uint32_t JobLog::add(const LoggedJob& job) {
     gpuSeconds_ += positiveOrNone(job.gpus) * positiveOrNone(runtime);
     widest_ = std::max(widest_, cores);
     nodes_.add({record.start, record.finish, cores, positiveOrNone(job.gpus), job.queue}, job.hosts);
+    listedHosts_ += job.hosts.size();
+    if (!job.hosts.empty() && listedHosts_ <= kMaxListedHosts && !draft_.failed()) {
+        hostsOfTask_.resize(number);
+        hostsOfTask_.push_back(job.hosts);
+    }
     placed_ += job.hosts.empty() ? 0 : 1;
     use_.add({record.submit, record.start, runtime, cores, width_ == Width::oneNode ? 1 : positiveOrNone(job.nodes),
               positiveOrNone(job.gpus)});
@@ -96,6 +108,8 @@ Status JobLog::finish(const std::optional<LoggedCluster>& stated) {
         nodes_.size() <= kMostNodes)
         cluster.mixed = nodes_.mixedNodes(use_.peakCores());
     draft_.setCluster(cluster);
+    if (placed_ > 0 && listedHosts_ <= kMaxListedHosts && hosts_.size() < kMostNodes)
+        draft_.recordHosts(std::move(hosts_), std::move(hostsOfTask_));
     draft_.tellAssumed(
         unsubmitted_,
         Text("%1 %plural{job has no submission time; its start counts|jobs have no submission time; their starts count}1"));

@@ -35,7 +35,7 @@ public:
     // Returns the task's number.
     std::uint32_t add(const LoggedJob& job);
     // Registers a node on which a job ran, and returns its number.
-    std::uint32_t nameNode(std::string_view name) { return nodes_.number(name); }
+    std::uint32_t nameNode(std::string_view name);
     // Writes the report. Without `stated`, the cluster is the smallest on which the jobs fit.
     Status finish(const std::optional<LoggedCluster>& stated = std::nullopt);
 
@@ -48,6 +48,9 @@ private:
     ClusterUse use_;
     LoggedNodeUse nodes_;
     std::size_t placed_ = 0;  // jobs that name their hosts
+    std::vector<std::string> hosts_;
+    std::vector<std::vector<std::uint32_t>> hostsOfTask_;
+    std::size_t listedHosts_ = 0;  // summed over the jobs
     double coreSeconds_ = 0, widest_ = 0, gpuSeconds_ = 0;
     CaseTally unsubmitted_, early_, uneven_, coreless_, fractional_, lopsided_;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <queue>
 #include <tuple>
 
@@ -55,17 +56,35 @@ private:
     std::uint32_t count_ = 0;
 };
 
+// The cores that a task has on one machine.
+struct MachineShare {
+    std::uint32_t machine, width, lane = 0;
+};
+
 struct Ending {
     Time at;
     TaskId task;
-    std::uint32_t lane;
+    std::vector<MachineShare> shares;
     friend bool operator>(const Ending& a, const Ending& b) { return std::tie(a.at, a.task) > std::tie(b.at, b.task); }
 };
 
 class RecordedTrace {
 public:
     RecordedTrace(const TaskGraph& graph, const RecordedRun& record)
-        : graph_(graph), record_(record), lanes_(record.machines.size() + 1), trace_(std::make_shared<Trace>()) {}
+        : graph_(graph), record_(record), rowOfHost_(record.hosts.size()), trace_(std::make_shared<Trace>()) {
+        for (const RecordedMachine& each : record.machines) names_.push_back(each.name);
+        std::vector<std::uint32_t> hosts(record.hosts.size());
+        std::iota(hosts.begin(), hosts.end(), 0);
+        stableSort(hosts, {}, [&](std::uint32_t host) {  // n2 comes before n10
+            const std::string_view name = record.hosts[host];
+            return std::tuple(name.substr(0, name.find_last_not_of("0123456789") + 1), name.size(), name);
+        });
+        for (const std::uint32_t host : hosts) {
+            rowOfHost_[host] = static_cast<std::uint32_t>(names_.size());
+            names_.push_back(record.hosts[host]);
+        }
+        lanes_.resize(names_.size() + 1);
+    }
 
     std::shared_ptr<Trace> write() {
         for (const TaskId task : inOrderOfStart()) begin(task);
@@ -73,6 +92,7 @@ public:
         trace_->append({std::max(last_, Time::fromSeconds(std::max(0.0, record_.makespan.value_or(0)))), RecordKind::runEnd});
         return trace_;
     }
+    [[nodiscard]] const std::vector<std::string>& names() const { return names_; }
     [[nodiscard]] std::uint32_t lanesOf(std::size_t machine) const { return lanes_[machine].count(); }
 
 private:
@@ -85,32 +105,52 @@ private:
     }
     [[nodiscard]] std::size_t machineOf(TaskId task) const {
         const std::uint32_t machine = task.index() < record_.machine.size() ? record_.machine[task.index()] : RecordedRun::kNoMachine;
-        return std::min<std::size_t>(machine, record_.machines.size());
+        return std::min<std::size_t>(machine, names_.size());
     }
     [[nodiscard]] std::uint32_t widthOf(TaskId task) const {
         return static_cast<std::uint32_t>(std::min<std::uint64_t>(jobCores(graph_, task), kMaxRecordedLanes));
     }
-    void append(Time time, RecordKind kind, TaskId task, std::uint32_t lane) {
+    // A log does not say how a job's cores were spread over its hosts, so they are spread evenly.
+    [[nodiscard]] std::vector<MachineShare> sharesOf(TaskId task) const {
+        if (task.index() >= record_.hostsOfTask.size() || record_.hostsOfTask[task.index()].empty())
+            return {{static_cast<std::uint32_t>(machineOf(task)), widthOf(task)}};
+        const std::vector<std::uint32_t>& hosts = record_.hostsOfTask[task.index()];
+        std::vector<MachineShare> shares;
+        for (const std::uint32_t host : hosts) {
+            const std::size_t width = (widthOf(task) + shares.size()) / hosts.size();
+            shares.push_back({rowOfHost_[host], static_cast<std::uint32_t>(std::clamp<std::size_t>(width, 1, UINT16_MAX))});
+        }
+        return shares;
+    }
+
+    void append(Time time, RecordKind kind, TaskId task, const MachineShare& share) {
         last_ = time;
-        trace_->append({time, kind, 0, 0, static_cast<std::uint32_t>(task.index()), static_cast<std::uint32_t>(machineOf(task)), lane});
+        const auto extra = static_cast<std::uint16_t>(kind == RecordKind::partHeld ? share.width : 0);
+        trace_->append({time, kind, 0, extra, static_cast<std::uint32_t>(task.index()), share.machine, share.lane});
     }
     void begin(TaskId task) {
         const Time start = Time::fromSeconds(record_.start[task.index()]);
         endUntil(start);
-        const std::uint32_t lane = lanes_[machineOf(task)].take(widthOf(task));
-        append(start, RecordKind::computeBegin, task, lane);
-        endings_.push({std::max(start, Time::fromSeconds(record_.finish[task.index()])), task, lane});
+        std::vector<MachineShare> shares = sharesOf(task);
+        for (MachineShare& share : shares) {
+            share.lane = lanes_[share.machine].take(share.width);
+            if (shares.size() > 1 || share.width != widthOf(task)) append(start, RecordKind::partHeld, task, share);
+        }
+        append(start, RecordKind::computeBegin, task, shares.front());
+        endings_.push({std::max(start, Time::fromSeconds(record_.finish[task.index()])), task, std::move(shares)});
     }
     void endUntil(Time time) {
         for (; !endings_.empty() && endings_.top().at <= time; endings_.pop()) {
             const Ending& ending = endings_.top();
-            lanes_[machineOf(ending.task)].give(ending.lane, widthOf(ending.task));
-            append(ending.at, RecordKind::computeEnd, ending.task, ending.lane);
+            for (const MachineShare& share : ending.shares) lanes_[share.machine].give(share.lane, share.width);
+            append(ending.at, RecordKind::computeEnd, ending.task, ending.shares.front());
         }
     }
 
     const TaskGraph& graph_;
     const RecordedRun& record_;
+    std::vector<std::string> names_;  // the machines, then the hosts
+    std::vector<std::uint32_t> rowOfHost_;
     std::vector<Lanes> lanes_;  // by machine, then of the one without a name
     std::priority_queue<Ending, std::vector<Ending>, std::greater<>> endings_;
     std::shared_ptr<Trace> trace_;
@@ -124,10 +164,10 @@ NodeInfo machine(std::string name, std::uint32_t cores) {
     return node;
 }
 
-Result<Platform> machinesOf(const RecordedRun& record, const RecordedTrace& trace) {
+Result<Platform> machinesOf(const RecordedTrace& trace) {
     std::vector<NodeInfo> nodes;
-    for (std::size_t m = 0; m < record.machines.size(); ++m) nodes.push_back(machine(record.machines[m].name, trace.lanesOf(m)));
-    const std::uint32_t nameless = trace.lanesOf(record.machines.size());
+    for (std::size_t m = 0; m < trace.names().size(); ++m) nodes.push_back(machine(trace.names()[m], trace.lanesOf(m)));
+    const std::uint32_t nameless = trace.lanesOf(nodes.size());
     if (nameless > 0 || nodes.empty()) {
         std::string name = "?";
         while (ranges::find(nodes, name, &NodeInfo::name) != nodes.end()) name += '?';
@@ -145,7 +185,7 @@ Result<RunPtr> runOfRecord(const Scenario& scenario) {
     RecordedTrace trace(*scenario.graph, record);
     auto run = std::make_shared<Run>();
     run->trace = trace.write();
-    Result<Platform> platform = machinesOf(record, trace);
+    Result<Platform> platform = machinesOf(trace);
     if (!platform) return platform.error();
     auto recorded = std::make_shared<Scenario>();
     recorded->file.name = scenario.file.name;

@@ -208,6 +208,7 @@ void replaceUserNames(Scenario& scenario) {
     if (scenario.recorded != nullptr) {
         auto recorded = std::make_shared<RecordedRun>(*scenario.recorded);
         for (RecordedMachine& machine : recorded->machines) machine.name = names.in(machine.name);
+        for (std::string& host : recorded->hosts) host = names.in(host);
         scenario.recorded = std::move(recorded);
     }
     replaceUserNamesInFile(names, scenario.file);

@@ -2,6 +2,7 @@
 #include <rapidcheck/gtest.h>
 
 #include "core/base/rng.h"
+#include "core/import/importer.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/results/trace/recorded_trace.h"
 #include "core/results/trace/timeline.h"
@@ -28,6 +29,22 @@ std::vector<Bar> barsOf(const Run& run) {
     Timeline timeline(*run.scenario->graph, *run.scenario->platform, *run.trace);
     timeline.update();
     return timeline.bars();
+}
+
+TEST(RecordedTrace, AJobOfSlurmStandsOnEveryNodeOfItsList) {
+    const std::string log =
+        "JobID|Submit|Start|End|NCPUS|State|NodeList\n"
+        "1|2026-03-01T00:00:00|2026-03-01T00:00:00|2026-03-01T01:00:00|2|COMPLETED|n10\n"
+        "2|2026-03-01T00:00:00|2026-03-01T00:30:00|2026-03-01T02:00:00|8|COMPLETED|n[9-10]\n";
+    const ImportedWorkload workload = importerOf(log)->read(log).value();
+    const RunPtr run = runOfRecord(scenarioOf({2, 8}, *workload.recorded)).value();
+    const Platform& platform = *run->scenario->platform;
+    ASSERT_EQ(platform.nodeCount(), 2u);
+    EXPECT_EQ(platform.node(NodeId(0)).cores, 4u);
+    EXPECT_EQ(platform.node(NodeId(1)).cores, 6u);
+    std::string places;
+    for (const Bar& bar : barsOf(*run)) places += std::to_string(bar.task.index()) + "@" + platform.node(bar.node).name + " ";
+    EXPECT_EQ(places, "0@n10 1@n9 1@n10 ");
 }
 
 TEST(RecordedTrace, TasksStandOnTheirMachinesAtTheirTimes) {
