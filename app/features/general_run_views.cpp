@@ -11,6 +11,7 @@
 #include "app/views/charts/bill_panel.h"
 #include "app/views/charts/charts_panel.h"
 #include "app/views/cluster/cluster_view.h"
+#include "app/views/cluster/network_view.h"
 #include "app/views/compare/compare_view.h"
 #include "app/views/costs/costs_panel.h"
 #include "app/views/dag/dag_view.h"
@@ -21,7 +22,6 @@
 #include "app/views/scenario/scenario_panel.h"
 #include "app/views/tables/tables_panel.h"
 #include "app/views/timeline/timeline_view.h"
-#include "app/views/topology/topology_view.h"
 #include "app/views/whatif/whatif_panel.h"
 #include "core/systems/system.h"
 
@@ -44,9 +44,9 @@ QWidget* makeGraphView(Studio& studio) {
     return ViewHooks::attach(view, {.finish = [view] { view->finishRendering(); }, .fit = [view] { view->fit(); }});
 }
 
-QWidget* makeNetworkView(Studio& studio) {
-    auto* view = new TopologyView(&studio.view(), &studio.network());
-    return ViewHooks::attach(view, {.fit = [view] { view->fit(); }});
+template <class View>
+QWidget* makeClusterView(Studio& studio) {
+    return new View(&studio.view(), &studio.network());
 }
 
 QWidget* makeCompareView(Studio& studio) {
@@ -118,11 +118,11 @@ void addViewsOfScenes(Feature& feature) {
                                   {.key = "cluster",
                                    .english = QT_TRANSLATE_NOOP("Views", "Cluster"),
                                    .kind = figure,
-                                   .make = [](Studio& studio) -> QWidget* { return new ClusterView(&studio.view()); }},
+                                   .make = makeClusterView<ClusterView>},
                                   {.key = "network",
                                    .english = QT_TRANSLATE_NOOP("Views", "Network"),
                                    .kind = figure,
-                                   .make = makeNetworkView,
+                                   .make = makeClusterView<NetworkView>,
                                    .isRelevant = movesData,
                                    .pose = [](Page& page, Studio&) { static_cast<WatchPage&>(page).selectBusiestLink(); },
                                    .shortcut = "Alt+3",
@@ -196,7 +196,7 @@ Feature generalRunViews() {
         {.key = "network",
          .english = QT_TRANSLATE_NOOP("Views", "Network"),
          .main = {{"network", 8000}, {"timeline"}},
-         .side = side},
+         .side = {side.front(), side.back()}},
         {.key = "compare",
          .english = QT_TRANSLATE_NOOP("Views", "Side by side"),
          .main = {{"compare"}},

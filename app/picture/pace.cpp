@@ -12,7 +12,7 @@ namespace loom {
 
 namespace {
 
-constexpr std::size_t kMaxPacedRecords = 50'000;
+constexpr std::size_t kMaxPacedRecords = 30'000;
 constexpr double kIdleSpeedUp = 3;
 // Seconds of playback: for one transfer or message, for all of one type, and for all types together.
 constexpr double kSecondsPerFlight = 0.9, kSecondsPerType = 6, kSecondsForAllTypes = 24;

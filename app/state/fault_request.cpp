@@ -1,5 +1,6 @@
 #include "app/state/fault_request.h"
 
+#include "core/domains/programs/program.h"
 #include "core/scenario/failures/fault_targets.h"
 
 namespace loom {
@@ -22,8 +23,21 @@ std::optional<FaultRequest> counterpartOf(FaultRequest request, const Scenario& 
     request.node = counterpartOf(request.node, from, to).node();
     request.task = counterpartOf(request.task, from, to).task();
     if (from.platform->linkCount() != to.platform->linkCount()) request.links.clear();
-    const bool isThere = isTaskFault(request.kind) ? request.task.valid() : request.node.valid() || !request.links.empty();
+    const bool isThere = isTaskFault(request.kind)
+                             ? request.task.valid()
+                             : request.node.valid() || !request.links.empty() || (request.message.valid() && &from == &to);
     return isThere ? std::optional(std::move(request)) : std::nullopt;
+}
+
+MessageFault lossOfMessage(const Population& population, ProcessId from, ProcessId to, Time sent) {
+    MessageFault fault;
+    fault.from = population.processes[from.index()].name;
+    fault.to = population.processes[to.index()].name;
+    fault.at = sent;
+    fault.duration = Time::fromNanoseconds(1);
+    fault.loss = 1;
+    fault.most = 1;
+    return fault;
 }
 
 }  // namespace loom

@@ -18,6 +18,9 @@ std::optional<FaultRequest> counterpartOf(FaultRequest request, const Scenario& 
 bool isOfNode(const NodeCrash& crash, NodeId node, const Platform& platform,
               FaultRequest::Reach least = FaultRequest::Reach::node);
 
+// The rule that loses the first message that one process sends to another at a time.
+MessageFault lossOfMessage(const Population& population, ProcessId from, ProcessId to, Time sent);
+
 inline bool isTaskFault(FaultRequest::Kind kind) {
     return kind == FaultRequest::Kind::taskError || kind == FaultRequest::Kind::corruptResult;
 }

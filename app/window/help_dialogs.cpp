@@ -107,6 +107,7 @@ void HelpDialogs::showShortcuts(const QMenuBar& menus, QWidget* window) {
     new QTreeWidgetItem(canvas, {tr("Previous and next item, open it, go back"), QStringLiteral("↑ ↓ Enter Esc")});
     new QTreeWidgetItem(canvas, {tr("Show as a table"), QStringLiteral("T")});
     new QTreeWidgetItem(canvas, {tr("Context menu, with more shortcuts"), QStringLiteral("Shift+F10")});
+    new QTreeWidgetItem(canvas, {tr("Next link of the cluster, break, repair"), QStringLiteral("L X Shift+X")});
     new QTreeWidgetItem(canvas, {tr("Begin and end an interval"), QStringLiteral("I O")});
     new QTreeWidgetItem(canvas, {tr("Add, connect, copy, delete"), QStringLiteral("N L Ctrl+D Del")});
     for (const Feature& feature : features())

@@ -11,6 +11,7 @@
 
 #include "app/frame/feature.h"
 #include "app/pages/watch/scenes.h"
+#include "app/picture/pace.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
 #include "app/session/study/tournament_study.h"
@@ -108,6 +109,22 @@ bool takeLessonPicture(MainWindow& window, const PictureOrder& order, QString* e
     return exportWidget(&window, order.file, error);
 }
 
+Status writeFigure(MainWindow& window, const FigureOrder& order, bool warns) {
+    showOrderedMoment(window.studio().view(), order);
+    awaitPage(window);
+    Result<FigurePage> sheet = recordFigure(window.page(), order);
+    if (!sheet) return sheet.error();
+    if (warns && isHardToRead(*sheet))
+        std::fprintf(stderr, "warning: the smallest text has %s pt, too small for print; give a larger --width or --height\n",
+                     formatNumber(smallestText(*sheet), 2).c_str());
+    if (const std::optional<Error>& input = window.studio().part<TournamentStudy>().outdated(); warns && input)
+        std::fprintf(stderr, "warning: these are the recorded results; %s\n", input->text().c_str());
+    Progress progress;
+    const auto written = figureJob(std::move(*sheet), pictureFormatOf(order.output).value_or(PictureFormat::pdf))(
+        order.output.toStdString(), progress);
+    return written ? Status(Done{}) : written.error();
+}
+
 }  // namespace
 
 Status takeFigure(MainWindow& window, const FigureOrder& order) {
@@ -132,19 +149,17 @@ Status takeFigure(MainWindow& window, const FigureOrder& order) {
                 return failure(Message::verbatim(
                     QStringLiteral("--set: %1=%2 changes nothing in this figure").arg(name, value).toStdString()));
     }
-    showOrderedMoment(window.studio().view(), order);
-    awaitPage(window);
-    Result<FigurePage> sheet = recordFigure(window.page(), order);
-    if (!sheet) return sheet.error();
-    if (isHardToRead(*sheet))
-        std::fprintf(stderr, "warning: the smallest text has %s pt, too small for print; give a larger --width or --height\n",
-                     formatNumber(smallestText(*sheet), 2).c_str());
-    if (const std::optional<Error>& input = window.studio().part<TournamentStudy>().outdated())
-        std::fprintf(stderr, "warning: these are the recorded results; %s\n", input->text().c_str());
-    Progress progress;
-    const auto written = figureJob(std::move(*sheet), pictureFormatOf(order.output).value_or(PictureFormat::pdf))(
-        order.output.toStdString(), progress);
-    return written ? Status(Done{}) : written.error();
+    if (order.frames == 0) return writeFigure(window, order, true);
+    if (!window.studio().view().run()) return failureOf("--frames needs a run");
+    const PlaybackPace pace = window.studio().view().pace();
+    const auto [begin, end] = order.range.value_or(TimeInterval{Time::zero(), window.studio().view().end()});
+    for (int number = 0; number < order.frames; ++number) {
+        FigureOrder frame = order;
+        frame.at = number + 1 == order.frames ? end : pace.after(begin, (pace.playedAt(end) - pace.playedAt(begin)) * number / (order.frames - 1));
+        frame.output.insert(frame.output.lastIndexOf(u'.'), QString::asprintf("-%04d", number));
+        if (Status written = writeFigure(window, frame, number == 0); !written) return written;
+    }
+    return Done{};
 }
 
 bool takePicture(MainWindow& window, const PictureOrder& order, QString* error) {

@@ -31,6 +31,7 @@ void Preferences::setLanguage(const QString& code) {
 
 void Preferences::restore() {
     constexpr int kTitleBarHeight = 48;
+    navigator_.studio().playback().setAdaptive(remember_ == Remember::no || QSettings().value("adaptiveSpeed", true).toBool());
     if (remember_ == Remember::no) return;
     const QSettings settings;
     QWidget* window = navigator_.window();
@@ -61,6 +62,13 @@ void Preferences::fillMenu(ActionSet& actions, QMenu* menu) {
     });
     still->setCheckable(true);
     connect(menu, &QMenu::aboutToShow, still, [still] { still->setChecked(Theme::instance().reducedMotion()); });
+    Playback* playback = &navigator_.studio().playback();
+    QAction* adaptive = actions.add(menu, "adaptiveSpeed", tr("&Adaptive playback speed"), {}, [this, playback] {
+        playback->setAdaptive(!playback->isAdaptive());
+        store("adaptiveSpeed", playback->isAdaptive());
+    });
+    adaptive->setCheckable(true);
+    connect(menu, &QMenu::aboutToShow, adaptive, [adaptive, playback] { adaptive->setChecked(playback->isAdaptive()); });
     QAction* dark = actions.add(
         menu, "dark", tr("&Dark theme"), {QKeySequence("Ctrl+Shift+D")}, [] {}, "theme");
     dark->setCheckable(true);

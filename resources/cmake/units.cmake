@@ -44,7 +44,8 @@ loom_unit(engine HOT sim/loop sim/world/{virtual,flow} sim/logic/{booking,coordi
 loom_unit(api HOT core/api)  # a scheduler in C++ or Python decides through it
 loom_unit(kernels HOT sim/real/kernels/{busy_kernels,image,transpose} sim/real/ranks/buffer_collective)
 # What the window does for every frame.
-loom_unit(views HOT app/views/canvas/{box_painting,node_dots,pixels,time_axis} app/views/cluster/{cluster_painter,node_tasks}
+loom_unit(views HOT app/views/canvas/{box_painting,pixels,shape_painter,time_axis}
+  app/picture/{cluster_history,drawing,network_shapes,node_shapes,pace}
   app/features/serving/{request_lanes,request_source}
   app/views/dag/{block_layout,edge_layer,group_text,grouping,layer_order,layered_layout,node_painter,task_map}
   app/views/timecanvas/{time_layout,time_painter,time_plot,time_scene,time_shapes}
@@ -77,4 +78,4 @@ loom_unit(tests_systems tests/sim/systems)
 loom_unit(tests_engine tests/sim/logic/coordinator tests/sim/world/{flow,virtual,faults} tests/sim/{session,loop})
 loom_unit(tests_sim tests/sim)
 loom_unit(tests_views
-  tests/app/{canvas,cluster,compare,crowd,dag,export,inspector,models,programs,ranks,system,tables,timecanvas,timeline,topology})
+  tests/app/{canvas,cluster,compare,crowd,dag,export,inspector,models,programs,ranks,system,tables,timecanvas,timeline})

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/domains/programs/timer_log.h"
 #include "core/scenario/cluster/check_devices.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "core/scenario/workload/shapes_in_use.h"
@@ -93,6 +94,8 @@ Conduct::Conduct(Run& run, const std::vector<ScheduledGraph>& graphs, const Syst
         monitor_ = std::make_unique<LiveMonitor>(run, fleet_.get(), [this](NodeId node) { verdicts_.declareDead(node); });
     if (scenario.population == nullptr) return;
     if (run.detail == RecordDetail::full || scenario.population->hasJsonPrograms()) run.messages = std::make_shared<MessageLog>();
+    if (run.detail == RecordDetail::full)
+        run.messages->timers = std::make_shared<TimerLog>(scenario.population->processes.size());
     programs_ = std::make_unique<ProgramHost>(scenario, bookings_, run.messages.get(), &verdicts_);
 }
 

@@ -30,13 +30,17 @@ void benchCanvasFigure(const char* what, Canvas& canvas) {
     std::printf("%s: %lld kB of SVG in %.1f ms\n", what, file.size() / 1000, threadMilliseconds() - before);
 }
 
-void benchLargeCluster() {
+// Tasks are on all cores and data on most links.
+void benchCluster(std::size_t nodes, std::uint32_t cores, std::size_t rack) {
     ViewState state;
-    state.setRun(test::sampleRun(test::layeredGraph(2, 4000, 1), test::rackPlatform(10000, 1, 40)));
-    ClusterView view(&state);
+    NetworkWatch network(&state);
+    state.setRun(test::sampleRun(test::layeredGraph(4, nodes * cores, 2), test::rackPlatform(nodes, cores, rack)));
+    ClusterView view(&state, &network);
+    view.resize(1600, 900);
     view.show();
-    measureFrames("cluster, 10,000 nodes: play", view, 60, [&](int i) { state.setCursor(share(state, 0.2 + i * 0.002)); });
-    benchCanvasFigure("cluster, 10,000 nodes", view);
+    const std::string name = "cluster, " + std::to_string(nodes) + " nodes";
+    measureFrames((name + ": play").c_str(), view, 200, [&](int i) { state.setCursor(share(state, 0.2 + i * 0.002)); });
+    benchCanvasFigure(name.c_str(), view);
 }
 
 void benchDag(ViewState& state) {
@@ -91,13 +95,14 @@ void benchTimeline(ViewState& state) {
 int main(int argc, char** argv) {
     QApplication app(argc, argv);
     Theme::instance().setDark(true);
+    benchCluster(30, 4, 10);
+    benchCluster(10000, 1, 40);
     {
         ViewState state;
         state.setRun(test::sampleRun(test::layeredGraph(390, 256, 4), test::rackPlatform(64, 4, 16)));
         std::printf("100 k tasks, %zu edges, 64 nodes, %zu records\n", state.run()->scenario->graph->edgeCount(),
                     state.run()->trace->size());
         benchDag(state);
-        benchLargeCluster();
         ClusterView cluster(&state);
         cluster.resize(400, 300);
         cluster.show();

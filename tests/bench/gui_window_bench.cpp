@@ -13,7 +13,7 @@
 #include "app/views/cluster/cluster_view.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/timeline/timeline_view.h"
-#include "app/views/topology/topology_view.h"
+#include "app/views/cluster/network_view.h"
 #include "app/window/main_window.h"
 #include "core/scenario/scenario.h"
 #include "tests/bench/gui_measure.h"
@@ -163,7 +163,7 @@ void frames(Studio& studio) {
         shown(cluster);
         measureFrames("cluster: play", cluster, 60, play);
     }
-    TopologyView topology(&state, &studio.network());
+    NetworkView topology(&state, &studio.network());
     shown(topology);
     measureFrames("network: paint alone", topology, 60, none);
     measureFrames("network: play", topology, 60, play);

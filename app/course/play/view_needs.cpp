@@ -23,8 +23,6 @@ bool hasVertexGraph(const Scenario& scenario) {
 constexpr Text kWithoutTasks("This scenario has no tasks.");
 
 constexpr ViewNeed kNeedsTasks{hasAnyTask, Text("tasks"), kWithoutTasks};
-constexpr ViewNeed kNeedsTasksOrFiles{[](const Scenario& s) { return hasAnyTask(s) || s.storage != nullptr; }, Text("tasks"),
-                                      kWithoutTasks};
 constexpr ViewNeed kNeedsActivity{
     [](const Scenario& s) { return hasAnyTask(s) || s.storage != nullptr || s.population != nullptr; }, Text("tasks"),
     kWithoutTasks};
@@ -56,7 +54,7 @@ constexpr ViewNeed kNeedsSites{hasSeveralSites, Text("several tiers or regions")
                                Text("All nodes of this scenario are in one place.")};
 
 constexpr std::pair<std::string_view, const ViewNeed*> kViewNeeds[]{
-    {"timeline", &kNeedsActivity},    {"graph", &kNeedsTaskGraph},       {"cluster", &kNeedsTasksOrFiles},
+    {"timeline", &kNeedsActivity},    {"graph", &kNeedsTaskGraph},       {"cluster", &kNeedsActivity},
     {"charts", &kNeedsTasks},         {"programs", &kNeedsPrograms},     {"replicas", &kNeedsFileSystem},
     {"system", &kNeedsSystem},        {"system-figures", &kNeedsSystem}, {"system-tables", &kNeedsSystem},
     {"frontier", &kNeedsVertexGraph}, {"breakdown", &kNeedsRanks},       {"loss", &kNeedsRanks},

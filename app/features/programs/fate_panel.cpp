@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <optional>
 #include "app/models/record_text.h"
+#include "app/state/fault_request.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
@@ -50,14 +51,7 @@ std::optional<OtherFate> otherFate(const Scenario& scenario, const FailurePlan& 
         return rule == "*" || rule == place.name || rule == scenario.population->programs[place.program].name;
     };
     if (!path.lost) {
-        MessageFault fault;
-        fault.from = from.name;
-        fault.to = to.name;
-        fault.at = path.sent;
-        fault.duration = Time::fromNanoseconds(1);
-        fault.loss = 1;
-        fault.most = 1;
-        fate.plan.messages.push_back(fault);
+        fate.plan.messages.push_back(lossOfMessage(*scenario.population, path.from, path.to, path.sent));
         fate.wish = FatePhrases::tr("this message had been lost");
         fate.title = FatePhrases::tr("a message to %1 is lost").arg(toQString(to.name));
         return fate;

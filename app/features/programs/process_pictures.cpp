@@ -4,8 +4,8 @@
 #include <QPushButton>
 #include <cmath>
 #include "app/features/programs/moment_sentence.h"
+#include "app/features/programs/process_cluster.h"
 #include "app/features/programs/programs_view.h"
-#include "app/features/programs/role_ring.h"
 #include "app/frame/view_hooks.h"
 #include "app/pages/lesson/lesson_widgets.h"
 #include "app/pages/lesson/run_pane.h"
@@ -175,7 +175,7 @@ bool fillPaneWithProcesses(RunPane& pane, LessonPlayer& player) {
     TimeCanvas* canvas = nullptr;
     if (stage.runs().size() == 1) {
         auto* view = new ProgramsView(&stage.studio());
-        view->showSide(false, false);
+        view->showSide(false, ProgramsView::ClusterPlace::none);
         canvas = view->canvas();
         row->addWidget(ViewHooks::attach(view, {.finish = [view] { view->finishRendering(); }}), 1);
     } else {
@@ -183,14 +183,14 @@ bool fillPaneWithProcesses(RunPane& pane, LessonPlayer& player) {
         picture->feed(canvas);
         row->addWidget(canvas, 1);
     }
-    auto* ring = new RoleRing(records);
+    auto* ring = new ProcessCluster(records);
     ring->setFixedWidth(13 * pane.fontMetrics().height());
     QSizePolicy policy = ring->sizePolicy();
     policy.setRetainSizeWhenHidden(true);  // the axes of all panes have one length
     ring->setSizePolicy(policy);
     row->addWidget(ring);
     if (run->trace->empty()) ring->hide();
-    QObject::connect(ring, &RoleRing::cutRequested, &pane, [&stage, index](const RoleRing::Cut& cut) {
+    QObject::connect(ring, &ProcessCluster::cutRequested, &pane, [&stage, index](const ProcessCluster::Cut& cut) {
         if (index == stage.focus()) cutNetwork(stage.studio(), cut.one, cut.other);
     });
     QObject::connect(records, &ProgramRecords::grew, &pane, &RunPane::refresh);

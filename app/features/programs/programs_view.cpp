@@ -13,7 +13,7 @@
 
 #include "app/features/programs/fate_panel.h"
 #include "app/features/programs/moment_sentence.h"
-#include "app/features/programs/role_ring.h"
+#include "app/features/programs/process_cluster.h"
 #include "app/frame/controls.h"
 #include "app/session/studio/network_cuts.h"
 #include "app/text/text.h"
@@ -62,7 +62,7 @@ ProgramsView::ProgramsView(Studio* studio, QWidget* parent)
     canvas_->setAccessibleName(tr("Processes and their messages over time"));
     canvas_->setAccessibleDescription(tr("One row for each process, one bar for each state, one arrow for each message"));
     canvas_->setEmptyText(tr("No messages yet: press Play."));
-    ring_ = new RoleRing(&records_);
+    ring_ = new ProcessCluster(&records_);
     fate_ = new FatePanel(studio_, &records_);
     auto* scrolled = new QScrollArea;
     scrolled->setWidget(fate_);
@@ -86,26 +86,27 @@ ProgramsView::ProgramsView(Studio* studio, QWidget* parent)
     left->setChildrenCollapsible(false);
     left->setSizes({10'000, 1});  // the diagram gets all height that the logs do not need
     side_ = new QSplitter(Qt::Vertical);
-    side_->addWidget(cardAround(ring_));
+    clusterCard_ = cardAround(ring_);
+    side_->addWidget(clusterCard_);
     fateCard_ = cardAround(scrolled);
     fateCard_->setMinimumSize(22 * fontMetrics().height(), 9 * fontMetrics().height());
     side_->addWidget(fateCard_);
     side_->setSizes({2400, 3200});
-    auto* all = new QSplitter(Qt::Horizontal);
-    all->addWidget(left);
-    all->addWidget(side_);
-    all->setStretchFactor(0, 1);
-    all->setSizes({1230, 366});
+    columns_ = new QSplitter(Qt::Horizontal);
+    columns_->addWidget(left);
+    columns_->addWidget(side_);
+    columns_->setSizes({12300, 3660});
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(2);
-    column->addWidget(all, 1);
+    column->addWidget(columns_, 1);
 
     connect(&records_, &ProgramRecords::replaced, this, &ProgramsView::showRun);
     connect(&records_, &ProgramRecords::grew, this, &ProgramsView::showGrowth);
     connect(&studio_->view(), &ViewState::cursorChanged, this, &ProgramsView::showMoment);
     connect(&studio_->view(), &ViewState::selectionChanged, this, &ProgramsView::showSelection);
-    connect(ring_, &RoleRing::cutRequested, this, [this](const RoleRing::Cut& cut) { cutNetwork(*studio_, cut.one, cut.other); });
+    connect(ring_, &ProcessCluster::cutRequested, this,
+            [this](const ProcessCluster::Cut& cut) { cutNetwork(*studio_, cut.one, cut.other); });
     canvas_->setMarksMovable(true);
     connect(canvas_, &TimeCanvas::markMoved, &studio_->faults(), &FaultEditor::moveCrash);
     showRun();
@@ -267,13 +268,17 @@ void ProgramsView::showGrowth() {
 
 void ProgramsView::showEvent(QShowEvent*) { showMoment(); }
 
-void ProgramsView::showSide(bool why, bool cluster) {
-    side_->widget(0)->setVisible(cluster);
+void ProgramsView::showSide(bool why, ClusterPlace cluster) {
+    if (QSplitter* holder = cluster == ClusterPlace::first ? columns_ : side_; clusterCard_->parent() != holder) {
+        holder->insertWidget(0, clusterCard_);
+        columns_->setSizes(holder == columns_ ? QList{5200, 7000, 2400} : QList{12300, 3660});
+    }
+    clusterCard_->setVisible(cluster != ClusterPlace::none);
     if (QSplitter* holder = why ? side_ : lower_; fateCard_->parent() != holder) {
         holder->addWidget(fateCard_);
         holder->setSizes(why ? QList{2400, 3200} : QList{3000, 3000, 2000});
     }
-    side_->setVisible(why || cluster);
+    side_->setVisible(why || cluster == ClusterPlace::side);
     showLowerPanels();
 }
 

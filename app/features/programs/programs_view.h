@@ -21,7 +21,7 @@ class QToolButton;
 namespace loom {
 
 class FatePanel;
-class RoleRing;
+class ProcessCluster;
 class TimeCanvas;
 
 // GUI thread. Made anew when the language changes.
@@ -37,9 +37,9 @@ public:
     [[nodiscard]] TimeCanvas* canvas() const { return canvas_; }
     // The state at the cursor in one sentence, such as who the leader is.
     [[nodiscard]] const Headline& headline() const { return headline_; }
-    // Shows or hides the details of the selection (`why`) and the ring of processes (`cluster`) in the side column. Without
-    // `why`, a selection opens beneath the diagram.
-    void showSide(bool why, bool cluster);
+    enum class ClusterPlace : std::uint8_t { none, first, side };
+    // `why` shows the details of the selection in the side column; otherwise a selection opens beneath the diagram.
+    void showSide(bool why, ClusterPlace cluster);
     // Flags a broken rule of the displayed run, and marks the messages that led there.
     void markViolation(const TimeMark& mark, CausalityPtr causes);
     [[nodiscard]] bool busy() const { return relating_.busy(); }
@@ -74,13 +74,13 @@ private:
     LogModel log_;
     VariableModel variables_;
     Headline headline_;
-    QSplitter *side_, *lower_;
+    QSplitter *columns_, *side_, *lower_;
     QCheckBox *all_, *happensBefore_;
     TimeCanvas* canvas_;
-    QWidget *logBox_, *fateCard_;
+    QWidget *logBox_, *fateCard_, *clusterCard_;
     QLabel* logTitle_;
     QTableView *logTable_, *variableTable_;
-    RoleRing* ring_;
+    ProcessCluster* ring_;
     FatePanel* fate_;
     CausalityPtr ofSelection_, ofViolation_;  // null unless a message is selected, or a rule broken
     LatestJob<CausalityPtr> relating_;

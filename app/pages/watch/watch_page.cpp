@@ -19,10 +19,10 @@
 #include "app/session/studio/studio.h"
 #include "app/style/icons.h"
 #include "app/views/canvas/fault_menu.h"
+#include "app/views/cluster/network_view.h"
 #include "app/views/compare/compare_view.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/timeline/timeline_view.h"
-#include "app/views/topology/topology_view.h"
 #include "core/base/function.h"
 #include "core/base/ranges.h"
 
@@ -362,15 +362,8 @@ void WatchPage::goTo(const Selection& selection) {
 void WatchPage::selectBusiestLink() {
     reveal("inspector");
     reveal("network");
-    const auto select = [this] {
-        if (!studio().network().moment()) return;
-        qobject_cast<TopologyView*>(view("network"))->selectBusiest();
-        if (!studio().view().selection().link().valid()) emit message(tr("No task data is being transferred at this moment."));
-    };
-    // The load of links is computed only while it is visible, so it may be that of another moment.
-    const NetworkMomentPtr& moment = studio().network().moment();
-    if (moment && moment->run == studio().view().run() && moment->at == studio().view().cursor()) return select();
-    connect(&studio().network(), &NetworkWatch::momentChanged, &listener_, select, Qt::SingleShotConnection);
+    qobject_cast<NetworkView*>(view("network"))->selectBusiest();
+    if (!studio().view().selection().link().valid()) emit message(tr("No task data is being transferred at this moment."));
 }
 
 }  // namespace loom

@@ -1,6 +1,8 @@
 #include "app/session/engine/network_moment.h"
 
 #include "core/base/ranges.h"
+#include "core/model/record/record_scan.h"
+#include "core/scenario/failures/active_partitions.h"
 
 namespace loom {
 
@@ -42,7 +44,15 @@ const FlowShare* NetworkMoment::find(const TransferKey& transfer) const {
 NetworkMomentPtr makeMoment(const RunPtr& run, std::span<const ActiveTransfer> transfers, std::span<const LinkStatus> links,
                             Time at) {
     const Scenario& scenario = *run->scenario;
-    Result<NetworkSnapshot> network = networkSnapshot(scenario.file.network, *scenario.platform, transfers, at, links);
+    // A transfer across a partition stands still, and loads no link.
+    std::vector<ActiveTransfer> moving(transfers.begin(), transfers.end());
+    if (!moving.empty() && !scenario.file.failures.partitions.empty()) {
+        ActivePartitions partitions(scenario.file.failures.partitions, *scenario.platform);
+        for (const Record& record : RecordScan(*run->trace, {RecordKind::partitionBegin, RecordKind::partitionEnd}, 0, run->trace->upperBound(at)))
+            partitions.read(record);
+        ranges::erase_if(moving, [&](const ActiveTransfer& each) { return partitions.part(each.from, each.to); });
+    }
+    Result<NetworkSnapshot> network = networkSnapshot(scenario.file.network, *scenario.platform, moving, at, links);
     if (!network) return nullptr;
     return std::make_shared<const NetworkMoment>(NetworkMoment{run, at, std::move(*network)});
 }

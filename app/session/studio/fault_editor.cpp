@@ -15,6 +15,9 @@
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/domains/programs/program.h"
+#include "core/model/record/record_scan.h"
+#include "core/scenario/failures/fault_targets.h"
 
 namespace loom {
 
@@ -50,6 +53,58 @@ public:
         }
         plan_.corruption.push_back({.chance = 1, .of = once});
         return made(tr("the result of %1 is corrupt").arg(name));
+    }
+
+    // A rule cannot tell apart the messages that one process sends to another at one time, so it drops the earlier ones too.
+    FaultEdit ofMessage() {
+        const Population& population = *run_.scenario->population;
+        std::vector<Record> together;
+        for (const Record& sent : RecordScan(*run_.trace, {RecordKind::messageSent})) {
+            if (!together.empty() && together.back().time != sent.time) together.clear();
+            together.push_back(sent);
+            if (sent.subject != request_.message.value || std::max(sent.a, sent.b) >= population.processes.size()) continue;
+            at_ = sent.time;
+            MessageFault& fault =
+                plan_.messages.emplace_back(lossOfMessage(population, ProcessId(sent.a), ProcessId(sent.b), at_));
+            const auto count = static_cast<int>(
+                ranges::count_if(together, [&](const Record& each) { return each.a == sent.a && each.b == sent.b; }));
+            fault.most = count;
+            return made(tr("%n message(s) to %1 dropped", nullptr, count).arg(toQString(fault.to)));
+        }
+        return {std::nullopt, tr("A request from outside the cluster cannot be dropped.")};
+    }
+
+    // A rule that hits a whole rack or switch is ended for all that it hits.
+    FaultEdit ofRepair() {
+        FaultTargets targets(run_.scenario->file.failures, platform_);
+        QStringList names;
+        const auto end = [&](const auto& rule, const std::string& name, Time& length,
+                             const Result<std::vector<FaultTarget>>& hit) {
+            const auto isMeant = [&](const FaultTarget& target) {
+                return request_.node.valid()
+                           ? ranges::count(target.nodes, request_.node) > 0
+                           : ranges::any_of(request_.links, [&](LinkId link) { return ranges::count(target.links, link) > 0; });
+            };
+            if (rule.moment != FaultMoment()) return false;
+            if (rule.at > at_ || at_ - rule.at >= length || !hit || ranges::none_of(*hit, isMeant)) return false;
+            names << toQString(name);
+            length = at_ - rule.at;
+            return length == Time::zero();
+        };
+        ranges::erase_if(plan_.crashes,
+                         [&](NodeCrash& rule) { return end(rule, rule.node, rule.repair, targets.find(rule.scope, rule.node)); });
+        if (!names.isEmpty()) return made(tr("%1 is repaired").arg(names.front()));  // a slow node comes back slow
+        ranges::erase_if(plan_.slowdowns, [&](Slowdown& rule) {
+            return rule.every == 0 && end(rule, rule.node, rule.duration, targets.find(rule.scope, rule.node));
+        });
+        ranges::erase_if(plan_.pauses, [&](auto& rule) {
+            return rule.every == 0 && end(rule, rule.node, rule.duration, targets.find(rule.scope, rule.node));
+        });
+        ranges::erase_if(plan_.cuts, [&](LinkCut& rule) { return end(rule, rule.link, rule.repair, targets.links(rule.link)); });
+        if (names.isEmpty())
+            return {std::nullopt, tr("There is no single failure to repair here. Build › Failures changes those that are random, "
+                                     "repeat or follow the clock.")};
+        return made(tr("%1 is repaired").arg(names.front()));
     }
 
     FaultEdit ofLinks() {
@@ -130,6 +185,8 @@ private:
 FaultEdit faultEditOf(const FaultRequest& request, const Run& run, FailurePlan plan, Time length) {
     const Scenario& scenario = *run.scenario;
     FaultEditBuilder editor(request, run, std::move(plan), length);
+    if (request.kind == FaultRequest::Kind::repair) return editor.ofRepair();
+    if (request.message.valid() && scenario.population) return editor.ofMessage();
     if (isTaskFault(request.kind)) return request.task.index() < scenario.graph->taskCount() ? editor.ofTask() : FaultEdit();
     if (request.node.index() < scenario.platform->nodeCount()) return editor.ofNodes();
     return request.links.empty() ? FaultEdit() : editor.ofLinks();

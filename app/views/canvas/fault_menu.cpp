@@ -38,6 +38,8 @@ public:
           moment_(momentOnAxis(target.at, state.rangeEnd() - state.rangeBegin())) {}
 
     void addNodes(QMenu& menu) const {
+        if (const NodeStatus& now = state_.replay()->nodes()[target_.node.index()]; now.hasFailed() || now.speedFactor < 1)
+            addRepair(menu, nameOf(target_.reach));
         addReach(menu, target_.reach);
         if (target_.reach == Reach::node)
             add(menu, "failDisk", tr("Fail the disk of %1").arg(nameOf(Reach::node)), Kind::failDisk);
@@ -53,10 +55,14 @@ public:
         const QString name =
             menuNameOf(isSwitch ? target_.switchName : toQString(scenario_->platform->link(target_.links.front()).name));
         const QString forGood = isSwitch ? tr("Crash the switch %1 here (at %2)") : tr("Cut the cable of %1 here (at %2)");
+        const auto isCut = [&](const LinkStatus& link) { return !link.up && link.link == target_.links.front(); };
+        if (ranges::any_of(state_.replay()->links(), isCut)) addRepair(menu, name);
         add(menu, "cutLink", forGood.arg(name, moment_) + (isSwitch ? QString() : crashKey()), Kind::crash);
         add(menu, "cutAndRepairLink", (isSwitch ? tr("Crash and repair %1") : tr("Cut and repair %1")).arg(name),
             Kind::crashAndRepair);
     }
+
+    void addMessage(QMenu& menu) const { add(menu, "dropMessage", tr("Drop the message") + "\tX", Kind::crash); }
 
     void addTask(QMenu& menu) const {
         const QString name = menuNameOf(toQString(scenario_->graph->name(target_.task)));
@@ -72,6 +78,11 @@ private:
         return menuNameOf(toQString(nameInReach(*scenario_->platform, target_.node, reach)));
     }
     [[nodiscard]] QString crashKey() const { return target_.at == state_.cursor() ? QStringLiteral("\tX") : QString(); }
+
+    // What is broken is known only at the cursor.
+    void addRepair(QMenu& menu, const QString& name) const {
+        if (target_.at == state_.cursor()) add(menu, "repairFault", tr("Repair %1").arg(name) + "\tShift+X", Kind::repair);
+    }
 
     void addReach(QMenu& menu, Reach reach) const {
         const QString name = nameOf(reach);
@@ -107,7 +118,7 @@ private:
 }  // namespace
 
 FaultRequest faultTargetOf(const ViewState& state, const Selection& thing) {
-    FaultRequest target{.node = state.nodeOf(thing), .at = state.cursor(), .task = thing.task()};
+    FaultRequest target{.node = state.nodeOf(thing), .at = state.cursor(), .task = thing.task(), .message = thing.message()};
     if (!state.run()) return target;
     const Platform& platform = *state.run()->scenario->platform;
     LinkId link = thing.link();
@@ -154,6 +165,7 @@ void addFaultActions(QMenu& menu, ViewState& state, const FaultRequest& target) 
         entries.addNodes(menu);
     else if (!target.links.empty())
         entries.addLinks(menu);
+    if (target.message.valid()) entries.addMessage(menu);
     if (!target.task.valid()) return;
     menu.addSeparator();
     entries.addTask(menu);

@@ -18,7 +18,7 @@ FaultRequest faultTargetNamed(const ViewState& state, const QStringList& names);
 // Adds an action for each fault that fits `target`, whose kind does not matter; nothing without a run. They emit
 // ViewState::faultRequested with the time the menu names, even if the run has played on meanwhile. Their object names:
 // crashNode, crashAndRepairNode, slowDownNode, pauseNode and cutOffNode, the same with Rack and Region, failDisk, cutLink,
-// cutAndRepairLink, failTask and corruptTask.
+// cutAndRepairLink, repairFault, dropMessage, failTask and corruptTask.
 void addFaultActions(QMenu& menu, ViewState& state, const FaultRequest& target);
 
 // Gives a widget that is no canvas the menu of what is selected. In a table a right-click first does what a click does.

@@ -81,8 +81,10 @@ bool RunCanvas::goBack() {
 
 FaultRequest RunCanvas::faultTargetAt(QPointF position) const { return faultTargetOf(*state_, at(position)); }
 
+FaultRequest RunCanvas::selectedFaultTarget() const { return faultTargetOf(*state_, state_->selection()); }
+
 void RunCanvas::fillMenu(QMenu& menu, QPointF position, bool byMouse) {
-    FaultRequest target = byMouse ? faultTargetAt(position) : faultTargetOf(*state_, state_->selection());
+    FaultRequest target = byMouse ? faultTargetAt(position) : selectedFaultTarget();
     if (byMouse) target.at = faultTimeAt(position);
     if (const Selection thing = byMouse ? at(position) : Selection(); !thing.empty()) state_->select(thing);
     if (faultsOffered_) addFaultActions(menu, *state_, target);
@@ -90,15 +92,17 @@ void RunCanvas::fillMenu(QMenu& menu, QPointF position, bool byMouse) {
 
 bool RunCanvas::isCrashKey(const QKeyEvent& event) const {
     const Selection& thing = state_->selection();
-    return event.key() == Qt::Key_X && event.modifiers() == Qt::NoModifier &&
-           (state_->nodeOf(thing).valid() || thing.link().valid());
+    return event.key() == Qt::Key_X && !(event.modifiers() & ~Qt::ShiftModifier) &&
+           (state_->nodeOf(thing).valid() || thing.link().valid() || thing.message().valid());
 }
 
 bool RunCanvas::keepsKey(const QKeyEvent& event) const { return isCrashKey(event) || Canvas::keepsKey(event); }
 
 void RunCanvas::keyPressEvent(QKeyEvent* event) {
     if (!isCrashKey(*event)) return Canvas::keyPressEvent(event);
-    if (faultsOffered_ && !event->isAutoRepeat()) emit state_->faultRequested(faultTargetOf(*state_, state_->selection()));
+    FaultRequest request = selectedFaultTarget();
+    if (event->modifiers().testFlag(Qt::ShiftModifier)) request.kind = FaultRequest::Kind::repair;
+    if (faultsOffered_ && !event->isAutoRepeat()) emit state_->faultRequested(request);
 }
 
 }  // namespace loom

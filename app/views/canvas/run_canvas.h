@@ -6,8 +6,8 @@
 
 namespace loom {
 
-// Repaints when run, cursor, selection or hover change. A click selects, Esc clears, X crashes the selection's node or
-// cuts its cable.
+// Repaints when run, cursor, selection or hover change. A click selects, Esc clears, X crashes the selection's node,
+// cuts its cable or drops its message, and Shift+X repairs.
 class RunCanvas : public Canvas {
     Q_OBJECT
 
@@ -37,6 +37,8 @@ signals:
 protected:
     // What a right-click at `position` offers to break; by default the thing there.
     [[nodiscard]] virtual FaultRequest faultTargetAt(QPointF position) const;
+    // What the keyboard breaks.
+    [[nodiscard]] virtual FaultRequest selectedFaultTarget() const;
     [[nodiscard]] virtual Time faultTimeAt(QPointF /*position*/) const { return state_->cursor(); }
 
     void clicked(const CanvasPointer& pointer) override { state_->select(at(pointer.position)); }

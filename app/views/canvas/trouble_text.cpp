@@ -1,56 +1,20 @@
 #include "app/views/canvas/trouble_text.h"
 
+#include "app/picture/trouble_words.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "core/domains/storage/storage_state.h"
 
 namespace loom {
 
-QString TroubleText::word(Trouble trouble) {
-    switch (trouble) {
-        case Trouble::unnoticed:
-            return tr("not detected yet");
-        case Trouble::paused:
-            return tr("paused");
-        case Trouble::suspected:
-            return tr("wrongly suspected");
-        case Trouble::cutOff:
-            return tr("cut off");
-        case Trouble::diskDown:
-            return tr("disk failed");
-        case Trouble::linkCut:
-            return tr("link cut");
-        case Trouble::nameServerDown:
-            return tr("name server down");
-        case Trouble::breakerOpen:
-            return tr("circuit breaker open");
-        case Trouble::blockLost:
-            return tr("data lost");
-        case Trouble::dropped:
-            return tr("task dropped");
-        case Trouble::wrong:
-            return tr("wrong result");
-        case Trouble::alertPending:
-            return tr("alert pending");
-        case Trouble::alertFiring:
-            return tr("alert firing");
-    }
-    return {};
-}
+QString TroubleText::word(Trouble trouble) { return messageText(troubleName(trouble)); }
 
 QStringList TroubleText::of(const ViewState& state, NodeId node) {
-    QStringList words;
-    for (const Trouble trouble : {Trouble::unnoticed, Trouble::paused, Trouble::suspected, Trouble::cutOff, Trouble::diskDown})
-        if (state.failures().at(trouble, node.value, state.cursor()) != nullptr) words << word(trouble);
-    return words;
+    return messageTexts(troublesOf(state.failures(), node, state.cursor()));
 }
 
 QString TroubleText::blockCounts(std::uint32_t underReplicated, std::uint32_t missing, std::uint32_t lost) {
-    QStringList parts;
-    if (lost > 0) parts << tr("%Ln block(s) lost", nullptr, static_cast<int>(lost));
-    if (missing > 0) parts << tr("%Ln block(s) out of reach", nullptr, static_cast<int>(missing));
-    if (underReplicated > 0) parts << tr("%Ln block(s) under-replicated", nullptr, static_cast<int>(underReplicated));
-    return parts.isEmpty() ? tr("no under-replicated blocks") : listed(parts);
+    return listed(messageTexts(blockTroubles(underReplicated, missing, lost)));
 }
 
 QString TroubleText::blocks(const ViewState& state) {

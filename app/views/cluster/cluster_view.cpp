@@ -1,161 +1,138 @@
 #include "app/views/cluster/cluster_view.h"
 
 #include <algorithm>
-#include <cmath>
 #include <limits>
 
 #include <QKeyEvent>
+#include <QMenu>
 #include <QPainter>
 
+#include "app/frame/view_hooks.h"
 #include "app/state/fault_request.h"
-#include "app/views/canvas/box_painting.h"
-#include "app/views/canvas/fault_menu.h"
-#include "app/views/canvas/node_text.h"
-#include "app/views/canvas/trouble_text.h"
-#include "app/views/cluster/cluster_painter.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
-#include "core/domains/storage/storage_state.h"
+#include "app/views/canvas/box_painting.h"
+#include "app/views/canvas/fault_menu.h"
+#include "app/views/canvas/paint_helpers.h"
+#include "app/views/canvas/trouble_text.h"
+#include "app/views/cluster/cluster_text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
-namespace {
-
-enum class ClusterTwinColumn { node, rack, state, task, busy, lanes, queued, done, speed };
-
-}  // namespace
-
-ClusterView::ClusterView(ViewState* state, QWidget* parent) : RunCanvas(state, parent) {
+ClusterView::ClusterView(ViewState* state, NetworkWatch* network, QWidget* parent)
+    : RunCanvas(state, parent), inputs_(*state, network) {
     setObjectName(QStringLiteral("clusterView"));
     setAccessibleName(tr("Cluster"));
     setAccessibleDescription(tr("The nodes by rack with their load, queue and transfers at the cursor's time"));
     setZoomable(true);
-    connect(state, &ViewState::runChanged, this, &ClusterView::rebuild);
-    connect(state, &ViewState::selectionChanged, this, &ClusterView::revealSelection);
-    rebuild();
-}
-
-ClusterLayout ClusterView::layoutIn(const QRect& area) const {
-    return ClusterLayout::make(*state()->run()->scenario->platform, area.adjusted(5, headerHeight() + 3, -5, -5 - footerHeight()), fontMetrics().height());
-}
-
-void ClusterView::rebuild() {
-    const std::size_t before = layout_.nodeBox.size();
-    layout_ = state()->run() ? layoutIn(rect()) : ClusterLayout();
-    tasksPosition_.reset();
-    if (layout_.nodeBox.size() != before) {
-        camera_ = {};
+    connect(state, &ViewState::runChanged, this, [this, state] {
+        if (!state->run() || (picture_ && picture_->wiring().homes.size() != state->run()->scenario->platform->nodeCount()))
+            camera_ = {};
+        picture_.reset();
+        drawing_.reset();
+        pressed_ = {};
+selectedOn_ = {};
         setNotice({});
+    });
+    for (const auto signal :
+         {&ViewState::runGrew, &ViewState::cursorChanged, &ViewState::selectionChanged, &ViewState::hoverChanged})
+        connect(state, signal, this, [this] { drawing_.reset(); });
+    connect(state, &ViewState::selectionChanged, this, &ClusterView::revealSelection);
+    connect(&inputs_, &ClusterInputs::changed, this, &ClusterView::invalidate);
+    const auto finish = [this, state] {
+        if (state->run() && isVisible()) drawing_ = draw(rect(), Purpose::screenshot);
+    };
+    ViewHooks::attach(this, {.isBusy = [this] { return inputs_.isBusy(); }, .finish = finish, .fit = [this] { fit(); }});
+}
+
+void ClusterView::setAddNodeAction(QAction* action) {
+    addNode_ = action;
+    connect(action, &QAction::enabledChanged, this, &ClusterView::invalidate);
+    invalidate();
+}
+
+void ClusterView::invalidate() {
+    drawing_.reset();
+    contentChanged();
+}
+
+bool ClusterView::event(QEvent* event) {
+    if (event->type() == QEvent::Hide) inputs_.stopWatching();
+    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange || event->type() == QEvent::Show) pan({});
+    return RunCanvas::event(event);
+}
+
+picture::Drawing ClusterView::draw(const QRect& area, Purpose purpose) const {
+    const RunPtr& run = state()->run();
+    if (!picture_ || picture_->run() != run) picture_ = std::make_unique<picture::ClusterPicture>(run);
+    const bool isFigure = purpose == Purpose::figure, waits = purpose != Purpose::screen;
+    picture::ClusterMoment moment = inputs_.moment(picture_->wiring().sites.has_value(), waits);
+    picture::Viewport viewport{.area = fromQt(area), .showsWiring = showsWiring(), .isFigure = isFigure};
+    double size = 0.9;
+    if (!isFigure) {
+        moment.selected = state()->selection();
+moment.selectedOn = selectedOn_;
+        moment.hovered = state()->hovered();
+        moment.offersFaults = offersFaults();
+        moment.offersCuts = offersCuts();
+        moment.offersNode = addNode_ && addNode_->isEnabled();
+        viewport.zoom = camera_.scale;
+        viewport.pan = {camera_.x, camera_.y};
+        // On a large screen the text of a small cluster grows, so that a class can read it.
+        const double room = std::min(area.width() / 58.0, area.height() / 26.0) / fontMetrics().height();
+        if (run->scenario->platform->nodeCount() <= 12) size = std::clamp(0.9 * room, size, 1.6);
     }
+    picture::Drawing made = picture_->draw(moment, viewport, shapes_.useFont(pixelFont(font(), size, false)));
+    if (waits || isVisible()) inputs_.loadImagesOf(made, waits);
+    if (!isVisible()) inputs_.stopWatching();
+    return made;
 }
 
-void ClusterView::resizeEvent(QResizeEvent*) {
-    rebuild();
-    pan({});
+const picture::Drawing& ClusterView::drawing() const {
+    if (!drawing_ || picture_->run() != state()->run()) return drawing_.emplace(draw(rect(), Purpose::screen));
+    return *drawing_;
 }
 
-const std::vector<NodeTasks>& ClusterView::tasks() const {
-    const Replay& replay = *state()->replay();
-    if (tasksPosition_ != replay.position()) tasks_ = tasksOfNodes(replay);
-    tasksPosition_ = replay.position();
-    return tasks_;
+const picture::ClusterPicture& ClusterView::cluster() const {
+    std::ignore = drawing();
+    return *picture_;
 }
 
-QString ClusterView::totals() const {
-    int computing = 0, busy = 0, down = 0, off = 0, starting = 0;
-    for (const RackBox& rack : layout_.racks) {
-        for (const NodeId node : rack.nodes) {
-            const NodeStatus& status = state()->replay()->nodes()[node.index()];
-            ++computing;
-            if (!status.up) ++(status.hasFailed() ? down : status.down == DownCause::off ? off : starting);
-            if (status.up && status.busyCores > 0) ++busy;
-        }
-    }
-    QStringList parts{tr("%L1 of %L2 busy").arg(busy).arg(computing - off - starting)};
-    if (starting > 0) parts << tr("%L1 starting up").arg(starting);
-    if (off > 0) parts << tr("%L1 not provisioned").arg(off);
-    if (down > 0) parts << tr("%L1 down").arg(down);
-    return listed(parts);
+const ClusterInputs& ClusterView::inputs() const {
+    if (state()->run()) std::ignore = drawing();
+    return inputs_;
 }
 
-void ClusterView::paintHeader(QPainter& painter, const QRect& area, const QString& title, const QString& remark) const {
-    const ThemeColors& colors = Theme::instance().colors();
-    QRect line(area.topLeft(), QSize(area.width(), headerHeight()));
-    painter.fillRect(line, colors.panel);
-    line.adjust(10, 2, -10, 0);
-    painter.setFont(headingFontOf(font()));
-    painter.setPen(colors.text);
-    paintTextIfFits(painter, line, Qt::AlignLeft, title);
-    line.adjust(painter.fontMetrics().horizontalAdvance(title) + 10, 0, 0, 0);
-    painter.setFont(detailFontOf(font()));
-    painter.setPen(colors.mutedText);
-    paintTextIfFits(painter, line, Qt::AlignRight, remark);
-}
-
-int ClusterView::footerHeight() const {
-    const Scenario& scenario = *state()->run()->scenario;
-    return ((scenario.storage ? 1 : 0) + (scenario.file.failures.empty() ? 0 : 1)) * fontMetrics().height();
-}
-
-void ClusterView::paintFooter(QPainter& painter, const QRect& area, const QString& legend) const {
-    const ThemeColors& colors = Theme::instance().colors();
-    if (footerHeight() == 0) return;
-    const QRect footer(area.left(), area.bottom() - footerHeight() - 2, area.width(), footerHeight() + 3);
-    painter.fillRect(footer, colors.panel);
-    QRect line(footer.left() + 10, footer.top(), footer.width() - 14, fontMetrics().height());
-    if (const StorageState* blocks = state()->failures().blocksAfter(state()->replay()->position())) {
-        painter.setPen(blocks->lost() + blocks->missing() > 0 ? colors.down.outline : blocks->underReplicated() > 0 ? colors.warning : colors.mutedText);
-        const QString all = TroubleText::blocks(*state());
-        if (!paintTextIfFits(painter, line, Qt::AlignLeft, QStringLiteral("▤ ") + all))
-            paintTextIfFits(painter, line, Qt::AlignLeft, TroubleText::blockCounts(0, blocks->lost() > 0 ? 0 : blocks->missing(), blocks->lost()));
-        line.translate(0, line.height());
-    }
-    painter.setPen(Theme::instance().style(TaskState::retry).outline);
-    paintTextIfFits(painter, line, Qt::AlignLeft, legend);
+void ClusterView::paintDrawing(QPainter& painter, const picture::Drawing& drawing) {
+    shapes_.paint(painter, drawing, colors_.of(*state()->run()->scenario, colorBy()),
+                  [this](std::uint32_t item) { return inputs_.image(item); });
 }
 
 void ClusterView::paintCanvas(QPainter& painter) {
-    constexpr int kCountedAtAGlance = 24;
     if (!state()->run()) return paintEmptyCanvas(painter, rect(), tr("The nodes appear here once a scenario is open."));
-    painter.fillRect(rect(), Theme::instance().colors().panel);
-    painter.setFont(detailFontOf(font()));
-    ClusterPainter cluster(painter, *state(), layout_, camera_);
-    const int unnamed = cluster.paint(rect(), tasks(), colors_.of(*state()->run()->scenario, colorBy()));
-    cluster.paintSelection();
-    paintHeader(painter, rect(), tr("Cluster"), twinRowCount() > kCountedAtAGlance ? totals() : tr("right-click anything to break it"));
-    paintFooter(painter, rect(), cluster.overlay().legend());
-    setNotice(unnamed > 0 ? tr("zoom into the cluster for the names of nodes") : cluster.overlay().notice());
+    paintDrawing(painter, drawing());
+    setNotice(messageText(picture_->notice()));
 }
 
-// Up to ten nodes fit into two rows.
-int ClusterView::figureHeight(int /*width*/) const {
-    return state()->run() && state()->run()->scenario->platform->nodeCount() <= 10 ? 17 * fontMetrics().height() : 0;
+int ClusterView::figureHeight(int width) const {
+    return state()->run() && state()->run()->scenario->platform->nodeCount() <= 10 ? std::min(width, 21 * fontMetrics().height())
+                                                                                   : 0;
 }
 
 void ClusterView::paintVector(QPainter& painter, const QRect& target) {
-    painter.fillRect(target, Theme::instance().colors().panel);
-    if (!state()->run()) return;
-    painter.save();
-    painter.setFont(detailFontOf(font()));
-    const ClusterLayout whole = layoutIn(target);
-    ClusterPainter cluster(painter, *state(), whole, {});
-    cluster.paint(target, tasks(), colors_.of(*state()->run()->scenario, colorBy()));
-    paintHeader(painter, target, tr("Cluster at %1").arg(momentText(state()->cursor())), totals());
-    paintFooter(painter, target, cluster.overlay().legend());
-    painter.restore();
+    if (!state()->run()) return paintEmptyCanvas(painter, target, {});
+    paintDrawing(painter, draw(target, Purpose::figure));
+    drawing_.reset();  // the layout and the font are now those of the figure
 }
 
 void ClusterView::fit() {
     camera_ = {};
-    update();
+    invalidate();
 }
 
 void ClusterView::zoomAt(QPointF position, double factor) {
-    constexpr double kWidestNode = 240;
-    double narrowest = kWidestNode;
-    for (const QRectF& box : layout_.nodeBox)
-        if (!box.isEmpty()) narrowest = std::min(narrowest, box.width());
-    camera_.zoomAt(position, factor, 1, kWidestNode / narrowest);
+    camera_.zoomAt(position, factor, 1, 1 + std::sqrt(ClusterView::twinRowCount()));
     pan({});
 }
 
@@ -165,33 +142,90 @@ void ClusterView::pan(QPointF pixels) {
     const double hidden = 1 - 1 / camera_.scale;
     camera_.x = std::clamp(camera_.x, 0.0, width() * hidden);
     camera_.y = std::clamp(camera_.y, 0.0, height() * hidden);
-    update();
+    invalidate();
 }
 
 void ClusterView::revealSelection() {
-    const int row = selectedTwinRow();
-    const QRectF area = rect().adjusted(0, headerHeight(), 0, 0);
-    if (row >= 0 && row < twinRowCount() && !area.intersects(twinRect(row))) pan(area.center() - twinRect(row).center());
+selectedOn_ = {};
+    const QRectF place = camera_.scale > 1 ? placeOf(state()->nodeOf(state()->selection())) : QRectF();
+    if (!place.isEmpty() && !place.intersects(rect())) pan(QRectF(rect()).center() - place.center());
 }
 
-Selection ClusterView::at(QPointF position) const {
-    return position.y() < headerHeight() ? NodeId::none() : layout_.nodeAt(camera_.toWorld(position));
+QRectF ClusterView::placeOf(const Selection& thing) const {
+    if (!state()->run()) return {};
+    const picture::ClusterLayout& layout = cluster().layout();
+    if (const NodeId node = state()->nodeOf(thing); node.valid()) return toQt(layout.box(node.value));
+    const picture::Wiring::Cable* cable = cluster().wiring().cableOf(thing.link());
+    if (cable == nullptr || layout.request().isRing) return {};
+    return toQt(picture::Rect::around(picture::pathUntil(layout.path(cable->a, cable->b), 0.5).back(), 6, 6));
 }
 
-// Beside the nodes lies their rack. The one switch of the picture stands for the topmost of the platform.
-FaultRequest ClusterView::faultTargetAt(QPointF position) const {
-    const QPointF place = camera_.toWorld(position);
-    if (!at(position).empty() || position.y() < headerHeight() || !state()->run()) return RunCanvas::faultTargetAt(position);
-    const Platform& platform = *state()->run()->scenario->platform;
-    for (const RackBox& rack : layout_.racks)
-        for (const FaultRequest::Reach reach : {FaultRequest::Reach::rack, FaultRequest::Reach::region})
-            if (rack.box.contains(place) && !nameInReach(platform, rack.nodes.front(), reach).empty())
-                return {.node = rack.nodes.front(), .at = state()->cursor(), .reach = reach};
-    const std::vector<Topology::Vertex>& vertices = platform.topology().vertices;
-    if (!layout_.switchBox.contains(place) || vertices.size() <= platform.nodeCount()) return {};
-    const auto top = std::ranges::min_element(vertices.begin() + static_cast<std::ptrdiff_t>(platform.nodeCount()), vertices.end(), {},
-                                              &Topology::Vertex::y);
-    return faultTargetOfSwitch(*state(), static_cast<std::uint32_t>(top - vertices.begin()));
+picture::Target ClusterView::targetAt(QPointF position) const {
+    return state()->run() ? drawing().targetAt(fromQt(position)) : picture::Target();
+}
+
+// The wiring knows switches and cables also of a platform that names none.
+FaultRequest ClusterView::faultOf(const picture::Target& target) const {
+    FaultRequest fault = faultTargetOf(*state(), target.thing);
+    if (target.empty()) return fault;
+    const picture::Wiring& wiring = cluster().wiring();
+    if (target.node.valid()) fault.node = target.node;
+    if (const picture::Wiring::Cable* cable = wiring.cableOf(target.thing.link())) fault.links = cable->links;
+    if (target.vertex != kNoVertex) {
+        fault.switchName = toQString(wiring.topology.vertices[target.vertex].name);
+        fault.links = wiring.linksAt(target.vertex);
+    }
+    if (!target.node.valid() || !target.thing.empty()) return fault;
+    for (const FaultRequest::Reach reach : {FaultRequest::Reach::rack, FaultRequest::Reach::region})
+        if (!nameInReach(*wiring.platform, target.node, fault.reach = reach).empty()) return fault;
+    return {};
+}
+
+FaultRequest ClusterView::faultTargetAt(QPointF position) const { return faultOf(targetAt(position)); }
+
+bool ClusterView::pressed(const CanvasPointer& pointer) {
+    pressed_ = targetAt(pointer.position);
+    return false;
+}
+
+void ClusterView::clicked(const CanvasPointer&) {
+    using enum picture::Command;
+    const picture::Target target = std::exchange(pressed_, {});
+    if (target.command == none) {
+state()->select(target.thing);
+if (target.thing.task().valid()) selectedOn_ = target.node;
+return invalidate();
+}
+    if (target.command == addNode) return addNode_ ? addNode_->trigger() : void();
+    FaultRequest fault = faultOf(target);
+    if (target.command != fail)
+        fault.kind = target.command == repair ? FaultRequest::Kind::repair : FaultRequest::Kind::slowDown;
+    emit state()->faultRequested(fault);
+}
+
+Qt::CursorShape ClusterView::pointedAt(QPointF position) {
+    const bool isButton = targetAt(position).command != picture::Command::none;
+    const Qt::CursorShape shape = RunCanvas::pointedAt(position);
+    return isButton ? Qt::PointingHandCursor : shape;
+}
+
+void ClusterView::fillMenu(QMenu& menu, QPointF position, bool byMouse) {
+    RunCanvas::fillMenu(menu, position, byMouse);
+    menu.addSeparator();
+    if (addNode_) menu.addAction(addNode_);
+    if (state()->run() && !state()->replay()->transfers().empty())
+        menu.addAction(tr("Select the busiest link"), this, &ClusterView::selectBusiest);
+}
+
+void ClusterView::selectBusiest() {
+    if (!state()->run()) return;
+    const picture::ClusterMoment moment = inputs_.moment(false, true);
+    LinkId best;
+    for (std::size_t link = 0; moment.loadOf && link < state()->run()->scenario->platform->linkCount(); ++link)
+        if (const picture::LinkLoad load = moment.loadOf(LinkId(link));
+            load.utilisation > 0 && (!best.valid() || load > moment.loadOf(best)))
+            best = LinkId(link);
+    if (best.valid()) state()->select(best);
 }
 
 QString ClusterView::summary() const {
@@ -200,39 +234,21 @@ QString ClusterView::summary() const {
 }
 
 QString ClusterView::describe(const Selection& thing) const {
-    QString text = RunCanvas::describe(thing);
-    if (text.isEmpty() || !thing.node().valid()) return text;
-    for (const ClusterTwinColumn shown : {ClusterTwinColumn::rack, ClusterTwinColumn::task}) {
-        const auto column = static_cast<int>(shown);
-        const QString cell = twinCell(static_cast<int>(thing.node().value), column).text;
-        if (!cell.isEmpty()) text += u'\n' + labelled(twinColumns().at(column).title, cell);
-    }
-    return text;
+    if (!state()->run() || thing.empty()) return {};
+    const ClusterText text(*state(), cluster(), inputs_);
+    if (thing.link().valid()) return text.ofLink(thing.link()).join(u'\n');
+    return (QStringList(RunCanvas::describe(thing)) + (thing.node().valid() ? text.ofNode(thing.node()) : QStringList()))
+        .join(u'\n');
 }
 
-QList<TwinColumn> ClusterView::twinColumns() const {
-    return {{tr("Node")}, {tr("Rack")}, {tr("State")}, {tr("Task")}, {tr("Busy slots")}, {tr("Slots")}, {tr("Queued")}, {tr("Done")}, {tr("Speed"), QStringLiteral("flop/s")}};
+QList<TwinColumn> ClusterView::twinColumns() const { return ClusterText::nodeColumns(); }
+
+int ClusterView::twinRowCount() const {
+    return state()->run() ? static_cast<int>(state()->run()->scenario->platform->nodeCount()) : 0;
 }
 
 TwinCell ClusterView::twinCell(int row, int column) const {
-    const Scenario& scenario = *state()->run()->scenario;
-    const NodeId node = twinThing(row).node();
-    const NodeInfo& info = scenario.platform->node(node);
-    const NodeStatus& status = state()->replay()->nodes()[node.index()];
-    const TaskId task = tasks()[node.index()].shown;
-    const auto number = [](std::uint32_t count) { return TwinCell{countText(count), count}; };
-    switch (static_cast<ClusterTwinColumn>(column)) {
-        case ClusterTwinColumn::node: return {toQString(info.name)};
-        case ClusterTwinColumn::rack: return {toQString(info.group)};
-        case ClusterTwinColumn::state: return {NodeText::status(*state(), node)};
-        case ClusterTwinColumn::task: return {task.valid() && status.up ? toQString(scenario.graph->name(task)) : QString()};
-        case ClusterTwinColumn::busy: return number(status.busyCores);
-        case ClusterTwinColumn::lanes: return number(scenario.platform->lanes(node));
-        case ClusterTwinColumn::queued: return number(status.queued);
-        case ClusterTwinColumn::done: return number(status.done);
-        case ClusterTwinColumn::speed: return {quantityText(info.speed * status.speedFactor, Dimension::speed), info.speed * status.speedFactor};
-    }
-    return {};
+    return ClusterText(*state(), cluster(), inputs_).nodeCell(twinThing(row).node(), column);
 }
 
 int ClusterView::selectedTwinRow() const {
@@ -242,29 +258,50 @@ int ClusterView::selectedTwinRow() const {
 
 // To the nearest box in a direction.
 void ClusterView::step(QPointF direction) {
-    if (twinRowCount() == 0) return;
-    int best = selectedTwinRow();
-    if (best < 0) return selectTwinRow(0);
-    const QRectF here = twinRect(best);
+    if (!state()->run()) return;
+    NodeId best = state()->nodeOf(state()->selection());
+    if (!best.valid()) return state()->select(NodeId(0));
+    const QRectF here = placeOf(best);
     double nearest = std::numeric_limits<double>::max();
-    for (int row = 0; row < twinRowCount(); ++row) {
-        const QPointF way = twinRect(row).center() - here.center();
+    for (std::size_t node = 0; node < state()->replay()->nodes().size(); ++node) {
+        const QPointF way = placeOf(NodeId(node)).center() - here.center();
         const double along = QPointF::dotProduct(way, direction);
         const double distance = along + 3 * std::abs(QPointF::dotProduct(way, direction.transposed()));
         if (along <= here.height() / 4 || distance >= nearest) continue;
         nearest = distance;
-        best = row;
+        best = NodeId(node);
     }
-    selectTwinRow(best);
+    state()->select(best);
+}
+
+void ClusterView::selectNextLink() {
+    if (!state()->run() || cluster().wiring().cables.empty()) return;
+    const picture::Wiring& wiring = cluster().wiring();
+    const picture::Wiring::Cable* present = wiring.cableOf(state()->selection().link());
+    const std::uint32_t node = state()->nodeOf(state()->selection()).value;
+    const auto isOwn = [node](const picture::Wiring::Cable& cable) { return cable.a == node || cable.b == node; };
+    const std::ptrdiff_t next =
+        present != nullptr ? present - wiring.cables.data() + 1 : ranges::find_if(wiring.cables, isOwn) - wiring.cables.begin();
+    state()->select(wiring.cables[next % std::ssize(wiring.cables)].links.front());
+}
+
+bool ClusterView::keepsKey(const QKeyEvent& event) const {
+    return event.keyCombination() == QKeyCombination(Qt::Key_L) || RunCanvas::keepsKey(event);
 }
 
 void ClusterView::keyPressEvent(QKeyEvent* event) {
+    if (event->keyCombination() == QKeyCombination(Qt::Key_L)) return selectNextLink();
     switch (event->modifiers().testFlag(Qt::AltModifier) ? event->key() : 0) {
-        case Qt::Key_Left: return step({-1, 0});
-        case Qt::Key_Right: return step({1, 0});
-        case Qt::Key_Up: return step({0, -1});
-        case Qt::Key_Down: return step({0, 1});
-        default: RunCanvas::keyPressEvent(event);
+        case Qt::Key_Left:
+            return step({-1, 0});
+        case Qt::Key_Right:
+            return step({1, 0});
+        case Qt::Key_Up:
+            return step({0, -1});
+        case Qt::Key_Down:
+            return step({0, 1});
+        default:
+            RunCanvas::keyPressEvent(event);
     }
 }
 

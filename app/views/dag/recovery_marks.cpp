@@ -8,11 +8,30 @@
 #include <QPainterPath>
 
 #include "app/picture/failure_history.h"
-#include "app/views/canvas/failure_overlay.h"
+#include "app/style/theme.h"
+#include "app/views/canvas/paint_helpers.h"
 #include "core/base/function.h"
 #include "core/base/ranges.h"
 
 namespace loom {
+
+namespace {
+
+// An arrow in the colour of retries, with a pale outline.
+void paintRecoveryArrow(QPainter& painter, const QPainterPath& path, Qt::PenStyle style = Qt::SolidLine) {
+    const QColor& color = Theme::instance().style(TaskState::retry).outline;
+    const QPointF tip = path.currentPosition();
+    const QLineF way = QLineF(path.pointAtPercent(path.percentAtLength(std::max(0.0, path.length() - 7))), tip);
+    if (way.length() < 1) return;
+    const QPointF along = QPointF(way.dx(), way.dy()) * (8 / way.length()), across = QPointF(-along.y(), along.x()) * 0.45;
+    painter.strokePath(path, QPen(withOpacity(Theme::instance().colors().panel, 0.8), 3.6));
+    painter.strokePath(path, QPen(color, 1.6, style));
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(color);
+    painter.drawPolygon(QPolygonF({tip, tip - along + across, tip - along - across}));
+}
+
+}  // namespace
 
 void paintRecoveryMarks(QPainter& painter, const GraphFrame& frame, const Function<QRectF(TaskId)>& boxOf,
                         const Function<QRectF(TaskId)>& groupOf) {

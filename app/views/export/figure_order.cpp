@@ -54,6 +54,9 @@ Status readScene(const QCommandLineParser& parser, FigureOrder& order) {
         if (!begin || !end || *end <= *begin) return badOption(parser, "range", "BEGIN..END such as 10..30");
         order.range = {*begin, *end};
     }
+    order.frames = parser.value("frames").toInt();
+    if (parser.isSet("frames") && (order.frames < 2 || order.frames > 10'000)) return badOption(parser, "frames", "2 to 10000");
+    if (order.frames > 0 && order.at) return failureOf("--at does not go with --frames; --range chooses their times");
     order.colouring = parser.value("color-by");
     if (parser.isSet("color-by") && !colouringNames().contains(order.colouring))
         return badOption(parser, "color-by", "one of " + colouringNames().join(", "));

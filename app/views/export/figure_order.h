@@ -52,6 +52,7 @@ struct FigureOrder {
     std::optional<QString> baseline{};    // the path of a saved run, or empty for no baseline; unset for the default
     QList<FigurePane> panes{};
     FigureOptions options{};
+    int frames = 0;  // of an animation, each of which carries the command of a single figure
 };
 
 // In the order of ColorBy.

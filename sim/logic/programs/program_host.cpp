@@ -5,6 +5,7 @@
 
 #include "core/base/ranges.h"
 #include "core/domains/programs/maelstrom/services.h"
+#include "core/domains/programs/timer_log.h"
 #include "core/scenario/managed_nodes.h"
 #include "sim/logic/programs/process_names.h"
 
@@ -143,6 +144,7 @@ void ProgramHost::updateProgress(Resident& here) {
 
 void ProgramHost::perform(ProcessId process, const Requests& requests, Context& context) {
     Resident& here = resident(process);
+    if (log_ != nullptr && log_->timers) log_->timers->note(process, here.life, *here.process, requests, context.now());
     for (std::size_t i = 0; i < requests.list.size(); ++i) {
         const Request& request = requests.list[i];
         switch (request.kind) {

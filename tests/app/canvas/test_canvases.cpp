@@ -5,14 +5,14 @@
 #include <QTableView>
 #include <QtTest>
 
-#include "app/features/programs/role_ring.h"
+#include "app/features/programs/process_cluster.h"
 #include "app/features/systems/frontier/frontier_view.h"
 #include "app/session/engine/engine.h"
 #include "app/session/engine/network_watch.h"
 #include "app/views/canvas/twin_window.h"
 #include "app/views/cluster/cluster_view.h"
+#include "app/views/cluster/network_view.h"
 #include "app/views/dag/dag_view.h"
-#include "app/views/topology/topology_view.h"
 #include "sim/session/session.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/raft_story.h"
@@ -77,9 +77,9 @@ private slots:
         records_.finishReading();
         if (view == "graph") canvas_ = std::make_unique<DagView>(&state_);
         if (view == "cluster") canvas_ = std::make_unique<ClusterView>(&state_);
-        if (view == "network") canvas_ = std::make_unique<TopologyView>(&state_, &network_);
+        if (view == "network") canvas_ = std::make_unique<NetworkView>(&state_, &network_);
         if (view == "frontier") canvas_ = std::make_unique<FrontierView>(&state_);
-        if (view == "ring") canvas_ = std::make_unique<RoleRing>(&records_);
+        if (view == "ring") canvas_ = std::make_unique<ProcessCluster>(&records_);
         canvas_->resize(760, 400);
         canvas_->show();
         canvas_->setFocus();
@@ -114,7 +114,7 @@ private slots:
 
     void keysWalkTheRowsAndAreAnnounced() {
         QWidget parent;
-        QCOMPARE(QAccessible::queryAccessibleInterface(new ClusterView(&state_, &parent))->role(), reader()->role());
+        QCOMPARE(QAccessible::queryAccessibleInterface(new ClusterView(&state_, nullptr, &parent))->role(), reader()->role());
         heard.clear();
         for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Down, Qt::Key_Down, Qt::Key_Up}) QTest::keyClick(canvas_.get(), key);
         QCOMPARE(reader()->focusChild(), table()->cellAt(1, 0));

@@ -129,7 +129,7 @@ private slots:
         using Groups = std::vector<std::vector<std::string>>;
         run(kServers);
         child<QAction>("clusterColumn")->trigger();
-        auto* ring = child<Canvas>("roleRing");
+        auto* ring = child<Canvas>("processCluster");
         const auto between = [&](int a, int b) { return (ring->twinRect(a).center() + ring->twinRect(b).center()) / 2; };
         const auto drag = [&](QPointF from, QPointF to) {
             studio().view().setCursor(Time::fromSeconds(1));

@@ -1,6 +1,6 @@
 // The picture of tiers and regions, and the sliders of sites.
-#include "app/features/regions/region_view.h"
 #include "app/session/document/scenario_numbers.h"
+#include "app/views/cluster/cluster_view.h"
 #include "tests/app/support/drawn_text.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
@@ -32,10 +32,10 @@ class TestRegionView : public test::OpeningTest {
         studio().playback().setPlaying(false);
         return ran;
     }
-    RegionView& view() { return *child<RegionView>("regionView"); }
+    ClusterView& view() { return *child<ClusterView>("regionView"); }
     QString textsAt(double seconds) {
         studio().view().setCursor(Time::fromSeconds(seconds));
-        view().finishReading();
+        window_->finishRendering();
         QString all;
         for (const test::DrawnText& drawn : test::TextRecorder::textsOf(view())) all += drawn.text;
         return all;
@@ -51,7 +51,7 @@ private slots:
     void dataAndItsPriceCountOnceItHasArrived() {
         QVERIFY(open(kCopyBetweenClouds));
         QTRY_VERIFY(window_->page().viewsInSight().contains("regions"));
-        QVERIFY(!textsAt(15).contains("10 GB"));
+        QVERIFY(textsAt(15).contains("Between sites so far: 0 B"));
         QVERIFY(textsAt(17).contains("10 GB · 0.90 USD"));
         QCOMPARE(view().twinRowCount(), 1);
         QCOMPARE(view().twinCell(0, 1).text, "us");
@@ -73,11 +73,12 @@ private slots:
                     if (view().at(QPointF(x, y)).node() == NodeId(0)) return 2 * x / view().width();
             return -1;
         };
-        QVERIFY(textsAt(50).contains("handed over"));
+        QVERIFY(textsAt(50).contains("device0"));
         QVERIFY(view().describe(NodeId(0)).endsWith("Battery: 75 %"));
         QCOMPARE(sideOfDevice(), 0);
         studio().view().setCursor(Time::fromSeconds(70));
         QCOMPARE(sideOfDevice(), 1);
+        QVERIFY(view().describe(NodeId(0)).endsWith("Handed over to site1; it began at site0"));
     }
 
     void theHeadlineOfRequestsGivesTheirTimeAndEnergy() {

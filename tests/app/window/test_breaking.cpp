@@ -5,15 +5,15 @@
 
 #include "app/pages/watch/watch_page.h"
 #include "app/picture/failure_history.h"
+#include "app/picture/recovery_arrows.h"
 #include "app/style/theme.h"
-#include "app/views/canvas/failure_overlay.h"
 #include "app/views/cluster/cluster_view.h"
+#include "app/views/cluster/network_view.h"
 #include "app/views/costs/cost_bars.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/diagram/diagram_canvas.h"
 #include "app/views/tables/tables_panel.h"
 #include "app/views/timecanvas/time_scene.h"
-#include "app/views/topology/topology_view.h"
 #include "tests/app/support/drawn_text.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/shaped_window.h"
@@ -44,13 +44,17 @@ class TestBreaking : public QObject {
     ViewState& view() { return studio().view(); }
     const FailurePlan& plan() { return studio().document().model().file->failures; }
     const TimeScene& scene() { return window_->gantt()->scene(); }
+    RecoveryArrows recoveries() {
+        return RecoveryArrows::at(*view().run()->scenario->platform, *view().replay(), view().failures());
+    }
     QString headline() { return window_->watch().sentence().text; }
     template <class Widget>
     Widget* shown(const char* key) {
         window_->showView(key);
         QTest::qWait(0);
         window_->finishRendering();
-        return window_->watch().findChild<Widget*>();
+        auto* own = qobject_cast<Widget*>(window_->watch().view(key));
+        return own != nullptr ? own : window_->watch().findChild<Widget*>();
     }
 
     [[nodiscard]] bool openRacks(const std::string& more = {}) {
@@ -152,13 +156,13 @@ private slots:
             }
         }
         goTo(23);
-        QVERIFY(RecoveryArrows::at(view()).targets.empty());
+        QVERIFY(recoveries().targets.empty());
         LOOM_TRY_CONTAINS(shown<ClusterView>("cluster")->summary(), "no under-replicated blocks");
         goTo(25);
         QTRY_VERIFY(shown<ClusterView>("cluster")->summary().contains(QRegularExpression("\\d block\\S* under-replicated")));
         LOOM_TRY_CONTAINS(tipOn("under-replicated", 25), "under-replicated");
         goTo(view().end().seconds());
-        const RecoveryArrows arrows = RecoveryArrows::at(view());
+        const RecoveryArrows arrows = recoveries();
         std::size_t tasks = 0, blocks = 0;
         for (const auto& [node, target] : arrows.targets) {
             QVERIFY(target.sources.size() == 1 && target.sources.begin()->isRack && view().replay()->nodes()[node.index()].up);
@@ -173,20 +177,23 @@ private slots:
         QVERIFY(openRacks());
         auto* cluster = shown<ClusterView>("cluster");
         goTo(8);
-        QVERIFY(choose(cluster, cluster->layoutOfNodes().racks[2].box.topLeft() + QPointF(30, 6), "pauseRack"));
+        QVERIFY(choose(cluster, toQt(cluster->cluster().layout().groups()[2].caption.centre()), "pauseRack"));
         QVERIFY(plan().pauses.at(0).node == "rack2" && plan().pauses[0].scope == FaultScope::rack && plan().pauses[0].at == s(8));
         QCOMPARE(shapeOn("n9", 10), BarShape::barred);
         goTo(12);
-        QVERIFY(choose(cluster, cluster->layoutOfNodes().nodeBox[1].center(), "failDisk"));
+        QVERIFY(choose(cluster, cluster->placeOf(NodeId(1)).center(), "failDisk"));
         QCOMPARE(plan().crashes.at(0).scope, FaultScope::disk);
         LOOM_TRY_CONTAINS(tipOn("disks", 14), "n1: disk failed");
         goTo(12.5);
-        QVERIFY(choose(cluster, cluster->layoutOfNodes().nodeBox[5].center(), "cutOffNode"));
+        QVERIFY(choose(cluster, cluster->placeOf(NodeId(5)).center(), "cutOffNode"));
         LOOM_TRY_CONTAINS(tipOn("partition", 14), "n5: cut off");
         goTo(13);
         LOOM_TRY_CONTAINS(cluster->describe(NodeId(9)), "paused");
         look();
-        QVERIFY(choose(cluster, cluster->layoutOfNodes().switchBox.center(), "cutAndRepairLink"));
+        const auto& vertices = cluster->cluster().wiring().topology.vertices;
+        const auto core =
+            static_cast<std::uint32_t>(std::ranges::find(vertices, "core", &Topology::Vertex::name) - vertices.begin());
+        QVERIFY(choose(cluster, toQt(cluster->cluster().layout().box(core).centre()), "cutAndRepairLink"));
         QCOMPARE(plan().cuts.at(0).link, std::string("core"));
         window_->findChild<QAction*>("undoFailure")->trigger();
         QVERIFY(plan().cuts.empty());
@@ -194,17 +201,17 @@ private slots:
 
     void aCableIsCutInBothDirectionsByClickOrKey() {
         QVERIFY(openRacks());
-        auto* network = shown<TopologyView>("network");
+        auto* network = shown<NetworkView>("network");
         goTo(2);
-        const LinkId link = network->drawing().cables.front().forth.front();
-        QVERIFY(choose(network, network->positionOf(link), "cutAndRepairLink"));
+        const LinkId link = network->cluster().wiring().cables.front().links.front();
+        QVERIFY(choose(network, network->placeOf(link).center(), "cutAndRepairLink"));
         QCOMPARE(plan().cuts.size(), std::size_t{2});
         goTo(3);
         LOOM_TRY_CONTAINS(network->describe(link), "link cut");
         QCOMPARE(shapeOn("links", 4), BarShape::hatched);
         LOOM_TRY_CONTAINS(headline(), "were cut at 2 s");
         look();
-        view().select(network->drawing().cables.back().forth.front());
+        view().select(network->cluster().wiring().cables.back().links.front());
         QTest::keyClick(network, Qt::Key_X);
         QVERIFY(plan().cuts.size() == 4 && plan().cuts.back().repair.isNever());
     }

@@ -25,6 +25,11 @@ void ElectionState::armTimer() {
     electionDue_ = due;
 }
 
+Countdown ElectionState::countdown() const {
+    return replica_.role() == leader || !replica_.mayLead() || looksPeriodically() ? Countdown()
+                                                                                   : Countdown{heard_, heard_ + timeout_};
+}
+
 bool ElectionState::timedOut() {
     electionWait_ = 0;
     const Time silence = looksPeriodically() ? replica_.settings().electionTimeout : timeout_;

@@ -13,6 +13,8 @@ public:
     void resetTimer() { heard_ = replica_.context().now(); }
     void drawTimeout();
     void armTimer();
+    // Until the server stands for election, unless it hears of a leader before.
+    [[nodiscard]] Countdown countdown() const;
     [[nodiscard]] bool isTimer(WaitId wait) const { return wait == electionWait_; }
     // Call when the timer elapses. Returns whether the server should stand for election.
     bool timedOut();

@@ -19,6 +19,7 @@ public:
     void hear(const ProcessMessage& message, ProcessContext& context) override;
     void elapsed(WaitId wait, ProcessContext& context) override;
     void asked(Words words, ProcessContext& context) override;
+    [[nodiscard]] Countdown countdown() const override { return election_.countdown(); }
 
     // What the server knows of a follower while it leads.
     [[nodiscard]] const Progress& progressOf(std::uint32_t member) const { return followers_.progressOf(member); }

@@ -1,0 +1,100 @@
+// What the picture of a cluster needs beyond the Replay: when things will end, and what has just happened.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "core/domains/programs/history.h"
+#include "core/domains/programs/message_paths.h"
+#include "core/results/trace/replay.h"
+#include "core/results/trace/run.h"
+#include "core/scenario/failures/active_partitions.h"
+
+namespace loom::picture {
+
+// Neighbouring cores of one node that a task computes on, or holds while its inputs arrive.
+struct CoreUse {
+    NodeId node;
+    std::uint32_t lane = 0, lanes = 1;
+    TaskId task;
+    Time since;
+    bool computes = true;
+};
+
+// It indexes the trace a fixed number of records beyond the cursor, and never looks further. So its answers do not depend on
+// where the cursor has been before. Not thread-safe.
+class ClusterHistory {
+public:
+    // The run must outlive it.
+    explicit ClusterHistory(const Run& run);
+
+    // All other functions answer for this state of the run.
+    void seek(const Replay& replay);
+
+    [[nodiscard]] std::span<const CoreUse> coresOf(NodeId node) const;
+    // The first of the tasks that are ready and have no core, those that have waited longest first, and the number of all.
+    [[nodiscard]] const std::vector<TaskId>& queue() const { return queue_; }
+    [[nodiscard]] std::size_t queueLength() const { return queueLength_; }
+    // The latest records from `time` on by which tasks took their cores.
+    [[nodiscard]] std::vector<Record> placementsSince(Time time, std::size_t most) const;
+
+    // The records that will end them, as far as those are known.
+    [[nodiscard]] std::optional<Record> endOf(const CoreUse& use) const;
+    [[nodiscard]] std::optional<Record> endOf(const ActiveTransfer& transfer) const;
+    [[nodiscard]] std::optional<AttemptPhase> phaseOf(const CoreUse& use) const;
+    [[nodiscard]] std::optional<Record> lastCrashOf(NodeId node) const;
+    // The seconds at full speed that the node has had in this time.
+    [[nodiscard]] double secondsWorked(NodeId node, Time begin, Time end) const;
+    // Whether it has lost an attempt or a result. Further attempts for votes and speculation do not count.
+    [[nodiscard]] bool isRepeated(TaskId task) const { return firstRetry_[task.index()] < position_; }
+    // Of a system; zero until it is set.
+    [[nodiscard]] double gaugeOf(NodeId node, std::size_t gauge) const;
+    // The size of the task graph's data on the node; zero under a system or a store, which keep their own accounts.
+    [[nodiscard]] double bytesOn(NodeId node) const;
+    [[nodiscard]] bool hasPartition() const { return partitions_.any(); }
+    [[nodiscard]] bool isBlocked(NodeId from, NodeId to) const { return partitions_.part(from, to); }
+    [[nodiscard]] bool areParted(NodeId a, NodeId b) const { return isBlocked(a, b) || isBlocked(b, a); }
+
+    // The remaining functions need a run with programs.
+    [[nodiscard]] const ProcessHistory& processes() const { return processes_; }
+    [[nodiscard]] const std::vector<ProcessId>& processesOn(NodeId node) const { return nodes_[node.index()].processes; }
+    [[nodiscard]] Countdown countdownOf(ProcessId process, Time time) const;
+    // Those in flight, and those that were lost from `time` on; heartbeats and replies come last.
+    [[nodiscard]] std::vector<MessagePath> messagesSince(Time time) const;
+
+private:
+    using Records = std::vector<std::uint32_t>;  // ascending indices into the trace
+    struct OfNode {
+        Records ends, arrivals, phases, crashes, speeds, stores;
+        std::vector<Records> gauges;
+        std::vector<double> bytes;  // after each of `stores`
+        std::vector<ProcessId> processes;
+    };
+
+    void read(std::uint32_t index, const Record& record);
+    void store(std::uint32_t index, NodeId node, double bytes);
+    void readTasks(const Replay& replay);
+    // The nearest of `records` that matches, after the cursor for the direction 1 and before it for -1.
+    [[nodiscard]] std::optional<Record> nearest(const Records& records, int direction,
+                                                const Function<bool(const Record&)>& matches) const;
+
+    const Run& run_;
+    std::size_t read_ = 0, position_ = SIZE_MAX, timersRead_ = 0;
+    std::vector<OfNode> nodes_;
+    Records placements_, partitionChanges_;
+    std::vector<bool> holdsCore_;  // by task, after the records that have been read
+    Records firstRetry_;           // by task
+    ProcessHistory processes_;
+    std::optional<MessagePaths> messages_;
+    std::vector<Records> timers_;  // by process: its entries in the TimerLog
+
+    // They are sorted by node when first asked for, which a heat map never does.
+    mutable std::vector<CoreUse> cores_;
+    mutable bool areCoresSorted_ = false;
+    std::vector<TaskId> queue_;
+    std::size_t queueLength_ = 0;
+    ActivePartitions partitions_;
+};
+
+}  // namespace loom::picture

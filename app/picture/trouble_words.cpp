@@ -1,0 +1,32 @@
+#include "app/picture/trouble_words.h"
+
+#include <array>
+
+namespace loom {
+
+Message troubleName(Trouble trouble) {
+    static constexpr std::array kNames{
+        Text("not detected yet"), Text("paused"),           Text("wrongly suspected"),    Text("cut off"),   Text("disk failed"),
+        Text("link cut"),         Text("name server down"), Text("circuit breaker open"), Text("data lost"), Text("task dropped"),
+        Text("wrong result"),     Text("alert pending"),    Text("alert firing")};
+    static_assert(kNames.size() == static_cast<std::size_t>(Trouble::alertFiring) + 1);
+    return kNames[static_cast<std::size_t>(trouble)];
+}
+
+Messages troublesOf(const FailureHistory& history, NodeId node, Time time) {
+    Messages words;
+    for (const Trouble trouble : {Trouble::unnoticed, Trouble::paused, Trouble::suspected, Trouble::cutOff, Trouble::diskDown})
+        if (history.at(trouble, node.value, time) != nullptr) words.push_back(troubleName(trouble));
+    return words;
+}
+
+Messages blockTroubles(std::uint32_t underReplicated, std::uint32_t missing, std::uint32_t lost) {
+    Messages parts;
+    if (lost > 0) parts.push_back(Message("%1 %plural{block|blocks}1 lost", {lost}));
+    if (missing > 0) parts.push_back(Message("%1 %plural{block|blocks}1 out of reach", {missing}));
+    if (underReplicated > 0) parts.push_back(Message("%1 %plural{block|blocks}1 under-replicated", {underReplicated}));
+    if (parts.empty()) parts.emplace_back(Text("no under-replicated blocks"));
+    return parts;
+}
+
+}  // namespace loom
