@@ -139,8 +139,8 @@ private:
             offer({*producer, bars()[*producer].end, bars()[*producer].end});
             for (const DataId data : graph_.edgeData(edge)) offer(arrival(data, own, *producer));
         }
-        if (!stages_ || !last) return last;
-        // A system asks for an old result only when the newer ones are there.
+        if (!last || (!stages_ && scenario_.file.modelRevision <= ModelRevision::version18)) return last;
+        // A system or an online scheduler asks for an old result only when the newer ones are there.
         for (const TaskId parent : graph_.predecessors(own.task))
             if (const auto other = commitBefore(parent, last->asked); other && *other < self)
                 if (bars()[*other].end > bars()[last->producer].end) last->producer = *other;

@@ -23,6 +23,14 @@ TEST(PathSplit, TellsMovingFromWaiting) {
         (SplitSeconds{10, 2, 2, 0, 0}));
 }
 
+TEST(PathSplit, AnOldResultThatIsFetchedLateLeadsToTheLastParent) {
+    EXPECT_EQ(
+        splitSecondsOf("0 begin t1 P1:0 ; 0 begin t3 P3:0 ; 4 end t1 P1:0 ; 9 end t3 P3:0 ; 9 send a P1 P2 ; 9 send b P3 P2 ; "
+                       "10 arrive b P3 P2 ; 11 arrive a P1 P2 ; 11 begin t2 P2:0 ; 17 end t2 P2:0",
+                       " ; node P3 ; task t3 9 ; file b 1 t3 -> t2"),
+        (SplitSeconds{15, 2, 0, 0, 0}));
+}
+
 TEST(PathSplit, AFailedAttemptIsWastedAndItsBackoffIsRecovery) {
     EXPECT_EQ(splitSecondsOf("0 begin t1 P1:0 ; 3 fail t1 P1:0 ; 3 retry t1 error ; 5 begin t1 P2:0 #1 ; 9 end t1 P2:0 #1"),
               (SplitSeconds{4, 0, 0, 2, 3}));
