@@ -56,6 +56,12 @@ struct ViewPlace {
     bool isSolo = false;  // in the side column it appears only through WatchPage::setSoloView()
     // Makes the view with others around it, through WatchPage::makeView(). Null: the view stands alone.
     QWidget* (*compose)(WatchPage&) = nullptr;
+    bool hasOwnTitle = false;  // as a tile it needs none above it
+};
+
+struct TileRow {
+    int size = 1;                     // the row's share of the height
+    std::vector<ViewPlace> places{};  // from left to right; their sizes are shares of the width
 };
 
 // An entry of Watch's list "Show". It is offered while its main view is.
@@ -64,6 +70,7 @@ struct SceneInfo {
         nullptr;  // of the main view; a later scene of the same key replaces this one for the runs that open with it
     const char* english = nullptr;
     std::vector<ViewPlace> main{};  // from top to bottom
+    std::vector<TileRow> tiles{};   // in place of `main`
     // From top to bottom. Views other than "inspector" and "cluster" replace the cluster until the user asks for it.
     std::vector<ViewPlace> side{};
     bool (*opensWith)(const Scenario&) = nullptr;  // a run opens with the last scene for which this holds

@@ -46,6 +46,11 @@ Page::Page(Studio* studio, QWidget* parent)
       panelBar_(new PanelBar(this)) {
     tools_->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     tools_->setIconSize({18, 18});
+    // The style's own arrows are black in both themes.
+    if (auto* overflow = tools_->findChild<QToolButton*>("qt_toolbar_ext_button")) {
+        overflow->setToolButtonStyle(Qt::ToolButtonTextOnly);
+        overflow->setText(QStringLiteral("»"));
+    }
     auto* exportButton = new QPushButton(tr("Export…"));
     exportButton->setObjectName("exportButton");
     exportButton->setFocusPolicy(Qt::TabFocus);
@@ -96,7 +101,6 @@ void Page::setCompact(bool compact) {
 void Page::setFolded(const QString& key, bool folded) {
     const Part& part = parts_.at(key);
     if (folded == (folds_->indexOf(part.widget) >= 0)) return;
-    panelBar_->offer(key, folded);
     part.place->setVisible(!folded);
     if (folded) {
         folds_->addWidget(part.widget);
@@ -105,6 +109,7 @@ void Page::setFolded(const QString& key, bool folded) {
         part.place->layout()->addWidget(part.widget);
         part.widget->show();
     }
+    panelBar_->offer(key, folded);
 }
 
 void Page::setPageSwitch(QWidget* pageSwitch) {

@@ -1,16 +1,30 @@
 #include "app/frame/status_line.h"
 
+#include <QEvent>
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QTimer>
 
 #include "app/frame/controls.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/schedule/scheduler.h"
 
 namespace loom {
+
+namespace {
+
+// Empty unless one built-in scheduler places all tasks.
+QStringList schedulerFact(const Scenario& scenario) {
+    if (scenario.system || !scenario.members.empty() || scenario.graph->taskCount() == 0) return {};
+    for (const RegistryEntry& entry : schedulerRegistry())
+        if (entry.name == scenario.file.scheduler.name)
+            return {StatusLine::tr("scheduler %1 (%2)").arg(toQString(entry.name), registryText(entry.description))};
+    return {};
+}
+
+}  // namespace
 
 StatusLine::StatusLine(Studio* studio, QWidget* parent)
     : QStatusBar(parent),
@@ -18,7 +32,8 @@ StatusLine::StatusLine(Studio* studio, QWidget* parent)
       facts_(mutedLabel()),
       notice_(mutedLabel()),
       progress_(new QProgressBar),
-      cancel_(linkButton(tr("Cancel"))) {
+      cancel_(linkButton(tr("Cancel"))),
+      details_(linkButton(tr("Details"))) {
     setSizeGripEnabled(false);
     facts_->setObjectName("statusText");
     facts_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -33,17 +48,44 @@ StatusLine::StatusLine(Studio* studio, QWidget* parent)
     progress_->setTextVisible(false);
     progress_->setFixedSize(120, 10);
     cancel_->setObjectName("cancelButton");
+    details_->setObjectName("statusDetails");
+    details_->setToolTip(tr("Show the random seed, the number of events and the speed of the simulator"));
+    details_->setCheckable(true);
+    details_->setFocusPolicy(Qt::TabFocus);
+    facts_->installEventFilter(this);
     addPermanentWidget(facts_, 1);
     addPermanentWidget(notice_);
     addPermanentWidget(progress_);
     addPermanentWidget(cancel_);
+    addPermanentWidget(details_);
 
     connect(cancel_, &QPushButton::clicked, &studio->engine(), &Engine::cancel);
     connect(&studio->engine(), &Engine::busyChanged, this, &StatusLine::refresh);
     connect(&studio->document(), &Document::modifiedChanged, this, &StatusLine::refresh);
-    auto* tick = new QTimer(this);
-    connect(tick, &QTimer::timeout, this, &StatusLine::refresh);
-    tick->start(100);
+    connect(details_, &QPushButton::toggled, this, &StatusLine::refresh);
+    pause_.setSingleShot(true);
+    pause_.setInterval(100);
+    connect(&pause_, &QTimer::timeout, this, &StatusLine::refresh);
+    const auto soon = [this] {
+        if (!pause_.isActive()) pause_.start();
+    };
+    connect(studio, &Studio::answersChanged, this, soon);
+    connect(&studio->view(), &ViewState::cursorChanged, this, soon);
+    connect(&studio->document(), &Document::pathChanged, this, soon);
+    for (const ScriptFile* script : {&studio->script(), &studio->programScript()}) {
+        connect(script, &ScriptFile::modifiedChanged, this, soon);
+        connect(script, &ScriptFile::pathChanged, this, soon);
+    }
+    refresh();
+}
+
+bool StatusLine::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize) pause_.start();
+    return QStatusBar::eventFilter(watched, event);
+}
+
+void StatusLine::setSubject(const QString& subject) {
+    subject_ = subject;
     refresh();
 }
 
@@ -65,14 +107,16 @@ QStringList StatusLine::facts() const {
     else if (!scriptUnsaved)
         parts << (document.path().isEmpty() && studio_->programScript().path().isEmpty() ? origin : tr("saved"));
     if (scriptUnsaved) parts << tr("script not saved");
-    parts << tr("seed %1").arg(document.model().file->seed);
     const ViewState& view = studio_->view();
+    if (!details_->isChecked()) return view.run() ? parts + schedulerFact(*view.run()->scenario) : parts;
+    parts << tr("random seed %1").arg(document.model().file->seed);
     if (view.replay() == nullptr) return parts;
     const std::size_t events = view.run()->trace->size();
     parts << tr("event %1 of %2").arg(countText(view.replay()->position()), countText(events));
     const RunEntry* entry = studio_->runs().byRun(view.run());
     if (entry != nullptr && entry->run->world == WorldKind::simulated && entry->run->wallSeconds > 0)
-        parts << tr("%1 events/s").arg(quantityText(static_cast<double>(events) / entry->run->wallSeconds, Dimension::number));
+        parts << tr("simulated at %1 events per second")
+                     .arg(quantityText(static_cast<double>(events) / entry->run->wallSeconds, Dimension::number));
     return parts;
 }
 
@@ -89,6 +133,8 @@ void StatusLine::refresh() {
     const auto [done, total] = studio_->engine().progress();
     progress_->setVisible(busy);
     cancel_->setVisible(busy);
+    details_->setVisible(subject_.isEmpty() && !studio_->document().empty());
+    if (busy) pause_.start();
     progress_->setValue(total > 0 ? static_cast<int>(100 * done / total) : 0);
 }
 

@@ -1,7 +1,9 @@
-// The last row of the window: scenario, seed, event, what the picture leaves out, saved or not; progress and Cancel while busy.
+// The last row of the window: scenario, saved or not, scheduler, what the picture leaves out; progress and Cancel while busy.
+// Seed and events appear on request.
 #pragma once
 
 #include <QStatusBar>
+#include <QTimer>
 
 class QLabel;
 class QProgressBar;
@@ -19,9 +21,12 @@ public:
 
     void setNotice(const QString& notice);
     // A non-empty subject replaces the facts about the document.
-    void setSubject(const QString& subject) { subject_ = subject; }
-    // Reads the studio; a timer does so ten times a second.
+    void setSubject(const QString& subject);
+    // Reads the studio; a timer does so ten times a second while something changes.
     void refresh();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     [[nodiscard]] QStringList facts() const;
@@ -31,7 +36,8 @@ private:
     QLabel* facts_;
     QLabel* notice_;
     QProgressBar* progress_;
-    QPushButton* cancel_;
+    QPushButton *cancel_, *details_;
+    QTimer pause_;
 };
 
 }  // namespace loom

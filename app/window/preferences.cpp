@@ -38,6 +38,7 @@ void Preferences::restore() {
     window->restoreGeometry(settings.value("geometry").toByteArray());
     // The screen may be smaller than last time, and the status line's Cancel button must stay visible.
     const QRect available = window->screen()->availableGeometry().adjusted(0, 0, -8, -kTitleBarHeight);
+    window->setMinimumSize(window->minimumSize().boundedTo(available.size()));
     const bool fits = window->width() <= available.width() && window->height() <= available.height() &&
                       available.intersects(window->geometry());
     if ((window->windowState() & (Qt::WindowMaximized | Qt::WindowFullScreen)) == 0 && !fits) {

@@ -7,6 +7,7 @@
 #include "app/pages/watch/play_controls.h"
 #include "app/pages/watch/run_menus.h"
 #include "app/pages/watch/watch_page.h"
+#include "app/text/marks.h"
 #include "app/views/canvas/fault_menu.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/compare/compare_view.h"
@@ -14,6 +15,7 @@
 #include "app/views/runs/runs_panel.h"
 #include "app/views/timeline/recorded_pane.h"
 #include "app/views/timeline/timeline_view.h"
+#include "app/views/whatif/slider_model.h"
 #include "app/window/help_dialogs.h"
 #include "core/base/function.h"
 
@@ -100,6 +102,8 @@ void WatchCommands::fillRunMenu(QMenu* menu) {
     addWatchAction(menu, "bookmark", tr("Set or remove a &bookmark"), {Qt::Key_B}, [playback] { playback->toggleBookmark(); });
     menu->addSeparator();
 
+    addNodeCommand(menu, "addNode", 1, tr("Add a node"), tr("Add a node to each rack"));
+    addNodeCommand(menu, "removeNode", -1, tr("Remove a node"), tr("Remove a node from each rack"));
     addWatchAction(
         menu, "crash", tr("&Crash the selected node here"), {Qt::Key_X}, [this] { crashSelected(); }, "crash");
     QMenu* faults = makeFaultsMenu(&studio_, menu->parentWidget());
@@ -130,6 +134,25 @@ void WatchCommands::fillRunMenu(QMenu* menu) {
     actions_.hideInLessons(actions_.add(menu, "real", tr("Run on &real threads"), {Qt::CTRL | Qt::Key_R}, measure, "real"));
     actions_.hideInLessons(actions_.add(
         menu, "cancel", tr("C&ancel"), {Qt::CTRL | Qt::Key_Period}, [this] { studio_.engine().cancel(); }, "cancel"));
+}
+
+void WatchCommands::addNodeCommand(QMenu* menu, const QString& name, int change, const QString& text,
+                                   const QString& textForRacks) {
+    const Document* document = &studio_.document();
+    const auto slider = [document] { return document->empty() ? SliderState() : sliderState({.key = "nodes"}, *document, 0); };
+    QAction* action = addWatchAction(menu, name, text, {}, [this, document, slider, change] {
+        const SliderState nodes = slider();
+        const double count = nodes.value + change;
+        studio_.edit(withSliderAt(*document, "nodes", count), labelled(nodes.name, QString::number(count)), -1);
+        studio_.playback().autoPlay();
+    });
+    const auto follow = [=] {
+        const SliderState nodes = slider();
+        action->setEnabled(!nodes.stops.empty() && nodes.value + change >= 1 && nodes.value + change <= nodes.range.high);
+        action->setText(!document->empty() && whatIfLimits(*document->model().file).perRack ? textForRacks : text);
+    };
+    connect(document, &Document::modelChanged, action, follow);
+    follow();
 }
 
 void WatchCommands::fillStepMenu(QMenu* menu) {

@@ -27,6 +27,7 @@ private:
     void fillColorMenu(QMenu* menu);
     void fillStepMenu(QMenu* menu);
     void fillCompareMenu(QMenu* menu);
+    void addNodeCommand(QMenu* menu, const QString& name, int change, const QString& text, const QString& textForRacks);
     void crashSelected();
     [[nodiscard]] WatchPage& watch() const { return navigator_.watch(); }
 

@@ -6,7 +6,7 @@ program=$1 out=$2
 example=$(cd "$(dirname "$0")/../../examples" && pwd)/02-image-recognition/scenario.json
 mkdir -p "$out"
 
-walk() (  # LANGUAGE THEME, then the x of the buttons "+", "round-robin" and "Crash a node"
+walk() (  # LANGUAGE THEME
   scratch=$(mktemp -d) prefix=$out/first-$1-$2
   options=(--lang "$1" --size 1280x720)
   if [ "$2" = dark ]; then options+=(--dark); fi
@@ -17,14 +17,22 @@ walk() (  # LANGUAGE THEME, then the x of the buttons "+", "round-robin" and "Cr
     xdotool "${@:2}" mousemove 900 706 sleep 1
     import -window root -crop 1280x720+0+0 +repage "$prefix-$1.png"
   }
+  run_command() {
+    xdotool key ctrl+k sleep 1 type "$1"
+    xdotool sleep 1 key Return sleep 1
+  }
   xdotool sleep 2 search --sync --onlyvisible --name Clusterloom windowmove 0 0 windowfocus
   picture 1-playing sleep 3
-  picture 2-real-run mousemove 1094 470 click 1 sleep 4
-  picture 3-nodes mousemove "$3" 643 click 1 sleep 1 click 1 sleep 1 key End
-  picture 4-scheduler mousemove "$4" 643 click 1 sleep 1 key End
-  picture 5-crash key ctrl+z sleep 1 key End mousemove "$5" 643 click 1 sleep 1 key End
+  picture 2-real-run mousemove 1110 106 click 1 sleep 4
+  run_command addNode
+  picture 3-node key End mousemove 1240 106 click 1
+  run_command round-robin
+  picture 4-scheduler key End mousemove 1240 106 click 1
+  picture 5-crash key ctrl+z sleep 1 key End mousemove 300 520 click --repeat 2 --delay 50 1 sleep 1 key x sleep 1 key End
+  run_command view/costs
+  picture 6-costs sleep 1
 )
 for theme in light dark; do
-  walk en $theme 143 395 600
-  walk zh_CN $theme 143 375 590
+  walk en $theme
+  walk zh_CN $theme
 done

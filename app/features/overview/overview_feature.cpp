@@ -1,9 +1,15 @@
-// The scene Overview: task graph, timeline and throughput together, with a real run and the commonest changes one click away.
+// The scene Overview: cluster, task graph, timeline and throughput together, with a real run one click away.
+#include <memory>
+#include <utility>
+
+#include <QAction>
+
 #include "app/features/list.h"
-#include "app/features/overview/quick_changes.h"
 #include "app/features/overview/real_run_panel.h"
 #include "app/features/overview/throughput_chart.h"
+#include "app/pages/watch/watch_page.h"
 #include "app/session/studio/studio.h"
+#include "core/model/platform/computing_nodes.h"
 
 namespace loom {
 
@@ -34,32 +40,60 @@ QString refuseOverview(Studio& studio) {
     return viewText(QT_TRANSLATE_NOOP("Views", "The overview needs a task graph that runs under a scheduler."));
 }
 
+// Larger runs, queues of jobs and recorded runs need the whole height for their timeline.
+bool suitsOverview(const Scenario& scenario) {
+    const std::size_t tasks = scenario.graph->taskCount();
+    return !scenario.system && !scenario.recorded && !isOfJobs(scenario) && tasks > 0 && tasks <= 200 &&
+           computingNodeCount(*scenario.platform) <= 8 && scenario.platform->totalCores() <= 32;
+}
+
+// The panel of the real run takes room only while there is such a run of the document.
+void extendWatchForRealRuns(WatchPage& page, QObject* owner) {
+    RealRunner& real = page.studio().real();
+    QAction* run = page.addSentenceAction("runOnThreads", {}, [&page, &real] {
+        if (real.running()) return real.stop();
+        real.start();
+        page.setHeldBack("real-run", false);
+        page.setInspectorWanted(false);
+    });
+    WatchPage::setPrimary(run);
+    const auto follow = [&page, &real, run, hadAnswer = std::make_shared<bool>(true)] {
+        run->setText(real.running() ? RealRunPanel::tr("Stop the real run") : RealRunPanel::tr("Run on real threads"));
+        const bool hasAnswer = real.answer() != nullptr;
+        if (std::exchange(*hadAnswer, hasAnswer) != hasAnswer) page.setHeldBack("real-run", !hasAnswer);
+    };
+    QObject::connect(&page.studio(), &Studio::answersChanged, owner, follow);
+    QObject::connect(&page, &WatchPage::arranged, owner, [&page, run] { run->setVisible(page.showsScene("throughput")); });
+    QObject::connect(qobject_cast<RealRunPanel*>(page.view("real-run")), &RealRunPanel::closeRequested, owner,
+                     [&page] { page.setHeldBack("real-run", true); });
+    follow();
+}
+
 }  // namespace
 
 Feature overviewFeature() {
-    Feature feature;
-    feature.addParts("watch", {{.key = "overview",
-                                .english = QT_TRANSLATE_NOOP("Views", "Overview"),
-                                .make = makeWithStudio<QuickChanges>,
-                                .refusal = refuseOverview},
-                               {.key = "throughput",
+    Feature feature{.extendWatch = extendWatchForRealRuns};
+    feature.addParts("watch", {{.key = "throughput",
                                 .english = QT_TRANSLATE_NOOP("Views", "Throughput"),
                                 .kind = ViewKind::figure,
                                 .make = makeThroughputView,
-                                .refusal = refuseOverview},
+                                .refusal = refuseOverview,
+                                .alias = "overview"},
                                {.key = "real-run",
                                 .english = QT_TRANSLATE_NOOP("Views", "Run on real threads"),
                                 .make = makeWithStudio<RealRunPanel>,
                                 .refusal = refuseOverview}});
-    constexpr WhenFolded yields = WhenFolded::yieldsToInspector;
-    feature.scenes = {{.key = "overview",
+    feature.scenes = {{.key = "throughput",
                        .english = QT_TRANSLATE_NOOP("Views", "Overview"),
-                       .main = {{"graph"}, {"timeline"}, {"overview"}},
-                       .side = {{"throughput", 5400, yields}, {"real-run", 10000, yields}, {"inspector"}, {"cluster"}},
-                       .opensWith = recognisesImages,
+                       .tiles = {{5600, {{.key = "cluster", .size = 6000, .hasOwnTitle = true}, {"graph", 4000}}},
+                                 {4400, {{"timeline", 7000}, {.key = "throughput", .size = 3000, .hasOwnTitle = true}}}},
+                       .side = {{"real-run", 10000, WhenFolded::yieldsToInspector}, {"inspector"}},
+                       .opensWith = suitsOverview,
                        .focus = "timeline",
                        .foldsSide = true,
-                       .keepsMainViews = true}};
+                       .keepsMainViews = true,
+                       .choosesNetwork = false}};
+    feature.commands = {{"showOverview", QT_TRANSLATE_NOOP("Views", "Overview"), "", "throughput"}};
     return feature;
 }
 

@@ -17,36 +17,36 @@ namespace loom {
 
 RealRunPanel::RealRunPanel(Studio* studio)
     : studio_(studio),
-      run_(new QPushButton),
       details_(linkButton(tr("Open Answers"))),
       status_(mutedLabel()),
+      note_(mutedLabel(tr("The dashed line is a simulation of this computer, not of the scenario's cluster, so its times differ "
+                          "from those on the left."))),
       chart_(new ThroughputChart(tr("Measured and simulated throughput"))),
       images_(new ImageWall) {
-    run_->setObjectName("runOnThreads");
-    run_->setFocusPolicy(Qt::TabFocus);
-    makePrimary(run_);
+    QPushButton* close = linkButton(tr("Close"));
+    close->setObjectName("closeRealRun");
     details_->setObjectName("openAnswers");
     status_->setObjectName("realRunStatus");
-    status_->setAlignment(Qt::AlignHCenter);
-    status_->setContentsMargins(12, 5, 12, 0);
+    note_->setObjectName("realRunNote");
+    for (QLabel* label : {status_, note_}) label->setContentsMargins(12, 5, 12, 0);
     images_->setObjectName("recognisedImages");
     images_->setAccessibleName(tr("Recognised images"));
     auto* buttons = new QHBoxLayout;
     buttons->setContentsMargins(12, 8, 12, 0);
-    buttons->addWidget(run_, 0, Qt::AlignHCenter);
-    buttons->addWidget(details_, 1, Qt::AlignRight);
+    buttons->addWidget(headingLabel(tr("On this computer")), 1);
+    buttons->addWidget(details_);
+    buttons->addWidget(close);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addStretch();
     column->addLayout(buttons);
     column->addWidget(status_);
+    column->addWidget(note_);
     column->addWidget(chart_, 1);
     column->addWidget(images_, 1);
     column->addStretch();
 
-    connect(run_, &QPushButton::clicked, this,
-            [studio] { studio->real().running() ? studio->real().stop() : studio->real().start(); });
+    connect(close, &QPushButton::clicked, this, &RealRunPanel::closeRequested);
     connect(details_, &QPushButton::clicked, this, [studio] { emit studio->viewWanted("answers"); });
     connect(studio, &Studio::answersChanged, this, &RealRunPanel::refresh);
     ViewHooks::attach(this, {.finish = [this] { images_->catchUp(); }});
@@ -80,7 +80,6 @@ QString RealRunPanel::statusOf(const RealAnswer* answer) {
 void RealRunPanel::refresh() {
     const RealAnswerPtr answer = studio_->real().answer();
     const RunPtr run = answer ? answer->job.real.run : nullptr;
-    run_->setText(studio_->real().running() ? tr("Stop the real run") : tr("Run on real threads"));
     details_->setVisible(answer != nullptr);
     status_->setText(statusOf(answer.get()));
     status_->setVisible(!status_->text().isEmpty());
@@ -89,10 +88,11 @@ void RealRunPanel::refresh() {
     const RunEntry* measured = run ? studio_->runs().byRun(run) : nullptr;
     const bool hasCurves = measured != nullptr && answer->simulatedDigest;
     chart_->setVisible(hasCurves);
+    note_->setVisible(hasCurves);
     if (!hasCurves) return;
     const auto threads = static_cast<int>(run->scenario->platform->totalCores());
     ThroughputChart::Curve real{tr("Measured"), measured->digest->rate.points};
-    ThroughputChart::Curve simulated{tr("Simulated"), answer->simulatedDigest->rate.points};
+    ThroughputChart::Curve simulated{tr("This computer, simulated"), answer->simulatedDigest->rate.points};
     // A shortened run recognises fewer images than its tasks state.
     const double stated = measured->digest->rate.images;
     if (stated > 0)

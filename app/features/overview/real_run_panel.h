@@ -1,4 +1,4 @@
-// The button that runs the document on real threads, and the result: measured against simulated throughput, and the images.
+// The run of the document on real threads: measured against simulated throughput, and the images.
 #pragma once
 
 #include <QWidget>
@@ -21,15 +21,18 @@ class RealRunPanel : public QWidget {
 public:
     explicit RealRunPanel(Studio* studio);
 
-    // The line below the button; empty after an undisturbed measurement. `answer` may be null.
+    // The line above the chart; empty after an undisturbed measurement. `answer` may be null.
     [[nodiscard]] static QString statusOf(const RealAnswer* answer);
+
+signals:
+    void closeRequested();
 
 private:
     void refresh();
 
     Studio* studio_;
-    QPushButton *run_, *details_;
-    QLabel* status_;
+    QPushButton* details_;
+    QLabel *status_, *note_;
     ThroughputChart* chart_;
     ImageWall* images_;
 };

@@ -74,7 +74,10 @@ void ThroughputChart::paintVector(QPainter& painter, const QRect& target) {
     painter.fillRect(target, colors.panel);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(emphasised(font()));
-    paintIfFits(painter, {box.left(), box.top(), box.width(), line}, summary(), colors.text, Qt::AlignLeft);
+    QString title = summary();
+    for (const QString& shorter : {title_, accessibleName()})
+        if (painter.fontMetrics().horizontalAdvance(title) >= box.width()) title = shorter;
+    paintIfFits(painter, {box.left(), box.top(), box.width(), line}, title, colors.text, Qt::AlignLeft);
     painter.setFont(font());
 
     PlotLegend legend{.markWidth = 18};

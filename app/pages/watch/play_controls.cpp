@@ -24,7 +24,7 @@ PlayControls::PlayControls(Studio* studio, QWidget* parent)
       time_(new QLineEdit),
       end_(mutedLabel()),
       speed_(new QSlider(Qt::Horizontal)),
-      speedText_(new QLabel) {
+      speedText_(new QLabel(tr("Speed"))) {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(5);
@@ -40,16 +40,14 @@ PlayControls::PlayControls(Studio* studio, QWidget* parent)
     end_->setWordWrap(false);
     speed_->setObjectName("speedSlider");
     speed_->setAccessibleName(tr("Playback speed"));
-    speed_->setToolTip(speed_->accessibleName());
     speed_->setFocusPolicy(Qt::TabFocus);
     speed_->setRange(Playback::kSlowest, Playback::kMax);
     speed_->setFixedWidth(80);
-    speedText_->setMinimumWidth(fontMetrics().horizontalAdvance("0.0 min/s"));
     row->addWidget(time_);
     row->addWidget(end_);
     row->addSpacing(8);
-    row->addWidget(speed_);
     row->addWidget(speedText_);
+    row->addWidget(speed_);
 
     connect(time_, &QLineEdit::editingFinished, this, &PlayControls::takeTime);
     connect(time_, &QLineEdit::returnPressed, this, &PlayControls::timeEntered);
@@ -135,7 +133,9 @@ void PlayControls::showSpeed() {
     const QSignalBlocker quiet(speed_);
     speed_->setValue(playback.gear());
     const double twoDigits = QString::number(playback.speed(), 'g', 2).toDouble();
-    speedText_->setText(playback.gear() >= Playback::kMax ? tr("Max") : secondsText(twoDigits) + "/s");
+    speed_->setToolTip(playback.gear() >= Playback::kMax
+                           ? tr("Playback is as fast as possible.")
+                           : tr("One second of playback shows %1 of the run.").arg(secondsText(twoDigits)));
 }
 
 void PlayControls::showPlaying() {

@@ -22,7 +22,7 @@ public:
 
     // Stops playing and gives the keyboard to the field of the time.
     void editTime();
-    // Hides the run's length and the numeric speed, which would mislead in a lesson with several runs.
+    // Hides the run's length, which would mislead in a lesson with several runs, and the slider's label.
     void showEssentials();
 
 signals:

@@ -35,6 +35,11 @@ QMenu* menuFilledBy(QWidget* parent, const Function<void(QMenu&)>& fill) {
     return menu;
 }
 
+// Keeps the scene if that has the timeline.
+void revealTimeline(Page& page) {
+    if (!page.viewsInSight().contains("timeline")) page.reveal("timeline");
+}
+
 constexpr std::size_t kMaxInFaultsMenu = 20;  // nodes, racks or switches
 
 void addRackMenus(QMenu& menu, ViewState& view) {
@@ -111,7 +116,7 @@ QMenu* makeCompareMenu(Studio* studio, Page* parent) {
         if (!studio->view().run()) return;
         const auto addRun = [&](const QString& text, int serial, const RunPtr& run) {
             QAction* action = menu.addAction(literalActionText(text), studio, [studio, parent, serial] {
-                parent->reveal("timeline");
+                revealTimeline(*parent);
                 studio->display().compareWith(serial);
             });
             action->setCheckable(true);
@@ -123,7 +128,7 @@ QMenu* makeCompareMenu(Studio* studio, Page* parent) {
                 addRun(entry.label + " · " + entry.caption(), entry.serial, entry.run);
         menu.addSeparator();
         QAction* calm = menu.addAction(RunMenus::tr("The run without failures"), studio, [studio, parent] {
-            parent->reveal("timeline");
+            revealTimeline(*parent);
             studio->faults().compareWithoutFailures();
         });
         calm->setObjectName("compareWithoutFailures");

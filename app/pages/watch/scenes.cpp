@@ -42,4 +42,10 @@ const ViewPlace* placeOfView(const std::vector<ViewPlace>& places, const QString
     return nullptr;
 }
 
+bool isMainViewOf(const SceneInfo& scene, const QString& key) {
+    for (const TileRow& row : scene.tiles)
+        if (placeOfView(row.places, key) != nullptr) return true;
+    return placeOfView(scene.main, key) != nullptr;
+}
+
 }  // namespace loom

@@ -15,5 +15,7 @@ const SceneInfo& openingScene(const Run* run);
 const SceneInfo* sceneOfView(const QString& key, const Run* run);
 // Null unless `key` is among `places`.
 const ViewPlace* placeOfView(const std::vector<ViewPlace>& places, const QString& key);
+// Whether the view stands in the main column or on a tile.
+bool isMainViewOf(const SceneInfo& scene, const QString& key);
 
 }  // namespace loom

@@ -7,6 +7,7 @@
 
 #include "app/frame/controls.h"
 #include "app/pages/watch/scenes.h"
+#include "app/pages/watch/tile_board.h"
 #include "core/base/function.h"
 #include "core/base/ranges.h"
 
@@ -47,6 +48,13 @@ QSplitter* namedColumn(const char* name) {
     return splitter;
 }
 
+QWidget* holderOfView(QWidget* view) {
+    auto* holder = new QWidget;
+    (new QVBoxLayout(holder))->setContentsMargins(0, 0, 0, 0);
+    holder->layout()->addWidget(view);
+    return holder;
+}
+
 }  // namespace
 
 WatchBody::WatchBody(const Function<QWidget*(const ViewPlace&)>& make)
@@ -55,38 +63,48 @@ WatchBody::WatchBody(const Function<QWidget*(const ViewPlace&)>& make)
     for (const Column* column : {&main_, &side_})
         for (const ViewPlace* place : column->places)
             if (!widgets_.contains(place->key)) widgets_[place->key] = make(*place);
-    fill(main_, side_, false);
-    fill(side_, main_, true);
+    fill(main_, false);
+    fill(side_, true);
+    QWidget* centre = holderOfView(main_.splitter);
+    for (const SceneInfo* scene : watchScenes()) {
+        if (scene->tiles.empty()) continue;
+        for (const TileRow& row : scene->tiles)
+            for (const ViewPlace& place : row.places)
+                if (!widgets_.contains(place.key)) widgets_[place.key] = make(place);
+        TileBoard* board = boards_[scene] = new TileBoard(*scene);
+        board->gather([this](const char* key) { return widgets_.at(key); });
+        centre->layout()->addWidget(board);
+    }
     side_.splitter->setContentsMargins(2, 6, 6, 6);
     setObjectName("body");
     setChildrenCollapsible(false);
-    addWidget(main_.splitter);
+    addWidget(centre);
     addWidget(side_.splitter);
     setSizes({1230, 366});
     setStretchFactor(0, 1);
 }
 
-void WatchBody::fill(Column& column, const Column& other, bool asCards) {
+void WatchBody::fill(Column& column, bool asCards) {
     QList<int> shares;
     for (const ViewPlace* place : column.places) {
-        QWidget* widget = widgets_.at(place->key);
-        if (findViewPlace(other.places, place->key) != other.places.end()) {
-            auto* holder = new QWidget;
-            (new QVBoxLayout(holder))->setContentsMargins(0, 0, 0, 0);
-            holder->layout()->addWidget(widget);
-            widget = column.holders[place->key] = holder;
-        }
+        QWidget* widget = column.holders[place->key] = holderOfView(widgets_.at(place->key));
         column.splitter->addWidget(asCards ? cardAround(widget) : widget);
         shares << place->size;
     }
     column.splitter->setSizes(shares);
 }
 
-void WatchBody::showOnly(const QStringList& main, const QStringList& side) {
+void WatchBody::showOnly(const SceneInfo& scene, const QStringList& main, const QStringList& side, bool isPanelOpen) {
     assert(ranges::none_of(main, [&](const QString& key) { return side.contains(key); }));
     showOnly(main_, main);
     showOnly(side_, side);
     side_.splitter->setVisible(!side.isEmpty());
+    main_.splitter->setVisible(scene.tiles.empty());
+    for (const auto& [owner, board] : boards_) {
+        if (owner == &scene) board->gather([this](const char* key) { return widgets_.at(key); });
+        board->setNeighbours(isPanelOpen, !side.isEmpty());
+        board->setVisible(owner == &scene);
+    }
 }
 
 void WatchBody::showOnly(const Column& column, const QStringList& keys) {
@@ -106,7 +124,7 @@ void WatchBody::setTopHeight(int height) {
     constexpr int kShareOfAllTheRest = 6000;
     QSplitter* splitter = main_.splitter;
     if (splitter->property("sizedByHand").toBool()) return;
-    const int rest = std::max(height, splitter->height() - splitter->handleWidth() - height);
+    const int rest = std::max(height, this->height() - splitter->handleWidth() - height);
     QList<int> heights{height};
     for (int index = 1; index < splitter->count(); ++index) {
         heights << std::max(1, rest * main_.places[static_cast<std::size_t>(index)]->size / kShareOfAllTheRest);

@@ -12,9 +12,11 @@
 #include "app/pages/watch/failure_actions.h"
 #include "app/pages/watch/model_choices.h"
 #include "app/pages/watch/play_controls.h"
+#include "app/pages/watch/reason_box.h"
 #include "app/pages/watch/run_menus.h"
 #include "app/pages/watch/scenes.h"
 #include "app/pages/watch/watch_body.h"
+#include "app/session/studio/change_explainer.h"
 #include "app/session/studio/run_headline.h"
 #include "app/session/studio/studio.h"
 #include "app/style/icons.h"
@@ -43,7 +45,7 @@ WatchPage::WatchPage(Studio* studio, QWidget* parent)
     : Page(studio, parent),
       playControls_(new PlayControls(studio)),
       scenes_(new QComboBox),
-      scene_(&openingScene(nullptr)),
+      scene_(&openingScene(studio->view().run().get())),
       openingScene_(scene_) {
     body_ = new WatchBody([this](const ViewPlace& place) { return makePlace(place); });
     setBody(body_);
@@ -57,6 +59,7 @@ WatchPage::WatchPage(Studio* studio, QWidget* parent)
     makeTools();
     followStudio();
     isMade_ = true;
+    emit sceneChanged();
     followRun();
 }
 
@@ -70,6 +73,7 @@ QWidget* WatchPage::makeView(const QString& key) {
 QWidget* WatchPage::makePlace(const ViewPlace& place) {
     if (place.compose != nullptr) return place.compose(*this);
     QWidget* made = makeView(place.key);
+    if (qstrcmp(place.key, "inspector") == 0) return withReasonAbove(made, *this, &listener_);
     return findView(place.key)->slot == ViewSlot::sceneOrFold ? addFoldingView(place.key, made) : made;
 }
 
@@ -122,6 +126,7 @@ void WatchPage::followStudio() {
     connect(&source->document(), &Document::modifiedChanged, &listener_, say);
     connect(&source->view(), &ViewState::ghostChanged, &listener_, say);
     connect(&source->engine(), &Engine::busyChanged, &listener_, say);
+    connect(&source->part<ChangeExplainer>(), &ChangeExplainer::found, &listener_, say);
     connect(comparison_, &CompareView::headlineChanged, &listener_, say);
     connect(this, &Page::compactChanged, &listener_, [this] { arrange(); });
     connect(source, &Studio::digestChanged, &listener_, [this] { arrange(); });
@@ -129,7 +134,7 @@ void WatchPage::followStudio() {
         &source->document(), &Document::pathChanged, &listener_, [this] { offerPanels(); }, Qt::QueuedConnection);
     connect(source, &Studio::opened, &listener_, [this] {
         requested_.clear();
-        if (showsScene("compare") || showsScene("timeline")) setScene(*openingScene_);
+        if (showsScene("compare") || showsScene("timeline") || !scene_->tiles.empty()) setScene(*openingScene_);
         if (const FilePtr& file = studio().document().model().file; file && file->question) panelBar()->open("what-if");
     });
     connect(&source->view(), &ViewState::runChanged, &listener_, [this] {
@@ -140,7 +145,7 @@ void WatchPage::followStudio() {
         if (scene_->inspectorFollowsSelection) setInspectorWanted(!studio().view().selection().empty());
     });
     connect(&source->comparison(), &Comparison::sidesRestored, &listener_, [this] { emit viewRequested("compare"); });
-    connect(panelBar(), &PanelBar::openedChanged, &listener_, [this] { showNotice(); });
+    connect(panelBar(), &PanelBar::openedChanged, &listener_, [this] { arrange(); });
     connect(graph_, &DagView::sceneChanged, &listener_, [this] { body_->setTopHeight(graph_->sizeHint().height()); });
     connect(&source->engine(), &Engine::busyChanged, &listener_, [this] { graph_->setAwaited(studio().engine().busy()); });
     connect(comparison_, &CompareView::message, this, &Page::message);
@@ -153,7 +158,10 @@ void WatchPage::followStudio() {
 void WatchPage::followRun() {
     if (run() == nullptr && !isAbsent(scene_->key)) return setScene(*scene_);
     const SceneInfo* opening = &openingScene(run());
-    const bool isOtherKind = std::exchange(openingScene_, opening) != opening;
+    // An edit that only makes the run too large for tiles, or small enough, must not change the scene under the user's hand.
+    const bool isEdit = studio().runs().entries().size() > 1;
+    const auto kindOf = [&](const SceneInfo* scene) { return isEdit && !scene->tiles.empty() ? &openingScene(nullptr) : scene; };
+    const bool isOtherKind = kindOf(std::exchange(openingScene_, opening)) != kindOf(opening);
     const bool isUnfit = isAbsent(scene_->key) || (sceneWasOffered_ && !isOffered(scene_->key));
     setScene(isUnfit || (isOtherKind && scene_->opensWith != nullptr) ? *opening : *sceneOfView(scene_->key, run()));
 }
@@ -222,6 +230,7 @@ void WatchPage::setScene(const SceneInfo& scene) {
     if (isOther) emit sceneChanged();
     studio().comparison().setActive(showsScene("compare"));
     arrange();
+    if (isOther) body_->setTopHeight(graph_->sizeHint().height());
     if (hadFocus) reveal({});
 }
 
@@ -229,15 +238,15 @@ void WatchPage::arrange() {
     if (!isMade_) return;
     for (const ViewInfo& part : partsOfPage("watch"))
         if (part.slot == ViewSlot::sceneOrFold) setFolded(part.key, isFolded(part));
+    const auto isWanted = [this](const char* key) {
+        return requested_.contains(key) ? !isAbsent(key) : isOffered(key) && !heldBack_.contains(key);
+    };
     QStringList main;
-    for (const ViewPlace& place : scene_->main) {
-        const bool isWanted =
-            requested_.contains(place.key) ? !isAbsent(place.key) : isOffered(place.key) && !heldBack_.contains(place.key);
-        if (showsScene(place.key) || (isWanted && !isFolded(*findView(place.key)))) main << place.key;
-    }
+    for (const ViewPlace& place : scene_->main)
+        if (showsScene(place.key) || (isWanted(place.key) && !isFolded(*findView(place.key)))) main << place.key;
     sideRequest_.isCompact = compact();
-    side_ = arrangeSideColumn(*scene_, sideRequest_, [this](const char* key) { return isOffered(key); });
-    body_->showOnly(main, side_.views);
+    side_ = arrangeSideColumn(*scene_, sideRequest_, isWanted);
+    body_->showOnly(*scene_, main, side_.views, !panelBar()->opened().isEmpty());
     why_->setChecked(sideRequest_.wantsInspector);
     cluster_->setChecked(sideRequest_.wantsCluster);
     why_->setVisible(side_.hasInspectorButton);
@@ -278,7 +287,7 @@ const SceneInfo* WatchPage::sceneFor(const QString& key) {
     const QString place = body_->placeOf(view(key));
     const auto canShow = [&](const SceneInfo& scene) {
         const ViewPlace* card = placeOfView(scene.side, place);
-        if (card == nullptr) return placeOfView(scene.main, place) != nullptr;
+        if (card == nullptr) return isMainViewOf(scene, place);
         return card->whenFolded != WhenFolded::goes || card->isSolo || !compact() || key == "inspector" || key == "cluster";
     };
     if (canShow(*scene_)) return scene_;
@@ -313,6 +322,12 @@ void WatchPage::reveal(const QString& key) {
         if (const SceneInfo* scene = sceneFor(key)) setScene(*scene);
     }
     if (inOwnSide || (placeOfView(scene_->side, key) != nullptr && key != sideRequest_.solo)) revealInSideColumn(key);
+    // A tile may have given way to the panel or the side column.
+    const auto isCrowdedOut = [&] {
+        return !scene_->tiles.empty() && isMainViewOf(*scene_, key) && !view(key)->isVisibleTo(this);
+    };
+    if (isCrowdedOut()) panelBar()->open({});
+    if (isCrowdedOut()) setInspectorWanted(false);
     Page::reveal(isPart ? key : QString(scene_->focus != nullptr ? scene_->focus : scene_->key));
 }
 
@@ -337,7 +352,7 @@ void WatchPage::showNotice() {
 
 bool WatchPage::idle() const {
     return !studio().display().explaining() && studio().network().idle() && studio().comparison().idle() &&
-           !ViewHooks::anyBusy(*this);
+           !studio().part<ChangeExplainer>().busy() && !ViewHooks::anyBusy(*this);
 }
 
 void WatchPage::finishRendering() { ViewHooks::finishAll(*this); }

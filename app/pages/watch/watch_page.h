@@ -59,7 +59,7 @@ public:
     void setInspectorWanted(bool wanted);
     // The view has the side column to itself, in every scene. An empty key ends that.
     void setSoloView(const QString& key);
-    // A view of the main column that is held back appears only on request.
+    // A view that is held back appears only on request.
     void setHeldBack(const QString& key, bool heldBack);
     // Gives a scene its own headline and an extra notice. Call showSentence() or showNotice() when they change.
     void setSceneTexts(const QString& key, Function<Headline()> sentence, Function<QString()> notice = {});

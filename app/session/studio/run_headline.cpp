@@ -5,8 +5,10 @@
 #include <numeric>
 
 #include <QCoreApplication>
+#include <QLocale>
 
 #include "app/session/engine/failure_ledger.h"
+#include "app/session/studio/change_explainer.h"
 #include "app/session/studio/studio.h"
 #include "app/state/run_figure.h"
 #include "app/text/headline.h"
@@ -129,13 +131,20 @@ public:
             return {joinedSentences({text, costs.text}), joinedSentences({detail, costs.detail})};
         }
         if (digest_.jobs) return {waits(nodes), joinedSentences({jobsDetail(), busy, detail})};
+        const ScenarioWords words = wordsIn(scenario_.file, QLocale().name().toStdString());
+        if (const QString name = toQString(words.name); !name.isEmpty() && name.size() <= 60 && digest_.workloads.size() < 2) {
+            const QString purpose = toQString(words.description).simplified();  // a longer one is left to the panel Scenario
+            return {tr("%1: %2 on %3, done in %4.").arg(name.left(1).toUpper() + name.mid(1), tasks, nodes, end),
+                    joinedSentences({purpose.size() <= 140 ? purpose : QString(), busy, detail, missedPlan()})};
+        }
         const QString text = digest_.workloads.size() > 1
                                  ? tr("%1 workloads share %2 and end at %3.").arg(countText(digest_.workloads.size()), nodes, end)
                                  : tr("%1 finishes %2 on %3 in %4.").arg(schedulersTitle(scenario_.file), tasks, nodes, end);
         return {joinedSentences({text, busy}), joinedSentences({detail, missedPlan()})};
     }
 
-    [[nodiscard]] Headline against(const RunHeadline& baseline, const QString& baselineName) const {
+    [[nodiscard]] Headline against(const RunHeadline& baseline, const QString& baselineName, const QStringList& changes,
+                                   const QString& reason) const {
         const QString now = briefSeconds(end_, baseline.end_), before = briefSeconds(baseline.end_, end_);
         if (run_.world != baseline.run_.world && baseline.run_.complete()) {
             return {run_.world == WorldKind::real ? tr("The real run took %1; the scenario's cluster needs %2.").arg(now, before)
@@ -156,7 +165,6 @@ public:
                              : now == before           ? say(Text("%1 still ends at %2."))
                                                        : say(Text("%1 ends at %2 instead of %3."));
         const QStringList added = faults(baseline.scenario_.file.failures), removed = baseline.faults(scenario_.file.failures);
-        const QStringList changes = differencePhrases(scenario_, baseline.scenario_);
         const QString causes =
             joinedSentences({changes.isEmpty() ? QString() : tr("With %1.").arg(listed(changes)), sentences(added)});
         const QString gone = removed.isEmpty() ? QString() : tr("Only in the baseline: %1").arg(sentences(removed));
@@ -164,9 +172,9 @@ public:
             return {said, joinedSentences({causes, gone, tr("Before: %1").arg(baseline.summary())})};
         // A single difference opens the sentence. With several, none of them is known to be the cause.
         if (added.size() + changes.size() == 1 && removed.isEmpty())
-            return {joinedSentences({causes, ends}), joinedSentences({workloads(), costs()})};
+            return {joinedSentences({causes, ends}), joinedSentences({reason, workloads(), costs()})};
         const QString detail = joinedSentences({causes, gone});
-        return {ends, joinedSentences({detail.isEmpty() ? tr("Compared with %1.").arg(baselineName) : detail, costs()})};
+        return {ends, joinedSentences({detail.isEmpty() ? tr("Compared with %1.").arg(baselineName) : detail, reason, costs()})};
     }
 
     // Permanent losses come first, and the sentence about the time moves to the details.
@@ -289,6 +297,20 @@ private:
     double end_;  // s
 };
 
+// A factor of the panel "What if" is named as such; in the scenarios it shows only as a changed cluster or workload.
+QStringList changePhrases(const RunEntry& entry, const Run& baseline, const RunEntry* listedBaseline) {
+    QStringList phrases;
+    if (listedBaseline != nullptr && listedBaseline->model.file == entry.model.file) {
+        const WhatIf &now = entry.model.whatIf, &before = listedBaseline->model.whatIf;
+        const auto add = [&](const QString& form, double factor) {
+            if (factor != 1 && now.nodes == before.nodes) phrases << form.arg(toQString(formatNumber(factor, 3)));
+        };
+        add(RunHeadline::tr("%1 times the bandwidth"), now.bandwidthFactor / before.bandwidthFactor);
+        add(RunHeadline::tr("%1 times the task cost"), now.costFactor / before.costFactor);
+    }
+    return phrases.isEmpty() ? differencePhrases(*entry.run->scenario, *baseline.scenario) : phrases;
+}
+
 // Empty unless all of the runs state an accuracy and a cost.
 QString bestByAccuracyAndCost(const Comparison& comparison, const std::vector<const CompareSide*>& sides) {
     const auto accuracyOf = [](const CompareSide* side) { return systemFigureOf(*side->run, "accuracy"); };
@@ -329,7 +351,9 @@ Headline runHeadline(Studio& studio) {
     const RunEntry* listedBaseline = studio.runs().byRun(baseline);
     const QString baselineName =
         listedBaseline != nullptr ? listedBaseline->labelledCaption() : RunHeadline::tr("an earlier run");
-    return shown.ledByHarm(shown.against(RunHeadline(*baseline, *baselineDigest), baselineName));
+    return shown.ledByHarm(shown.against(RunHeadline(*baseline, *baselineDigest), baselineName,
+                                         changePhrases(*entry, *baseline, listedBaseline),
+                                         messageText(studio.part<ChangeExplainer>().reason().sentence)));
 }
 
 Headline comparisonHeadline(const Comparison& comparison) {

@@ -8,7 +8,7 @@ namespace loom {
 class Comparison;
 class Studio;
 
-// Describes the displayed run and its baseline from their digests, without reading a trace. The result changes with
+// Describes the displayed run and its baseline. The result changes with ChangeExplainer::found,
 // Studio::digestChanged, Studio::answersChanged, ViewState::runChanged and Engine::busyChanged.
 Headline runHeadline(Studio& studio);
 // Describes the runs that are shown side by side.

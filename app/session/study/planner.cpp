@@ -8,6 +8,7 @@
 #include "app/session/document/moved_path.h"
 #include "app/session/studio/studio.h"
 #include "app/session/study/plan_options.h"
+#include "app/session/study/planned_run.h"
 #include "app/session/study/variant.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
@@ -194,12 +195,13 @@ BackgroundStudy::Work Planner::findBasis() {
 }
 
 void Planner::watch(const PlanPoint& point, std::size_t night, const QString& title) {
-    opening_.start([this, basis = answer_->basis, of = file_, point, night, title](Progress&, const BackgroundJob::Post& post) {
+    opening_.start([this, basis = answer_->basis, of = file_, deadline = answer_->inputs.deadline, point, night, title](
+                       Progress&, const BackgroundJob::Post& post) {
         Result<ScenarioFile> file = scenarioOfRun(*basis, point, night);
         if (!file) return post([this, error = file.error()] { emit studio().failed(errorText(error)); });
         file->plan = of->plan;
-        post([this, of, title, made = std::make_shared<const ScenarioFile>(std::move(*file))] {
-            studio().showVariant(made, of, title);
+        post([this, of, title, deadline, made = std::make_shared<const ScenarioFile>(std::move(*file))] {
+            showPlannedRun(studio(), made, of, title, deadline);
         });
     });
 }

@@ -89,8 +89,9 @@ void DagView::arrange() {
                               : tr("Tasks");
     modeButton_->setText(shown + QStringLiteral(" ▾"));
     const QSize button = modeButton_->sizeHint().expandedTo({view_.gutterWidth() - 2 * kStripMargin, 0});
-    modeButton_->setGeometry({QPoint(kStripMargin - 2, kStripMargin), button});
-    backButton_->setGeometry(modeButton_->geometry().translated(0, button.height() + 4));
+    const bool isStrip = view_.isStrip(size());
+    modeButton_->setGeometry({QPoint(kStripMargin - 2, isStrip ? kStripMargin : height() - button.height() - 2), button});
+    backButton_->setGeometry(modeButton_->geometry().translated(isStrip ? QPoint(0, button.height() + 4) : QPoint(view_.gutterWidth(), 0)));
     modeButton_->setVisible(scene() != nullptr);
     backButton_->setVisible(view_.inDetail());
     setNotice(view_.notice());
@@ -299,7 +300,8 @@ void DagView::paintCanvas(QPainter& painter) {
     if (legend == 0) return;
     const QRect line(0, height() - legend, width(), legend);
     painter.fillRect(line, ground);
-    DagText::paintLegend(painter, now, line.adjusted(view_.gutterWidth(), 0, 0, -2), groups().tasksInCards() > 0);
+    const int buttons = view_.inDetail() && !view_.isStrip(size()) ? 2 : 1;
+    DagText::paintLegend(painter, now, line.adjusted(buttons * view_.gutterWidth(), 0, 0, -2), groups().tasksInCards() > 0);
 }
 
 void DagView::paintVector(QPainter& painter, const QRect& target) {

@@ -72,9 +72,12 @@ int GraphViewport::legendHeight(int height) const {
     return height >= 10 * widget_.fontMetrics().height() ? widget_.fontMetrics().height() + kStripMargin : 0;
 }
 
+bool GraphViewport::isStrip(QSize size) const { return legendHeight(size.height()) == 0 || size.width() > 3 * size.height(); }
+
 QRectF GraphViewport::areaIn(QSize size) const {
     return QRectF(QPointF(), size)
-        .adjusted(gutterWidth(), kStripMargin, -1.5 * kStripMargin, -kStripMargin - legendHeight(size.height()));
+        .adjusted(isStrip(size) ? gutterWidth() : 1.5 * kStripMargin, kStripMargin, -1.5 * kStripMargin,
+                  -kStripMargin - legendHeight(size.height()));
 }
 
 bool GraphViewport::namesFit(const QRectF& area) const {

@@ -55,6 +55,8 @@ public:
     [[nodiscard]] TaskId nextInLayer(TaskId task, int direction) const;
     [[nodiscard]] QString notice() const;
 
+    // In a strip the buttons stand in a gutter on the left, and otherwise beside the legend.
+    [[nodiscard]] bool isStrip(QSize size) const;
     [[nodiscard]] int gutterWidth() const;
     [[nodiscard]] int legendHeight(int height) const;
     [[nodiscard]] QRectF areaIn(QSize size) const;

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <utility>
 
 #include <QFontMetricsF>
 
 #include "app/views/canvas/box_painting.h"
+#include "app/views/canvas/paint_helpers.h"
 #include "app/views/dag/group_text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
@@ -31,7 +33,8 @@ std::uint32_t roundCount(std::uint32_t count) {
 class GroupPlacer {
 public:
     GroupPlacer(const Scenario& scenario, const Grouping& grouping, PlaceRange scope, const QRectF& area, const QFont& font)
-        : grouping_(grouping),
+        : graph_(*scenario.graph),
+          grouping_(grouping),
           text_(scenario, grouping),
           scope_(scope),
           area_(area),
@@ -39,7 +42,9 @@ public:
           detail_(detailFontOf(font)),
           line_(std::ceil(heading_.height())),
           firstGroup_(grouping.groupAt(scope.begin)),
-          groups_(grouping.groupAt(scope.end - 1) + 1 - firstGroup_) {}
+          groups_(grouping.groupAt(scope.end - 1) + 1 - firstGroup_) {
+        out_.font = font;
+    }
 
     GroupLayout place() {
         if (!placeEachGroup()) placeRegrouped();
@@ -106,12 +111,14 @@ private:
         }
     }
 
-    // Returns the boxes that got labels, smallest first.
+    // Returns the boxes that got labels, smallest first, and among equals those with the longer tasks.
     std::vector<GroupBox*> labelSmallBoxes() {
         std::vector<GroupBox*> boxes;
         boxes.reserve(out_.boxes.size());
         for (GroupBox& box : out_.boxes) boxes.push_back(&box);
-        stableSort(boxes, {}, [](const GroupBox* box) { return box->range.size(); });
+        stableSort(boxes, {}, [this](const GroupBox* box) {
+            return std::pair(box->range.size(), -graph_.work(grouping_.order[box->range.begin]));
+        });
         std::uint32_t chips = 0;
         for (GroupBox* box : boxes) {
             chips += box->range.size();
@@ -163,7 +170,7 @@ private:
         return width;
     }
 
-    // One row of boxes, with four rows of chips, or more if the width needs it. That leaves room for wide bands.
+    // One row of boxes, with as many rows of chips as fit. That leaves room for wide bands.
     bool placeBlocks(bool oneLine) {
         out_.oneLineHeadings = oneLine;
         const auto fitsWidth = [this](std::uint32_t rows) {
@@ -174,10 +181,17 @@ private:
         const auto most = static_cast<std::uint32_t>(
             std::max(1.0, (room - headingHeight() + GroupBox::kChipGap) / (line_ + 10 + GroupBox::kChipGap)));
         if (!fitsWidth(most)) return false;
-        for (std::uint32_t rows = std::min(4U, most); !fitsWidth(rows);) ++rows;
-        double height = 0;
-        for (const GroupBox& box : out_.boxes) height = std::max(height, box.frame.height());
-        placeRow(0, out_.boxes.size(), 0, area_.top() + std::max(0.0, room - height) / 2, kWidestCard);
+        const auto tallest = [this] {
+            double height = 0;
+            for (const GroupBox& box : out_.boxes) height = std::max(height, box.frame.height());
+            return height;
+        };
+        const double stretch = std::clamp(room / tallest(), 1.0, 1.5);
+        for (GroupBox& box : out_.boxes) {
+            box.chip.setHeight(std::floor(box.chip.height() * stretch));
+            sizeBox(box, most);
+        }
+        placeRow(0, out_.boxes.size(), 0, area_.top() + std::max(0.0, room - tallest()) / 2, kWidestCard);
         return true;
     }
 
@@ -215,7 +229,7 @@ private:
         for (std::size_t index = begin; index < end; ++index) {
             GroupBox& box = out_.boxes[index];
             const double gap = gapAfter(index), moreGap = std::clamp(kWidestGroupGap - gap, 0.0, share * 0.6);
-            const double limit = box.isCard() ? widestCard - box.frame.width() : 8.0 * box.columns;
+            const double limit = box.isCard() ? widestCard - box.frame.width() : 3 * line_ * box.columns;
             box.row = row;
             box.frame = {std::floor(x), std::floor(top), std::floor(box.frame.width() + std::clamp(limit, 0.0, share - moreGap)),
                          box.frame.height()};
@@ -266,6 +280,7 @@ private:
         out_.linksLeftOut = ranges::erase_if(out_.links, [](const GroupLink& link) { return link.shape.isEmpty(); });
     }
 
+    const TaskGraph& graph_;
     const Grouping& grouping_;
     GroupText text_;
     PlaceRange scope_;
@@ -303,6 +318,11 @@ std::size_t GroupLayout::tasksInCards() const {
 
 GroupLayout layOutGroups(const Scenario& scenario, const Grouping& grouping, PlaceRange scope, const QRectF& area,
                          const QFont& font) {
+    const double line = QFontMetricsF(font).height();
+    if (const double scale = std::min({area.width() / (32 * line), area.height() / (16 * line), 1.6}); scale > 1.1) {
+        GroupLayout large = GroupPlacer(scenario, grouping, scope, area, resizedFont(font, scale)).place();
+        if (large.tasksInCards() == 0) return large;
+    }
     return GroupPlacer(scenario, grouping, scope, area, font).place();
 }
 

@@ -41,6 +41,7 @@ struct GroupLink {
 struct GroupLayout {
     std::vector<GroupBox> boxes;  // ascending by range
     std::vector<GroupLink> links;
+    QFont font;  // in a large area it is larger than the one that was asked for
     std::size_t linksLeftOut = 0;
     bool oneLineHeadings = false;
     bool regrouped = false;  // groups were joined or split to fit

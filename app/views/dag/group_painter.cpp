@@ -158,7 +158,7 @@ void paintRecoveryInGroups(QPainter& painter, const GraphFrame& frame, const Gro
 void paintGroups(QPainter& painter, const GraphFrame& frame, const DagScene& scene, const Grouping& grouping,
                  const GroupLayout& layout, int currentBox) {
     const ThemeColors& colors = Theme::instance().colors();
-    const GroupFonts fonts{headingFontOf(frame.font), detailFontOf(frame.font)};
+    const GroupFonts fonts{headingFontOf(layout.font), detailFontOf(layout.font)};
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(fonts.detail);
     // Lines end at a block, not at one of its chips, so blocks get a background if there are lines.

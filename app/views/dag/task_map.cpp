@@ -22,7 +22,7 @@ namespace loom {
 
 namespace {
 
-constexpr double kLargestMapFit = 1.7, kLargestMapScale = 10;
+constexpr double kLargestMapFit = 2.4, kLargestMapScale = 10;
 constexpr double kPieceNameHeight = 18;  // pixels above the frames of workloads and additions
 
 constexpr std::size_t kMaxEmphasised = 400;

@@ -206,13 +206,16 @@ void TimePainter::paintEnds() {
     painter_.setPen(QPen(colors_.ghost, 2, Qt::DashLine, Qt::FlatCap));
     if (layout_.shows(ends.thin)) painter_.drawLine(QPointF(thin, top), QPointF(thin, bottom));
     if (layout_.shows(ends.main)) painter_.fillRect(QRectF(main - 1, top, 2, bottom - top), colors_.text);
+    if (!scene_.differenceLabel.isEmpty()) {
+        const QColor& ink = ends.main > ends.thin ? colors_.warning : colors_.accent;
+        const double y = std::round(scene_.differenceLabel.center().y());
+        painter_.fillRect(QRectF(std::min(thin, main) + 3, y - 1, std::max(0.0, std::abs(main - thin) - 6), 2), ink);
+        paintPlate(scene_.differenceLabel, ends.difference, ink);
+    }
+    // In a low canvas the labels lie on these lines.
+    for (const QRectF& label : {scene_.thinEndLabel, scene_.mainEndLabel}) painter_.fillRect(label, colors_.panel);
     paintText(scene_.thinEndLabel, ends.thinText, colors_.mutedText, layout_.font);
     paintText(scene_.mainEndLabel, ends.mainText, colors_.text, layout_.boldFont);
-    if (scene_.differenceLabel.isEmpty()) return;
-    const QColor& ink = ends.main > ends.thin ? colors_.warning : colors_.accent;
-    const double y = std::round(scene_.differenceLabel.center().y());
-    painter_.fillRect(QRectF(std::min(thin, main) + 3, y - 1, std::max(0.0, std::abs(main - thin) - 6), 2), ink);
-    paintPlate(scene_.differenceLabel, ends.difference, ink);
 }
 
 void TimePainter::paintCallout(const TimeScene::PlacedCallout& placed) {

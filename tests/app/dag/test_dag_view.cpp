@@ -322,6 +322,7 @@ void hoverIsShared() {
     void tasksAreNotThereUntilTheyAreAdded() {
         test::ShapedWindow window;
         QVERIFY(window.open(kGrowing));
+        window.showView("timeline");
         window.showView("summary");
         QVERIFY(window.line("+ more: at 6 s, 2 task(s)") != nullptr);
         auto* dag = window.findChild<DagView*>();

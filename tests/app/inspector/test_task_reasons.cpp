@@ -161,9 +161,9 @@ private slots:
         QCOMPARE(studio_->view().run(), crashed);
         studio_->faults().removeCrash(0);
         QCOMPARE(studio_->view().run(), ghost);
-        QCOMPARE(runHeadline(*studio_).detail, "Only in the baseline: n2 crashed at 20 s.");
+        QVERIFY(runHeadline(*studio_).detail.startsWith("Only in the baseline: n2 crashed at 20 s. The main reason is that "));
         studio_->display().compareWith(-1);
-        QCOMPARE(headline(), "fifo finishes 40 tasks on 8 nodes in 45.5 s. The cores are 55 % busy.");
+        QCOMPARE(headline(), "A node crash: 40 tasks on 8 nodes, done in 45.5 s.");
     }
 
     void aNodeThatIsDownCannotFailAgain() {

@@ -173,6 +173,7 @@ private slots:
     }
 
     void anotherNetworkRunsAgain() {
+        window_->showView("network");
         const RunPtr first = view().run();
         auto* combo = child<QComboBox>("networkCombo");
         combo->setFocus();
@@ -263,6 +264,7 @@ private slots:
     }
 
     void aSelectedTaskIsExplained() {
+        window_->showView("inspector");
         pauseAt(view().end().seconds() / 2);
         view().select(TaskId(5));
         QTRY_VERIFY(child<QAbstractButton>("whyCompared")->isVisible() && !studio().display().explaining());

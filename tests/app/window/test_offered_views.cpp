@@ -61,8 +61,8 @@ private slots:
         const QString pair = "'platform': 'star[nodes=4]', 'workload': 'chain[tasks=2]'";
         QTest::newRow("task graph") << "'platform': 'star[nodes=4]', 'workload': 'cholesky[tiles=3]'"
                                     << "Schedule, Network, Side by side, Overview"
-                                    << "timeline"
-                                    << "graph charts tables";
+                                    << "timeline graph cluster throughput"
+                                    << "charts tables";
         QTest::newRow("job log") << "'platform': 'star[nodes=2]', 'scheduler': 'easy-count', 'workload': {'tasks': ["
                                     "{'id': 'a', 'work': 1e9, 'user': 'ann'}, {'id': 'b', 'work': 1e9, 'user': 'bo'}]}"
                                  << "Schedule, Side by side, Overview"
@@ -106,8 +106,8 @@ private slots:
                                        ", 'failures': {'crashes': [{'node': 'n3', 'at': 0.1}]}, 'monitoring': {'rules': "
                                        "[{'name': 'Down', 'when': 'up == 0'}]}"
                                 << "Schedule, Network, Side by side, Overview"
-                                << "timeline"
-                                << "graph charts costs alerts tables";
+                                << "timeline graph cluster throughput"
+                                << "charts costs alerts tables";
     }
     void eachKindOfRunHasItsOwnViews() {
         QFETCH(QString, keys);

@@ -1,12 +1,15 @@
-// The scene Overview at 1280x720, by mouse: what a new user does first.
+// The scene Overview at 1280x720: what a new user does first.
 #include <QLabel>
 
 #include "app/features/overview/real_run_panel.h"
 #include "app/features/overview/throughput_chart.h"
-#include "app/frame/controls.h"
-#include "app/picture/failure_history.h"
 #include "app/session/document/examples.h"
+#include "app/session/study/planned_run.h"
+#include "app/style/theme.h"
 #include "app/views/answers/image_wall.h"
+#include "app/views/dag/dag_view.h"
+#include "app/views/timecanvas/time_canvas.h"
+#include "app/views/whatif/slider_model.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
 
@@ -19,23 +22,21 @@ class TestOverview : public test::OpeningTest {
     Canvas* throughput() { return qobject_cast<Canvas*>(window_->page().view("throughput")); }
     Canvas* measured() { return window_->page().view("real-run")->findChild<ThroughputChart*>(); }
     const Scenario& shown() { return *studio().view().run()->scenario; }
-    bool clickAndWait(const char* name) {
-        // A scene that has just opened is laid out in the next round of events.
-        if (!QTest::qWaitFor([&] { return !child<QPushButton>(name)->visibleRegion().isEmpty(); })) return false;
-        click(name);
+    QString detail() { return window_->page().sentence().detail; }
+    bool triggerAndWait(const char* name) {
+        child<QAction>(name)->trigger();
         return waitForRun() && QTest::qWaitFor([&] { return !studio().real().running(); }, 60'000);
     }
-    bool adoptWithOverview(const char* workload) {
+    bool adoptWorkload(const char* workload) {
         ScenarioFile file = *test::plainScenario();
         file.workload = parseSpec(workload).value();
         studio().adopt(std::make_shared<const ScenarioFile>(file), {});
-        if (!waitForRun()) return false;
-        window_->showView("overview");
-        return true;
+        return waitForRun();
     }
 
 private slots:
     void init() {
+        QVERIFY(installLanguage("en"));
         QVERIFY(show());
         window_->resize(1280, 720);
         studio().adopt(readCompiledIn(exampleFiles().filter("/02-image-recognition/").first()), {});
@@ -45,7 +46,7 @@ private slots:
     void cleanup() { closeWindow(); }
 
     void theCurveGrowsBesideGraphAndTimeline() {
-        QTRY_COMPARE(inSight(), "timeline graph throughput overview real-run");
+        QTRY_COMPARE(inSight(), "timeline graph cluster throughput");
         studio().view().setCursor(Time::zero());
         QCOMPARE(throughput()->summary(), "Throughput (images per second): 0");
         // Each of four nodes recognises 20 images in 3.64 s.
@@ -55,12 +56,12 @@ private slots:
         QCOMPARE(inSight(), "timeline");
         click("fold/graph");
         window_->showView("overview");
-        QCOMPARE(inSight(), "timeline graph throughput overview real-run");
+        QCOMPARE(inSight(), "timeline graph cluster throughput");
         QVERIFY(!child<QPushButton>("fold/graph")->isVisible());
     }
 
     void oneClickRecognisesTheDigits() {
-        QVERIFY(!measured()->isVisible() && clickAndWait("runOnThreads"));
+        QVERIFY(!measured()->isVisible() && triggerAndWait("runOnThreads"));
         const auto* digits = child<ImageWall>("recognisedImages");
         QTRY_COMPARE(digits->summary(), "238 right, 2 wrong");
         QVERIFY(digits->isVisible() && measured()->isVisible());
@@ -73,43 +74,105 @@ private slots:
         QCOMPARE(RealRunPanel::statusOf(&answer), "");
         answer.job.answers->offCore = answer.job.answers->real->work / 2;
         QVERIFY(RealRunPanel::statusOf(&answer).startsWith("The threads waited for a core 50"));
-        QVERIFY(clickAndWait("moreNodes") && !measured()->isVisible());
+        QVERIFY(child<QLabel>("realRunNote")->isVisible());
+        QCOMPARE(measured()->twinColumns().last().title, "This computer, simulated");
+        QVERIFY(triggerAndWait("addNode"));
+        QCOMPARE(inSight(), "timeline graph cluster throughput");
     }
 
-    void oneClickMakesEachChange() {
-        QVERIFY(clickAndWait("moreNodes"));
+    void eachChangeGetsItsReason() {
+        QCOMPARE(window_->page().sentence().text, "Image recognition: 41 tasks on 4 nodes, done in 11.3 s.");
+        QVERIFY(detail().contains("240 images") && triggerAndWait("addNode"));
         QCOMPARE(shown().platform->totalCores(), 5u);
         QCOMPARE(throughput()->twinColumns().last().title, "Baseline");
-        const auto* schedulers = child<Segments>("quickSchedulers");
-        QTest::mouseClick(schedulers->button(2), Qt::LeftButton);
-        QVERIFY(waitForRun());
-        QVERIFY(shown().file.scheduler.name == "round-robin");
-        studio().playback().toEnd();
-        QVERIFY(clickAndWait("crashBusyNode"));
-        QCOMPARE(shown().file.failures.crashes.size(), 1u);
-        studio().playback().toEnd();
-        QVERIFY(studio().view().run()->complete() && !studio().view().failures().redos().empty());
-        QCOMPARE(document().undoStack().count(), 3);
-        studio().tryScheduler("work-stealing");
-        QCOMPARE(schedulers->current(), -1);
+        QCOMPARE(detail(), "The main reason is that the 20 “infer” tasks take 4 rounds instead of 5.");
+        QVERIFY(triggerAndWait("addNode") && triggerAndWait("whyColumn"));
+        QVERIFY2(detail().contains("still take 4 rounds"), qPrintable(detail()));
+        QCOMPARE(child<QLabel>("changeReason")->text(), detail());
+        QVERIFY(child<QPushButton>("reasonLesson")->isVisible() && throughput()->isVisible());
+        QCOMPARE(document().undoStack().count(), 2);
+        QTRY_VERIFY(!child<QPushButton>("reasonLesson")->visibleRegion().isEmpty());
+        click("reasonLesson");
+        QTRY_VERIFY(window_->inLesson());
     }
 
-    void theLastNodeIsKept() {
-        for (int nodes = 4; nodes > 1; --nodes) QVERIFY(clickAndWait("fewerNodes"));
-        QVERIFY(!child<QPushButton>("fewerNodes")->isEnabled());
-        const QSignalSpy notices(&studio(), &Studio::notice);
-        QVERIFY(clickAndWait("crashBusyNode"));
-        QCOMPARE(notices.size(), 1);
-        QVERIFY(shown().file.failures.crashes.empty());
+    void aLargeRunGetsItsReasonLaterAndNoOverview() {
+        QVERIFY(adoptWorkload("chain[tasks=2000]"));
+        QCOMPARE(inSight(), "timeline");
+        studio().edit(withSliderAt(document(), "cost", 2), "cost", -1);
+        QTRY_COMPARE(detail(), "The main reason is that every task takes 2 times as long.");
+        QVERIFY(window_->page().sentence().text.startsWith("With 2 times the task cost."));
+    }
+
+    void theLastNodeIsKeptAndManyKeepTheScene() {
+        for (int nodes = 4; nodes > 1; --nodes) QVERIFY(triggerAndWait("removeNode"));
+        QVERIFY(!child<QAction>("removeNode")->isEnabled() && child<QAction>("addNode")->isEnabled());
+        studio().edit(withSliderAt(document(), "nodes", 16), "nodes", -1);
+        QVERIFY(waitForRun() && triggerAndWait("addNode") && throughput()->isVisible());
+        QCOMPARE(shown().platform->totalCores(), 17u);
+        studio().adopt(readCompiledIn(exampleFiles().first()), {});  // its tasks have a time for each node
+        QVERIFY(waitForRun() && triggerAndWait("addNode"));
+        QCOMPARE(shown().platform->totalCores(), 4u);
+        studio().adopt(readCompiledIn(exampleFiles().filter("/44-two-clouds/").first()), {});
+        QVERIFY(!child<QAction>("addNode")->isEnabled());
+    }
+
+    void theViewsFillTheWindowAndAPanelLeavesTheTimelineItsRoom() {
+        auto* graph = child<DagView>("dagView");
+        for (const QSize size : {QSize(2560, 1440), QSize(1280, 720)}) {
+            window_->resize(size);
+            QTRY_VERIFY(std::abs(window_->page().view("cluster")->width() - 0.6 * size.width()) < 40);
+            window_->finishRendering();
+            QPolygonF tasks;
+            for (std::size_t task = 0; task < shown().graph->taskCount(); ++task) tasks << graph->taskPosition(TaskId(task));
+            QVERIFY(tasks.boundingRect().width() > 0.6 * graph->width() && tasks.boundingRect().height() > 0.4 * graph->height());
+        }
+        click("fold/log");
+        QTRY_COMPARE(inSight(), "timeline throughput log");
+        QTRY_VERIFY(window_->page().view("timeline")->height() > 280);
+        window_->showView("cluster");
+        QCOMPARE(inSight(), "timeline graph cluster throughput");
+    }
+
+    void noLineCrossesTheLabelOfTheEnd() {
+        studio().tryScheduler("round-robin");
+        QVERIFY(waitForRun());
+        window_->finishRendering();
+        auto* canvas = window_->page().view("timeline")->findChild<TimeCanvas*>();
+        const QImage image = canvas->grab().toImage();
+        const QRect label = canvas->scene().mainEndLabel.toRect();
+        QVERIFY(!label.isEmpty());
+        for (int x = label.left() + 1; x < label.right(); ++x)
+            for (int y = label.top(); y < label.bottom(); ++y)
+                QVERIFY(image.pixelColor(x, y) != Theme::instance().colors().warning);
+    }
+
+    void seedAndEventsAreBehindAClick() {
+        const auto* status = child<QLabel>("statusText");
+        QTRY_VERIFY(status->text().contains("scheduler fifo (") && !status->text().contains("seed"));
+        click("statusDetails");
+        studio().playback().toStart();
+        QTRY_VERIFY(status->text().contains("random seed 1") && status->text().contains("events per second"));
+    }
+
+    void aPlannedRunHasItsDeadlineAndItsOwnBaseline() {
+        auto night = std::make_shared<ScenarioFile>(*test::plainScenario());
+        night->failures.random.push_back({"*", 100, 1});
+        showPlannedRun(studio(), night, studio().original(), "a bad night", 0.001);
+        QVERIFY(waitForRun() && studio().view().ghost());
+        const ScenarioFile& baseline = studio().view().ghost()->scenario->file;
+        QVERIFY(baseline.platform == night->platform && baseline.failures.empty());
+        QVERIFY(studio().view().bookmarks() == std::vector<Bookmark>({{Time::fromSeconds(0.001), "deadline"}}));
+        QVERIFY(child<QLabel>("messageText")->text().startsWith("This run misses the deadline by"));
     }
 
     void anyTaskGraphRunsOrSaysWhyNot() {
-        QVERIFY(adoptWithOverview("chain[tasks=2,work=1e7]") && clickAndWait("runOnThreads"));
+        QVERIFY(adoptWorkload("chain[tasks=2,work=1e7]") && triggerAndWait("runOnThreads"));
         QVERIFY(measured()->isVisible() && measured()->summary().startsWith("Tasks per second"));
         QVERIFY(!child<ImageWall>("recognisedImages")->isVisible());
-        QVERIFY(adoptWithOverview("chain[tasks=2,work=1e12]") && clickAndWait("runOnThreads"));
+        QVERIFY(adoptWorkload("chain[tasks=2,work=1e12]") && triggerAndWait("runOnThreads"));
         QVERIFY(child<QLabel>("realRunStatus")->text().startsWith("This job would take about"));
-        QVERIFY(clickAndWait("openAnswers"));
+        click("openAnswers");
         QVERIFY(window_->page().view("answer-bars") != nullptr);
     }
 };

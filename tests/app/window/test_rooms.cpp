@@ -46,6 +46,7 @@ private slots:
 
     void oneFoldIsOpenAndASecondClickClosesIt() {
         QVERIFY(show());
+        window_->showView("timeline");
         const QStringList first{"timeline", "graph", "cluster", "inspector"};
         QCOMPARE(inSight(), first);
         click("fold/charts");
