@@ -99,7 +99,7 @@ QStringList StatusLine::facts() const {
     if (!subject_.isEmpty()) return {subject_};
     const Document& document = studio_->document();
     if (document.empty()) return {studio_->engine().busy() ? tr("Loading …") : tr("Ready")};
-    const QString origin = studio_->cameOfARun() ? tr("saved run") : tr("example");
+    const QString origin = studio_->cameOfARun() ? tr("saved run") : tr("unchanged");
     QStringList parts{document.title()};
     const bool scriptUnsaved = studio_->script().modified() || studio_->programScript().modified();
     if (document.modified())

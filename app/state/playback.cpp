@@ -4,7 +4,7 @@
 #include <array>
 #include <cmath>
 
-#include "app/picture/pace.h"
+#include "app/common/picture/pace.h"
 #include "app/style/theme.h"
 #include "app/text/job_traits.h"
 #include "core/base/ranges.h"

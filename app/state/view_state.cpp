@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "app/picture/failure_history.h"
-#include "app/picture/pace.h"
+#include "app/common/picture/failure_history.h"
+#include "app/common/picture/pace.h"
 #include "core/base/stable_sort.h"
 #include "core/domains/programs/program.h"
 

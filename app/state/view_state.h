@@ -8,7 +8,7 @@
 
 #include <QObject>
 
-#include "app/picture/selection.h"
+#include "app/common/picture/selection.h"
 #include "app/state/catch_up.h"
 #include "core/results/trace/replay.h"
 #include "core/results/trace/run.h"

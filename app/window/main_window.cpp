@@ -14,6 +14,7 @@
 #include "app/style/icons.h"
 #include "app/style/input_guard.h"
 #include "app/views/canvas/task_groups.h"
+#include "app/views/cluster/cluster_view.h"
 #include "app/window/window_menus.h"
 
 namespace loom {
@@ -100,6 +101,7 @@ void MainWindow::connectStudio() {
 }
 
 void MainWindow::connectPage(Page* added) {
+    if (auto* cluster = qobject_cast<ClusterView*>(added->view("cluster"))) cluster->setAddNodeAction(findChild<QAction*>("addNode"));
     connect(added, &Page::viewRequested, this, &MainWindow::showView);
     connect(added, &Page::commandRequested, this, &MainWindow::runCommand);
     connect(added, &Page::openRequested, this, &MainWindow::openPaths);

@@ -9,17 +9,17 @@
 #include <QFileInfo>
 #include <QTimer>
 
+#include "app/common/picture/pace.h"
 #include "app/frame/feature.h"
 #include "app/pages/watch/scenes.h"
-#include "app/picture/pace.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
 #include "app/session/study/tournament_study.h"
+#include "app/text/text.h"
 #include "app/views/export/export_jobs.h"
 #include "app/views/export/export_widget.h"
 #include "app/views/export/record_figure.h"
 #include "app/window/main_window.h"
-#include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 

@@ -247,6 +247,12 @@ enum class GraphSharing : std::uint8_t { fair, order };
 
 struct OwnSchedulers;
 
+// Whether the user wrote a value that is also its default. The canonical text does not tell, so scenarios never differ by it.
+struct StatedDefault {
+    bool isStated = false;
+    friend bool operator==(StatedDefault, StatedDefault) { return true; }
+};
+
 // What stands in a scenario file. Every member has the default that an absent key means.
 struct ScenarioFile {
     std::string name;
@@ -257,7 +263,7 @@ struct ScenarioFile {
     Spec scheduler{"heft", {}};
     std::optional<Spec> system;  // systemRegistry(): it runs the workload, in place of `scheduler`
     Spec network{"unshared", {}};
-    bool statesUnshared = false;  // the user chose the unshared network, so it stays on a platform that shares its links by default
+    StatedDefault unshared;  // if stated, it stays on a platform that shares its links by default
     Spec compute{"slots", {}};
     WorkloadSource workload = Spec{"chain", {}};
     PlatformSource platform = Spec{"star", {{"nodes", "4"}}};

@@ -1,6 +1,5 @@
 #include <filesystem>
 #include <system_error>
-#include <tuple>
 #include <utility>
 
 #include "core/base/file.h"
@@ -89,26 +88,8 @@ Status saveScenarioFile(const ScenarioFile& file, const std::string& path) {
     return writeFileAtomically(path, formatScenario(saved));
 }
 
-namespace {
-
-// All but statesUnshared, which the text of a scenario does not keep. A new member fails to compile until it is listed.
-auto comparedMembersOf(const ScenarioFile& file) {
-    const auto& [name, description, question, translations, seed, scheduler, system, network, statesUnshared, compute, workload,
-                platform, deployment, additions, workloads, sharing, schedulerHost, batch, secondAttempts, programs, begins,
-                anonymise, until, failures, search, retry, information, viewDelay, fetchAhead, disks, edgeDevices, real,
-                autoscaling, billing, copies, checksums, shedding, giveUp, detection, savePoints, lineage, storage, privacy,
-                monitoring, yourAnswers, plan, baseFolder, ownSchedulers, modelRevision] = file;
-    return std::tie(name, description, question, translations, seed, scheduler, system, network, compute, workload, platform,
-                deployment, additions, workloads, sharing, schedulerHost, batch, secondAttempts, programs, begins, anonymise,
-                until, failures, search, retry, information, viewDelay, fetchAhead, disks, edgeDevices, real, autoscaling,
-                billing, copies, checksums, shedding, giveUp, detection, savePoints, lineage, storage, privacy, monitoring,
-                yourAnswers, plan, baseFolder, ownSchedulers, modelRevision);
-}
-
-}  // namespace
-
 LOOM_DEFINE_SPECIAL_MEMBERS(ScenarioFile);
-bool ScenarioFile::operator==(const ScenarioFile& other) const { return comparedMembersOf(*this) == comparedMembersOf(other); }
+bool ScenarioFile::operator==(const ScenarioFile& other) const = default;
 
 LOOM_DEFINE_SPECIAL_MEMBERS(FailurePlan);
 bool FailurePlan::operator==(const FailurePlan& other) const = default;

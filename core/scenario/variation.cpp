@@ -157,7 +157,7 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
     file->baseFolder = base_.baseFolder;
     file->modelRevision = base_.modelRevision;
     keepOwnCode(base_, *file);
-    if (json.contains("network") && (base_.statesUnshared || concerns(settings, "network"))) useNetwork(*file, file->network);
+    if (json.contains("network") && (base_.unshared.isStated || concerns(settings, "network"))) useNetwork(*file, file->network);
     if (ranges::count(settings, "programs", &Setting::path) == 0) dropReplacedSources(*file, base_);
     if (!whole) {
         file->workload = base_.workload;

@@ -563,27 +563,6 @@
 <context>
     <name>TroubleText</name>
     <message numerus="yes">
-        <source>%Ln block(s) lost</source>
-        <translation>
-            <numerusform>%Ln block lost</numerusform>
-            <numerusform>%Ln blocks lost</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln block(s) out of reach</source>
-        <translation>
-            <numerusform>%Ln block out of reach</numerusform>
-            <numerusform>%Ln blocks out of reach</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln block(s) under-replicated</source>
-        <translation>
-            <numerusform>%Ln block under-replicated</numerusform>
-            <numerusform>%Ln blocks under-replicated</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln block(s)</source>
         <translation>
             <numerusform>%Ln block</numerusform>
@@ -666,6 +645,16 @@
         <translation>
             <numerusform>every node reaches every other; the longest route has %n link, %1</numerusform>
             <numerusform>every node reaches every other; the longest route has %n links, %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>loom::ClusterView</name>
+    <message numerus="yes">
+        <source>%n flow(s)</source>
+        <translation>
+            <numerusform>%n flow</numerusform>
+            <numerusform>%n flows</numerusform>
         </translation>
     </message>
 </context>
@@ -924,22 +913,22 @@
     </message>
 </context>
 <context>
+    <name>loom::Studio</name>
+    <message numerus="yes">
+        <source>%n message(s) to %1 dropped</source>
+        <translation>
+            <numerusform>%n message to %1 dropped</numerusform>
+            <numerusform>%n messages to %1 dropped</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>loom::TablesPanel</name>
     <message numerus="yes">
         <source>%n row(s)</source>
         <translation>
             <numerusform>%n row</numerusform>
             <numerusform>%n rows</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>loom::TopologyView</name>
-    <message numerus="yes">
-        <source>%n flow(s)</source>
-        <translation>
-            <numerusform>%n flow</numerusform>
-            <numerusform>%n flows</numerusform>
         </translation>
     </message>
 </context>

@@ -1624,25 +1624,6 @@
     </message>
 </context>
 <context>
-    <name>FailureOverlay</name>
-    <message>
-        <source>↻ tasks</source>
-        <translation>↻ 任务</translation>
-    </message>
-    <message>
-        <source>▤ blocks</source>
-        <translation>▤ 数据块</translation>
-    </message>
-    <message>
-        <source>recovered</source>
-        <translation>重新生成</translation>
-    </message>
-    <message>
-        <source>showing the latest %1 recoveries</source>
-        <translation>只画出最新的 %1 个恢复箭头</translation>
-    </message>
-</context>
-<context>
     <name>FailureWords</name>
     <message>
         <source>%1 fails every %2 on average, back after %3</source>
@@ -2336,6 +2317,10 @@
     <message>
         <source>In the script editor</source>
         <translation>在脚本编辑器中</translation>
+    </message>
+    <message>
+        <source>Next link of the cluster, break, repair</source>
+        <translation>集群的下一条链路、注入故障、修复</translation>
     </message>
 </context>
 <context>
@@ -4829,45 +4814,6 @@
     </message>
 </context>
 <context>
-    <name>RegionPainter</name>
-    <message>
-        <source>%1 against the rules</source>
-        <translation>%1 违反规则</translation>
-    </message>
-    <message>
-        <source>%1 restricted</source>
-        <translation>%1 受限</translation>
-    </message>
-    <message>
-        <source>%L1 of %L2 busy</source>
-        <translation>%L2 个中 %L1 个忙碌</translation>
-    </message>
-    <message>
-        <source>Between sites so far: %1.</source>
-        <translation>站点之间已传输：%1。</translation>
-    </message>
-    <message>
-        <source>This run has no records of its transfers.</source>
-        <translation>这次运行没有记录传输。</translation>
-    </message>
-    <message>
-        <source>A device with a bold outline has been handed over from another site.</source>
-        <translation>粗边框的设备是从其他站点切换过来的。</translation>
-    </message>
-    <message>
-        <source>A lock marks restricted data. Where it is struck out, some data may not go.</source>
-        <translation>锁表示受限数据；锁被划掉的站点不得接收某些数据。</translation>
-    </message>
-    <message>
-        <source>Batteries show their charge, and other nodes their busy cores.</source>
-        <translation>电池显示电量，其他节点显示忙碌的核心。</translation>
-    </message>
-    <message>
-        <source>Nodes show their busy cores; dotted ones are off.</source>
-        <translation>节点显示忙碌的核心；虚线表示已关闭。</translation>
-    </message>
-</context>
-<context>
     <name>RemedyList</name>
     <message>
         <source>saves it</source>
@@ -5361,6 +5307,18 @@
     <message>
         <source>Deadlines missed: %1 instead of %2.</source>
         <translation>错过 %1 个截止时间，原为 %2 个。</translation>
+    </message>
+    <message>
+        <source>%1: %2 on %3, done in %4.</source>
+        <translation>%1：%2在 %3上用 %4 完成。</translation>
+    </message>
+    <message>
+        <source>%1 times the bandwidth</source>
+        <translation>%1 倍的带宽</translation>
+    </message>
+    <message>
+        <source>%1 times the task cost</source>
+        <translation>%1 倍的任务开销</translation>
     </message>
 </context>
 <context>
@@ -7162,6 +7120,13 @@
     </message>
 </context>
 <context>
+    <name>StreamTraits</name>
+    <message>
+        <source>The system %1 runs these operators. Change them by their parameters or as text.</source>
+        <translation>这些算子由系统 %1 运行。请通过参数或文本修改它们。</translation>
+    </message>
+</context>
+<context>
     <name>StudyForm</name>
     <message>
         <source>Open…</source>
@@ -7599,6 +7564,10 @@
         <extracomment>A format of QDate: the month, then the year.</extracomment>
         <translation>yyyy&apos;年&apos;M&apos;月&apos;</translation>
     </message>
+    <message>
+        <source>day %1, %2</source>
+        <translation>第 %1 天 %2</translation>
+    </message>
 </context>
 <context>
     <name>TournamentText</name>
@@ -7893,72 +7862,6 @@
 </context>
 <context>
     <name>TroubleText</name>
-    <message>
-        <source>paused</source>
-        <translation>暂停</translation>
-    </message>
-    <message>
-        <source>wrongly suspected</source>
-        <translation>被误判为故障</translation>
-    </message>
-    <message>
-        <source>cut off</source>
-        <translation>被隔离</translation>
-    </message>
-    <message>
-        <source>disk failed</source>
-        <translation>磁盘故障</translation>
-    </message>
-    <message>
-        <source>link cut</source>
-        <translation>链路中断</translation>
-    </message>
-    <message>
-        <source>name server down</source>
-        <translation>NameNode 宕机</translation>
-    </message>
-    <message>
-        <source>circuit breaker open</source>
-        <translation>熔断器断开</translation>
-    </message>
-    <message>
-        <source>data lost</source>
-        <translation>数据丢失</translation>
-    </message>
-    <message>
-        <source>task dropped</source>
-        <translation>任务被丢弃</translation>
-    </message>
-    <message>
-        <source>wrong result</source>
-        <translation>结果错误</translation>
-    </message>
-    <message>
-        <source>alert pending</source>
-        <translation>告警待触发</translation>
-    </message>
-    <message>
-        <source>alert firing</source>
-        <translation>告警触发中</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln block(s) lost</source>
-        <translation>
-            <numerusform>%Ln 个数据块丢失</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln block(s) out of reach</source>
-        <translation>
-            <numerusform>%Ln 个数据块无法访问</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln block(s) under-replicated</source>
-        <translation>
-            <numerusform>%Ln 个数据块副本不足</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%Ln block(s)</source>
         <translation>
@@ -7968,14 +7871,6 @@
     <message>
         <source>it is the name server</source>
         <translation>它是 NameNode</translation>
-    </message>
-    <message>
-        <source>not detected yet</source>
-        <translation>尚未发现</translation>
-    </message>
-    <message>
-        <source>no under-replicated blocks</source>
-        <translation>没有副本不足的块</translation>
     </message>
     <message>
         <source>the name server has not missed its heartbeats yet</source>
@@ -10034,17 +9929,6 @@ Click for the other formulas.</source>
     </message>
 </context>
 <context>
-    <name>loom::ClusterPainter</name>
-    <message>
-        <source>switch</source>
-        <translation>交换机</translation>
-    </message>
-    <message>
-        <source>no rack</source>
-        <translation>无机架</translation>
-    </message>
-</context>
-<context>
     <name>loom::ClusterView</name>
     <message>
         <source>Cluster</source>
@@ -10053,30 +9937,6 @@ Click for the other formulas.</source>
     <message>
         <source>The nodes by rack with their load, queue and transfers at the cursor&apos;s time</source>
         <translation>按机架列出的节点，及其在光标时刻的负载、队列和传输</translation>
-    </message>
-    <message>
-        <source>%L1 of %L2 busy</source>
-        <translation>%L2 个中 %L1 个忙碌</translation>
-    </message>
-    <message>
-        <source>%L1 starting up</source>
-        <translation>%L1 个启动中</translation>
-    </message>
-    <message>
-        <source>%L1 down</source>
-        <translation>%L1 个宕机</translation>
-    </message>
-    <message>
-        <source>right-click anything to break it</source>
-        <translation>右键单击可制造故障</translation>
-    </message>
-    <message>
-        <source>zoom into the cluster for the names of nodes</source>
-        <translation>放大集群图可看到节点名称</translation>
-    </message>
-    <message>
-        <source>Cluster at %1</source>
-        <translation>%1 时的集群</translation>
     </message>
     <message>
         <source>Node</source>
@@ -10115,12 +9975,58 @@ Click for the other formulas.</source>
         <translation>速度</translation>
     </message>
     <message>
-        <source>%L1 not provisioned</source>
-        <translation>%L1 个未申请</translation>
-    </message>
-    <message>
         <source>The nodes appear here once a scenario is open.</source>
         <translation>打开场景后，节点会显示在这里。</translation>
+    </message>
+    <message>
+        <source>Battery: %1 %</source>
+        <translation>电量：%1%</translation>
+    </message>
+    <message>
+        <source>Handed over to %1; it began at %2</source>
+        <translation>已切换到 %1；起初在 %2</translation>
+    </message>
+    <message>
+        <source>%1, latency %2</source>
+        <translation>%1，延迟 %2</translation>
+    </message>
+    <message>
+        <source>every flow gets the full bandwidth</source>
+        <translation>每个流都得到全部带宽</translation>
+    </message>
+    <message>
+        <source>%1 in use: %2</source>
+        <translation>占用 %1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n flow(s)</source>
+        <translation>
+            <numerusform>%n 个流</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Node or link</source>
+        <translation>节点或链路</translation>
+    </message>
+    <message>
+        <source>Bandwidth</source>
+        <translation>带宽</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Utilisation</source>
+        <translation>利用率</translation>
+    </message>
+    <message>
+        <source>Flows</source>
+        <translation>传输数</translation>
+    </message>
+    <message>
+        <source>Select the busiest link</source>
+        <translation>选中最繁忙的链路</translation>
     </message>
 </context>
 <context>
@@ -10940,6 +10846,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <source>This stands for a list that is too long to show. Leave it as it was, or replace it.</source>
         <translation>这里代表一个过长而未显示的列表。请保持原样，或整个替换。</translation>
     </message>
+    <message>
+        <source>My scenario</source>
+        <translation>我的场景</translation>
+    </message>
 </context>
 <context>
     <name>loom::DurabilityPage</name>
@@ -11038,10 +10948,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>选中的内容已经不存在。</translation>
     </message>
     <message>
-        <source>Positions are kept only for a drawn cluster, and as a drawing this one may run differently. Its boxes can be moved once a node or a link has been edited.</source>
-        <translation>只有绘制的集群才能保存位置，而这个集群转成图后用时可能不同。编辑过节点或链路之后，就可以移动了。</translation>
-    </message>
-    <message>
         <source>The scenario could not be opened again after saving: %1</source>
         <translation>这样保存的场景将无法再打开：%1</translation>
     </message>
@@ -11050,6 +10956,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>
             <numerusform>有 %n 个预设故障涉及已不存在的节点或链路，已一并删除。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Positions are kept only for a drawing, and as a drawing this may run differently. Its boxes can be moved once something else in it has been edited.</source>
+        <translation>只有绘制的图才会保存位置，而转为绘制的图后，运行结果可能不同。编辑其中的其他内容后，就可以移动方框。</translation>
     </message>
 </context>
 <context>
@@ -11710,6 +11620,14 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <source>Select a task, a node or a link to break it</source>
         <translation>先选中任务、节点或链路，再制造故障</translation>
     </message>
+    <message>
+        <source>Drop the message</source>
+        <translation>丢弃这条消息</translation>
+    </message>
+    <message>
+        <source>Repair %1</source>
+        <translation>修复 %1</translation>
+    </message>
 </context>
 <context>
     <name>loom::FigureForm</name>
@@ -11850,6 +11768,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>Nothing opened yet</source>
         <translation>尚未打开过文件</translation>
+    </message>
+    <message>
+        <source>This run was saved under earlier models. Changes and plans use today&apos;s, so their results may differ for that reason alone.</source>
+        <translation>此运行是按旧版模型保存的。修改和规划使用当前模型，仅此一点就可能使结果不同。</translation>
     </message>
 </context>
 <context>
@@ -13395,6 +13317,13 @@ every %2</source>
     </message>
 </context>
 <context>
+    <name>loom::NetworkView</name>
+    <message>
+        <source>Network</source>
+        <translation>网络</translation>
+    </message>
+</context>
+<context>
     <name>loom::NodeText</name>
     <message>
         <source>stores the workflow&apos;s inputs</source>
@@ -14279,10 +14208,6 @@ every %2</source>
         <translation>共 %1</translation>
     </message>
     <message>
-        <source>Max</source>
-        <translation>最快</translation>
-    </message>
-    <message>
         <source>Pause (Space)</source>
         <translation>暂停（空格）</translation>
     </message>
@@ -14301,6 +14226,18 @@ every %2</source>
     <message>
         <source>%1 in total</source>
         <translation>共 %1</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>速度</translation>
+    </message>
+    <message>
+        <source>Playback is as fast as possible.</source>
+        <translation>以最快速度播放。</translation>
+    </message>
+    <message>
+        <source>One second of playback shows %1 of the run.</source>
+        <translation>播放一秒相当于运行中的 %1。</translation>
     </message>
 </context>
 <context>
@@ -14332,6 +14269,41 @@ every %2</source>
     <message>
         <source>Interface si&amp;ze</source>
         <translation>界面大小(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>&amp;Adaptive playback speed</source>
+        <translation>自适应播放速度(&amp;A)</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ProcessCluster</name>
+    <message>
+        <source>Cluster with roles</source>
+        <translation>集群与角色</translation>
+    </message>
+    <message>
+        <source>The role of each process at the cursor, and any network partition</source>
+        <translation>光标时刻每个进程的角色，以及网络在哪些进程之间分区</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Process</source>
+        <translation>进程</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Cut off from</source>
+        <translation>无法连通的节点</translation>
+    </message>
+    <message>
+        <source>Cut the line to %1</source>
+        <translation>切断与 %1 的连接</translation>
     </message>
 </context>
 <context>
@@ -14378,6 +14350,174 @@ every %2</source>
     <message>
         <source>Run an external program…</source>
         <translation>运行外部程序…</translation>
+    </message>
+    <message>
+        <source>Raft</source>
+        <translation>Raft</translation>
+    </message>
+    <message>
+        <source>a leader replicates a log</source>
+        <translation>由领导者复制日志</translation>
+    </message>
+    <message>
+        <source>Paxos</source>
+        <translation>Paxos</translation>
+    </message>
+    <message>
+        <source>a majority agrees on one value</source>
+        <translation>多数节点就一个值达成一致</translation>
+    </message>
+    <message>
+        <source>Two-phase commit</source>
+        <translation>两阶段提交</translation>
+    </message>
+    <message>
+        <source>all nodes commit, or none</source>
+        <translation>要么全部提交，要么都不提交</translation>
+    </message>
+    <message>
+        <source>Ring election</source>
+        <translation>环形选举</translation>
+    </message>
+    <message>
+        <source>the largest id becomes the leader</source>
+        <translation>编号最大的节点成为领导者</translation>
+    </message>
+    <message>
+        <source>Mutual exclusion</source>
+        <translation>互斥</translation>
+    </message>
+    <message>
+        <source>one node at a time holds the lock</source>
+        <translation>同一时刻只有一个节点持有锁</translation>
+    </message>
+    <message>
+        <source>Primary and backups</source>
+        <translation>主备复制</translation>
+    </message>
+    <message>
+        <source>a backup takes over after a crash</source>
+        <translation>崩溃后由备份节点接管</translation>
+    </message>
+    <message>
+        <source>Quorums</source>
+        <translation>法定人数</translation>
+    </message>
+    <message>
+        <source>reads and writes overlap</source>
+        <translation>读写的副本必须重叠</translation>
+    </message>
+    <message>
+        <source>CRDT counter</source>
+        <translation>CRDT 计数器</translation>
+    </message>
+    <message>
+        <source>counts merge without coordination</source>
+        <translation>无需协调即可合并计数</translation>
+    </message>
+    <message>
+        <source>CRDT set</source>
+        <translation>CRDT 集合</translation>
+    </message>
+    <message>
+        <source>sets merge without coordination</source>
+        <translation>无需协调即可合并集合</translation>
+    </message>
+    <message>
+        <source>Consistent hashing</source>
+        <translation>一致性哈希</translation>
+    </message>
+    <message>
+        <source>few keys move when a node joins</source>
+        <translation>节点加入时只迁移少量的键</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>news spreads to random peers</source>
+        <translation>把消息传给随机选出的节点</translation>
+    </message>
+    <message>
+        <source>SWIM</source>
+        <translation>SWIM</translation>
+    </message>
+    <message>
+        <source>members detect failures by probes</source>
+        <translation>成员通过探测发现故障</translation>
+    </message>
+    <message>
+        <source>Reliable broadcast</source>
+        <translation>可靠广播</translation>
+    </message>
+    <message>
+        <source>a message reaches every node</source>
+        <translation>消息送达每个节点</translation>
+    </message>
+    <message>
+        <source>Causal broadcast</source>
+        <translation>因果广播</translation>
+    </message>
+    <message>
+        <source>no answer arrives before its question</source>
+        <translation>回答不会先于问题送达</translation>
+    </message>
+    <message>
+        <source>Lamport clocks</source>
+        <translation>Lamport 时钟</translation>
+    </message>
+    <message>
+        <source>a cause has the smaller timestamp</source>
+        <translation>原因的时间戳更小</translation>
+    </message>
+    <message>
+        <source>Vector clocks</source>
+        <translation>向量时钟</translation>
+    </message>
+    <message>
+        <source>concurrent events are recognised</source>
+        <translation>识别并发的事件</translation>
+    </message>
+    <message>
+        <source>Chandy-Lamport snapshot</source>
+        <translation>Chandy-Lamport 快照</translation>
+    </message>
+    <message>
+        <source>a consistent state is recorded</source>
+        <translation>记录一致的全局状态</translation>
+    </message>
+    <message>
+        <source>Blockchain</source>
+        <translation>区块链</translation>
+    </message>
+    <message>
+        <source>the longest chain wins</source>
+        <translation>最长的链胜出</translation>
+    </message>
+    <message>
+        <source>Double spending</source>
+        <translation>双花攻击</translation>
+    </message>
+    <message>
+        <source>an attacker races the honest miners</source>
+        <translation>攻击者与诚实矿工竞速</translation>
+    </message>
+    <message>
+        <source>Remote procedure calls</source>
+        <translation>远程过程调用</translation>
+    </message>
+    <message>
+        <source>a retried call runs at most once</source>
+        <translation>重试的调用至多执行一次</translation>
+    </message>
+    <message>
+        <source>Echo</source>
+        <translation>回显</translation>
+    </message>
+    <message>
+        <source>a node returns what it is sent</source>
+        <translation>节点原样返回收到的内容</translation>
     </message>
 </context>
 <context>
@@ -14557,6 +14697,25 @@ every %2</source>
         <source>Sources</source>
         <translation>来源</translation>
     </message>
+    <message>
+        <source>Move the slider, or show the answer ›</source>
+        <translation>拖动滑块，或显示答案 ›</translation>
+    </message>
+    <message>
+        <source>The result against the slider&apos;s value</source>
+        <translation>结果随滑块取值的变化</translation>
+    </message>
+    <message>
+        <source>Answer and sources</source>
+        <translation>答案与来源</translation>
+    </message>
+</context>
+<context>
+    <name>loom::QuestionChart</name>
+    <message>
+        <source>%1 (log scale)</source>
+        <translation>%1（对数刻度）</translation>
+    </message>
 </context>
 <context>
     <name>loom::Questions</name>
@@ -14608,33 +14767,6 @@ every %2</source>
     <message>
         <source>No job is waiting now. The longest waits:</source>
         <translation>此刻没有作业等待。等得最久的：</translation>
-    </message>
-</context>
-<context>
-    <name>loom::QuickChanges</name>
-    <message>
-        <source>Remove a node</source>
-        <translation>减少一个节点</translation>
-    </message>
-    <message>
-        <source>Add a node</source>
-        <translation>添加一个节点</translation>
-    </message>
-    <message>
-        <source>Crash a node</source>
-        <translation>让一个节点崩溃</translation>
-    </message>
-    <message>
-        <source>Crash the selected node, or else a busy one</source>
-        <translation>让选中的节点崩溃；未选中时取一个繁忙的节点</translation>
-    </message>
-    <message>
-        <source>Scheduler</source>
-        <translation>调度器</translation>
-    </message>
-    <message>
-        <source>The job needs at least one working node. Add a node first.</source>
-        <translation>作业至少需要一个正常的节点。请先添加节点。</translation>
     </message>
 </context>
 <context>
@@ -14884,10 +15016,6 @@ every %2</source>
         <source>Measured</source>
         <translation>实测</translation>
     </message>
-    <message>
-        <source>Simulated</source>
-        <translation>仿真</translation>
-    </message>
     <message numerus="yes">
         <source>Images per second on %n thread(s)</source>
         <translation>
@@ -14903,6 +15031,22 @@ every %2</source>
     <message>
         <source>The threads waited for a core %1 of the time.</source>
         <translation>线程有 %1 的时间在等待空闲核心。</translation>
+    </message>
+    <message>
+        <source>The dashed line is a simulation of this computer, not of the scenario&apos;s cluster, so its times differ from those on the left.</source>
+        <translation>虚线是对本机的仿真，而不是对场景中集群的仿真，所以时间与左侧不同。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>On this computer</source>
+        <translation>在本机上</translation>
+    </message>
+    <message>
+        <source>This computer, simulated</source>
+        <translation>本机的仿真</translation>
     </message>
 </context>
 <context>
@@ -15096,18 +15240,6 @@ every %2</source>
         <translation>层级与区域</translation>
     </message>
     <message>
-        <source>Not all sites and routes are drawn. Press T for a table of all routes.</source>
-        <translation>部分站点和路由没有画出。按 T 查看所有路由的表格。</translation>
-    </message>
-    <message>
-        <source>Battery: %1 %</source>
-        <translation>电量：%1%</translation>
-    </message>
-    <message>
-        <source>Handed over to %1; it began at %2</source>
-        <translation>已切换到 %1；起初在 %2</translation>
-    </message>
-    <message>
         <source>From</source>
         <translation>起始</translation>
     </message>
@@ -15263,45 +15395,6 @@ every %2</source>
     <message>
         <source>The queue time, prefill and output tokens of each request, by replica</source>
         <translation>各副本上每个请求的排队时间、预填充和输出词元</translation>
-    </message>
-</context>
-<context>
-    <name>loom::RoleRing</name>
-    <message>
-        <source>Cluster with roles</source>
-        <translation>集群与角色</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Process</source>
-        <translation>进程</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Cut off from</source>
-        <translation>无法连通的节点</translation>
-    </message>
-    <message>
-        <source>Cut the line to %1</source>
-        <translation>切断与 %1 的连接</translation>
-    </message>
-    <message>
-        <source>Cluster</source>
-        <translation>集群</translation>
-    </message>
-    <message>
-        <source>drag across lines to cut them</source>
-        <translation>划过连线即可切断</translation>
-    </message>
-    <message>
-        <source>The role of each process at the cursor, and any network partition</source>
-        <translation>光标时刻每个进程的角色，以及网络在哪些进程之间分区</translation>
     </message>
 </context>
 <context>
@@ -15500,6 +15593,29 @@ every %2</source>
     <message>
         <source>A run with a name stays in the list.</source>
         <translation>命名后的运行会一直留在列表中。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::ScenarioNameForm</name>
+    <message>
+        <source>Scenario name</source>
+        <translation>场景名称</translation>
+    </message>
+    <message>
+        <source>Description…</source>
+        <translation>说明…</translation>
+    </message>
+    <message>
+        <source>rename the scenario</source>
+        <translation>重命名场景</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>说明</translation>
+    </message>
+    <message>
+        <source>describe the scenario</source>
+        <translation>修改场景说明</translation>
     </message>
 </context>
 <context>
@@ -16260,16 +16376,28 @@ or config.json</source>
         <translation>脚本未保存</translation>
     </message>
     <message>
-        <source>seed %1</source>
-        <translation>种子 %1</translation>
-    </message>
-    <message>
         <source>event %1 of %2</source>
         <translation>第 %1 个事件，共 %2 个</translation>
     </message>
     <message>
-        <source>%1 events/s</source>
-        <translation>%1 个事件/秒</translation>
+        <source>scheduler %1 (%2)</source>
+        <translation>调度器 %1（%2）</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Show the random seed, the number of events and the speed of the simulator</source>
+        <translation>显示随机种子、事件数和仿真器的速度</translation>
+    </message>
+    <message>
+        <source>random seed %1</source>
+        <translation>随机种子 %1</translation>
+    </message>
+    <message>
+        <source>simulated at %1 events per second</source>
+        <translation>每秒仿真 %1 个事件</translation>
     </message>
 </context>
 <context>
@@ -16514,6 +16642,36 @@ or config.json</source>
     <message>
         <source>The scenario reads files outside its folder, and a saved run or an export holds their content: %1</source>
         <translation>此场景会读取自身文件夹之外的文件，保存的运行记录或导出结果将包含这些文件的内容：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n message(s) to %1 dropped</source>
+        <translation>
+            <numerusform>丢弃发往 %1 的 %n 条消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A request from outside the cluster cannot be dropped.</source>
+        <translation>来自集群外部的请求不能丢弃。</translation>
+    </message>
+    <message>
+        <source>%1 is repaired</source>
+        <translation>%1 已修复</translation>
+    </message>
+    <message>
+        <source>There is no single failure to repair here. Build › Failures changes those that are random, repeat or follow the clock.</source>
+        <translation>这里没有可修复的单次故障。随机、重复或按时钟发生的故障请在“搭建 › 故障”中修改。</translation>
+    </message>
+    <message>
+        <source>deadline</source>
+        <translation>截止时间</translation>
+    </message>
+    <message>
+        <source>This run misses the deadline by %1.</source>
+        <translation>这次运行比截止时间晚 %1。</translation>
+    </message>
+    <message>
+        <source>This run meets the deadline with %1 to spare.</source>
+        <translation>这次运行比截止时间早 %1 完成。</translation>
     </message>
 </context>
 <context>
@@ -16991,79 +17149,6 @@ or config.json</source>
     </message>
 </context>
 <context>
-    <name>loom::TopologyView</name>
-    <message>
-        <source>Select the busiest link</source>
-        <translation>选中最繁忙的链路</translation>
-    </message>
-    <message>
-        <source>%1, latency %2</source>
-        <translation>%1，延迟 %2</translation>
-    </message>
-    <message>
-        <source>every flow gets the full bandwidth</source>
-        <translation>每个流都得到全部带宽</translation>
-    </message>
-    <message>
-        <source>%1 in use: %2</source>
-        <translation>占用 %1：%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n flow(s)</source>
-        <translation>
-            <numerusform>%n 个流</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Node or link</source>
-        <translation>节点或链路</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Bandwidth</source>
-        <translation>带宽</translation>
-    </message>
-    <message>
-        <source>Latency</source>
-        <translation>延迟</translation>
-    </message>
-    <message>
-        <source>Utilisation</source>
-        <translation>利用率</translation>
-    </message>
-    <message>
-        <source>Flows</source>
-        <translation>传输数</translation>
-    </message>
-    <message>
-        <source>Network</source>
-        <translation>网络</translation>
-    </message>
-    <message>
-        <source>Nodes, switches and cables; each direction of a link is coloured by its utilisation</source>
-        <translation>节点、交换机与链路；链路的两个方向分别按利用率着色</translation>
-    </message>
-    <message>
-        <source>Network: %L1 of %L2 cables drawn</source>
-        <translation>网络：共 %L2 条链路，画出 %L1 条</translation>
-    </message>
-    <message>
-        <source>The network appears here once a scenario is open.</source>
-        <translation>打开场景后，网络显示在这里。</translation>
-    </message>
-    <message>
-        <source>dotted: blocks are being replicated</source>
-        <translation>点线：正在复制数据块</translation>
-    </message>
-    <message>
-        <source>link utilisation per direction</source>
-        <translation>链路各方向的利用率</translation>
-    </message>
-</context>
-<context>
     <name>loom::TournamentForm</name>
     <message>
         <source>Schedulers</source>
@@ -17391,6 +17476,10 @@ or config.json</source>
         <source>computed by formulas; independent of the open scenario</source>
         <translation>由公式算出；与打开的场景无关</translation>
     </message>
+    <message>
+        <source>not given</source>
+        <translation>未给出</translation>
+    </message>
 </context>
 <context>
     <name>loom::TrainingPlanStudy</name>
@@ -17660,6 +17749,22 @@ or config.json</source>
         <source>Next bookmark</source>
         <translation>下一个书签</translation>
     </message>
+    <message>
+        <source>Add a node</source>
+        <translation>添加一个节点</translation>
+    </message>
+    <message>
+        <source>Add a node to each rack</source>
+        <translation>每个机架增加一个节点</translation>
+    </message>
+    <message>
+        <source>Remove a node</source>
+        <translation>减少一个节点</translation>
+    </message>
+    <message>
+        <source>Remove a node from each rack</source>
+        <translation>每个机架减少一个节点</translation>
+    </message>
 </context>
 <context>
     <name>loom::WatchPage</name>
@@ -17698,6 +17803,10 @@ or config.json</source>
     <message>
         <source>No task data is being transferred at this moment.</source>
         <translation>此刻没有任务的数据在传输。</translation>
+    </message>
+    <message>
+        <source>Lesson 1 explains rounds</source>
+        <translation>第 1 课讲解轮数</translation>
     </message>
 </context>
 <context>
@@ -17921,6 +18030,10 @@ or config.json</source>
         <source>&amp;Help on this view</source>
         <translation>当前视图的帮助(&amp;H)</translation>
     </message>
+    <message>
+        <source>&amp;New scenario</source>
+        <translation>新建场景(&amp;N)</translation>
+    </message>
 </context>
 <context>
     <name>loom::WorkflowDraft</name>
@@ -18058,10 +18171,6 @@ or config.json</source>
         <translation>Montage 拼图</translation>
     </message>
     <message>
-        <source>Double-click empty space: a task. Drag from a task to another: an edge; to empty space: a task that waits for it.</source>
-        <translation>双击空白处添加任务；从一个任务拖到另一个任务添加边；拖到空白处添加后继任务。</translation>
-    </message>
-    <message>
         <source>Workload</source>
         <translation>工作负载</translation>
     </message>
@@ -18132,6 +18241,22 @@ or config.json</source>
     <message>
         <source>Digits for a model and people</source>
         <translation>由模型和人共同识别的数字</translation>
+    </message>
+    <message>
+        <source>Double-click empty space: a task. Drag from a task&apos;s border to another: an edge; to empty space: a task that waits for it.</source>
+        <translation>双击空白处：添加任务。从任务的边框拖到另一个任务：添加边；拖到空白处：添加等待它的任务。</translation>
+    </message>
+    <message>
+        <source>Tidy up</source>
+        <translation>自动排列</translation>
+    </message>
+    <message>
+        <source>move %1</source>
+        <translation>移动 %1</translation>
+    </message>
+    <message>
+        <source>tidy up</source>
+        <translation>自动排列</translation>
     </message>
 </context>
 </TS>

@@ -134,6 +134,12 @@
   <translation>%1 次推测执行</translation></message>
 <message><source>%1 %plural{block|blocks}1</source>
   <translation>%1 个数据块</translation></message>
+<message><source>%1 %plural{block|blocks}1 lost</source>
+  <translation>%1 个块丢失</translation></message>
+<message><source>%1 %plural{block|blocks}1 out of reach</source>
+  <translation>%1 个块无法访问</translation></message>
+<message><source>%1 %plural{block|blocks}1 under-replicated</source>
+  <translation>%1 个块副本不足</translation></message>
 <message><source>%1 %plural{cell is cut off and ignored; sacct -P prints it|cells are cut off and ignored; sacct -P prints them}1 whole</source>
   <translation>%1 个单元格被截断，已忽略；sacct -P 会完整输出</translation></message>
 <message><source>%1 %plural{component of a heterogeneous job is a job of its|components of heterogeneous jobs are jobs of their}1 own</source>
@@ -356,6 +362,8 @@
   <translation>%1 个副本（每个 %2）</translation></message>
 <message><source>%1 %plural{request that failed or has no tokens is|requests that failed or have no tokens are}1 left out</source>
   <translation>已略去 %1 个失败或没有词元的请求</translation></message>
+<message><source>%1 %plural{row has|rows have}1 a separator that may belong to either of two texts, so these and the columns between them may be misread; give sacct another --delimiter</source>
+  <translation>有 %1 行的分隔符无法确定属于两段文本中的哪一段，这两列及其间的列可能被误读；请给 sacct 另设 --delimiter</translation></message>
 <message><source>%1 %plural{row has|rows have}1 no name or no time (first: line %2)</source>
   <translation>%1 行没有名称或没有时间（第一个：第 %2 行）</translation></message>
 <message><source>%1 %plural{row is|rows are}1 left out: the platform has no %2%select{|, for one}3</source>
@@ -392,6 +400,8 @@
   <translation>%1 个步骤带有条件，按会运行计</translation></message>
 <message><source>%1 %plural{step runs a template from another file and counts as one task|steps run templates from other files and count as one task each}1</source>
   <translation>%1 个步骤使用其他文件中的模板，各算一个任务</translation></message>
+<message><source>%1 %plural{takes|take}3 %2</source>
+  <translation>%1 耗时 %2</translation></message>
 <message><source>%1 %plural{task asks for a part of a core, which is rounded up to a whole one|tasks ask for parts of cores, which are rounded up to whole ones}1</source>
   <translation>%1 个任务请求的核数不是整数，已向上取整</translation></message>
 <message><source>%1 %plural{task asks|tasks ask}1 for certain nodes</source>
@@ -444,6 +454,8 @@
   <translation>%1 个任务需要内存</translation></message>
 <message><source>%1 %plural{task never succeeded and counts with its last attempt|tasks never succeeded and count with their last attempts}1</source>
   <translation>%1 个任务从未成功，以最后一次尝试计</translation></message>
+<message><source>%1 %plural{task runs|tasks run}1 again</source>
+  <translation>%1 个任务重新执行</translation></message>
 <message><source>%1 %plural{task runs|tasks run}1 in parts, on one node or several</source>
   <translation>%1 个任务分成多份，在一个或多个节点上运行</translation></message>
 <message><source>%1 %plural{task says how its time depends on its|tasks say how their time depends on their}1 cores</source>
@@ -472,14 +484,20 @@
   <translation>%1 个任务在等待，全部任务可占满 %2 个节点</translation></message>
 <message><source>%1 %plural{task waits,|tasks wait,}1 with %2 of the nodes busy</source>
   <translation>%1 个任务在等待，%2 个节点正忙</translation></message>
+<message><source>%1 %plural{task waits|tasks wait}1</source>
+  <translation>%1 个任务在等待</translation></message>
 <message><source>%1 %plural{task waits|tasks wait}1 for several others; one of them is written</source>
   <translation>%1 个任务依赖多个任务；只写出其中一个</translation></message>
 <message><source>%1 %plural{task was|tasks were}1 taken from the cache and did not run</source>
   <translation>%1 个任务取自缓存，没有运行</translation></message>
 <message><source>%1 %plural{task's name is used again in its job; the task is kept under another name|tasks' names are used again in their jobs; the tasks are kept under other names}1</source>
   <translation>%1 个任务在作业中重名；任务以另外的名字保留</translation></message>
+<message><source>%1 %plural{task|tasks}1</source>
+  <translation>%1 个任务</translation></message>
 <message><source>%1 %plural{task|tasks}1</source><comment>plan</comment>
   <translation>%1 个任务</translation></message>
+<message><source>%1 %plural{task|tasks}1 lost</source>
+  <translation>丢失 %1 个任务</translation></message>
 <message><source>%1 %plural{trains|train}9 %2 weights %3 in %4 (%5 to %6), for %7%8.</source>
   <translation>%1 训练该模型（权重数 %2，%3），用时 %4（%5 至 %6），费用 %7%8。</translation></message>
 <message><source>%1 %plural{use names a program, which moves|uses name programs, which move}1 no data</source>
@@ -536,8 +554,8 @@
   <translation>%1 / 每词元 %2</translation></message>
 <message><source>%1 GET, %2 PUT</source>
   <translation>%1 次 GET，%2 次 PUT</translation></message>
-<message><source>%1 GPU-hours with the spares, at %2 %3%select{| (assumed)}5; the GPUs use %4</source>
-  <translation>含备用服务器共 %1 GPU 小时，单价 %2 %3%select{|（假设值）}5；GPU 耗电 %4</translation></message>
+<message><source>%1 GPU-hours with the spares%2; the GPUs use %3</source>
+  <translation>含备用服务器共 %1 GPU 小时%2；GPU 耗电 %3</translation></message>
 <message><source>%1 GPUs divide better, and are both faster and cheaper: %2 for %3.</source>
   <translation>%1 个 GPU 更好划分，既更快又更便宜：用时 %2，费用 %3。</translation></message>
 <message><source>%1 It has not completed %2 of %3 requests.</source>
@@ -548,6 +566,8 @@
   <translation>每个 GPU %1（MFU %2）%select{|，含重计算为 %4}3；矩阵乘法达到峰值的 %5%select{|，已按实测拟合}6</translation></message>
 <message><source>%1 after it began%select{|, when it was over}2</source>
   <translation>事故开始 %1 后触发%select{|，此时事故已结束}2</translation></message>
+<message><source>%1 against the rules</source>
+  <translation>%1 违反规则</translation></message>
 <message><source>%1 already has a meaning; choose another name</source>
   <translation>%1 已有含义；请换一个名称</translation></message>
 <message><source>%1 an hour</source>
@@ -576,6 +596,8 @@
   <translation>%1 请求 %2 个 CPU、%3 个 GPU 和 %4</translation></message>
 <message><source>%1 at %3 % speed</source><comment>player</comment>
   <translation>%1 的速度变为 %3%</translation></message>
+<message><source>%1 at an assumed price</source>
+  <translation>%1（按假设的价格）</translation></message>
 <message><source>%1 at random</source>
   <translation>%1，随机放置</translation></message>
 <message><source>%1 billion</source>
@@ -622,6 +644,10 @@
   <translation>%1 不能整除 %2</translation></message>
 <message><source>%1 does not divide %2; give 'headWidth'</source>
   <translation>%1 不能整除 %2；请给出 'headWidth'</translation></message>
+<message><source>%1 done</source>
+  <translation>已完成 %1 个</translation></message>
+<message><source>%1 down</source><comment>nodes</comment>
+  <translation>%1 个宕机</translation></message>
 <message><source>%1 drains the node</source>
   <translation>%1 排空该节点</translation></message>
 <message><source>%1 ends at %2 instead of %3.</source>
@@ -698,6 +724,8 @@
   <translation>%1，共占 %2；最满的节点是平均值的 %3 倍</translation></message>
 <message><source>%1 in copysets</source>
   <translation>%1，副本集</translation></message>
+<message><source>%1 instead of %2</source><comment>times</comment>
+  <translation>%1 而不是 %2</translation></message>
 <message><source>%1 is %2</source><comment>plan</comment>
   <translation>%1 为 %2</translation></message>
 <message><source>%1 is %select{not finite|negative}2 (%3)</source>
@@ -810,6 +838,8 @@
   <translation>%1 层，宽度 %2，%3 个注意力头，前馈宽度 %4</translation></message>
 <message><source>%1 lines are taken for totals, not tasks (first: %2)</source>
   <translation>%1 行按合计行处理，不算任务（第一个：%2）</translation></message>
+<message><source>%1 lost</source>
+  <translation>%1 丢失</translation></message>
 <message><source>%1 makes the shortest of %2 plans: </source>
   <translation>%1 的方案在 %2 个方案中最短：</translation></message>
 <message><source>%1 million</source>
@@ -886,6 +916,8 @@
   <translation>已完成 %1 / %2，%3 个运行中</translation></message>
 <message><source>%1 of %2 messages in view are drawn.</source><comment>player</comment>
   <translation>当前范围内有 %2 条消息，画出了 %1 条。</translation></message>
+<message><source>%1 of %2 nodes busy</source>
+  <translation>%2 个节点中 %1 个忙碌</translation></message>
 <message><source>%1 of %2 nodes compute, %3 down.</source><comment>player</comment>
   <translation>%2 个节点中有 %1 个在计算，%3 个宕机。</translation></message>
 <message><source>%1 of %2 requests are answered.</source>
@@ -918,8 +950,12 @@
   <translation>其中 %1 次无法判定。</translation></message>
 <message><source>%1 of work should be done within %2</source>
   <translation>%1 的工作应在 %2 内完成</translation></message>
+<message><source>%1 off or starting</source>
+  <translation>%1 个已关闭或正在启动</translation></message>
 <message><source>%1 on %2</source><comment>player</comment>
   <translation>%1 在 %2 上</translation></message>
+<message><source>%1 on %2</source><comment>tasks on a node</comment>
+  <translation>%1（在 %2 上）</translation></message>
 <message><source>%1 or %2</source>
   <translation>%1 或 %2</translation></message>
 <message><source>%1 or the end of the line</source>
@@ -946,6 +982,8 @@
   <translation>%1 读取的数据不存在</translation></message>
 <message><source>%1 repeats without time passing</source>
   <translation>%1 不断重复，时间却不前进</translation></message>
+<message><source>%1 restricted</source>
+  <translation>%1 受限</translation></message>
 <message><source>%1 right for %2, done %3</source>
   <translation>正确率 %1，费用 %2，%3 完成</translation></message>
 <message><source>%1 right for %2, done after %3</source>
@@ -980,16 +1018,22 @@
   <translation>%1 个训练步、每步 %2 个流，数量太多，无法仿真；%select{只有同步的训练步才会重复，所以请减少 `steps` 或 `shards`，或使用 buckets=single|请减小 `simulate`}3</translation></message>
 <message><source>%1 still ends at %2.</source>
   <translation>%1 仍在 %2 结束。</translation></message>
+<message><source>%1 still take %2 %plural{round|rounds}2</source>
+  <translation>%1仍要 %2 轮</translation></message>
 <message><source>%1 stops the run</source>
   <translation>%1 停止运行</translation></message>
 <message><source>%1 subcircuits need 'gateCuts' and 'wireCuts' that add up to at least %2</source>
   <translation>%1 条子线路要求“gateCuts”与“wireCuts”之和至少为 %2</translation></message>
+<message><source>%1 take %2 %plural{round|rounds}2 instead of %3</source>
+  <translation>%1用了 %2 轮而不是 %3 轮</translation></message>
 <message><source>%1 takes %2%3%select{ numbers| number}4, found %5</source>
   <translation>%1 需要 %2%3%select{ 个数| 个数}4，实际有 %5 个</translation></message>
 <message><source>%1 takes 0 to %2</source>
   <translation>%1 的数据量必须在 0 到 %2 之间</translation></message>
 <message><source>%1 tasks are not done, of which %2 are queued; %3 workers run</source>
   <translation>%1 个任务尚未完成，其中 %2 个在排队；%3 个工作进程在运行</translation></message>
+<message><source>%1 tasks of the %select{former |}2critical path</source>
+  <translation>%select{原|}2关键路径上的 %1 个任务</translation></message>
 <message><source>%1 tasks share %2 cores, so some wait.</source>
   <translation>%1 个任务共用 %2 个核心，所以有些要等待。</translation></message>
 <message><source>%1 tasks, %2 edges</source>
@@ -1012,6 +1056,8 @@
   <translation>第 %1 至 %2 行，共 %3 行</translation></message>
 <message><source>%1 to %2 replicas</source>
   <translation>为 %1 到 %2 个</translation></message>
+<message><source>%1 transfers · %2</source>
+  <translation>%1 个传输 · %2</translation></message>
 <message><source>%1 trillion</source>
   <translation>%2 万亿</translation></message>
 <message><source>%1 wait for space in the store of %node, of whose %2 there are %3 taken.</source>
@@ -1098,10 +1144,10 @@
   <translation>%1、%2</translation></message>
 <message><source>%1, %2 %plural{class|classes}2 found, true labels unknown</source>
   <translation>%1，识别出 %2 个类别，真实标签未知</translation></message>
-<message><source>%1, %2 %plural{keeps|keep}3 %4, for %5 an hour. This answer is preliminary.</source>
-  <translation>%1，%2 可使 %4，每小时费用为 %5。这是初步答案。</translation></message>
-<message><source>%1, %2 %plural{keeps|keep}3 %4, for %5 an hour; allowing for the simulation's error, you need %6.</source>
-  <translation>%1，%2 可使 %4，每小时费用为 %5；计入仿真误差，所需副本数 %6。</translation></message>
+<message><source>%1, %2 %plural{keeps|keep}3 %4, %5. This answer is preliminary.</source>
+  <translation>%1，%2 可使 %4，%5。这是初步答案。</translation></message>
+<message><source>%1, %2 %plural{keeps|keep}3 %4, %5; allowing for the simulation's error, you need %6.</source>
+  <translation>%1，%2 可使 %4，%5；计入仿真误差，所需副本数 %6。</translation></message>
 <message><source>%1, %2 and %3 replace that; write it there</source>
   <translation>%1、%2 和 %3 会替换这一项；请把它写在那里</translation></message>
 <message><source>%1, %2 found by checksums</source>
@@ -1114,6 +1160,10 @@
   <translation>%1，共 %2，每个文件用时 %3</translation></message>
 <message><source>%1, %2: the run failed: %3</source>
   <translation>%1，%2：运行失败：%3</translation></message>
+<message><source>%1, although %2</source>
+  <translation>%1，尽管%2</translation></message>
+<message><source>%1, and %2</source><comment>reasons</comment>
+  <translation>%1，并且%2</translation></message>
 <message><source>%1, and also %2</source>
   <translation>%1，且属于 %2</translation></message>
 <message><source>%1, and the plan counts in %2</source>
@@ -1280,6 +1330,8 @@
   <translation>%1 时间不能倒退</translation></message>
 <message><source>%1workload: no earlier file is called '%2', so it is a new input of 0 bytes</source>
   <translation>%1workload：此前没有名为 '%2' 的文件，所以它是工作负载的一个 0 字节的新输入</translation></message>
+<message><source>%1× slower</source>
+  <translation>速度为 1/%1</translation></message>
 <message><source>%2 jobs of lower priority are stopped for it, among them %1.</source>
   <translation>它抢占了 %2 个优先级较低的作业，其中有 %1。</translation></message>
 <message><source>%hint{  &lt;- the answer}</source>
@@ -1888,6 +1940,12 @@
   <translation>“%1”对这些请求不起作用</translation></message>
 <message><source>'%1' has no effect with redundancy=%2; vary '%3', or give the system crowd[redundancy=%4]</source>
   <translation>redundancy=%2 时 '%1' 不起作用；请改变 '%3'，或指定系统 crowd[redundancy=%4]</translation></message>
+<message><source>'%1' has no effect without '%2'</source>
+  <translation>没有“%2”时，“%1”不起作用</translation></message>
+<message><source>'%1' has no effect without a batch policy such as fcfs</source>
+  <translation>不使用 fcfs 等批处理策略时，“%1”不起作用</translation></message>
+<message><source>'%1' has no effect without an online scheduler such as fifo</source>
+  <translation>不使用 fifo 等在线调度器时，“%1”不起作用</translation></message>
 <message><source>'%1' has no effect, because no task states its '%2'</source>
   <translation>“%1”不起作用，因为没有任务给出“%2”</translation></message>
 <message><source>'%1' has no label '%2'; it has %3</source>
@@ -2068,6 +2126,8 @@
   <translation>'ask' 必须指明一个问题</translation></message>
 <message><source>'bad' and 'total' go together</source>
   <translation>'bad' 和 'total' 必须同时给出</translation></message>
+<message><source>'burst' has no effect, because it spreads only among the targets of its entry, which has just one</source>
+  <translation>“burst”不起作用，因为它只在本条目的目标之间扩散，而该条目只有一个目标</translation></message>
 <message><source>'by' cannot be 0</source>
   <translation>'by' 不能为 0</translation></message>
 <message><source>'by' must be a whole number of nodes: 2 or -1</source>
@@ -2242,6 +2302,8 @@
   <translation>，全部缩短到 %1%，以免运行太久。</translation></message>
 <message><source>, and rank %1 does not</source>
   <translation>，而进程 %1 没有参与</translation></message>
+<message><source>, at %1 %2%select{| (assumed)}3</source>
+  <translation>，单价 %1 %2%select{|（假设值）}3</translation></message>
 <message><source>, but the text ends</source>
   <translation>，但文本已结束</translation></message>
 <message><source>, collectives</source>
@@ -2426,6 +2488,8 @@
   <translation>；数据量相加</translation></message>
 <message><source>; this scenario can only be simulated, but 'training[model=digits]' can run for real</source>
   <translation>；这个场景只能仿真，但 'training[model=digits]' 可以实际运行</translation></message>
+<message><source>; this scenario has %1</source>
+  <translation>；此场景有 %1</translation></message>
 <message><source>; with %1 they %2</source>
   <translation>；采用 %1 则 %2</translation></message>
 <message><source>&lt;%1&gt; has %2</source>
@@ -2550,6 +2614,8 @@
   <translation>允许每个任务尝试 %1 次</translation></message>
 <message><source>Allow a task 12 attempts</source>
   <translation>允许每个任务尝试 12 次</translation></message>
+<message><source>An arc is a node's next timer running down.</source>
+  <translation>圆弧表示节点下一个定时器的剩余时间。</translation></message>
 <message><source>An owner on %node evicts half of its lineage: it has %1, above %2.</source>
   <translation>%node 上的所有者逐出一半血缘：已有 %1，超过 %2。</translation></message>
 <message><source>Answers</source>
@@ -2742,6 +2808,8 @@
   <translation>重新开始</translation></message>
 <message><source>Beside pooled and local training</source>
   <translation>与集中训练和单独训练对比</translation></message>
+<message><source>Between sites so far: %1</source>
+  <translation>站点之间已传输：%1</translation></message>
 <message><source>Beyond %1, no size tried gains over 5 %.</source>
   <translation>超过 %1 后，试过的规模最多再快 5%。</translation></message>
 <message><source>Bruck</source>
@@ -2790,12 +2858,22 @@
   <translation>在 %1 按此规则选定：%2。</translation></message>
 <message><source>Classes</source><comment>label set</comment>
   <translation>类别</translation></message>
+<message><source>Click a node or a link to break it</source>
+  <translation>点击节点或链路可注入故障</translation></message>
+<message><source>Click a node or a message to break it</source>
+  <translation>点击节点或消息可注入故障</translation></message>
+<message><source>Click a node or a message, or drag across lines to cut them</source>
+  <translation>点击节点或消息，或划过连线将其切断</translation></message>
 <message><source>Click or tap a bar or an arrow to see what happened and why.</source><comment>player</comment>
   <translation>点击色块或箭头，查看发生了什么及其原因。</translation></message>
 <message><source>Cluster</source>
   <translation>集群</translation></message>
+<message><source>Cluster</source><comment>picture</comment>
+  <translation>集群</translation></message>
 <message><source>Cluster</source><comment>player</comment>
   <translation>集群</translation></message>
+<message><source>Cluster at %1</source>
+  <translation>%1 时的集群</translation></message>
 <message><source>Clusterloom %1 · %2 · seed %3 · fingerprint %4</source><comment>player</comment>
   <translation>Clusterloom %1 · %2 · 随机种子 %3 · 指纹 %4</translation></message>
 <message><source>Cohen's kappa</source>
@@ -2828,6 +2906,8 @@
   <translation>每个任务的费用</translation></message>
 <message><source>Count on %1 to %2</source>
   <translation>预计费用 %1 至 %2</translation></message>
+<message><source>Crash</source><comment>button</comment>
+  <translation>崩溃</translation></message>
 <message><source>Crash of %1</source>
   <translation>%1 崩溃</translation></message>
 <message><source>Crashes</source>
@@ -2838,6 +2918,8 @@
   <translation>实际运行不包含链路中断和网络分区。</translation></message>
 <message><source>Cut of %1</source>
   <translation>%1 中断</translation></message>
+<message><source>Cut the link</source>
+  <translation>切断链路</translation></message>
 <message><source>D</source>
   <translation>D</translation></message>
 <message><source>D = time until a restart can begin</source>
@@ -2882,6 +2964,8 @@
   <translation>无响应 10 s 即认定节点失效</translation></message>
 <message><source>Disk of %1</source>
   <translation>%1 的磁盘</translation></message>
+<message><source>Drop the message</source>
+  <translation>丢弃这条消息</translation></message>
 <message><source>Duration</source>
   <translation>时长</translation></message>
 <message><source>Durations in a file count for cores of 1 Gflop/s; these have %1.</source>
@@ -2984,6 +3068,10 @@
   <translation>发送方</translation></message>
 <message><source>From %1 an attempt that had timed out kept running on %2, but its result was not used.</source>
   <translation>从 %1 起，一次已超时的尝试继续在 %2 上运行，但其结果未被使用。</translation></message>
+<message><source>GPU speed</source>
+  <translation>GPU 速度</translation></message>
+<message><source>GPU streams</source>
+  <translation>GPU 流数</translation></message>
 <message><source>GPU utilisation</source>
   <translation>GPU 利用率</translation></message>
 <message><source>GPU-hours</source>
@@ -3350,6 +3438,8 @@
   <translation>没有发送任何消息，也没有进行任何检查。只有用“workload”指定了工作负载，客户端才会发送请求。</translation></message>
 <message><source>No number of nodes can run the job: a task needs %1 of memory.</source>
   <translation>无论多少节点都无法运行该作业：有任务需要 %1 内存。</translation></message>
+<message><source>No price was given%hint{; --price gives one}.</source>
+  <translation>未给出价格%hint{；可用 --price 给出}。</translation></message>
 <message><source>No random failure of the scenario destroys a node's data.</source>
   <translation>场景中的随机故障都不会毁掉节点上的数据。</translation></message>
 <message><source>No request was completed.</source>
@@ -3584,6 +3674,8 @@
   <translation>故障恢复</translation></message>
 <message><source>Recovery cannot be confined: the logs of messages do not reach back to superstep %1.</source>
   <translation>无法局部恢复：消息日志没有覆盖到超步 %1。</translation></message>
+<message><source>Repair</source><comment>button</comment>
+  <translation>修复</translation></message>
 <message><source>Repeated steps (%1) took %2: %3 times what was simulated.</source>
   <translation>重复的 %1 步用了 %2：是所仿真部分的 %3 倍。</translation></message>
 <message><source>Replicas</source>
@@ -3708,6 +3800,8 @@
   <translation>场景文件</translation></message>
 <message><source>Scheduler</source>
   <translation>调度器</translation></message>
+<message><source>Scheduler</source><comment>queue</comment>
+  <translation>调度器</translation></message>
 <message><source>Score</source><comment>player</comment>
   <translation>得分</translation></message>
 <message><source>Seed</source>
@@ -3740,6 +3834,8 @@
   <translation>大小</translation></message>
 <message><source>Slots thinner than a pixel are sampled.</source><comment>player</comment>
   <translation>不足一个像素高的槽位只抽样显示。</translation></message>
+<message><source>Slow down</source>
+  <translation>减速</translation></message>
 <message><source>Slowdown in an enclave</source>
   <translation>飞地中的减速倍数</translation></message>
 <message><source>Slowdown of %1</source>
@@ -3805,6 +3901,8 @@
 <message><source>Stop an attempt that has timed out</source>
   <translation>停止已超时的尝试</translation></message>
 <message><source>Storage</source>
+  <translation>存储</translation></message>
+<message><source>Storage</source><comment>node</comment>
   <translation>存储</translation></message>
 <message><source>Store every result</source>
   <translation>存储每个结果</translation></message>
@@ -4064,6 +4162,8 @@
   <translation>计算程序按每个任务给定的计算量做矩阵乘法</translation></message>
 <message><source>The kernel spins for each task's stated time</source>
   <translation>计算程序按每个任务给定的时间空转</translation></message>
+<message><source>The kinds of GPU are ranked by these assumed prices in %1 per GPU-hour: %2%hint{; --price gives yours}.</source>
+  <translation>各 GPU 型号按以下假设的每 GPU 小时价格（%1）排序：%2%hint{；可用 --price 给出实际价格}。</translation></message>
 <message><source>The knee is near %1 requests a second; beyond it the mean %select{latency|time to first token}2 grows faster than the load.</source>
   <translation>拐点在每秒 %1 个请求附近；超过之后，平均%select{延迟|首词元延迟}2比负载增长得更快。</translation></message>
 <message><source>The largest loss: %1 (%2).</source>
@@ -4086,8 +4186,12 @@
   <translation>负载已接近容量，公式只是粗略估计。</translation></message>
 <message><source>The log was recorded on a larger cluster or at another speed, so its waits cannot confirm this answer.</source>
   <translation>日志记录自更大的集群或另一种速度，其中的等待无法印证这个答案。</translation></message>
+<message><source>The log's own executors are paid only while they existed, and those of other sizes for the whole run.</source>
+  <translation>日志中原有的执行器只按存续时间计费，其他规模的执行器则按整个运行计费。</translation></message>
 <message><source>The loop takes %1. Its jobs queue for %2 in all, and the QPUs cost %3.</source>
   <translation>循环用时 %1。作业共排队 %2，QPU 费用为 %3。</translation></message>
+<message><source>The main reason is that %1.</source>
+  <translation>主要原因是：%1。</translation></message>
 <message><source>The master is lost with %node in attempt %1, its last: its jobs end.</source>
   <translation>主控进程随 %node 丢失，这是它第 %1 次也是最后一次启动：作业终止。</translation></message>
 <message><source>The master is lost with %node. Attempt %1 of at most %2 begins in %3, and keeps what is done.</source>
@@ -4360,6 +4464,8 @@
   <translation>本次运行没有可绘制的顶点图。pagerank 等作业在系统 pregel 下才有。</translation></message>
 <message><source>This run has no ranks. MPI and training runs have these charts.</source>
   <translation>这不是多进程的运行。MPI 和训练的运行才有这些图表。</translation></message>
+<message><source>This run has no records of its transfers.</source>
+  <translation>这次运行没有记录传输。</translation></message>
 <message><source>This run has no stream operators. A workload such as stream has them.</source>
   <translation>这次运行没有流算子。stream 等工作负载才有。</translation></message>
 <message><source>This run has no task graph. Ranks and programs exchange messages instead.</source>
@@ -4604,6 +4710,10 @@
   <translation>\u 后面需要四位十六进制数字</translation></message>
 <message><source>`%1` has no effect on a fixed number of answers; add redundancy=%2</source>
   <translation>回答数固定时，`%1` 不起作用；请加上 redundancy=%2</translation></message>
+<message><source>`%1` has no effect on this kind of graph</source>
+  <translation>`%1` 对这种图不起作用</translation></message>
+<message><source>`%1` has no effect with %2=%3</source>
+  <translation>%2=%3 时，`%1` 不起作用</translation></message>
 <message><source>`backups` must be fewer than the %1 workers</source>
   <translation>`backups` 必须小于工作进程数 %1</translation></message>
 <message><source>`backups` need consistency=sync: otherwise no step waits for all workers</source>
@@ -4618,6 +4728,8 @@
   <translation>`slowWorkers` 超过了工作进程数 %1</translation></message>
 <message><source>`spares` leaves no server to the workers</source>
   <translation>`spares` 没有给工作进程留下服务器</translation></message>
+<message><source>`spread` has no effect unless `gaps` or `sizes` is lognormal, weibull, pareto or log-uniform</source>
+  <translation>只有 `gaps` 或 `sizes` 为 lognormal、weibull、pareto 或 log-uniform 时，`spread` 才起作用</translation></message>
 <message><source>`stragglerChance` is drawn for every worker and step, and these are too many; take fewer `steps`</source>
   <translation>`stragglerChance` 要对每个工作进程的每个训练步随机判定一次，次数太多；请减少 `steps`</translation></message>
 <message><source>`yourAnswers` is not used, as no person is of the kind `you`</source>
@@ -5464,6 +5576,10 @@
   <translation>一致性（Fleiss kappa）</translation></message>
 <message><source>alert</source>
   <translation>告警</translation></message>
+<message><source>alert firing</source>
+  <translation>告警触发中</translation></message>
+<message><source>alert pending</source>
+  <translation>告警待触发</translation></message>
 <message><source>alerts see requests only in queue_length; the other series of tasks describe the workers of the replicas</source>
   <translation>告警只能通过 queue_length 看到请求；其他关于任务的时间序列描述的是副本的工作进程</translation></message>
 <message><source>alerts that do more than notify</source>
@@ -5686,8 +5802,6 @@
   <translation>该工作负载转为 MapReduce 作业后超过 %1 个任务；增大输入分片或 'block' 可减少任务数</translation></message>
 <message><source>as found</source>
   <translation>发现时</translation></message>
-<message><source>as in the version that saved the run, executors keep their recorded lifetimes despite the autoscaler</source>
-  <translation>与保存这次运行的版本一致，即使有自动伸缩器，执行器仍按记录的时间加入和退出</translation></message>
 <message><source>as last of all</source>
   <translation>作为最后到达者</translation></message>
 <message><source>as plan() of %1 decides%select{|; gaps included}2</source>
@@ -6092,6 +6206,8 @@
   <translation>检查点开销 d = 1 s（假定）：此场景中没有数据移动</translation></message>
 <message><source>checkpoint cost d = every worker moves its share of all outputs once</source>
   <translation>检查点开销 d = 每个工作节点把自己那份输出移动一次</translation></message>
+<message><source>checkpoint interval</source>
+  <translation>检查点间隔</translation></message>
 <message><source>checkpoint time</source>
   <translation>检查点耗时</translation></message>
 <message><source>checkpoint time so far</source>
@@ -6132,6 +6248,8 @@
   <translation>chunks=%1 要求 pipeline 至少为 2</translation></message>
 <message><source>circuit breaker</source>
   <translation>熔断器</translation></message>
+<message><source>circuit breaker open</source>
+  <translation>熔断器断开</translation></message>
 <message><source>circuits × (load + shots × (circuit time + repetition delay))</source>
   <translation>线路数 ×（加载 + 采样次数 ×（线路时间 + 重复间隔））</translation></message>
 <message><source>class</source><comment>label set</comment>
@@ -6140,6 +6258,8 @@
   <translation>类别数</translation></message>
 <message><source>classes of operation, rooflines or modelled devices</source>
   <translation>运算类别、屋顶线模型或设备模型</translation></message>
+<message><source>closed to some data</source>
+  <translation>部分数据禁止进入</translation></message>
 <message><source>cluster</source><comment>training</comment>
   <translation>集群</translation></message>
 <message><source>collective</source>
@@ -6186,6 +6306,8 @@
   <translation>计算</translation></message>
 <message><source>computing on device</source>
   <translation>在设备上计算</translation></message>
+<message><source>computing on the critical path takes %1</source>
+  <translation>关键路径上的计算耗时 %1</translation></message>
 <message><source>conditions are joined by 'and' and 'or'</source>
   <translation>条件要用 'and' 和 'or' 连接</translation></message>
 <message><source>configuration</source>
@@ -6224,6 +6346,8 @@
   <translation>核数</translation></message>
 <message><source>cores asked for / core</source>
   <translation>请求的核心数 / 核心</translation></message>
+<message><source>cores of a fog node</source>
+  <translation>雾节点的核心数</translation></message>
 <message><source>cores where none are stated</source>
   <translation>未写明时的核数</translation></message>
 <message><source>cores: must be a whole number from 1 to %1</source>
@@ -6298,6 +6422,8 @@
   <translation>曲线</translation></message>
 <message><source>cut edges</source>
   <translation>切割边数</translation></message>
+<message><source>cut off</source>
+  <translation>被隔离</translation></message>
 <message><source>cuts and partitions affect only the data that moves between replicas</source>
   <translation>链路中断和网络分区只影响在副本之间传输的数据</translation></message>
 <message><source>cuts and partitions do not hold up items and answers, which use no network</source>
@@ -6316,6 +6442,8 @@
   <translation>发往节点 %1 的数据连续 %2 次校验和错误</translation></message>
 <message><source>data from</source>
   <translation>数据来源</translation></message>
+<message><source>data lost</source>
+  <translation>数据丢失</translation></message>
 <message><source>data must stay in</source>
   <translation>数据必须留在</translation></message>
 <message><source>data parallel</source>
@@ -6404,6 +6532,8 @@
   <translation>作废</translation></message>
 <message><source>disk %1</source>
   <translation>磁盘 %1</translation></message>
+<message><source>disk failed</source>
+  <translation>磁盘故障</translation></message>
 <message><source>disk of %1</source>
   <translation>%1 的磁盘</translation></message>
 <message><source>disks take 'every', results and transfers take 'chance'</source>
@@ -6446,6 +6576,8 @@
   <translation>宕机</translation></message>
 <message><source>downtime</source>
   <translation>宕机时间</translation></message>
+<message><source>draining</source><comment>node</comment>
+  <translation>正在排空</translation></message>
 <message><source>draws nothing</source>
   <translation>不耗电</translation></message>
 <message><source>duplicate</source><comment>event</comment>
@@ -6602,6 +6734,8 @@
   <translation>'%1' 的每个节点要么属于前面的节点池，要么是系统始终需要的节点，要么是存储节点，要么运行着调度器，要么存放着检查点或存储的数据</translation></message>
 <message><source>every stretch of computing is assumed to wait for the slowest of all ranks</source>
   <translation>假定每段计算都要等所有进程中最慢的一个</translation></message>
+<message><source>every task takes %1 times as long</source>
+  <translation>每个任务的耗时都是原来的 %1 倍</translation></message>
 <message><source>every task takes less than 10 ns, and times are rounded to whole nanoseconds</source>
   <translation>每个任务都不到 10 ns，而时间会舍入为整数纳秒</translation></message>
 <message><source>every tier but the last needs a 'size'</source>
@@ -6916,6 +7050,8 @@
   <translation>，等待 %1</translation></message>
 <message><source>for %1 %plural{step|steps}1</source><comment>training</comment>
   <translation>共 %1 步</translation></message>
+<message><source>for %1 an hour</source>
+  <translation>每小时费用为 %1</translation></message>
 <message><source>for a call that is awaited, on the node of its owner</source>
   <translation>针对在所有者节点上执行并被等待的调用</translation></message>
 <message><source>for at most %1</source>
@@ -7126,6 +7262,8 @@
   <translation>分层</translation></message>
 <message><source>highest request throughput</source>
   <translation>最高请求吞吐量</translation></message>
+<message><source>holds %1</source>
+  <translation>存有 %1</translation></message>
 <message><source>holds a table that is not of this format</source>
   <translation>含有不属于此格式的表</translation></message>
 <message><source>holds an empty text</source>
@@ -7139,6 +7277,8 @@
 <message><source>hyperedges are not read</source>
   <translation>不支持读取超边</translation></message>
 <message><source>idle</source>
+  <translation>空闲</translation></message>
+<message><source>idle</source><comment>core</comment>
   <translation>空闲</translation></message>
 <message><source>idle for %1</source>
   <translation>已空闲 %1</translation></message>
@@ -7694,6 +7834,8 @@
   <translation>链路 '%1'</translation></message>
 <message><source>link bandwidth</source><comment>assumed</comment>
   <translation>链路带宽</translation></message>
+<message><source>link cut</source>
+  <translation>链路中断</translation></message>
 <message><source>link is '%1'; known: input, output</source>
   <translation>link 为 '%1'；已知的有：input、output</translation></message>
 <message><source>links fail, and transfers stall for up to %1</source>
@@ -7714,6 +7856,8 @@
   <translation>加载</translation></message>
 <message><source>loading + sum of (max w + g max h + l) + saving</source>
   <translation>加载 + Σ(max w + g max h + l) + 保存</translation></message>
+<message><source>local steps per round</source>
+  <translation>每轮本地步数</translation></message>
 <message><source>log3 n + ln ln n + 1</source>
   <translation>log3 n + ln ln n + 1</translation></message>
 <message><source>long window</source>
@@ -7746,6 +7890,8 @@
   <translation>最长追平时间</translation></message>
 <message><source>longest time to first token</source>
   <translation>最长首词元延迟</translation></message>
+<message><source>longest wait</source><comment>slider</comment>
+  <translation>最长等待时间</translation></message>
 <message><source>longest work</source>
   <translation>最长计算</translation></message>
 <message><source>loopback</source>
@@ -8230,6 +8376,8 @@
   <translation>单节点工作进程峰值</translation></message>
 <message><source>moved</source>
   <translation>传输量</translation></message>
+<message><source>moving data on the critical path takes %1</source>
+  <translation>关键路径上的数据传输耗时 %1</translation></message>
 <message><source>mpi: %1 is made for %2 ranks, not %3; leave out the parameter `ranks`</source>
   <translation>mpi：%1 是为 %2 个进程编写的，而不是 %3 个；请省略参数 `ranks`</translation></message>
 <message><source>mpi: %1 ranks do not fit: the cluster has capacity for %2%select{, one per core| with that ranksPerNode}3%select{|, beside its spares}4; give it more nodes or cores</source>
@@ -8326,6 +8474,8 @@
   <translation>n − 1</translation></message>
 <message><source>name</source>
   <translation>名称</translation></message>
+<message><source>name server down</source>
+  <translation>NameNode 宕机</translation></message>
 <message><source>names '%1' twice</source>
   <translation>两次列出了 '%1'</translation></message>
 <message><source>names a node that 'storage.on' leaves out</source>
@@ -8422,6 +8572,8 @@
   <translation>不会触发</translation></message>
 <message><source>never</source><comment>failing or repaired</comment>
   <translation>永不</translation></message>
+<message><source>new replica</source>
+  <translation>新副本</translation></message>
 <message><source>night</source><comment>one run</comment>
   <translation>晚</translation></message>
 <message><source>nights</source><comment>many runs</comment>
@@ -8644,6 +8796,8 @@
   <translation>'%1' 不由任务产生，所以不属于哪个节点；请用 'on' 指定节点</translation></message>
 <message><source>no task of the log has ended</source>
   <translation>日志中没有已结束的任务</translation></message>
+<message><source>no task on the critical path waits for a core in either run</source>
+  <translation>两次运行的关键路径上都没有任务等待核心</translation></message>
 <message><source>no task or kind of task is called '%1'%2</source>
   <translation>没有名为“%1”的任务或任务类别%2</translation></message>
 <message><source>no task ran: they were taken from the cache; open the trace of the run that computed them</source>
@@ -8652,6 +8806,8 @@
   <translation>没有任务写明截止时间；请用 giveUp.deadline 为所有任务统一指定</translation></message>
 <message><source>no task states its cores; each takes %1</source>
   <translation>没有任务写明核心数；每个占用 %1</translation></message>
+<message><source>no task waits</source>
+  <translation>没有任务在等待</translation></message>
 <message><source>no template is called %1</source>
   <translation>没有名为 %1 的模板</translation></message>
 <message><source>no thread can be started: %1</source>
@@ -8662,6 +8818,8 @@
   <translation>没有事务完成提交</translation></message>
 <message><source>no two workers are assumed to meet on a link</source>
   <translation>假定任意两个工作进程都不争用链路</translation></message>
+<message><source>no under-replicated blocks</source>
+  <translation>没有副本不足的块</translation></message>
 <message><source>no update fits into a packet: 'packet' must be at least twice 'news'</source>
   <translation>数据包装不下任何新消息：packet 至少应为 news 的两倍</translation></message>
 <message><source>no way of sharing it is faster</source>
@@ -8685,6 +8843,8 @@
 <message><source>nobody is asked an item twice, so of several recorded answers the first is given (left out: %1)</source>
   <translation>同一道题不会问同一个人两次，所以记录中有多个回答时取第一个（略去 %1 个）</translation></message>
 <message><source>node</source>
+  <translation>节点</translation></message>
+<message><source>node</source><comment>add</comment>
   <translation>节点</translation></message>
 <message><source>node %1 cannot %select{read|write}2 file %3: %4</source>
   <translation>节点 %1 无法%select{读取|写入}2文件 %3：%4</translation></message>
@@ -8770,6 +8930,8 @@
   <translation>不是带标签的数字数据集</translation></message>
 <message><source>not added yet</source>
   <translation>尚未加入</translation></message>
+<message><source>not all transfers and messages are drawn</source>
+  <translation>部分传输和消息未画出</translation></message>
 <message><source>not an ONNX model, or cut off</source>
   <translation>不是 ONNX 模型，或文件不完整</translation></message>
 <message><source>not an answer file: it has no key 'clusterloom-answers'</source>
@@ -8778,6 +8940,8 @@
   <translation>不是答案文件：它不是 JSON</translation></message>
 <message><source>not at all</source>
   <translation>没把握</translation></message>
+<message><source>not detected yet</source>
+  <translation>尚未发现</translation></message>
 <message><source>not enough</source><comment>verdict</comment>
   <translation>不够</translation></message>
 <message><source>not every node voted for transaction %1</source>
@@ -8898,6 +9062,8 @@
   <translation>其中空闲的节点和核心</translation></message>
 <message><source>of which it is not a member</source>
   <translation>但它不是其中的成员</translation></message>
+<message><source>off</source><comment>node</comment>
+  <translation>已关闭</translation></message>
 <message><source>off by</source>
   <translation>偏差</translation></message>
 <message><source>off-rack maps</source>
@@ -8992,6 +9158,8 @@
   <translation>其他租户将运行一千万个以上的作业；请加长其作业，或改用“wait”</translation></message>
 <message><source>other tenants' jobs waited for</source>
   <translation>等待过的其他租户作业</translation></message>
+<message><source>other work</source>
+  <translation>其他工作</translation></message>
 <message><source>others</source><comment>player</comment>
   <translation>其他</translation></message>
 <message><source>out of memory</source>
@@ -9117,6 +9285,8 @@
 <message><source>partition</source>
   <translation>分区</translation></message>
 <message><source>partition</source><comment>event</comment>
+  <translation>网络分区</translation></message>
+<message><source>partition</source><comment>network</comment>
   <translation>网络分区</translation></message>
 <message><source>partitions</source>
   <translation>分区数</translation></message>
@@ -9304,6 +9474,8 @@
   <translation>价格、完整记录和已应答的设备请求</translation></message>
 <message><source>prices, and all that privacyDelay needs</source>
   <translation>价格，以及 privacyDelay 所需的全部条件</translation></message>
+<message><source>prices: a row of 'traffic' without 'from' or 'to' has no effect, because all nodes are in one group</source>
+  <translation>prices：“traffic”中没有“from”或“to”的行不起作用，因为所有节点都在同一组</translation></message>
 <message><source>prices: electricity is not on the bill without the key 'power'</source>
   <translation>prices：没有键 'power' 时，电费不计入账单</translation></message>
 <message><source>prices: no row of 'traffic' is for data from '%1' to '%2', so this egress costs nothing</source>
@@ -9650,6 +9822,8 @@
   <translation>批次中的请求</translation></message>
 <message><source>requests need %select{a column or key such as 'arrival'|columns or keys such as 'arrival', 'prompt_tokens' and 'output_tokens'}1</source>
   <translation>请求需要%select{“arrival”|“arrival”、“prompt_tokens”和“output_tokens”}1这样的列或键</translation></message>
+<message><source>requests per batch</source>
+  <translation>每批请求数</translation></message>
 <message><source>requests pile up, because %1 arrive a second and %2 are answered</source>
   <translation>请求不断积压，因为每秒到达 %1 个，却只应答 %2 个</translation></message>
 <message><source>requests to steal</source>
@@ -10212,6 +10386,8 @@
   <translation>启动</translation></message>
 <message><source>starting up</source>
   <translation>启动中</translation></message>
+<message><source>starting up</source><comment>node</comment>
+  <translation>启动中</translation></message>
 <message><source>starts agree</source>
   <translation>开始时间一致</translation></message>
 <message><source>starts agree after</source>
@@ -10222,8 +10398,6 @@
   <translation>状态</translation></message>
 <message><source>state saved</source>
   <translation>保存状态</translation></message>
-<message><source>stated times follow the version that saved the run; in a new scenario they refer to a fixed speed, and faster nodes shorten them</source>
-  <translation>给定的时间沿用保存该运行的版本的含义；在新场景中，它们以固定速度为基准，节点越快用时越短</translation></message>
 <message><source>statement</source>
   <translation>语句</translation></message>
 <message><source>states a serial fraction and a table of efficiencies</source>
@@ -10306,8 +10480,6 @@
   <translation>streaming：没有 `swing` 时，“%1”的 `period` 不起作用</translation></message>
 <message><source>streaming: the duration may hold at most %1 of the autoscaler's `window`</source>
   <translation>streaming：持续时间最多包含 %1 个自动伸缩器的 `window`</translation></message>
-<message><source>streaming: the job follows the model of the version that saved the run, which has no slot sharing, key groups, or timeouts of buffers and checkpoints; a new scenario has them</source>
-  <translation>streaming：作业沿用保存该运行的版本的模型，其中没有槽位共享、键组以及缓冲区和检查点的超时；新场景包含这些机制</translation></message>
 <message><source>streaming: the job has %1 subtasks, which need a core each, and the cluster has only %2</source>
   <translation>streaming：作业有 %1 个实例，各需一个核心，而集群只有 %2 个核心</translation></message>
 <message><source>streaming: the job's highest parallelism needs %1 slots with a core each, and the cluster has only %2</source>
@@ -10376,6 +10548,8 @@
   <translation>超步数</translation></message>
 <message><source>swim needs two members or more</source>
   <translation>swim 至少需要两个成员</translation></message>
+<message><source>switch</source><comment>network</comment>
+  <translation>交换机</translation></message>
 <message><source>switches that reduce</source>
   <translation>在交换机内归约</translation></message>
 <message><source>symmetrical must be YES or NO, found '%1'</source>
@@ -10472,6 +10646,8 @@
   <translation>任务 '%1'：%2</translation></message>
 <message><source>task '%1': %2 is %3</source>
   <translation>任务 '%1'：%2 为 %3</translation></message>
+<message><source>task dropped</source>
+  <translation>任务被丢弃</translation></message>
 <message><source>task errors, stragglers and corrupt results or transfers have no effect, because there are no tasks</source>
   <translation>任务错误、掉队任务以及结果或传输的损坏不起作用，因为没有任务</translation></message>
 <message><source>task group</source>
@@ -10598,10 +10774,14 @@
   <translation>%1 为 %2</translation></message>
 <message><source>the %1 of the known ones</source>
   <translation>已知值的 %1</translation></message>
+<message><source>the %1 tasks</source>
+  <translation>这 %1 个任务</translation></message>
 <message><source>the %1 tasks stand for %2 instances that ran at once; each takes the cores of one</source>
   <translation>这 %1 个任务代表同时运行的 %2 个实例；每个只占用一个实例的核心</translation></message>
 <message><source>the %1 training digits are too few for %2 sites; without `learn` there may be more sites</source>
   <translation>%1 个训练样本不够分给 %2 个站点；不设置 `learn` 时可以有更多站点</translation></message>
+<message><source>the %1 “%2” tasks</source>
+  <translation>这 %1 个“%2”任务</translation></message>
 <message><source>the %select{truth|model-labelled truth}1</source>
   <translation>%select{真值|模型标注的真值}1</translation></message>
 <message><source>the (n/2)-th shortest round trip to a follower + sync</source>
@@ -10700,8 +10880,6 @@
   <translation>基准测试测量的是 '%1'，而规划针对的是权重为 %3 的 %2；请给出相同的模型和量化方式</translation></message>
 <message><source>the benchmark: %1</source>
   <translation>基准测试：%1</translation></message>
-<message><source>the bill follows the rules of the version that saved the run; a new scenario has today's rules</source>
-  <translation>账单沿用保存该运行的版本的规则；新场景使用当前规则</translation></message>
 <message><source>the bill includes nodes that no replica uses</source>
   <translation>账单包含未被任何副本使用的节点</translation></message>
 <message><source>the bill needs --record %1</source>
@@ -10776,6 +10954,8 @@
   <translation>这里的费用是付给人的报酬；场景的 'prices' 和 'power' 未计入，它们的账单可用 'run' 查看</translation></message>
 <message><source>the course has no such lesson</source>
   <translation>课程中没有这一课</translation></message>
+<message><source>the critical path has %1 %plural{wait|waits}1 for a free core instead of %2, with %3 of computing</source>
+  <translation>关键路径上等待空闲核心 %1 次而不是 %2 次，计算耗时 %3</translation></message>
 <message><source>the cuts multiply the shots by %1; make fewer cuts</source>
   <translation>切割使采样次数变为 %1 倍；请减少切割</translation></message>
 <message><source>the data names exceed 4 GiB</source>
@@ -11312,6 +11492,8 @@
   <translation>各分区列出的节点太多</translation></message>
 <message><source>the path is too long</source>
   <translation>路径太长</translation></message>
+<message><source>the penalty of a disk has no effect under the network 'unshared'; use max-min</source>
+  <translation>在“unshared”网络下，磁盘的并发惩罚不起作用；请使用 max-min</translation></message>
 <message><source>the penalty of a disk of %1 must be finite and not negative</source>
   <translation>%1 的磁盘并发访问损耗必须是有限的非负数</translation></message>
 <message><source>the people compute like any node; their hours, skill and pay count only for items to label</source>
@@ -11342,8 +11524,8 @@
   <translation>规划不考虑场景的 'failures'，对答案做仿真时才会加上%hint{；可用 --interruptions 设置服务器的故障频率}</translation></message>
 <message><source>the plan leaves out the scenario's 'power': its energy is that of the GPUs alone, at their rated watts</source>
   <translation>规划不考虑场景的“power”：其能耗只计 GPU 本身，按额定功率计算</translation></message>
-<message><source>the plan leaves out the scenario's 'prices' and assumes %1%hint{; --price sets another}</source>
-  <translation>规划不考虑场景的 'prices'，而是假设为 %1%hint{；可用 --price 另设价格}</translation></message>
+<message><source>the plan leaves out the scenario's 'prices' and %select{counts GPU-hours|assumes %1}2%hint{; --price gives it a price}</source>
+  <translation>规划不考虑场景的 'prices'，而是%select{按 GPU 小时计|假设为 %1}2%hint{；可用 --price 给出价格}</translation></message>
 <message><source>the platform has %1 nodes; at most %2 are written as SimGrid XML</source>
   <translation>平台有 %1 个节点；写成 SimGrid XML 时最多 %2 个</translation></message>
 <message><source>the platform has more than %1 cores</source>
@@ -11798,6 +11980,8 @@
   <translation>任务申请了 GPU，但 GPU 没有建模：同时运行的任务数只受核心数限制</translation></message>
 <message><source>the tasks of '%1' can never begin together: %2</source>
   <translation>'%1' 组的任务永远无法同时开始：%2</translation></message>
+<message><source>the tasks on the critical path run at the same times as before</source>
+  <translation>关键路径上各任务的起止时间与之前相同</translation></message>
 <message><source>the templates make more tasks and dependencies than are accepted</source>
   <translation>模板生成的任务和依赖关系过多</translation></message>
 <message><source>the tempting answer %1 is too near the right one, %2: nobody would be surprised</source>
@@ -11912,6 +12096,8 @@
   <translation>放入权重（%1）后没有空间留给 KV 缓存</translation></message>
 <message><source>the what-if has more than %1 tasks; lower 'dataScale'</source>
   <translation>假设的情形中任务超过 %1 个；请减小 'dataScale'</translation></message>
+<message><source>the work that is done again is not on the critical path</source>
+  <translation>重做的工作不在关键路径上</translation></message>
 <message><source>the workbook is too large; save the sheet as CSV</source>
   <translation>工作簿太大；请把工作表另存为 CSV</translation></message>
 <message><source>the workers end with different weights</source>
@@ -12152,6 +12338,8 @@
   <translation>在批次中的时间 + 最后一个请求等待时间的一半</translation></message>
 <message><source>time it keeps firing</source>
   <translation>继续告警的时间</translation></message>
+<message><source>time limit of a session</source>
+  <translation>会话时限</translation></message>
 <message><source>time loading</source>
   <translation>加载时间</translation></message>
 <message><source>time loading so far</source>
@@ -12280,6 +12468,8 @@
   <translation>用法：%1</translation></message>
 <message><source>to=%1 names no member; they are counted from 0 to %2</source>
   <translation>to=%1 不对应任何成员；成员的编号从 0 到 %2</translation></message>
+<message><source>token budget</source>
+  <translation>词元预算</translation></message>
 <message><source>tokens in a replica's full KV cache</source>
   <translation>每个副本的 KV 缓存可容纳的词元数</translation></message>
 <message><source>tokens per second</source>
@@ -12330,8 +12520,6 @@
   <translation>训练方式</translation></message>
 <message><source>training cannot go on without %1, which is down permanently</source>
   <translation>%1 已永久宕机，训练无法继续</translation></message>
-<message><source>training follows the formulas of the version that saved the run; a new scenario has today's formulas</source>
-  <translation>训练沿用保存这次运行的版本的公式；新场景使用当前的公式</translation></message>
 <message><source>training ignores 'quantization_config'%hint{; to serve the model, give plan a --rate or write 'llm[model=FILE]'}</source>
   <translation>训练会忽略 'quantization_config'%hint{；如需推理服务，请给 plan 加上 --rate，或写成 'llm[model=FILE]'}</translation></message>
 <message><source>training is planned from formulas, over all sizes and splits; --platform and --system fix a part</source>
@@ -12564,10 +12752,14 @@
   <translation>等待校准</translation></message>
 <message><source>waiting of a rank for late ones</source>
   <translation>每个进程等待迟到者的时间</translation></message>
+<message><source>waiting on the critical path takes %1</source>
+  <translation>关键路径上的等待耗时 %1</translation></message>
 <message><source>waits</source>
   <translation>等待时间</translation></message>
 <message><source>waits + iterations × (execution + network + classical step)</source>
   <translation>等待 + 迭代次数 ×（执行 + 网络 + 经典计算步）</translation></message>
+<message><source>waits for data</source>
+  <translation>接收输入</translation></message>
 <message><source>waits for data</source><comment>player</comment>
   <translation>接收输入</translation></message>
 <message><source>waits that gave CPUs back</source>
@@ -12580,6 +12772,8 @@
   <translation>由更新版本的程序写入</translation></message>
 <message><source>wasted core time</source>
   <translation>浪费的核心时间</translation></message>
+<message><source>wasted work and recovery on the critical path take %1</source>
+  <translation>关键路径上浪费的工作和恢复耗时 %1</translation></message>
 <message><source>waves of maps</source>
   <translation>map 的波数</translation></message>
 <message><source>waves of reduces</source>
@@ -12640,6 +12834,8 @@
   <translation>行胜过列的次数</translation></message>
 <message><source>with %1</source>
   <translation>%1</translation></message>
+<message><source>with %1 %plural{GPU|GPUs}1 in all</source>
+  <translation>共用 %1 个 GPU</translation></message>
 <message><source>with %1, setting up and copying to devices take their time, but are not shown apart</source>
   <translation>使用 %1 时，配置设备和复制数据的时间照常计入，但不单独显示</translation></message>
 <message><source>with 'workloads', additions belong in the workload that they join</source>
@@ -12740,8 +12936,12 @@
   <translation>写入</translation></message>
 <message><source>wrong or unlabelled items</source>
   <translation>标错或未标注的题目</translation></message>
+<message><source>wrong result</source>
+  <translation>结果错误</translation></message>
 <message><source>wrong results, unnoticed</source>
   <translation>未被发现的错误结果</translation></message>
+<message><source>wrongly suspected</source>
+  <translation>被误判为故障</translation></message>
 <message><source>xor takes whole numbers from 0</source>
   <translation>xor 只能用于非负整数</translation></message>
 <message><source>year</source><comment>one run</comment>
@@ -12770,6 +12970,8 @@
   <translation>区域嵌套超过 %1 层</translation></message>
 <message><source>zones inside a Cluster zone are not supported</source>
   <translation>不支持在 Cluster 区域中嵌套区域</translation></message>
+<message><source>zoom into the cluster for the names of nodes</source>
+  <translation>放大集群图可看到节点名称</translation></message>
 <message><source>± 95 %</source>
   <translation>± 95%</translation></message>
 <message><source>×%1</source>
@@ -12786,6 +12988,10 @@
   <translation>✓ 猜对了。</translation></message>
 <message><source>✕ %1 down at %2</source><comment>player</comment>
   <translation>✕ %1 在 %2 宕机</translation></message>
+<message><source>✕ down</source>
+  <translation>✕ 宕机</translation></message>
+<message><source>✕ down since %1</source>
+  <translation>✕ 自 %1 起宕机</translation></message>
 <message><source>✕ link %1 down</source><comment>player</comment>
   <translation>✕ 链路 %1 中断</translation></message>
 <message><source>✕ network partition: %1</source><comment>player</comment>
@@ -13620,8 +13826,6 @@
   <translation>放弃的机会数</translation></message>
 <message><source>chassis of a group</source>
   <translation>每组的机箱数</translation></message>
-<message><source>checkpointInterval</source>
-  <translation>检查点间隔</translation></message>
 <message><source>checkpoints much shorter than M</source>
   <translation>检查点远短于 M</translation></message>
 <message><source>checkpoints that may expire in a row before the job restarts</source>
@@ -13688,8 +13892,6 @@
   <translation>云节点的核心数</translation></message>
 <message><source>cores of a device</source>
   <translation>设备的核心数</translation></message>
-<message><source>cores of a fog node</source>
-  <translation>雾节点的核心数</translation></message>
 <message><source>cores of a host</source>
   <translation>每台主机的核数</translation></message>
 <message><source>cores of a task (spark.task.cpus); unset: as the job says</source>
@@ -13962,8 +14164,6 @@
   <translation>每字节访存对应的 flop；0 = 不受内存限制</translation></message>
 <message><source>fog nodes of a site</source>
   <translation>每个站点的雾节点数</translation></message>
-<message><source>fogCores</source>
-  <translation>边缘节点核心数</translation></message>
 <message><source>follower</source>
   <translation>跟随者</translation></message>
 <message><source>for a log: tasks that shuffle slow down with the number that run at once, to this power</source>
@@ -14002,10 +14202,6 @@
   <translation>一个人至少回答这么多金标准题后才可能被封禁</translation></message>
 <message><source>gold items that a person answers before any other</source>
   <translation>一个人在其他题目之前先回答的金标准题数</translation></message>
-<message><source>gpuSpeed</source>
-  <translation>GPU 速度</translation></message>
-<message><source>gpuStreams</source>
-  <translation>GPU 流数</translation></message>
 <message><source>gradients travel in buckets of a size, all in a single one, or layer by layer</source>
   <translation>梯度按固定大小分桶传输、全部放入一个桶，或逐层传输</translation></message>
 <message><source>group or label of the nodes that hold records; unset: all but the server</source>
@@ -14312,8 +14508,6 @@
   <translation>由相互独立的选项组成的列表调度；HEFT、CPOP、HLFET、MCT 等都是其特例</translation></message>
 <message><source>list-based load balancing, or the cluster of most work first to the least loaded node</source>
   <translation>基于列表的负载均衡，或计算量最大的簇优先放到负载最小的节点</translation></message>
-<message><source>localSteps</source>
-  <translation>本地步数</translation></message>
 <message><source>longer run times and estimates are cut to this, s</source>
   <translation>更长的运行时间和申请时长截断为此值，s</translation></message>
 <message><source>longest path to an exit with mean transfers, with transfers at mean bandwidth, or without transfers; or the task's own priority</source>
@@ -15100,8 +15294,6 @@
   <translation>一台叶交换机下的服务器数</translation></message>
 <message><source>service time of an event at the keyed operator, on a core of 1 Gflop/s</source>
   <translation>按键分区的算子在 1 Gflop/s 的核心上处理一个事件的服务时间</translation></message>
-<message><source>sessionLimit</source>
-  <translation>会话时限</translation></message>
 <message><source>sets what is not given: 2022.8 has saturation inf and steals every 100 ms</source>
   <translation>选择默认值：2022.8 的饱和度为 inf，每 100 ms 窃取一次</translation></message>
 <message><source>shape of Weibull or Pareto run times; replaces the spread</source>

@@ -47,14 +47,14 @@ const std::vector<IncludeRule>& includeRules() {
         {"core/include/", {"core/api/", "sim/api/", "app/python/", "tests/"}},
         {"core/", {"core/", "sim/", "app/", "tests/"}, {"core/include/"}},
         {"sim/", {"sim/", "app/course/play/", "app/course/pages/", "app/session/", "app/features/", "app/cli/", "tests/"}, {"app/session/edits/"}},
-        {"app/picture/", {"app/", "tests/"}},
+        {"app/common/picture/", {"app/", "tests/"}},
         {"app/course/", {"app/", "tests/"}},
         {"app/window/", {"app/window/", "tests/"}},
         {"app/cli/", {"app/cli/", "tests/"}},
         {"app/features/", {"app/features/", "tests/"}},
         {"app/pages/", {"app/pages/", "app/features/", "app/window/", "tests/"}},
         {"app/views/", {"app/views/", "app/pages/", "app/features/", "app/window/", "tests/"}},
-        {"app/", {"app/", "tests/"}, {"app/course/", "app/picture/"}},
+        {"app/", {"app/", "tests/"}, {"app/course/", "app/common/picture/"}},
         {"tests/", {"tests/"}},
         {"boost/", {"core/model/graph/", "app/python/", "tests/"}},
         {"pybind11/", {"app/python/"}},
@@ -203,7 +203,7 @@ Findings checkLength(const std::string& path, const std::string& text) {
 
 Findings checkBans(const std::string& path, const std::string& text) {
     Findings out;
-    const bool pure = startsWithAny(path, {"core/", "sim/", "app/picture/", "app/course/"});
+    const bool pure = startsWithAny(path, {"core/", "sim/", "app/common/picture/", "app/course/"});
     for (const Line& line : numberedLines(text)) {
         const auto report = [&](const std::vector<Ban>& bans) {
             for (const Ban& ban : bans)

@@ -30,7 +30,7 @@ namespace {
 
 // A user who has chosen the unshared model knows what it leaves out.
 void adviseOnSharing(const std::string& path, const Run& run) {
-    if (run.scenario->file.statesUnshared) return;
+    if (run.scenario->file.unshared.isStated) return;
     if (const Message overload = overloadedLink(run); !overload.empty())
         reportWarning(Message("%1: %2; --network max-min lets transfers share it", {path, overload}));
 }

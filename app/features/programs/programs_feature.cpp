@@ -67,14 +67,7 @@ void extendWatchForPrograms(WatchPage& page, QObject* owner) {
         });
     QObject::connect(view, &ProgramsView::headlineChanged, owner, [&page] { page.showSentence(); });
     QObject::connect(view, &ProgramsView::shownMessagesChanged, owner, [&page] { page.showNotice(); });
-    QObject::connect(&page, &WatchPage::arranged, owner, [&page, view, cut] {
-        cut->setVisible(page.showsScene("programs"));
-        // The cluster takes the editor's place where there is no code, and then needs no button.
-        using enum ProgramsView::ClusterPlace;
-        const bool isFirst = !page.studio().part<ProgramCode>().available();
-        if (isFirst && page.showsScene("programs")) page.findChild<QAction*>("clusterColumn")->setVisible(false);
-        view->showSide(page.sideColumn().showsInspector, isFirst ? first : page.sideColumn().showsCluster ? side : none);
-    });
+    QObject::connect(&page, &WatchPage::arranged, owner, [&page, cut] { cut->setVisible(page.showsScene("programs")); });
     QObject::connect(&page, &WatchPage::sentenceShown, owner,
                      [&page, heal] { heal->setVisible(page.showsScene("programs") && networkIsCut(page.studio())); });
 }

@@ -9,7 +9,7 @@ namespace loom {
 SideColumn arrangeSideColumn(const SceneInfo& scene, const SideRequest& request,
                              const Function<bool(const char* key)>& isOffered) {
     if (!request.solo.isEmpty()) return {.views = {request.solo}};
-    bool hasCluster = scene.hasOwnSide;
+    bool hasCluster = false;
     std::vector<const ViewPlace*> others;
     for (const ViewPlace& place : scene.side) {
         if (place.isSolo || !isOffered(place.key) || qstrcmp(place.key, "inspector") == 0) continue;

@@ -135,7 +135,10 @@ void WatchPage::followStudio() {
     connect(source, &Studio::opened, &listener_, [this] {
         requested_.clear();
         if (showsScene("compare") || showsScene("timeline") || !scene_->tiles.empty()) setScene(*openingScene_);
-        if (const FilePtr& file = studio().document().model().file; file && file->question) panelBar()->open("what-if");
+        if (const FilePtr& file = studio().document().model().file; file && file->question)
+            panelBar()->open("what-if");
+        else if (panelBar()->opened() == "what-if")
+            panelBar()->open({});
     });
     connect(&source->view(), &ViewState::runChanged, &listener_, [this] {
         followRun();
@@ -170,7 +173,8 @@ void WatchPage::followRun() {
 void WatchPage::unfoldSmallGraph() {
     if (run() == nullptr || !compact() || !studio().runs().entries().empty() || !panelBar()->opened().isEmpty()) return;
     const Scenario& scenario = *run()->scenario;
-    if (!scenario.system && scenario.platform->nodeCount() <= 3 && panelBar()->offers("graph") && !heldBack_.contains("graph"))
+    if (!scenario.system && !showsScene("compare") && scenario.platform->nodeCount() <= 3 && panelBar()->offers("graph") &&
+        !heldBack_.contains("graph"))
         panelBar()->open("graph");
 }
 
@@ -227,6 +231,7 @@ void WatchPage::setScene(const SceneInfo& scene) {
     const bool isOther = std::exchange(scene_, &scene) != &scene;
     const bool hadFocus = isOther && body_->isInMainColumn(window()->focusWidget());
     sceneWasOffered_ = isOffered(scene.key);
+    if (isOther && showsScene("compare") && panelBar()->opened() == "graph") panelBar()->open({});  // its panes need the height
     if (isOther) emit sceneChanged();
     studio().comparison().setActive(showsScene("compare"));
     arrange();
@@ -288,7 +293,7 @@ const SceneInfo* WatchPage::sceneFor(const QString& key) {
     const auto canShow = [&](const SceneInfo& scene) {
         const ViewPlace* card = placeOfView(scene.side, place);
         if (card == nullptr) return isMainViewOf(scene, place);
-        return card->whenFolded != WhenFolded::goes || card->isSolo || !compact() || key == "inspector" || key == "cluster";
+        return card->whenFolded != WhenFolded::goes || card->isSolo || !compact() || key == "inspector";
     };
     if (canShow(*scene_)) return scene_;
     for (const SceneInfo* scene : watchScenes())
@@ -299,7 +304,7 @@ const SceneInfo* WatchPage::sceneFor(const QString& key) {
 void WatchPage::revealInSideColumn(const QString& key) {
     const ViewPlace* place = placeOfView(scene_->side, key);
     const WhenFolded rule = place != nullptr ? place->whenFolded : WhenFolded::goes;
-    if (key != "inspector") sideRequest_.wantsCluster = key == "cluster" && (side_.hasClusterButton || sideRequest_.wantsCluster);
+    if (key != "inspector") sideRequest_.wantsCluster = false;
     if ((key == "inspector" || rule == WhenFolded::joinsInspector) && side_.hasInspectorButton)
         sideRequest_.wantsInspector = true;
     if (rule == WhenFolded::yieldsToInspector) sideRequest_.wantsInspector = false;
@@ -308,7 +313,7 @@ void WatchPage::revealInSideColumn(const QString& key) {
 
 void WatchPage::reveal(const QString& key) {
     const ViewInfo* info = findView(key);
-    const bool inOwnSide = scene_->hasOwnSide && (key == "inspector" || key == "cluster");
+    const bool inOwnSide = scene_->hasOwnSide && key == "inspector";
     const bool isPart = info != nullptr && info->kind != ViewKind::page && &pageOf(*info) == findView("watch") && !inOwnSide;
     if (isPart && isAbsent(key)) {
         emit message(info->whyAbsent(studio()));

@@ -6,9 +6,9 @@
 
 #include <QSet>
 
+#include "app/common/picture/selection.h"
 #include "app/frame/page.h"
 #include "app/pages/watch/side_column.h"
-#include "app/picture/selection.h"
 #include "core/base/function.h"
 
 class QComboBox;

@@ -5,7 +5,7 @@
 #include <optional>
 #include <span>
 
-#include "app/picture/selection.h"
+#include "app/common/picture/selection.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 

@@ -12,6 +12,7 @@
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/task_workload.h"
 #include "core/schedule/scheduler.h"
@@ -328,7 +329,7 @@ bool Studio::setNetwork(const QString& text, QString* error) {
         return false;
     }
     // Whether the model exists the engine says when it resolves the scenario.
-    document_.editFile(tr("network %1").arg(text), [&](ScenarioFile& file) { file.network = *spec; });
+    document_.editFile(tr("network %1").arg(text), [&](ScenarioFile& file) { useNetwork(file, *spec); });
     return true;
 }
 

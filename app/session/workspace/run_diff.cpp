@@ -1,6 +1,6 @@
 #include "app/session/workspace/run_diff.h"
 
-#include "app/picture/selection.h"
+#include "app/common/picture/selection.h"
 #include "core/base/ranges.h"
 #include "sim/analysis/explain/reasons.h"
 

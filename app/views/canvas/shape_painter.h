@@ -1,4 +1,4 @@
-// Paints the plain shapes of app/picture in the colours of the theme.
+// Paints the plain shapes of app/common/picture in the colours of the theme.
 #pragma once
 
 #include <array>
@@ -7,7 +7,7 @@
 #include <QFont>
 #include <QImage>
 
-#include "app/picture/drawing.h"
+#include "app/common/picture/drawing.h"
 
 class QPainter;
 

@@ -1,6 +1,6 @@
 #include "app/views/canvas/trouble_text.h"
 
-#include "app/picture/trouble_words.h"
+#include "app/common/picture/trouble_words.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "core/domains/storage/storage_state.h"

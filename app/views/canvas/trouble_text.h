@@ -4,7 +4,7 @@
 #include <QCoreApplication>
 #include <QStringList>
 
-#include "app/picture/failure_history.h"
+#include "app/common/picture/failure_history.h"
 #include "app/state/view_state.h"
 
 namespace loom {

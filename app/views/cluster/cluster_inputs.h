@@ -4,7 +4,7 @@
 #include <QHash>
 #include <QImage>
 
-#include "app/picture/cluster_frame.h"
+#include "app/common/picture/cluster_frame.h"
 #include "app/session/engine/network_watch.h"
 #include "app/views/canvas/latest_job.h"
 

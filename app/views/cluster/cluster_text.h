@@ -3,7 +3,7 @@
 
 #include <QCoreApplication>
 
-#include "app/picture/cluster_picture.h"
+#include "app/common/picture/cluster_picture.h"
 #include "app/views/canvas/canvas.h"
 #include "app/views/cluster/cluster_inputs.h"
 

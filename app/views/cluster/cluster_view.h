@@ -6,7 +6,7 @@
 
 #include <QAction>
 
-#include "app/picture/cluster_picture.h"
+#include "app/common/picture/cluster_picture.h"
 #include "app/views/canvas/camera.h"
 #include "app/views/canvas/run_canvas.h"
 #include "app/views/canvas/shape_painter.h"

@@ -7,12 +7,12 @@
 #include <QTableView>
 #include <QToolButton>
 
+#include "app/common/picture/selection.h"
 #include "app/models/decision_model.h"
-#include "app/picture/selection.h"
-#include "app/views/inspector/decision_table.h"
 #include "app/text/run_messages.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
+#include "app/views/inspector/decision_table.h"
 #include "core/base/ranges.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/own_schedulers.h"

@@ -4,7 +4,7 @@
 #include <QCoreApplication>
 #include <QWidget>
 
-#include "app/picture/selection.h"
+#include "app/common/picture/selection.h"
 #include "app/views/canvas/vector_paintable.h"
 #include "app/views/dag/group_layout.h"
 #include "app/views/dag/task_map.h"

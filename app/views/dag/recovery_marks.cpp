@@ -7,7 +7,7 @@
 #include <QPainter>
 #include <QPainterPath>
 
-#include "app/picture/failure_history.h"
+#include "app/common/picture/failure_history.h"
 #include "app/style/theme.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "core/base/function.h"

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/picture/failure_history.h"
+#include "app/common/picture/failure_history.h"
 #include "app/views/timeline/gantt_model.h"
 #include "app/views/timeline/lane_curve.h"
 #include "app/views/timeline/lost_work.h"

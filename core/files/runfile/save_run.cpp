@@ -146,6 +146,9 @@ std::uint32_t formatFor(const Run& run) {
     if (hasGpuOfFormat13(scenario)) format = kWithServing;
     if (scenario.file.question && !scenario.file.question->goal.empty()) format = kWithSlotSharing;
     if (scenario.file.modelRevision > ModelRevision::version18 && usesRevisedModels(scenario)) format = kWithSlotSharing;
+    forEachWorkloadSource(scenario.file, [&](const WorkloadSource& source, const std::string&) {
+        if (const auto* drawn = std::get_if<InlineWorkload>(&source); drawn != nullptr && !drawn->positions.empty()) format = kWithSlotSharing;
+    });
     const auto describe = [&](Fields& f) { describeScenarioFile(f, const_cast<ScenarioFile&>(scenario.file)); };
     format = std::max(format, savedFormatOfSpecs(describe));
     if (scenario.system != nullptr) format = std::max(format, scenario.system->system->savedFormat);

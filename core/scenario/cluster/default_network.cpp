@@ -51,12 +51,12 @@ bool isUnshared(const Spec& network) { return sameWord(network.name, "unshared")
 
 void useNetwork(ScenarioFile& file, Spec network) {
     file.network = std::move(network);
-    file.statesUnshared = isUnshared(file.network);
+    file.unshared.isStated = isUnshared(file.network);
 }
 
 void followPlatform(ScenarioFile& file, const PlatformSource& before) {
     // Under a system, unshared is never the default.
-    if (file.statesUnshared || file.system || file.network != ScenarioFile{}.network) return;
+    if (file.unshared.isStated || file.system || file.network != ScenarioFile{}.network) return;
     if (sharesLinksByDefault(file.platform, file.baseFolder) && !sharesLinksByDefault(before, file.baseFolder))
         file.network = networkOfSystems();
 }
@@ -67,12 +67,12 @@ void usePlatform(ScenarioFile& file, PlatformSource platform) {
 }
 
 void settleNetwork(ScenarioFile& file, std::string_view text) {
-    file.statesUnshared = isUnshared(file.network) && hasTopLevelKey(text, "network");
+    file.unshared.isStated = isUnshared(file.network) && hasTopLevelKey(text, "network");
     if (std::holds_alternative<FileReference>(file.platform)) followPlatform(file, ScenarioFile{}.platform);
 }
 
 void keepNetworkChoice(const ScenarioFile& before, ScenarioFile& file) {
-    file.statesUnshared = isUnshared(file.network) && (before.statesUnshared || file.network != before.network);
+    file.unshared.isStated = isUnshared(file.network) && (before.unshared.isStated || file.network != before.network);
 }
 
 }  // namespace loom

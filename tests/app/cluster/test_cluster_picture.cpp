@@ -1,7 +1,7 @@
 // What the live cluster shows, read from its shapes without a window.
 #include <QTest>
 
-#include "app/picture/cluster_picture.h"
+#include "app/common/picture/cluster_picture.h"
 #include "app/session/engine/network_moment.h"
 #include "core/base/ranges.h"
 #include "sim/session/session.h"

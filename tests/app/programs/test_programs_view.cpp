@@ -128,7 +128,6 @@ private slots:
     void aDragCutsOneLineOfTheRingOrPartsItsSides() {
         using Groups = std::vector<std::vector<std::string>>;
         run(kServers);
-        child<QAction>("clusterColumn")->trigger();
         auto* ring = child<Canvas>("processCluster");
         const auto between = [&](int a, int b) { return (ring->twinRect(a).center() + ring->twinRect(b).center()) / 2; };
         const auto drag = [&](QPointF from, QPointF to) {

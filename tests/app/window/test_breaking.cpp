@@ -3,9 +3,9 @@
 #include <QtTest>
 #include <QtWidgets>
 
+#include "app/common/picture/failure_history.h"
+#include "app/common/picture/recovery_arrows.h"
 #include "app/pages/watch/watch_page.h"
-#include "app/picture/failure_history.h"
-#include "app/picture/recovery_arrows.h"
 #include "app/style/theme.h"
 #include "app/views/cluster/cluster_view.h"
 #include "app/views/cluster/network_view.h"

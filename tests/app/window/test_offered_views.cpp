@@ -60,52 +60,52 @@ private slots:
         for (const char* column : {"keys", "listed", "shown", "ownFolds"}) QTest::addColumn<QString>(column);
         const QString pair = "'platform': 'star[nodes=4]', 'workload': 'chain[tasks=2]'";
         QTest::newRow("task graph") << "'platform': 'star[nodes=4]', 'workload': 'cholesky[tiles=3]'"
-                                    << "Schedule, Network, Side by side, Overview"
+                                    << "Schedule, Cluster, Network, Side by side, Overview"
                                     << "timeline graph cluster throughput"
                                     << "charts tables";
         QTest::newRow("job log") << "'platform': 'star[nodes=2]', 'scheduler': 'easy-count', 'workload': {'tasks': ["
                                     "{'id': 'a', 'work': 1e9, 'user': 'ann'}, {'id': 'b', 'work': 1e9, 'user': 'bo'}]}"
-                                 << "Schedule, Side by side, Overview"
+                                 << "Schedule, Cluster, Side by side, Overview"
                                  << "timeline inspector queue"
                                  << "charts tables";
-        QTest::newRow("Raft") << kRaftRun << "Programs"
+        QTest::newRow("Raft") << kRaftRun << "Cluster, Programs"
                               << "programs"
                               << "";
         QTest::newRow("MapReduce")
             << "'platform': 'star[nodes=4]', 'system': 'mapreduce', 'workload': 'sort[bytes=1GB,maps=4,reduces=2]'"
-            << "Schedule, Network, Side by side, System"
+            << "Schedule, Cluster, Network, Side by side, System"
             << "timeline system system-figures"
             << "graph charts system-tables tables";
         QTest::newRow("gossip") << "'platform': 'star[nodes=8]', 'programs': [{'name': 'news', 'run': 'gossip'}]"
-                                << "Programs"
+                                << "Cluster, Programs"
                                 << "programs"
                                 << "";
         QTest::newRow("MPI ranks") << "'workload': 'collective[ranks=4,bytes=1kB]'"
-                                   << "Ranks, Network, Side by side, System"
+                                   << "Ranks, Cluster, Network, Side by side, System"
                                    << "timeline breakdown"
                                    << "system-tables tables";
         QTest::newRow("crowd") << "'workload': 'labelling[items=4]', 'platform': 'crowd[people=4]'"
-                               << "Schedule, Side by side, System, Crowd"
+                               << "Schedule, Cluster, Side by side, System, Crowd"
                                << "crowd crowd-people crowd-frontier crowd-dial"
                                << "charts system-tables tables";
         QTest::newRow("training")
             << "'workload': 'training[model=quadratic,steps=4]', 'platform': 'star[nodes=4]', 'system': 'ddp'"
-            << "Ranks, Network, Side by side, System"
+            << "Ranks, Cluster, Network, Side by side, System"
             << "timeline breakdown"
             << "system-tables tables";
         QTest::newRow("serving") << "'workload': 'llm[count=4,output=4]'"
-                                 << "Schedule, System, Requests"
+                                 << "Schedule, Cluster, System, Requests"
                                  << "requests batch system-figures"
                                  << "load system-tables";
         QTest::newRow("storage") << "'platform': 'star[nodes=4]', 'until': '1 min', 'storage': {'use': 'hdfs', 'files': "
                                     "[{'name': 'f', 'size': '1 MB'}]}"
-                                 << "Schedule, Network"
+                                 << "Schedule, Cluster, Network"
                                  << "timeline"
                                  << "tables";
         QTest::newRow("alerts") << pair +
                                        ", 'failures': {'crashes': [{'node': 'n3', 'at': 0.1}]}, 'monitoring': {'rules': "
                                        "[{'name': 'Down', 'when': 'up == 0'}]}"
-                                << "Schedule, Network, Side by side, Overview"
+                                << "Schedule, Cluster, Network, Side by side, Overview"
                                 << "timeline graph cluster throughput"
                                 << "charts costs alerts tables";
     }
@@ -123,10 +123,10 @@ private slots:
     void aViewThatIsNotOfferedOpensOnRequestOrSaysWhyNot() {
         QVERIFY(open(kRaftRun));
         window_->showView("network");
-        QCOMPARE(scenes(), "Network, Programs");
+        QCOMPARE(scenes(), "Cluster, Network, Programs");
         QCOMPARE(inSight(), "network");
         window_->showView("programs");
-        QCOMPARE(scenes(), "Programs");
+        QCOMPARE(scenes(), "Cluster, Programs");
         window_->showView("overview");
         QCOMPARE(inSight(), "programs");
         window_->showView("charts");

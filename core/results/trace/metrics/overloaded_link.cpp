@@ -43,7 +43,7 @@ Message overloadedLink(const Run& run) {
 }
 
 Message sharingWarning(const Run& run) {
-    const Message clause = run.scenario->file.statesUnshared ? Message() : overloadedLink(run);
+    const Message clause = run.scenario->file.unshared.isStated ? Message() : overloadedLink(run);
     return clause.empty() ? clause : Message("%1; under the network model max-min, transfers share it", {clause});
 }
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/picture/selection.h"
+#include "app/common/picture/selection.h"
 #include "core/base/function.h"
 #include "core/base/message.h"
 #include "core/base/units.h"

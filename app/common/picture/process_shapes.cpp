@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <numbers>
 
-#include "app/picture/cluster_frame.h"
+#include "app/common/picture/cluster_frame.h"
 #include "core/base/ranges.h"
 #include "core/domains/programs/json_body.h"
 

@@ -1,7 +1,7 @@
 // Data and messages on their routes.
 #include <algorithm>
 
-#include "app/picture/cluster_frame.h"
+#include "app/common/picture/cluster_frame.h"
 #include "core/base/ranges.h"
 #include "core/systems/system_messages.h"
 

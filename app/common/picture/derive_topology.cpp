@@ -4,7 +4,7 @@
 #include <numeric>
 #include <string>
 
-#include "app/picture/derive_topology.h"
+#include "app/common/picture/derive_topology.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "app/picture/failure_history.h"
+#include "app/common/picture/failure_history.h"
 #include "core/results/trace/replay.h"
 
 namespace loom {

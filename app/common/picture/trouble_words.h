@@ -1,7 +1,7 @@
 // Troubles in words, which are the same in every view.
 #pragma once
 
-#include "app/picture/failure_history.h"
+#include "app/common/picture/failure_history.h"
 
 namespace loom {
 

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <set>
 
-#include "app/picture/cluster_frame.h"
-#include "app/picture/recovery_arrows.h"
+#include "app/common/picture/cluster_frame.h"
+#include "app/common/picture/recovery_arrows.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 

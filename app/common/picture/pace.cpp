@@ -1,4 +1,4 @@
-#include "app/picture/pace.h"
+#include "app/common/picture/pace.h"
 
 #include <algorithm>
 #include <array>

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/picture/derive_topology.h"
+#include "app/common/picture/derive_topology.h"
 #include "core/results/sites/site_map.h"
 
 namespace loom::picture {

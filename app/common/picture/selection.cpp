@@ -1,4 +1,4 @@
-#include "app/picture/selection.h"
+#include "app/common/picture/selection.h"
 
 #include "core/domains/programs/program.h"
 #include "core/scenario/scenario.h"

@@ -1,7 +1,7 @@
 // Tasks in the scheduler's queue, on their way to a node, and on its cores.
 #include <algorithm>
 
-#include "app/picture/cluster_frame.h"
+#include "app/common/picture/cluster_frame.h"
 #include "core/base/ranges.h"
 #include "core/systems/system.h"
 #include "core/systems/system_messages.h"

@@ -1,11 +1,11 @@
 // What one frame of the cluster is made from, and the functions that draw its parts.
 #pragma once
 
-#include "app/picture/cluster_history.h"
-#include "app/picture/cluster_layout.h"
-#include "app/picture/failure_history.h"
-#include "app/picture/pace.h"
-#include "app/picture/site_totals.h"
+#include "app/common/picture/cluster_history.h"
+#include "app/common/picture/cluster_layout.h"
+#include "app/common/picture/failure_history.h"
+#include "app/common/picture/pace.h"
+#include "app/common/picture/site_totals.h"
 
 namespace loom::picture {
 

@@ -1,4 +1,4 @@
-#include "app/picture/wiring.h"
+#include "app/common/picture/wiring.h"
 
 #include <algorithm>
 #include <map>

@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "app/picture/drawing.h"
-#include "app/picture/wiring.h"
+#include "app/common/picture/drawing.h"
+#include "app/common/picture/wiring.h"
 
 namespace loom::picture {
 

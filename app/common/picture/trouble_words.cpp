@@ -1,4 +1,4 @@
-#include "app/picture/trouble_words.h"
+#include "app/common/picture/trouble_words.h"
 
 #include <array>
 

@@ -1,4 +1,4 @@
-#include "app/picture/cluster_layout.h"
+#include "app/common/picture/cluster_layout.h"
 
 #include <algorithm>
 #include <numbers>

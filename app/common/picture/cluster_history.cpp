@@ -1,4 +1,4 @@
-#include "app/picture/cluster_history.h"
+#include "app/common/picture/cluster_history.h"
 
 #include <algorithm>
 #include <tuple>

@@ -1,4 +1,4 @@
-#include "app/picture/recovery_arrows.h"
+#include "app/common/picture/recovery_arrows.h"
 
 #include "core/base/ranges.h"
 #include "core/domains/storage/storage_history.h"

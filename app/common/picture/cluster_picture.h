@@ -1,7 +1,7 @@
 // The live picture of a cluster. It is a function of the run, the cursor and the size.
 #pragma once
 
-#include "app/picture/cluster_frame.h"
+#include "app/common/picture/cluster_frame.h"
 
 namespace loom::picture {
 

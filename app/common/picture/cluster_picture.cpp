@@ -1,8 +1,8 @@
-#include "app/picture/cluster_picture.h"
+#include "app/common/picture/cluster_picture.h"
 
 #include <algorithm>
 
-#include "app/picture/trouble_words.h"
+#include "app/common/picture/trouble_words.h"
 #include "core/base/money_text.h"
 #include "core/base/ranges.h"
 #include "core/domains/storage/storage_state.h"

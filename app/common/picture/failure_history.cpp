@@ -1,4 +1,4 @@
-#include "app/picture/failure_history.h"
+#include "app/common/picture/failure_history.h"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "app/picture/drawing.h"
+#include "app/common/picture/drawing.h"
 
 #include <algorithm>
 #include <cassert>

@@ -1,8 +1,8 @@
 // A node shows as much as its box has room for: a shade, its name, or a card with its cores and processes.
 #include <algorithm>
 
-#include "app/picture/cluster_frame.h"
-#include "app/picture/trouble_words.h"
+#include "app/common/picture/cluster_frame.h"
+#include "app/common/picture/trouble_words.h"
 #include "core/base/ranges.h"
 #include "core/domains/storage/storage_state.h"
 #include "core/systems/system.h"
