@@ -1,6 +1,7 @@
 #include "sim/study/comparison.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/io/report/write_data.h"
 #include "core/results/edge/edge_summary.h"
@@ -9,6 +10,7 @@
 #include "core/schedule/families.h"
 #include "sim/study/spec_lists.h"
 #include "sim/study/sweep_table.h"
+#include "sim/study/unused_settings.h"
 
 namespace loom {
 
@@ -20,7 +22,9 @@ Result<SweepPlan> planRound(const ScenarioInput& input, const GridRequest& reque
     const std::vector<std::string>& words = request.schedulers.empty() ? usual : request.schedulers;
     Result<std::vector<Spec>> schedulers = schedulerList(words, caller);
     if (!schedulers) return schedulers.error();
-    const Result<ScenarioPtr> scenario = resolveInput(input, request.overrides, *schedulers, caller);
+    Messages unused;
+    const Result<ScenarioPtr> scenario =
+        resolveInput(input, request.overrides, *schedulers, holdingUnusedSettings(caller, unused));
     if (!scenario) return scenario.error();
     if (hasNoTasks((*scenario)->file) && schedulers->size() > 1)
         caller.warn(Message("%1: without tasks, all schedulers give the same run; sweep a parameter instead", {input.label}));
@@ -33,7 +37,9 @@ Result<SweepPlan> planRound(const ScenarioInput& input, const GridRequest& reque
     }
     Result<std::vector<Spec>> networks = networkList(request.networks, caller);
     if (!networks) return networks.error();
-    return SweepPlan{*scenario, {}, std::move(*schedulers), std::move(*networks), request.repeat, request.measures};
+    SweepPlan plan{*scenario, {}, std::move(*schedulers), std::move(*networks), request.repeat, request.measures};
+    warnOfSettingsUnusedThroughout(std::move(unused), plan, caller);
+    return plan;
 }
 
 // Adds one case for each network and each seed that changes something, unless a scheduler failed there. The network varies

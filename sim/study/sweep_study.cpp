@@ -13,6 +13,7 @@
 #include "core/scenario/own_system.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "sim/study/spec_lists.h"
+#include "sim/study/unused_settings.h"
 
 namespace loom {
 
@@ -48,7 +49,9 @@ Result<SweepPlan> planSweep(ScenarioInput input, GridRequest request, std::vecto
     given.besideSystems = ranges::any_of(axes, [](const Axis& axis) { return axis.path == "system"; });
     const std::string path = input.path;
     const bool namesPlatform = input.namesPlatform || !given.platform.empty() || given.sets("platform") || given.sets("cluster");
-    const Result<ScenarioPtr> scenario = resolveInput(std::move(input), given, *schedulers, caller);
+    Messages unused;
+    const Result<ScenarioPtr> scenario =
+        resolveInput(std::move(input), given, *schedulers, holdingUnusedSettings(caller, unused));
     if (!scenario) return scenario.error();
     for (const Axis& axis : axes) warnOfNarrowNodes((*scenario)->file, axis, caller);
     Result<std::vector<Spec>> networks = networkList(request.networks, caller);
@@ -63,6 +66,7 @@ Result<SweepPlan> planSweep(ScenarioInput input, GridRequest request, std::vecto
     if (given.besideSystems && plan.networks.empty() && plan.base->file.network == ScenarioFile{}.network &&
         ranges::none_of(plan.axes, [](const Axis& axis) { return axis.path.starts_with("network"); }))
         plan.networks = {plan.base->file.network};
+    warnOfSettingsUnusedThroughout(std::move(unused), plan, caller);
     warnOfSavedQuestion(plan, !given.scheduler.empty(), caller);
     return plan;
 }
