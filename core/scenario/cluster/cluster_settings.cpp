@@ -113,9 +113,11 @@ void scaleSpeeds(PlatformSource& source, double factor) {
     }
     if (const std::optional<SizedBuilder> builder = sizedBuilder(source)) {
         Spec& spec = std::get<Spec>(source);
-        spec.set("speed", exactNumber(builder->params.number("speed") * factor));
         const std::string* listed = spec.find("speeds");
-        if (listed == nullptr) return;
+        if (listed == nullptr || listed->empty()) {
+            spec.set("speed", exactNumber(builder->params.number("speed") * factor));
+            return;
+        }
         std::istringstream each(*listed);
         std::string scaled;
         for (std::string word; std::getline(each, word, ';');)

@@ -1,6 +1,8 @@
 #include "core/scenario/resolve/unused_keys.h"
 
 #include "core/base/ranges.h"
+#include "core/base/typed_text.h"
+#include "core/domains/storage/storage_layout.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "core/scenario/operations/billing_tariff.h"
@@ -18,8 +20,10 @@ public:
 
     void run() {
         checkScheduling();
+        checkBatchPolicies();
         checkRetries();
         checkFaultTolerance();
+        checkStorage();
         checkCluster();
     }
 
@@ -54,6 +58,27 @@ private:
                "speculativeExecution.samples", "percentile");
     }
 
+    // Only under kube-scheduler and order=priority does a job's own priority add to that of its queue.
+    [[nodiscard]] bool preemptsAmongEquals(const Spec& scheduler) const {
+        if (scheduler.find("preempt") == nullptr || !isBatchPolicy(scheduler)) return false;
+        const Result<Params> params =
+            checkParams(scheduler, **findEntry(schedulerRegistry(), scheduler.name, Message("scheduler")));
+        if (!params || !params->boolean("preempt")) return false;
+        if (scheduler.name == "kube-scheduler" || (params->isGiven("order") && params->text("order") == "priority"))
+            for (std::size_t t = 0; t < scenario_.graph->taskCount(); ++t)
+                if (scenario_.graph->priority(TaskId(t)) != 0) return false;
+        return ranges::none_of(file_.batch.queues, [](const QueueRule& queue) { return queue.priority != 0; });
+    }
+
+    void checkBatchPolicies() {
+        const std::vector<Spec> schedulers = schedulersInUse(file_);
+        warnIf(ranges::any_of(schedulers, [this](const Spec& each) { return preemptsAmongEquals(each); }),
+               Message("'preempt' has no effect without priorities of queues, or of jobs that are ordered by priority"));
+        warnIf(ranges::any_of(file_.batch.users, [](const UserRule& user) { return user.share != 1; }) &&
+                   ranges::count(schedulers, "multifactor", &Spec::name) == 0,
+               "users.share", "scheduler=multifactor");
+    }
+
     void checkRetries() {
         const RetryPolicy& retry = file_.retry;
         const auto preset = ranges::find(retryPresets(), retry.preset, &RetryPolicy::preset);
@@ -66,6 +91,8 @@ private:
     }
 
     void checkFaultTolerance() {
+        const FailureDetection& detection = file_.detection;
+        warnIf(detection.hasty && detection.use && !sameWord(detection.use->name, "swim"), "detection.actOn", "use=swim");
         const Standby& standby = file_.schedulerHost.standby;
         warnIf(standby.boot != Standby().boot && standby.kind != Standby::Kind::cold, "standby.boot", "kind=cold");
         const auto burstsAlone = [this](const RandomFailures& each) {
@@ -75,6 +102,16 @@ private:
         };
         warnIf(ranges::any_of(file_.failures.random, burstsAlone),
                Message("'burst' has no effect, because it spreads only among the targets of its entry, which has just one"));
+    }
+
+    void checkStorage() {
+        const StorageLayout* store = scenario_.storage.get();
+        const bool lacksBalancer = store != nullptr && store->fileSystem && !store->fileSystem->balancer;
+        const bool lacksCache = store != nullptr && store->objectStore && store->objectStore->cache == 0;
+        for (const char* name : {"threshold", "balanceRate"})
+            warnIf(lacksBalancer && store->params.isGiven(name), name, "balancer=true");
+        for (const char* name : {"cacheRate", "eviction", "cacheWrites"})
+            warnIf(lacksCache && store->params.isGiven(name), name, "cache");
     }
 
     void checkCluster() {

@@ -7,6 +7,7 @@
 
 #include "core/base/portable.h"
 #include "core/base/rng.h"
+#include "core/base/unused_params.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/domains/learning/learner.h"
 #include "core/domains/training/transformer.h"
@@ -131,6 +132,15 @@ Status spreadDataParallelJob(DataParallelPlan& plan, const SystemInput& input) {
     return Done{};
 }
 
+void warnOfUnusedWorkerParams(const Params& params, const DataParallelSettings& settings, Messages& warnings) {
+    if (settings.stragglers.slowWorkers == 0) warnOfUnusedParams(params, {"slowFactor"}, "slowWorkers", warnings);
+    if (settings.stragglers.chance == 0) warnOfUnusedParams(params, {"stragglerFactor"}, "stragglerChance", warnings);
+    if (settings.servers && settings.servers->consistency != Consistency::staleSync)
+        warnOfUnusedParams(params, {"slack"}, "consistency=stale", warnings);
+    if (settings.isSynchronous() && params.isGiven("damping"))
+        warnings.push_back(Message("`%1` has no effect with %2=%3", {"damping", "consistency", "sync"}));
+}
+
 Result<std::shared_ptr<SystemPlan>> planDataParallel(const Result<DataParallelSettings>& settings, const SystemInput& input) {
     if (!settings) return settings.error();
     const JobForm<TrainingJob>::Made job = input.job.training.get();
@@ -154,6 +164,7 @@ Result<std::shared_ptr<SystemPlan>> planDataParallel(const Result<DataParallelSe
     plan->lastingFactors = lastingWorkerFactors(*plan);
     if (const Status bounded = boundDataParallelRun(*plan, input.platform); !bounded) return bounded.error();
     if (const Status added = plan->addRanks(settings->system, dataParallelRanks(*plan), input); !added) return added.error();
+    warnOfUnusedWorkerParams(input.params, *settings, plan->warnings);
     return std::shared_ptr<SystemPlan>(std::move(plan));
 }
 

@@ -9,6 +9,7 @@
 
 #include "core/base/param_defs.h"
 #include "core/base/portable.h"
+#include "core/base/unused_params.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/domains/training/gpu_memory.h"
 #include "core/domains/training/group_times.h"
@@ -198,6 +199,7 @@ GangState megatronStateOf(const TrainingJob& job) {
 }
 
 void warnOfMegatronPlan(const TrainingJob& job, const Params& params, std::size_t gpus, MegatronPlan& plan) {
+    if (plan.stragglerChance == 0) warnOfUnusedParams(params, {"stragglerFactor"}, "stragglerChance", plan.warnings);
     if (job.learning)
         plan.warnings.push_back(Message("under megatron the model does not learn; ddp and parameter-server give its loss"));
     if (plan.ranks() < gpus && !params.has("data"))

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/unused_params.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/systems/gang/gang_servers.h"
 #include "core/systems/mpi/mpi_messages.h"
@@ -136,6 +137,7 @@ Result<std::shared_ptr<SystemPlan>> planMpi(const SystemInput& input) {
     if (input.params.has("storeRate") && !input.params.has("checkpointBytes"))
         plan->warnings.push_back(
             Message("storeRate moves no bytes: a program does not say how large its state is; set checkpointBytes"));
+    if (plan->settings.noise.mean == 0) warnOfUnusedParams(input.params, {"noiseModel"}, "noise", plan->warnings);
     setMpiTimeFactors(*plan, **job, input);
     const Status placed = placeMpiRanks(*plan, mapMpiRanks(slots, *ranks, plan->settings.mapsByNode), input);
     if (!placed) return placed.error();

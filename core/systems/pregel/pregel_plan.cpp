@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/unused_params.h"
 #include "core/domains/dataflow/system_job.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/systems/pregel/pregel_messages.h"
@@ -94,6 +95,8 @@ Result<std::shared_ptr<SystemPlan>> planPregel(const SystemInput& input) {
     Result<TaskGraph> tasks = buildPregelTasks(*plan, placement);
     if (!tasks) return tasks.error();
     plan->graph = std::make_shared<const TaskGraph>(std::move(*tasks));
+    if (settings->checkpointRule == PregelCheckpointRule::supersteps)
+        warnOfUnusedParams(input.params, {"mtbf"}, "checkpointRule", plan->warnings);
     warnOfPregelPlan(*plan, placement, input.platform);
     return std::shared_ptr<SystemPlan>(std::move(plan));
 }

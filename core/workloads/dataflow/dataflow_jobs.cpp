@@ -165,9 +165,14 @@ template <Result<DataflowSpec> (*Describe)(const Params&)>
 Result<SystemJob> buildDataflowJob(const std::string&, const Params& params, const JobSources&) {
     Result<DataflowSpec> spec = Describe(params);
     if (!spec) return spec.error();
+    const bool hasOneReduce = spec->datasets.back().partitions == 1;
     const JobForm<Dataflow>::Made flow = makeDataflow(std::move(*spec));
-    if (flow) return jobOfDataflow(JobForm<Dataflow>(*flow));
-    return failure("%select{|weights: }1%2", {flow.error().place.ends_with("weights"), flow.error().cause});
+    if (!flow) return failure("%select{|weights: }1%2", {flow.error().place.ends_with("weights"), flow.error().cause});
+    SystemJob job = jobOfDataflow(JobForm<Dataflow>(*flow));
+    for (const char* name : {"skew", "hot"})
+        if (hasOneReduce && params.isGiven(name))
+            job.warnings.push_back(Message("`%1` has no effect with %2=%3", {name, "reduces", 1}));
+    return job;
 }
 
 }  // namespace

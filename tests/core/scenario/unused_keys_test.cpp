@@ -35,6 +35,23 @@ TEST(UnusedKeys, OfScheduling) {
                         "samples'");
 }
 
+TEST(UnusedKeys, OfBatchPolicies) {
+    expectUnusedWithout(R"("users": [{"name": "a", "share": 2}]@)", R"(, "scheduler": "multifactor")", "share'");
+    expectUnusedWithout(R"("scheduler": "fcfs[preempt=true]", "queues": [{"name": "a"@}])", R"(, "priority": 1)", "'preempt'");
+    expectUnusedWithout(R"("scheduler": "fcfs[preempt=true@]", "workload": {"tasks": [{"id": "a", "work": 1, "priority": 1}]})",
+                        ",order=priority", "'preempt'");
+    expectUnusedWithout(R"("scheduler": "kube-scheduler[preempt=true]", "workload": {"tasks": [{"id": "a", "work": 1@}]})",
+                        R"(, "priority": 1)", "'preempt'");
+}
+
+TEST(UnusedKeys, OfStorage) {
+    for (const char* key : {"'threshold'", "'balanceRate'"})
+        expectUnusedWithout(R"("until": 1, "storage": "hdfs[threshold=0.2,balanceRate=1MBps@]")", ",balancer=true", key);
+    for (const char* key : {"'cacheRate'", "'eviction'", "'cacheWrites'"})
+        expectUnusedWithout(R"("until": 1, "storage": "object[cacheRate=1GBps,eviction=fifo,cacheWrites=false@]")", ",cache=1GB",
+                            key);
+}
+
 TEST(UnusedKeys, OfFaultTolerance) {
     for (const char* key : {"multiplier'", "cap'", "jitter'"})
         expectUnusedWithout(R"("retry": {"multiplier": 3, "cap": 9, "jitter": "full"@})", R"(, "backoff": 1)", key);
