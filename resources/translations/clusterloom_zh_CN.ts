@@ -16360,10 +16360,6 @@ or config.json</source>
         <translation>运行记录</translation>
     </message>
     <message>
-        <source>example</source>
-        <translation>示例</translation>
-    </message>
-    <message>
         <source>not saved</source>
         <translation>未保存</translation>
     </message>
@@ -16398,6 +16394,10 @@ or config.json</source>
     <message>
         <source>simulated at %1 events per second</source>
         <translation>每秒仿真 %1 个事件</translation>
+    </message>
+    <message>
+        <source>unchanged</source>
+        <translation>未修改</translation>
     </message>
 </context>
 <context>

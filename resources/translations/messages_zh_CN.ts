@@ -2178,6 +2178,8 @@
   <translation>'pagerank'</translation></message>
 <message><source>'play: RUN' is missing: nothing shows how the request is done</source>
   <translation>缺少 'play: RUN'：无法演示怎样完成要求</translation></message>
+<message><source>'preempt' has no effect without priorities of queues, or of jobs that are ordered by priority</source>
+  <translation>队列没有优先级，作业也没有用于排序的优先级时，'preempt' 不起作用</translation></message>
 <message><source>'prefix' is a part of the prompt, so it must be less than 'prompt'</source>
   <translation>“prefix”是提示词的一部分，因此必须小于“prompt”</translation></message>
 <message><source>'queryRank' needs a 'keyValueRank'</source>
