@@ -44,7 +44,7 @@ loom_unit(engine HOT sim/loop sim/world/{virtual,flow} sim/logic/{booking,coordi
 loom_unit(api HOT core/api)  # a scheduler in C++ or Python decides through it
 loom_unit(kernels HOT sim/real/kernels/{busy_kernels,image,transpose} sim/real/ranks/buffer_collective)
 # What the window does for every frame.
-loom_unit(views HOT app/views/canvas/{box_painting,pixels,shape_painter,time_axis}
+loom_unit(views HOT app/views/canvas/{box_painting,pixels,drawing_painter,time_axis}
   app/common/picture/{cluster_history,drawing,network_shapes,node_shapes,pace}
   app/features/serving/{request_lanes,request_source}
   app/views/dag/{block_layout,edge_layer,group_text,grouping,layer_order,layered_layout,node_painter,task_map}

@@ -9,7 +9,7 @@
 #include "app/common/picture/cluster_picture.h"
 #include "app/views/canvas/camera.h"
 #include "app/views/canvas/run_canvas.h"
-#include "app/views/canvas/shape_painter.h"
+#include "app/views/canvas/drawing_painter.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/cluster/cluster_inputs.h"
 
@@ -89,7 +89,7 @@ private:
     NodeId selectedOn_;  // where the selected task was clicked
     // These are made when the view is first painted or asked, so that a hidden view costs nothing.
     mutable ClusterInputs inputs_;
-    mutable ShapePainter shapes_;
+    mutable DrawingPainter shapes_;
     mutable std::unique_ptr<picture::ClusterPicture> picture_;
     mutable std::optional<picture::Drawing> drawing_;
 };

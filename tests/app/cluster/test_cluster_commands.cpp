@@ -68,6 +68,13 @@ private slots:
         QCOMPARE(studio_->document().undoStack().count(), 4);
     }
 
+    void aCrashAfterTheEndHitsTheMiddleOfTheRun() {
+        const double end = state().end().seconds();
+        goTo(end);
+        press("Crash");
+        QVERIFY(std::abs(plan().crashes.at(0).at.seconds() - end / 2) < 1e-6);
+    }
+
     void theLinkOfANodeIsCutAndRepaired() {
         for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Down, Qt::Key_L}) QTest::keyClick(view_.get(), key);
         const LinkId link = state().selection().link();

@@ -175,7 +175,6 @@ private slots:
 
     void theClusterOffersRacksDisksAndItsSwitch() {
         QVERIFY(openRacks());
-        window_->showView("graph");
         auto* cluster = shown<ClusterView>("cluster");
         goTo(8);
         QVERIFY(choose(cluster, toQt(cluster->cluster().layout().groups()[2].caption.centre()), "pauseRack"));

@@ -21,7 +21,7 @@ inline picture::Point fromQt(QPointF point) { return {point.x(), point.y()}; }
 inline picture::Rect fromQt(const QRectF& rect) { return {rect.x(), rect.y(), rect.width(), rect.height()}; }
 
 // GUI thread only.
-class ShapePainter {
+class DrawingPainter {
 public:
     // Sets the font for paint(). The result refers to this painter, which remembers the widths of texts.
     picture::Typeface useFont(const QFont& font);

@@ -1,4 +1,4 @@
-#include "app/views/canvas/shape_painter.h"
+#include "app/views/canvas/drawing_painter.h"
 
 #include <QPainter>
 
@@ -61,7 +61,7 @@ void paintBoxShape(QPainter& painter, const picture::Shape& shape, const QColor&
 
 }  // namespace
 
-picture::Typeface ShapePainter::useFont(const QFont& font) {
+picture::Typeface DrawingPainter::useFont(const QFont& font) {
     constexpr std::size_t kMaxWidths = 20'000;
     if (font != fonts_[0] || widths_[0].size() > kMaxWidths) widths_ = {};
     fonts_ = {font, font};
@@ -74,8 +74,8 @@ picture::Typeface ShapePainter::useFont(const QFont& font) {
     return {QFontMetricsF(font).height(), width, windowLanguage()};
 }
 
-void ShapePainter::paint(QPainter& painter, const picture::Drawing& drawing, const TaskGroups* groups,
-                         const Function<QImage(std::uint32_t)>& imageOf) const {
+void DrawingPainter::paint(QPainter& painter, const picture::Drawing& drawing, const TaskGroups* groups,
+                           const Function<QImage(std::uint32_t)>& imageOf) const {
     using Kind = picture::Shape::Kind;
     const double ascent = QFontMetricsF(fonts_[0]).ascent();
     painter.save();
