@@ -28,7 +28,8 @@ grep '^    clusterloom ' "$manual/how-to/watch-a-model-server.md" | bash -e >/de
 for language in zh en; do
   suffix=.$language
   suffix=${suffix%.en}
-  still overview $recognition --at 4.1  # a moment with every colour, as the animation takes its palette
+  still overview $recognition --at 4.1
+  [ $language = zh ] || still election examples/13-raft-partition/scenario.json --at 0.85
   still night-crash crash.loom --at 9h
   still night-plan plan.json --view plan
   still compare examples/01-canonical-graph/scenario.json --view compare --at 90
@@ -50,5 +51,8 @@ done
 convert shot.png -crop 2888x286+300+379 +repage -crop 2x1@ +repage -append shot.png
 keep gallery-cards
 
-for time in $(LC_ALL=C seq -w 0 0.2 11.4); do (window $recognition --at "$time" --screenshot "frame-$time.png"); done
-convert -delay 16 frame-*.png +dither -remap "$manual/pictures/overview.png" -layers optimize "$manual/pictures/overview.gif"
+# The first transfers take 40 ms, so they get more frames, as in playback.
+for time in $(LC_ALL=C seq -f %06.3f 0.004 0.005 0.04; LC_ALL=C seq -f %06.3f 0.1 0.2 11.3); do
+  (window $recognition --at "$time" --screenshot "frame-$time.png")
+done
+convert -delay 16 frame-*.png +dither +remap -layers optimize "$manual/pictures/overview.gif"
