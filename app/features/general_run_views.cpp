@@ -1,4 +1,6 @@
 // The views and scenes of Watch that belong to no one kind of run, and how lessons show them.
+#include <QAbstractButton>
+
 #include "app/features/list.h"
 #include "app/frame/view_hooks.h"
 #include "app/pages/watch/watch_page.h"
@@ -97,6 +99,11 @@ bool hasGraphToShow(Studio& /*studio*/, const Scenario& scenario) {
 // The picture shows the first decision in which the two runs part.
 void poseComparison(Page& page, Studio& studio) {
     if (!studio.view().run()->scenario->system) static_cast<WatchPage&>(page).comparison()->step(1);
+}
+
+// The status line of the picture says at which event the cursor stands.
+void poseEventLog(Page& page, Studio& /*studio*/) {
+    page.window()->findChild<QAbstractButton*>("statusDetails")->setChecked(true);
 }
 
 void addViewsOfScenes(Feature& feature) {
@@ -247,6 +254,7 @@ Feature generalRunPanels() {
              .english = QT_TRANSLATE_NOOP("Views", "Event log"),
              .slot = fold,
              .make = [](Studio& studio) -> QWidget* { return new LogPanel(&studio.view()); },
+             .pose = poseEventLog,
              .shortcut = "Alt+8",
              .offersFaults = true},
             {.key = "what-if",

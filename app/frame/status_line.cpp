@@ -80,7 +80,7 @@ StatusLine::StatusLine(Studio* studio, QWidget* parent)
 }
 
 bool StatusLine::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize) pause_.start();
+    if (event->type() == QEvent::Resize) refresh();
     return QStatusBar::eventFilter(watched, event);
 }
 

@@ -99,6 +99,9 @@ void Playback::tick() {
     clock_.start();
     noticeGrowth();
     if (playing_ && state_->run()) {
+        // Time goes on between the records of a real run, and its tasks make progress.
+        if (state_->run()->world == WorldKind::real && !runEnded())
+            state_->setHorizon(std::max(state_->run()->trace->end(), state_->horizon() + Time::fromSeconds(elapsed)));
         const Time end = playedRange(*state_).end;
         const double before = speed();
         const Time next = gear_ >= kMax   ? end

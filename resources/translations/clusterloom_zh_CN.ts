@@ -5309,10 +5309,6 @@
         <translation>错过 %1 个截止时间，原为 %2 个。</translation>
     </message>
     <message>
-        <source>%1: %2 on %3, done in %4.</source>
-        <translation>%1：%2在 %3上用 %4 完成。</translation>
-    </message>
-    <message>
         <source>%1 times the bandwidth</source>
         <translation>%1 倍的带宽</translation>
     </message>

@@ -1019,13 +1019,13 @@
 <message><source>%1 still ends at %2.</source>
   <translation>%1 仍在 %2 结束。</translation></message>
 <message><source>%1 still take %2 %plural{round|rounds}2</source>
-  <translation>%1仍要 %2 轮</translation></message>
+  <translation>%1 仍要 %2 轮</translation></message>
 <message><source>%1 stops the run</source>
   <translation>%1 停止运行</translation></message>
 <message><source>%1 subcircuits need 'gateCuts' and 'wireCuts' that add up to at least %2</source>
   <translation>%1 条子线路要求“gateCuts”与“wireCuts”之和至少为 %2</translation></message>
 <message><source>%1 take %2 %plural{round|rounds}2 instead of %3</source>
-  <translation>%1用了 %2 轮而不是 %3 轮</translation></message>
+  <translation>%1 用了 %2 轮而不是 %3 轮</translation></message>
 <message><source>%1 takes %2%3%select{ numbers| number}4, found %5</source>
   <translation>%1 需要 %2%3%select{ 个数| 个数}4，实际有 %5 个</translation></message>
 <message><source>%1 takes 0 to %2</source>

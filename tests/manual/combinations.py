@@ -199,7 +199,7 @@ class Trial:
         if WINDOW.exists():
             variables = {name: value for name, value in os.environ.items() if not name.startswith("XDG_")}
             variables.update(HOME=os.getcwd(), QT_QPA_PLATFORM="offscreen")
-            subprocess.run([WINDOW, "case.json", "--lang=en", "--screenshot=case.svg"], env=variables,
+            subprocess.run([WINDOW, "case.json", "--lang=en", "--view=log", "--screenshot=case.svg"], env=variables,
                            capture_output=True, check=True)
             assert re.search(rf"event [\d,]+ of {self.saved['records']:,}\b", Path("case.svg").read_text())
 

@@ -185,10 +185,15 @@ class Properties(unittest.TestCase):
     def check_window(self, case, run):
         if (window := PROGRAM.with_name("clusterloom-gui")).exists():
             variables = {name: value for name, value in os.environ.items() if not name.startswith("XDG_")}
-            subprocess.run([window, case.write(), "--lang=en", "--view=bill", f"--screenshot={FOLDER}/case.svg"], check=True,
-                           capture_output=True, env={**variables, "HOME": str(FOLDER), "QT_QPA_PLATFORM": "offscreen"})
-            shown = " ".join(re.findall(r">([^<]+)</text>", (FOLDER / "case.svg").read_text())).replace(",", "")
-            self.assertRegex(shown, rf"event \d+ of {run['records']}\b")
+
+            def texts_of(view):
+                subprocess.run([window, case.write(), "--lang=en", f"--view={view}", f"--screenshot={FOLDER}/case.svg"],
+                               check=True, capture_output=True,
+                               env={**variables, "HOME": str(FOLDER), "QT_QPA_PLATFORM": "offscreen"})
+                return " ".join(re.findall(r">([^<]+)</text>", (FOLDER / "case.svg").read_text())).replace(",", "")
+
+            self.assertRegex(texts_of("log"), rf"event \d+ of {run['records']}\b")
+            shown = texts_of("bill")
             amounts = re.findall(r"(\d+\.?(\d*))\s[A-Z]{3}\b", shown)
             cost = run["metrics"]["cost"]
             self.assertTrue(any(abs(float(text) - cost) <= 0.51 * 10 ** -len(decimals) for text, decimals in amounts), shown)

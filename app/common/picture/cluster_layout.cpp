@@ -278,6 +278,17 @@ Path ClusterLayout::path(std::uint32_t from, std::uint32_t to) const {
         return {back.rbegin(), back.rend()};
     }
     const Point a = boxes_[from].centre(), b = boxes_[to].centre();
+    // A cable that would pass through a third node, as those that close a torus do, bends around it.
+    const Path straight{a, b};
+    const auto liesBetween = [&](const Rect& box) {
+        return !box.contains(a) && !box.contains(b) && distanceToPath(straight, box.centre()) < 1;
+    };
+    if (boxes_.size() == groupOf_.size() && boxes_.size() <= 3 * kMaxOwnCables && (b - a).length() > 1 &&
+        ranges::any_of(boxes_, liesBetween)) {
+        const Point middle = (a + b) * 0.5, side = (b - a).normal() * (2.4 * boxes_[from].h / (b - a).length());
+        const Point control = side.dot(request_.area.centre() - middle) < 0 ? middle - side : middle + side;
+        return curveBetween(edgeOf(boxes_[from], control), control, edgeOf(boxes_[to], control));
+    }
     if (!wiring_->isSwitch(to)) return {edgeOf(boxes_[from], b, request_.isRing), edgeOf(boxes_[to], a, request_.isRing)};
     if (!wiring_->isSwitch(from)) {
         // A device that has been handed over is attached to the switch of its present site.

@@ -67,15 +67,35 @@ void drawCrash(const ClusterFrame& frame, NodeId node, Rect room) {
         out.text(room, Text("✕ down"), {Ink::failed, 0.5});
 }
 
+// What a system reports of the node, such as the size of its cache. Each takes its lines from the bottom of `room`, above which
+// `kept` remains.
+void drawGauges(const ClusterFrame& frame, NodeId node, Rect& room, double kept) {
+    const std::vector<GaugeText>& gauges = frame.run.scenario->system->system->words.gauges;
+    for (std::size_t g = 0; g < gauges.size(); ++g) {
+        if (!gauges[g].byNode) continue;
+        // The lines depend on the title alone, so that the cores above do not jump when the value changes.
+        std::vector<std::string> lines(1);
+        const std::string title = frame.out.say(gauges[g].words.title);
+        for (std::size_t begin = 0, end = 0; end < title.size(); begin = end) {
+            end = title.find(' ', begin + 1);
+            const std::string word = title.substr(begin, end - begin);
+            begin == 0 || frame.out.widthOf(lines.back() + word) <= room.w ? lines.back() += word : lines.emplace_back(word, 1);
+        }
+        if (ranges::any_of(lines, [&](const std::string& text) { return frame.out.widthOf(text) > room.w; })) continue;
+        if (frame.out.widthOf(lines.back() + " 00.0 MB") > room.w) lines.emplace_back();
+        const double height = frame.line() * static_cast<double>(lines.size());
+        if (room.h - height < kept) return;
+        Rect own = room.takeBottom(height), last;
+        const double value = frame.history.gaugeOf(node, g);
+        if (value == 0) continue;
+        for (const std::string& text : lines) frame.out.text(last = own.takeTop(frame.line()), text, {Ink::muted});
+        frame.out.text(last, roundedQuantity(value, gauges[g].dimension), {Ink::text, 1});
+    }
+}
+
 // As many as fit, in this order.
 void drawFacts(const ClusterFrame& frame, NodeId node, const Rect& room) {
     Messages facts;
-    if (const SystemPlan* plan = frame.run.scenario->system.get()) {
-        const std::vector<GaugeText>& gauges = plan->system->words.gauges;
-        for (std::size_t g = 0; g < gauges.size(); ++g)
-            if (const double value = frame.history.gaugeOf(node, g); gauges[g].byNode && value > 0)
-                facts.push_back(Message("%1: %2", {gauges[g].words.title, roundedQuantity(value, gauges[g].dimension)}));
-    }
     if (const StorageState* blocks = frame.failures.blocksAfter(frame.replay.position()))
         facts.push_back(Message("%1 %plural{block|blocks}1", {blocks->copiesOn(node)}));
     if (const double bytes = frame.history.bytesOn(node); bytes > 0)
@@ -144,6 +164,8 @@ bool drawCard(const ClusterFrame& frame, NodeId node) {
         if (room.h > (hasCores ? 2.6 : 0.95) * line) drawProcessRow(frame, process, room.takeTop(std::min(room.h, 1.35 * line)));
     if (room.h > (!hasCores ? 0.95 : frame.hasImages ? 3.6 : frame.platform().lanes(node) > 1 ? 3.3 : 2.2) * line)
         drawFacts(frame, node, room.takeBottom(line));
+    if (frame.run.scenario->system && hasCores)
+        drawGauges(frame, node, room, 1.4 * line * std::min(3U, frame.platform().lanes(node)));
     if (hasCores) drawCores(frame, node, room);
     return isNamed;
 }

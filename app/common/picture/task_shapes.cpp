@@ -75,7 +75,8 @@ void drawImages(const ClusterFrame& frame, const CoreUse& use, const Rect& room)
     const double columns = std::ceil(room.w / std::min(room.h, 2 * frame.line())), pitch = room.w / columns;
     const auto page = static_cast<std::uint32_t>(columns * std::clamp(std::floor(room.h / pitch), 1.0, 4.0));
     const auto present = static_cast<std::uint32_t>(std::min(0.999, progressOf(frame, use).value_or(0)) * count);
-    for (std::uint32_t first = present - present % page, i = first; i < std::min(count, first + page); ++i) {
+    for (std::uint32_t first = std::min(present - present % page, count - std::min(count, page)), i = first;
+         i < std::min(count, first + page); ++i) {
         const Rect cell{room.x + pitch * std::fmod(i - first, columns), room.y + pitch * std::floor((i - first) / columns), pitch,
                         pitch};
         frame.out.image(cell.inset(1, 1), frame.graph().firstItem(use.task) + i, use.computes && i <= present ? 1 : 0.25);

@@ -13,6 +13,11 @@ namespace loom {
 namespace {
 constexpr int kDigestPause = 250;    // ms, at least
 constexpr int kPausePerDigest = 20;  // each digest reads the run from its start, so the pause is this many times as long as that
+// Playback extends the time axis of a real run for as long as that goes on.
+void dropLiveHorizon(ViewState& view) {
+    if (view.run() && view.run()->world == WorldKind::real) view.setHorizon(Time::zero());
+}
+
 }  // namespace
 
 RunDisplay::RunDisplay(ViewState& view, RunList& runs, Playback& playback, Engine& engine)
@@ -30,6 +35,7 @@ RunDisplay::RunDisplay(ViewState& view, RunList& runs, Playback& playback, Engin
 }
 
 void RunDisplay::clear() {
+    dropLiveHorizon(view_);
     forgetRequest();
     view_.setGhost(nullptr);
     view_.setBookmarks({});
@@ -38,6 +44,7 @@ void RunDisplay::clear() {
 
 void RunDisplay::show(const RunEntry& entry, const RunEntry* baseline) {
     assert(entry.run && runs_.bySerial(entry.serial) != &entry);
+    dropLiveHorizon(view_);
     const bool hasBaseline = baseline != nullptr && baseline->run != entry.run;
     baselineDigest_ = hasBaseline ? baseline->digest : nullptr;
     view_.setGhost(hasBaseline ? baseline->run : nullptr);
@@ -68,6 +75,7 @@ void RunDisplay::showLive(const RunPtr& run) {
     digest_ = baselineDigest_ = nullptr;
     runs_.setCurrent(-1);
     view_.setGhost(nullptr);
+    view_.setHorizon(Time::zero());
     view_.setRun(run);
     view_.setCursor(view_.end());
     playback_.setGear(0);

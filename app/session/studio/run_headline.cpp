@@ -131,15 +131,15 @@ public:
             return {joinedSentences({text, costs.text}), joinedSentences({detail, costs.detail})};
         }
         if (digest_.jobs) return {waits(nodes), joinedSentences({jobsDetail(), busy, detail})};
-        const ScenarioWords words = wordsIn(scenario_.file, QLocale().name().toStdString());
-        if (const QString name = toQString(words.name); !name.isEmpty() && name.size() <= 60 && digest_.workloads.size() < 2) {
-            const QString purpose = toQString(words.description).simplified();  // a longer one is left to the panel Scenario
-            return {tr("%1: %2 on %3, done in %4.").arg(name.left(1).toUpper() + name.mid(1), tasks, nodes, end),
-                    joinedSentences({purpose.size() <= 140 ? purpose : QString(), busy, detail, missedPlan()})};
-        }
         const QString text = digest_.workloads.size() > 1
                                  ? tr("%1 workloads share %2 and end at %3.").arg(countText(digest_.workloads.size()), nodes, end)
                                  : tr("%1 finishes %2 on %3 in %4.").arg(schedulersTitle(scenario_.file), tasks, nodes, end);
+        const ScenarioWords words = wordsIn(scenario_.file, QLocale().name().toStdString());
+        if (const QString name = toQString(words.name); !name.isEmpty() && name.size() <= 60 && digest_.workloads.size() < 2) {
+            const QString purpose = toQString(words.description).simplified();  // a longer one is left to the panel Scenario
+            return {labelled(name.left(1).toUpper() + name.mid(1), text),
+                    joinedSentences({purpose.size() <= 140 ? purpose : QString(), busy, detail, missedPlan()})};
+        }
         return {joinedSentences({text, busy}), joinedSentences({detail, missedPlan()})};
     }
 

@@ -76,7 +76,7 @@ moment.selectedOn = selectedOn_;
         moment.hovered = state()->hovered();
         moment.offersFaults = offersFaults();
         moment.offersCuts = offersCuts();
-        moment.offersNode = addNode_ && addNode_->isEnabled();
+        moment.offersNode = addNode_ && addNode_->isEnabled() && run->world == WorldKind::simulated;
         viewport.zoom = camera_.scale;
         viewport.pan = {camera_.x, camera_.y};
         // On a large screen the text of a small cluster grows, so that a class can read it.

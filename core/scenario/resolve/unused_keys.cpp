@@ -2,7 +2,6 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/domains/storage/storage_layout.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "core/scenario/operations/billing_tariff.h"
@@ -105,13 +104,11 @@ private:
     }
 
     void checkStorage() {
-        const StorageLayout* store = scenario_.storage.get();
-        const bool lacksBalancer = store != nullptr && store->fileSystem && !store->fileSystem->balancer;
-        const bool lacksCache = store != nullptr && store->objectStore && store->objectStore->cache == 0;
+        const auto isGiven = [&](const char* name) { return file_.storage.use && file_.storage.use->find(name) != nullptr; };
         for (const char* name : {"threshold", "balanceRate"})
-            warnIf(lacksBalancer && store->params.isGiven(name), name, "balancer=true");
+            warnIf(isGiven(name) && !isGiven("balancer"), name, "balancer=true");
         for (const char* name : {"cacheRate", "eviction", "cacheWrites"})
-            warnIf(lacksCache && store->params.isGiven(name), name, "cache");
+            warnIf(isGiven(name) && !isGiven("cache"), name, "cache");
     }
 
     void checkCluster() {

@@ -108,6 +108,21 @@ private slots:
         QVERIFY(lost == std::vector{message.value});
     }
 
+    void timeGoesOnBetweenTheRecordsOfARealRun() {
+        auto live = std::make_shared<Run>(*state().run());
+        live->world = WorldKind::real;
+        live->trace = std::make_shared<Trace>();
+        for (std::size_t i = 0; i < state().replay()->position(); ++i) live->trace->append((*state().run()->trace)[i]);
+        studio_->display().showLive(live);
+        const auto showsProgress = [](const picture::Shape& shape) {
+            return shape.text.ends_with(" %") && std::atoi(shape.text.c_str()) > 2;
+        };
+        QVERIFY(ranges::none_of(view_->drawing().shapes(), showsProgress));
+        QTRY_VERIFY(ranges::any_of(view_->drawing().shapes(), showsProgress));
+        studio_->display().show(RunEntry(studio_->runs().entries().front()), nullptr);
+        QCOMPARE(state().horizon(), Time::zero());
+    }
+
     void aNodeShowsTheImagesOfItsTask() {
         const TaskGraph& graph = *state().run()->scenario->graph;
         const TaskId task = view_->cluster().history().coresOf(NodeId(1)).front().task;

@@ -134,6 +134,12 @@ private slots:
         }
     }
 
+    void aNodeShowsTheGaugesOfItsSystem() {
+        Stage stage("'workload': 'llm[count=4,output=400]'");
+        stage.goTo(stage.run->trace->end().seconds() - 0.1);
+        QVERIFY(stage.textOf(0).contains("requests in the batch|"));
+    }
+
     void aCutCableIsSeenAmongHundreds() {
         Stage stage("'platform': 'star[nodes=400]', 'failures': {'cuts': [{'link': 'n77', 'at': 0}]}");
         stage.goTo(0);

@@ -163,7 +163,7 @@ private slots:
         QCOMPARE(studio_->view().run(), ghost);
         QVERIFY(runHeadline(*studio_).detail.startsWith("Only in the baseline: n2 crashed at 20 s. The main reason is that "));
         studio_->display().compareWith(-1);
-        QCOMPARE(headline(), "A node crash: 40 tasks on 8 nodes, done in 45.5 s.");
+        QCOMPARE(headline(), "A node crash: fifo finishes 40 tasks on 8 nodes in 45.5 s.");
     }
 
     void aNodeThatIsDownCannotFailAgain() {

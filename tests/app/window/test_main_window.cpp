@@ -334,7 +334,7 @@ private slots:
         window_->setLanguage(QStringLiteral("zh_CN"));
         QVERIFY(QTest::qWaitFor([&] { return window_->findChild<QMenuBar*>()->actions().first()->text() != QStringLiteral("&File"); }, 5000));
         QCOMPARE(view().cursor(), at);
-        QCOMPARE(child<QComboBox>("sceneCombo")->itemText(1), QString::fromUtf8("网络"));
+        QCOMPARE(child<QComboBox>("sceneCombo")->itemText(1), QString::fromUtf8("集群"));
         window_->setLanguage(QStringLiteral("en"));
         QVERIFY(QTest::qWaitFor([&] { return window_->findChild<QMenuBar*>()->actions().first()->text() == QStringLiteral("&File"); }, 5000));
         Theme::instance().setDark(false);

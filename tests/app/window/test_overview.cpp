@@ -81,7 +81,7 @@ private slots:
     }
 
     void eachChangeGetsItsReason() {
-        QCOMPARE(window_->page().sentence().text, "Image recognition: 41 tasks on 4 nodes, done in 11.3 s.");
+        QCOMPARE(window_->page().sentence().text, "Image recognition: fifo finishes 41 tasks on 4 nodes in 11.3 s.");
         QVERIFY(detail().contains("240 images") && triggerAndWait("addNode"));
         QCOMPARE(shown().platform->totalCores(), 5u);
         QCOMPARE(throughput()->twinColumns().last().title, "Baseline");
@@ -130,7 +130,7 @@ private slots:
         click("fold/log");
         QTRY_COMPARE(inSight(), "timeline throughput log");
         QTRY_VERIFY(window_->page().view("timeline")->height() > 280);
-        window_->showView("cluster");
+        window_->showView("graph");
         QCOMPARE(inSight(), "timeline graph cluster throughput");
     }
 
