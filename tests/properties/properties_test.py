@@ -117,7 +117,7 @@ class Properties(unittest.TestCase):
             done = case.command("plan", "--json")
         self.assertIn(done.returncode, (0, 1), done.stderr)
         plan = json.loads(done.stdout)
-        if not plan["met"] or "shortcomings" not in plan:
+        if "shortcomings" not in plan or not plan["met"]:
             return plan  # training, serving and labelling have planners of their own
         options, first = shlex.split(plan["answer"]["command"])[3:], plan["sentence"].split(". ")[0]
         goals = {goal["measure"]: goal for goal in plan["goals"]}
