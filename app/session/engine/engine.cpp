@@ -5,6 +5,7 @@
 #include "core/base/function.h"
 #include "core/base/ranges.h"
 #include "core/scenario/editing/unfinished.h"
+#include "core/scenario/workload/import_cache.h"
 #include "sim/session/session.h"
 
 namespace loom {
@@ -26,10 +27,11 @@ Engine::Action Engine::failing(quint64 request, const Error& error) {
 
 ScenarioPtr Engine::resolved(const FilePtr& file) const { return resolved_.first == file ? resolved_.second : nullptr; }
 
-Function<Result<ScenarioPtr>()> Engine::resolving(const FilePtr& file) const {
-    return [file, known = resolved_]() -> Result<ScenarioPtr> {
+Function<Result<ScenarioPtr>()> Engine::resolving(const FilePtr& file, const std::shared_ptr<ImportCache>& imports) const {
+    return [file, imports, known = resolved_]() -> Result<ScenarioPtr> {
         if (known.first == file && known.second) return known.second;
         if (const Status finished = checkFinished(*file); !finished) return finished.error();
+        if (imports) return resolveScenario(*file, known.second.get(), *imports);
         return known.second ? resolveScenario(*file, *known.second) : resolveScenario(*file);
     };
 }
@@ -67,9 +69,10 @@ void Engine::stopLoading() {
     emit busyChanged();
 }
 
-quint64 Engine::simulate(FilePtr file) {
+quint64 Engine::simulate(FilePtr file, int drag) {
+    if (std::exchange(drag_, drag) != drag) dragImports_ = drag < 0 ? nullptr : std::make_shared<ImportCache>();
     const quint64 request = ++last_;
-    run_.compute([this, request, file, resolve = resolving(file)](RunControl& control, const Post& post) -> Action {
+    run_.compute([this, request, file, resolve = resolving(file, dragImports_)](RunControl& control, const Post& post) -> Action {
         const Result<ScenarioPtr> scenario = resolve();
         if (!scenario) return failing(request, scenario.error());
         if (control.progress.cancelled()) return {};

@@ -16,6 +16,8 @@
 
 namespace loom {
 
+class ImportCache;
+
 // GUI thread only. Each call returns a request number that its signals carry; a newer request of the same kind
 // replaces an older one, of which nothing more is heard. The destructor cancels everything and joins.
 class Engine : public QObject {
@@ -35,8 +37,8 @@ public:
     [[nodiscard]] bool loading() const { return load_.busy(); }
     // Nothing more is heard of what is being loaded or checked.
     void stopLoading();
-    // Resolves and simulates.
-    quint64 simulate(FilePtr file);
+    // Resolves and simulates. Requests with the same number of a slider's `drag` read their workload files only once.
+    quint64 simulate(FilePtr file, int drag = -1);
     // Resolves and runs on worker threads of this machine.
     quint64 runReal(FilePtr file, const RealOrder& order);
     // Nothing more is heard of the real run under way.
@@ -89,10 +91,12 @@ private:
     [[nodiscard]] Action failing(quint64 request, const Error& error);
     quint64 simulateInTurn(BackgroundJob& job, std::vector<FilePtr> files, WithFormulas formulas, Told told);
     // Resolves `file`, on any thread, with what is known of it or of the one before.
-    [[nodiscard]] Function<Result<ScenarioPtr>()> resolving(const FilePtr& file) const;
+    [[nodiscard]] Function<Result<ScenarioPtr>()> resolving(const FilePtr& file, const std::shared_ptr<ImportCache>& imports = {}) const;
     // What was loaded, checked or simulated last, so that opening a file and simulating it builds its graph once, and an
     // edit builds only what it changes.
     std::pair<FilePtr, ScenarioPtr> resolved_;
+    int drag_ = -1;
+    std::shared_ptr<ImportCache> dragImports_;
     quint64 last_ = 0;
     BackgroundJob load_, run_, real_, race_, baseline_, repeat_, attack_;
     const std::array<BackgroundJob*, 5> awaited_{&run_, &real_, &race_, &baseline_, &load_};  // these make the engine busy()

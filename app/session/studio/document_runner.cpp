@@ -75,7 +75,7 @@ void DocumentRunner::requestRun() {
     if (throttled_) return;
     if (draft_.mergeKey >= 0) throttle_.start();
     sent_ = std::exchange(draft_, {});
-    request_ = engine_.simulate(document_.effective());
+    request_ = engine_.simulate(document_.effective(), sent_.mergeKey);
     emit answersChanged();
 }
 
